@@ -65,12 +65,12 @@ void writeServerRows(JsonWriter &json, const Situation &situation)
     });
 }
 
-std::string verdictHeadlineWithDoubt(const Reading &reading, const Verdicts &verdicts)
+std::string verdictHeadlineWithDoubt(const ParsedSituation &reading, const Verdicts &verdicts)
 {
     return reading.doubts.isEmpty() ? headlineOf(verdicts) : doubted(headlineOf(verdicts));
 }
 
-std::string jsonOf(const Reading &reading, const Verdicts &verdicts)
+std::string jsonOf(const ParsedSituation &reading, const Verdicts &verdicts)
 {
     const Situation &situation = verdicts.situation;
     std::string text;
@@ -81,8 +81,8 @@ std::string jsonOf(const Reading &reading, const Verdicts &verdicts)
             for (const QString &doubt : reading.doubts)
                 json.value(doubt.toStdString());
         });
-        if (reading.other)
-            writeServerRows(json.key("otherReading"), reading.other->situation);
+        if (reading.alternative)
+            writeServerRows(json.key("otherReading"), reading.alternative->situation);
         json.field("verdict", verdictHeadlineWithDoubt(reading, verdicts));
         json.key("possible");
         if (verdicts.origin.isPossible)
@@ -118,7 +118,7 @@ void printMultilineText(std::FILE *to, const QString &text)
         say(to, line.toStdString());
 }
 
-void printAnswers(std::FILE *to, const Reading &reading, const Verdicts &verdicts)
+void printAnswers(std::FILE *to, const ParsedSituation &reading, const Verdicts &verdicts)
 {
     const Situation &situation = verdicts.situation;
     printMultilineText(to, textOf(situation));
@@ -181,7 +181,7 @@ Result<QString> situationInFormat(const CliVerb &verb, const QString &form,
     return verb.wrong(QStringLiteral("--as must be text, markdown or link, not \"%1\"").arg(form));
 }
 
-Result<Reading> situationFromArguments(const CliVerb &verb, const SituationChoices &choices)
+Result<ParsedSituation> situationFromArguments(const CliVerb &verb, const SituationChoices &choices)
 {
     if (verb.files().size() != 1)
         return verb.wrong(
@@ -213,7 +213,7 @@ Result<Reading> situationFromArguments(const CliVerb &verb, const SituationChoic
 
 /// Writes the files of --figure and --out.
 Result<Done> writeFigureAndScenario(const CliVerb &verb, const SituationChoices &choices,
-                                    const Reading &reading, const Verdicts &verdicts)
+                                    const ParsedSituation &reading, const Verdicts &verdicts)
 {
     constexpr qreal kFigureScale = 3;
     const auto figure = verb.nameIn(choices.figure);
@@ -260,9 +260,9 @@ int runSituation(const QStringList &arguments)
     const bool printsAnswers = verdicts && !verb.isSet(choices.as) && !verb.isSet(choices.json);
     for (const QString &note : printsAnswers ? reading->notes : reading->doubts + reading->notes)
         complain(note.toStdString());
-    if (reading->other) {
+    if (reading->alternative) {
         complain("the other reading:");
-        printMultilineText(stderr, textOf(reading->other->situation));
+        printMultilineText(stderr, textOf(reading->alternative->situation));
     }
     if (!verdicts)
         return fail(verdicts.error());

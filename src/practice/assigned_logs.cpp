@@ -45,19 +45,20 @@ QString withoutLogRemarks(QString block)
 
 } // namespace
 
-Result<situation::Reading> readAssignedLogs(const QString &block, LogsEdition edition)
+Result<situation::ParsedSituation> readAssignedLogs(const QString &block, LogsEdition edition)
 {
     const QString text = edition == LogsEdition::Current          ? withoutLogComments(block)
                          : edition == LogsEdition::WithoutRemarks ? withoutLogRemarks(block)
                                                                   : block;
-    if (const auto plain = situation::readPlainTable(text);
+    if (const auto plain = situation::readStrictLogTable(text);
         plain && edition != LogsEdition::WithComments)
-        return situation::Reading{*plain};
+        return situation::ParsedSituation{*plain};
     auto reading = situation::readSituation(text);
-    if (reading && !reading->alteration.isEmpty()) // students would be graded on a guess
+    if (reading
+        && !reading->firstAlterationMessage.isEmpty()) // students would be graded on a guess
         return inputError(
             AssignedLogsText::tr("write each log in full, and nothing else, before \"end\". %1")
-                .arg(reading->alteration));
+                .arg(reading->firstAlterationMessage));
     return reading;
 }
 

@@ -19,7 +19,7 @@ inline constexpr std::array kLogsEditions{LogsEdition::Current, LogsEdition::Wit
                                           LogsEdition::WithoutRemarks};
 
 /// Reads the lines between `situation` and `end`. Refused if a line is skipped or an entry is guessed.
-[[nodiscard]] Result<situation::Reading> readAssignedLogs(const QString &block,
-                                                          LogsEdition edition);
+[[nodiscard]] Result<situation::ParsedSituation> readAssignedLogs(const QString &block,
+                                                                  LogsEdition edition);
 
 } // namespace flotilla::practice

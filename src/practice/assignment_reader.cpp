@@ -295,7 +295,8 @@ private:
         return textOf(logs).trimmed().replace(u'\n', QStringLiteral("; ")).simplified();
     }
 
-    void noteDoubts(const situation::Reading &reading, qsizetype line, bool isEarlierEdition)
+    void noteDoubts(const situation::ParsedSituation &reading, qsizetype line,
+                    bool isEarlierEdition)
     {
         QStringList words = reading.doubts;
         if (isEarlierEdition)

@@ -219,7 +219,8 @@ private Q_SLOTS:
         addRow("huge term", "S1: 99999999999999999999", "is not a term");
         QTest::newRow("many") << QStringLiteral("1 1\n").repeated(16)
                               << QStringLiteral("15 servers");
-        QTest::newRow("long") << QString(kLongestText + 1, u'1') << QStringLiteral("characters");
+        QTest::newRow("long") << QString(kMostTableTextLength + 1, u'1')
+                              << QStringLiteral("characters");
     }
 
     void refuses()
@@ -268,11 +269,11 @@ private Q_SLOTS:
     {
         const auto reading = readSituation(QStringLiteral("S1: 1:1 2:1 3:2\nS2: 1:1"));
         QCOMPARE(textOf(reading->situation).simplified(), u"S1: 1 1 2 S2: 1");
-        QVERIFY(reading->other);
-        QCOMPARE(reading->other->taken, u"an entry is (index, term)");
-        QCOMPARE(textOf(reading->other->situation).simplified(),
+        QVERIFY(reading->alternative);
+        QCOMPARE(reading->alternative->chosenNotation, u"an entry is (index, term)");
+        QCOMPARE(textOf(reading->alternative->situation).simplified(),
                  u"S1: 1:'1' 2:'1' 3:'2' S2: 1:'1'");
-        QVERIFY(!readSituation(QStringLiteral("S1: 1/1 1/2 2/3\nS2: 1/1"))->other);
+        QVERIFY(!readSituation(QStringLiteral("S1: 1/1 1/2 2/3\nS2: 1/1"))->alternative);
     }
 
     void markdownShowsNamesAsText()

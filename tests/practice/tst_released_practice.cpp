@@ -178,7 +178,7 @@ private Q_SLOTS:
         for (const QString &text : {textIn("logs/logs.txt"), textIn("logs/logs.md"),
                                     std::get<LinkedLogTable>(*linked).text}) {
             const auto read = situation::readSituation(text);
-            QVERIFY(read && read->alteration.isEmpty());
+            QVERIFY(read && read->firstAlterationMessage.isEmpty());
             QCOMPARE(textOf(read->situation), textIn("logs/logs.txt"));
         }
     }

@@ -43,7 +43,7 @@ bool addPlainWord(Row &row, const QString &word, const Names &names)
 
 } // namespace
 
-std::optional<Situation> readPlainTable(const QString &text)
+std::optional<Situation> readStrictLogTable(const QString &text)
 {
     static const QRegularExpression comment(uR"((?:^| )(?:#(?!\d)|//).*)"_s);
     // "Q1:" begins a question.

@@ -12,6 +12,6 @@ namespace flotilla::situation {
 ///
 /// The ids of assignments depend on the result. So this reader guesses nothing, shares no code with
 /// readSituation(), and must not change.
-[[nodiscard]] std::optional<Situation> readPlainTable(const QString &text);
+[[nodiscard]] std::optional<Situation> readStrictLogTable(const QString &text);
 
 } // namespace flotilla::situation

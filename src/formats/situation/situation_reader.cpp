@@ -26,13 +26,13 @@ bool isTooLong(const QString &text)
 {
     const QList<QStringView> lines = QStringView(text).split(u'\n');
     const bool isScenario = text.contains(u"preset "); // whose other lines are not read
-    return text.size() > kLongestText || (lines.size() > kMostTableLines && !isScenario)
+    return text.size() > kMostTableTextLength || (lines.size() > kMostTableLines && !isScenario)
            || std::ranges::any_of(lines,
                                   [](QStringView line) { return line.size() > kLongestTableLine; });
 }
 
 /// True for logs such as "1 2 3" and "1 2 4", which may have no terms at all.
-bool onlyCountUp(const Situation &logs)
+bool termsLookLikeIndexes(const Situation &logs)
 {
     const auto repeatsOrFalls = [](const Row &row) {
         return std::ranges::adjacent_find(row.log, std::greater_equal(), &Cell::term)
@@ -63,7 +63,7 @@ Situation withTermsAsIndexes(Situation logs)
 }
 
 /// True if terms fall in most logs. A question about impossible logs seldom has so many faults.
-bool mostlyFall(const Situation &logs)
+bool termsDecreaseInMostLogs(const Situation &logs)
 {
     const NodeSet falling = logs.where([](Row row) {
         std::erase_if(row.log, [](const Cell &cell) { return cell.term == 0; });
@@ -79,136 +79,143 @@ class SituationReader {
 public:
     explicit SituationReader(const QString &text) : m_text(text), m_table(findTable(text)) {}
 
-    Result<Reading> read(QList<ReadWord> &words) const
+    Result<ParsedSituation> read(QList<ClassifiedWord> &words) const
     {
         if (m_table.rows.size() > qsizetype{kMaxServers})
-            return refusal(tr("The text has more than %1 servers. Keep one table, with at most %1.")
-                               .arg(kMaxServers));
-        if (m_table.rows.isEmpty() && !m_table.doubt)
-            return refusal(
+            return badInputError(
+                tr("The text has more than %1 servers. Keep one table, with at most %1.")
+                    .arg(kMaxServers));
+        if (m_table.rows.isEmpty() && !m_table.suspectedRow)
+            return badInputError(
                 tr("No log was found. Write a line for each server, such as “S1: 1 1 2”."));
-        Attempt best = m_table.rows.isEmpty()
-                           ? Attempt{}
-                           : bestReadingOf(m_table.rows, !m_table.titles.isEmpty());
-        if (const auto misfit = best.misfit ? best.misfit : doubt()) {
-            words = {{misfit->where.at, misfit->where.text.size(), ReadWord::Role::Problem}};
-            return refusal(tr("Line %1: %2").arg(lineOf(misfit->where)).arg(misfit->why));
+        TableParseAttempt best = m_table.rows.isEmpty()
+                                     ? TableParseAttempt{}
+                                     : bestReadingOf(m_table.rows, !m_table.headingCells.isEmpty());
+        if (const auto error = best.error ? best.error : incompleteTableError()) {
+            words = {{error->where.at, error->where.text.size(), ClassifiedWord::Role::Problem}};
+            return badInputError(tr("Line %1: %2").arg(lineNumberOf(error->where)).arg(error->why));
         }
         words = best.words;
-        for (const Span &title : m_table.titles)
-            words.append({title.at, title.text.size(), ReadWord::Role::Heading});
-        doubtNumbers(best.reading, words);
-        tellUnread(best.reading);
+        for (const Span &title : m_table.headingCells)
+            words.append({title.at, title.text.size(), ClassifiedWord::Role::Heading});
+        addDoubtsAboutNumbers(best.reading, words);
+        reportUnreadLines(best.reading);
         return best.reading;
     }
 
-    static Error refusal(const QString &why) { return {why.toStdString(), Fault::BadInput}; }
-    static Error tooLong()
+    static Error badInputError(const QString &why) { return {why.toStdString(), Fault::BadInput}; }
+    static Error tooLongError()
     {
-        return refusal(tr("The text has more than %1 characters, %2 lines, or %3 characters in a "
-                          "line. Keep only the table of logs.")
-                           .arg(kLongestText)
-                           .arg(kMostTableLines)
-                           .arg(kLongestTableLine));
+        return badInputError(
+            tr("The text has more than %1 characters, %2 lines, or %3 characters in a "
+               "line. Keep only the table of logs.")
+                .arg(kMostTableTextLength)
+                .arg(kMostTableLines)
+                .arg(kLongestTableLine));
     }
-    static Error unreadable(const QString &file, const QString &why)
+    static Error unreadableFileError(const QString &file, const QString &why)
     {
-        return refusal(tr("%1 cannot be read: %2. Name a text file with a table of logs.")
-                           .arg(QDir::toNativeSeparators(file), why));
+        return badInputError(tr("%1 cannot be read: %2. Name a text file with a table of logs.")
+                                 .arg(QDir::toNativeSeparators(file), why));
     }
-    static QString noText() { return tr("it is not text"); }
+    static QString notTextReason() { return tr("it is not text"); }
 
 private:
     static constexpr qsizetype kMostLinesNamed = 8;
 
     /// True if the text has indexes beside its terms, or calls them terms.
-    [[nodiscard]] bool showsTerms(const QList<ReadWord> &words) const
+    [[nodiscard]] bool identifiesTerms(const QList<ClassifiedWord> &words) const
     {
-        static const auto label = wordPattern(QStringLiteral(R"((?:\bt|\bterms?\W{0,3}|\blog=)$)"));
+        static const auto label =
+            caselessPattern(QStringLiteral(R"((?:\bt|\bterms?\W{0,3}|\blog=)$)"));
         constexpr qsizetype kLongestLabel = 10;
-        return std::ranges::any_of(words, [this](const ReadWord &word) {
-            return word.role == ReadWord::Role::Index
-                   || (word.role == ReadWord::Role::Heading && word.size > 0
+        return std::ranges::any_of(words, [this](const ClassifiedWord &word) {
+            return word.role == ClassifiedWord::Role::Index
+                   || (word.role == ClassifiedWord::Role::Heading && word.size > 0
                        && m_text[word.at + word.size - 1].isDigit())
-                   || (word.role == ReadWord::Role::Term
+                   || (word.role == ClassifiedWord::Role::Term
                        && QStringView(m_text).left(word.at).right(kLongestLabel).contains(label));
         });
     }
 
-    void doubtNumbers(Reading &reading, const QList<ReadWord> &words) const
+    void addDoubtsAboutNumbers(ParsedSituation &reading, const QList<ClassifiedWord> &words) const
     {
         const Situation &logs = reading.situation;
-        const bool isPlain = readPlainTable(m_text).has_value();
-        if (reading.other)
+        const bool isPlain = readStrictLogTable(m_text).has_value();
+        if (reading.alternative)
             reading.doubts << tr("Two readings fit. Taken: %1. The other: %2.")
-                                  .arg(reading.other->taken, reading.other->offered);
-        if (logs.longest() > (isPlain ? 2U : 1U) && onlyCountUp(logs) && !showsTerms(words)) {
+                                  .arg(reading.alternative->chosenNotation,
+                                       reading.alternative->alternativeNotation);
+        if (logs.longest() > (isPlain ? 2U : 1U) && termsLookLikeIndexes(logs)
+            && !identifiesTerms(words)) {
             reading.doubts << tr(
                 "The numbers only count up, so they may be indexes. They are read as terms.");
-            if (!reading.other)
-                reading.other = {withTermsAsIndexes(logs), {}, {}};
+            if (!reading.alternative)
+                reading.alternative = {withTermsAsIndexes(logs), {}, {}};
         }
-        if (!isPlain && mostlyFall(logs))
+        if (!isPlain && termsDecreaseInMostLogs(logs))
             reading.doubts << tr("The numbers fall in most logs, so they may not all be terms.");
     }
 
     /// A title is harmless, and so is a remark without a number or a role.
-    void tellUnread(Reading &reading) const
+    void reportUnreadLines(ParsedSituation &reading) const
     {
-        static const auto word = wordPattern(QStringLiteral(R"(\p{L}+|\d)"));
+        static const auto word = caselessPattern(QStringLiteral(R"(\p{L}+|\d)"));
         const auto mayBeValue = [](const Span &remark) {
             for (const QRegularExpressionMatch &match : word.globalMatch(remark.text))
-                if (match.captured().front().isDigit() || isStateWord(match.captured()))
+                if (match.captured().front().isDigit() || isServerStateWord(match.captured()))
                     return true;
             return false;
         };
-        const QString unread =
-            tr("Not read as a server: line %1.").arg(linesOf(m_table.skipped + m_table.beside));
-        const bool isTitle = m_table.beside.isEmpty()
-                             && std::ranges::all_of(m_table.skipped, [this](const Span &line) {
-                                    return line.at < m_table.rows.front().source.at;
-                                });
-        if (!m_table.skipped.isEmpty())
-            reading.addAlteration(unread, !isTitle);
+        const QString unread = tr("Not read as a server: line %1.")
+                                   .arg(lineNumbersText(m_table.skippedLinesWithDigits
+                                                        + m_table.adjacentNamedNonRows));
+        const bool isTitle =
+            m_table.adjacentNamedNonRows.isEmpty()
+            && std::ranges::all_of(m_table.skippedLinesWithDigits, [this](const Span &line) {
+                   return line.at < m_table.rows.front().source.at;
+               });
+        if (!m_table.skippedLinesWithDigits.isEmpty())
+            reading.addAlterationMessage(unread, !isTitle);
         else if (!isTitle)
             reading.doubts << unread;
-        QList<Span> remarks = m_table.comments;
+        QList<Span> remarks = m_table.commentedOutRows;
         for (const TableLine &row : m_table.rows)
             remarks += row.remarks;
         if (!remarks.isEmpty())
             (std::ranges::any_of(remarks, mayBeValue) ? reading.doubts : reading.notes)
-                << tr("Remarks are not read: line %1.").arg(linesOf(remarks));
+                << tr("Remarks are not read: line %1.").arg(lineNumbersText(remarks));
     }
 
     /// A verdict on the other rows would be a verdict on a part of the table.
-    [[nodiscard]] std::optional<Misfit> doubt() const
+    [[nodiscard]] std::optional<TableError> incompleteTableError() const
     {
-        if (m_table.doubt)
-            return Misfit{*m_table.doubt,
-                          tr("“%1” may be a log, but is not written like one. Write it like "
-                             "“S1: 1 1 2”, or delete the line.")
-                              .arg(quotable(m_table.doubt->text))};
-        if (m_table.second)
-            return Misfit{*m_table.second,
-                          tr("a second table may begin here. Keep one, or name the servers.")};
+        if (m_table.suspectedRow)
+            return TableError{*m_table.suspectedRow,
+                              tr("“%1” may be a log, but is not written like one. Write it like "
+                                 "“S1: 1 1 2”, or delete the line.")
+                                  .arg(shortenedForMessage(m_table.suspectedRow->text))};
+        if (m_table.secondTableStart)
+            return TableError{*m_table.secondTableStart,
+                              tr("a second table may begin here. Keep one, or name the servers.")};
         return std::nullopt;
     }
 
-    [[nodiscard]] qsizetype lineOf(const Span &span) const
+    [[nodiscard]] qsizetype lineNumberOf(const Span &span) const
     {
         const QStringView before = QStringView(m_text).left(span.at);
         return 1 + before.count(u'\n') + before.count(u'\r') - before.count(u"\r\n");
     }
 
     /// Returns "2, 5, 6".
-    [[nodiscard]] QString linesOf(QList<Span> spans) const
+    [[nodiscard]] QString lineNumbersText(QList<Span> spans) const
     {
         std::ranges::sort(spans, {}, &Span::at);
         QStringList lines;
         for (const Span &span : std::as_const(spans)) {
             if (lines.size() == kMostLinesNamed)
                 return lines.join(u", ") + QStringLiteral(" …");
-            lines << QString::number(lineOf(span));
+            lines << QString::number(lineNumberOf(span));
             lines.removeDuplicates();
         }
         return lines.join(u", ");
@@ -220,32 +227,34 @@ private:
 
 } // namespace
 
-void Reading::addAlteration(const QString &text, bool isDoubt)
+void ParsedSituation::addAlterationMessage(const QString &text, bool isDoubt)
 {
     if (QStringList &list = isDoubt ? doubts : notes; !list.contains(text))
         list << text;
-    if (alteration.isEmpty())
-        alteration = text;
+    if (firstAlterationMessage.isEmpty())
+        firstAlterationMessage = text;
 }
 
-Result<Reading> readSituation(const QString &text, QList<ReadWord> *words)
+Result<ParsedSituation> readSituation(const QString &text, QList<ClassifiedWord> *words)
 {
-    QList<ReadWord> unwanted;
+    QList<ClassifiedWord> unwanted;
     if (isTooLong(text))
-        return SituationReader::tooLong();
+        return SituationReader::tooLongError();
     return SituationReader(text).read(words != nullptr ? *words : unwanted);
 }
 
 bool isTable(const QString &text)
 {
     const FoundTable table = isTooLong(text) ? FoundTable{} : findTable(text);
-    const auto isSure = [](const TableLine &row) { return row.hasColon && isUsualName(row.name); };
-    return (table.rows.size() + (table.doubt ? 1 : 0) > 1
+    const auto isSure = [](const TableLine &row) {
+        return row.hasColon && isTypicalServerName(row.name);
+    };
+    return (table.rows.size() + (table.suspectedRow ? 1 : 0) > 1
             || std::ranges::any_of(table.rows, isSure))
-           && std::ranges::any_of(table.rows, &TableLine::entries);
+           && std::ranges::any_of(table.rows, &TableLine::entryCount);
 }
 
-bool isSurelyTable(const QString &text)
+bool isSurelyLogTable(const QString &text)
 {
     if (!isTable(text))
         return false;
@@ -254,13 +263,14 @@ bool isSurelyTable(const QString &text)
         // Commands begin with the same word again and again, and servers do not.
         const bool isVerb = !row.name.isEmpty() && !row.hasColon
                             && std::ranges::count(table.rows, row.name, &TableLine::name) > 1;
-        return row.stray() == nullptr && !isVerb && (row.hasColon || !row.isWordy);
+        return row.firstStrayWord() == nullptr && !isVerb
+               && (row.hasColon || !row.hasMultiWordHead);
     };
     const auto isLong = [&](const TableLine &row) {
-        return isLog(row) && row.entries() + row.values.size() > 1;
+        return isLog(row) && row.entryCount() + row.values.size() > 1;
     };
     const auto isServers = [&](const TableLine &row) {
-        return isLog(row) && row.entries() > 0 && row.hasColon && isUsualName(row.name)
+        return isLog(row) && row.entryCount() > 0 && row.hasColon && isTypicalServerName(row.name)
                && !row.source.text.contains(u'=') && !row.source.text.contains(u"{\"");
     };
     return std::ranges::count_if(table.rows, isLong) * 3 >= table.rows.size()
@@ -269,17 +279,17 @@ bool isSurelyTable(const QString &text)
 
 Result<QString> loadText(const QString &fileName)
 {
-    constexpr qsizetype kMostBytes = 4 * kLongestText;
+    constexpr qsizetype kMostBytes = 4 * kMostTableTextLength;
     QFile file(fileName);
     if (!(fileName == u"-" ? file.open(stdin, QIODevice::ReadOnly)
                            : file.open(QIODevice::ReadOnly)))
-        return SituationReader::unreadable(fileName, file.errorString());
+        return SituationReader::unreadableFileError(fileName, file.errorString());
     const QByteArray bytes = file.read(kMostBytes + 1);
     if (bytes.size() > kMostBytes)
-        return SituationReader::tooLong();
+        return SituationReader::tooLongError();
     const auto text = utf8Of(bytes);
     if (!text || text->contains('\0'))
-        return SituationReader::unreadable(fileName, SituationReader::noText());
+        return SituationReader::unreadableFileError(fileName, SituationReader::notTextReason());
     return QString::fromUtf8(*text);
 }
 

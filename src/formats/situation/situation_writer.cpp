@@ -17,7 +17,7 @@ QString cellText(const Cell &cell)
         return QStringLiteral("-");
     const QString term = cell.term == 0 ? QStringLiteral("?") : QString::number(cell.term);
     const QString command = QString::fromStdString(cell.command);
-    static const auto number = wordPattern(QStringLiteral("^t?\\d+$"));
+    static const auto number = caselessPattern(QStringLiteral("^t?\\d+$"));
     const bool isNumber = command.contains(number); // in 2:40 it could be taken for the term
     return command.isEmpty()
                ? term
@@ -65,7 +65,7 @@ QString textOf(const Situation &situation)
         for (const Cell &cell : row.log)
             line += u' ' + cellText(cell);
         // Without these signs, "alice:" could be a title, and "112" three terms.
-        if (row == Row{row.name} && !isUsualName(QString::fromStdString(row.name)))
+        if (row == Row{row.name} && !isTypicalServerName(QString::fromStdString(row.name)))
             line += QStringLiteral(" -");
         if (situation.longest() == 1 && row.termAt(1) > 99 && row.log.front().command.empty())
             line.insert(nameWidth + 1, u'[').append(u']');

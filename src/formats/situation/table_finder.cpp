@@ -11,13 +11,14 @@ namespace {
 using namespace Qt::StringLiterals;
 
 /// Returns the text in plain characters and without markup. Every character keeps its place.
-Span plainCopy(QString text)
+Span plainTextWithoutMarkup(QString text)
 {
-    static const auto markup = wordPattern(
+    static const auto markup = caselessPattern(
         uR"(\r(?=\n)|(?<!\\)(?:\*\*|[`$]|&\w+sp;)|\x{FEFF}|\\hline|\\\\(?=\s|$)|</?(?:br|b|p|pre|code)\s*/?>)"_s);
-    static const auto emphasis = wordPattern(uR"((?<![^\s|,\[(])(_{1,3})(\d[^\s|_]*)\1(?!\w))"_s);
-    static const auto bar = wordPattern(uR"([│┃║]|(?<!\\)&)"_s);
-    static const auto lineEnd = wordPattern(uR"([\r\x{2028}])"_s);
+    static const auto emphasis =
+        caselessPattern(uR"((?<![^\s|,\[(])(_{1,3})(\d[^\s|_]*)\1(?!\w))"_s);
+    static const auto bar = caselessPattern(uR"([│┃║]|(?<!\\)&)"_s);
+    static const auto lineEnd = caselessPattern(uR"([\r\x{2028}])"_s);
     for (qsizetype i = 0; i < text.size(); ++i) {
         if (text[i].unicode() < 0x80)
             continue;
@@ -29,10 +30,10 @@ Span plainCopy(QString text)
             text[i] = plain.front();
     }
     Span all{0, text};
-    all.erase(markup);
+    all.blankOut(markup);
     for (const QRegularExpressionMatch &match : emphasis.globalMatch(QString(all.text))) {
-        all.erase(all.part(match, 1));
-        all.erase({match.capturedEnd(2), match.captured(1)});
+        all.blankOut(all.capturedSpan(match, 1));
+        all.blankOut({match.capturedEnd(2), match.captured(1)});
     }
     all.text.replace(u'\f', u' ').replace(bar, u"|"_s).replace(lineEnd, u"\n"_s);
     return all;
@@ -41,9 +42,10 @@ Span plainCopy(QString text)
 /// Where one line has "[1:put a] [1:get b]", each pair of brackets holds one command in all lines.
 void joinCommandWords(QString &text)
 {
-    static const auto entry =
-        wordPattern(uR"([\[(]\h*+t?\d++\h*+:\h*+(\p{L}(?:\h*+[^\s\[\](){}:,;|])*+)\h*+[\])])"_s);
-    static const auto entries = wordPattern(entry.pattern() + uR"([\h,]*+)"_s + entry.pattern());
+    static const auto entry = caselessPattern(
+        uR"([\[(]\h*+t?\d++\h*+:\h*+(\p{L}(?:\h*+[^\s\[\](){}:,;|])*+)\h*+[\])])"_s);
+    static const auto entries =
+        caselessPattern(entry.pattern() + uR"([\h,]*+)"_s + entry.pattern());
     if (!text.contains(entries))
         return;
     for (const QRegularExpressionMatch &match : entry.globalMatch(QString(text)))
@@ -54,18 +56,18 @@ void joinCommandWords(QString &text)
 /// A dash before a number is a missing entry. Where every log begins with one, it is a bullet.
 void eraseDashBullets(Span &text)
 {
-    static const auto dash = wordPattern(uR"((?m)^\h*+-(?=\h++\d))"_s);
-    static const auto log = wordPattern(dash.pattern() + uR"(\h++[^\s,]++[\h,]++\d)"_s);
-    static const auto undashed = wordPattern(uR"((?m)^\h*+\d)"_s);
+    static const auto dash = caselessPattern(uR"((?m)^\h*+-(?=\h++\d))"_s);
+    static const auto log = caselessPattern(dash.pattern() + uR"(\h++[^\s,]++[\h,]++\d)"_s);
+    static const auto undashed = caselessPattern(uR"((?m)^\h*+\d)"_s);
     if (text.text.contains(log) && !text.text.contains(undashed))
-        text.erase(dash);
+        text.blankOut(dash);
 }
 
 /// Returns the names of a line such as "cluster 3" or "cluster a b c seed=2".
 QStringList clusterNames(const QString &line)
 {
     static const auto counted =
-        wordPattern(uR"(^\s*cluster\s+(?:S1-S)?(\d{1,2})\s*(?:$|\s\S+=))"_s);
+        caselessPattern(uR"(^\s*cluster\s+(?:S1-S)?(\d{1,2})\s*(?:$|\s\S+=))"_s);
     QStringList names = line.simplified().split(u' ').mid(1);
     names.removeIf([](const QString &word) { return word.contains(u'='); });
     if (const QRegularExpressionMatch match = counted.match(line); match.hasMatch()) {
@@ -79,11 +81,11 @@ QStringList clusterNames(const QString &line)
 /// Returns the servers of a scenario; none if the text has no preset.
 QList<TableLine> presetRows(const Span &text)
 {
-    static const auto preset = wordPattern(uR"((?m)^\W*?preset\h+((\S+).*))"_s);
-    static const auto cluster = wordPattern(uR"((?m)^\h*cluster\h[^#\n]*)"_s);
+    static const auto preset = caselessPattern(uR"((?m)^\W*?preset\h+((\S+).*))"_s);
+    static const auto cluster = caselessPattern(uR"((?m)^\h*cluster\h[^#\n]*)"_s);
     static const auto texts =
-        wordPattern(uR"(\b(?:values|sessions)=(?:"(?:[^"\\]|\\.)*+"|[^\s"])*+)"_s);
-    static const auto uncommented = wordPattern(uR"((?m)^\h*preset\h)"_s);
+        caselessPattern(uR"(\b(?:values|sessions)=(?:"(?:[^"\\]|\\.)*+"|[^\s"])*+)"_s);
+    static const auto uncommented = caselessPattern(uR"((?m)^\h*preset\h)"_s);
     QList<TableLine> rows;
     for (const QString &name : clusterNames(cluster.match(text.text).captured()))
         rows << TableLine{{}, {}, serverNameOf(name)};
@@ -91,10 +93,10 @@ QList<TableLine> presetRows(const Span &text)
     for (const QRegularExpressionMatch &match : preset.globalMatch(text.text)) {
         if (dropsComments && !match.captured().contains(uncommented))
             continue;
-        Span line = text.part(match, 1);
-        line.erase(texts);
+        Span line = text.capturedSpan(match, 1);
+        line.blankOut(texts);
         line.text.replace(match.capturedLength(2), 1, u':');
-        const TableLine row = splitLine(line);
+        const TableLine row = splitTableLine(line);
         const auto named = std::ranges::find_if(rows, [&](const TableLine &other) {
             return other.name == row.name && !other.hasColon;
         });
@@ -104,111 +106,114 @@ QList<TableLine> presetRows(const Span &text)
 }
 
 /// Returns the parts of a line such as "Given S1: 1 2; S2: 1", or else the whole line.
-QList<Span> serversInLine(const Span &line)
+QList<Span> splitLineByServer(const Span &line)
 {
-    static const auto start = wordPattern(
+    static const auto start = caselessPattern(
         uR"((?<![\w:])(?!t\d+:\d)(?:(?:(?:server|node|peer) |\p{L}{1,8})\d+"?\s*(?:\([^()]*\)\s*)?(?::|=\s*\[))"
         uR"(|(?<![^\s,;])\p{L}:(?=\s+[\d\[])))"_s);
     QList<Span> parts{line};
     for (const QRegularExpressionMatch &match : start.globalMatch(line.text)) {
-        const qsizetype at = line.part(match).at;
+        const qsizetype at = line.capturedSpan(match).at;
         parts.back().text.truncate(at - parts.back().at);
         parts.append({at, line.text.sliced(at - line.at)});
     }
-    static const auto title = wordPattern(uR"(\w \w+:\s+$)"_s);
+    static const auto title = caselessPattern(uR"(\w \w+:\s+$)"_s);
     return parts.size() > 2 || parts.front().text.contains(title) ? parts : QList{line};
 }
 
 /// How clearly a line is the row of a server.
-enum class Rowness {
-    No,
-    Loose, ///< only among lines of its own kind: "1 1 2", "alice 1 2", "alice:"
-    Firm,
+enum class RowConfidence {
+    NotARow,
+    Weak, ///< only among lines of its own kind: "1 1 2", "alice 1 2", "alice:"
+    Strong,
 };
 
-bool isOtherNumbers(const TableLine &line)
+bool listsNonLogNumbers(const TableLine &line)
 {
-    static const auto other = wordPattern(
+    static const auto other = caselessPattern(
         uR"(\b(?:commands?|cmds?|命令|values?|data|append\w*|(?:next|match|prev|last|leader)\w*(?:index|term|commit))\b)"_s);
-    const bool isServer = isUsualName(line.name) && !line.isWordy && line.name.contains(other);
+    const bool isServer =
+        isTypicalServerName(line.name) && !line.hasMultiWordHead && line.name.contains(other);
     return !isServer && line.source.text.left(line.head.end() - line.source.at).contains(other);
 }
 
 /// True if a line is skipped for its name alone, although a server may have it: "data-a: 1 1".
-bool isLogButForItsName(const TableLine &line)
+bool isLogWithSuspectName(const TableLine &line)
 {
     static const auto noServer =
-        wordPattern(uR"(^(?:commands?|cmds?|命令)$|append|index|term|commit)"_s);
-    const bool isCompound = line.hasColon && !line.isWordy && line.name.contains(u'-');
-    return line.entries() > 0 && !line.stray() && (isOtherNumbers(line) || isCompound)
-           && !line.name.contains(noServer);
+        caselessPattern(uR"(^(?:commands?|cmds?|命令)$|append|index|term|commit)"_s);
+    const bool isCompound = line.hasColon && !line.hasMultiWordHead && line.name.contains(u'-');
+    return line.entryCount() > 0 && !line.firstStrayWord()
+           && (listsNonLogNumbers(line) || isCompound) && !line.name.contains(noServer);
 }
 
-Rowness rownessOf(const TableLine &line)
+RowConfidence rowConfidenceOf(const TableLine &line)
 {
-    static const auto title = wordPattern(
+    static const auto title = caselessPattern(
         uR"(^\W*(?:q\d+|(?:question|fig|figure|table|problem|exercise|example|answer|step|case|page)"
         uR"(|slide|quiz|point|note|time|index|idx|indexes|indices|majority|quorum|cluster|given|scenario)"
         uR"()s?\d*|total|sum|followers|servers|nodes|committed|applied|result|expected|before|after)\b)"
         uR"(|^(?:server|node)[,;])"_s);
-    const bool isUsual = isUsualName(line.name);
-    if (line.head.text.contains(title) || isOtherNumbers(line)
-        || (!line.hasHead() && !indexRemarkOf(line.source).text.isEmpty())
-        || (line.isWordy && !(isUsual && line.hasColon)))
-        return Rowness::No;
-    if (line.stray()) { // a row, so that the word is named in the error
+    const bool isUsual = isTypicalServerName(line.name);
+    if (line.head.text.contains(title) || listsNonLogNumbers(line)
+        || (!line.hasNameOrRole() && !indexRemarkOf(line.source).text.isEmpty())
+        || (line.hasMultiWordHead && !(isUsual && line.hasColon)))
+        return RowConfidence::NotARow;
+    if (line.firstStrayWord()) { // a row, so that the word is named in the error
         const bool isMeant = line.items.front().isEntry()
-                                 ? isUsual || (line.hasColon && line.hasHead())
-                                 : isUsual && line.hasColon && !line.isWordy
-                                       && (line.name.size() > 1 || line.entries() > 0
-                                           || line.items.front().lacksColon());
-        return !isMeant                         ? Rowness::No
-               : isUsual || line.name.isEmpty() ? Rowness::Firm
-                                                : Rowness::Loose;
+                                 ? isUsual || (line.hasColon && line.hasNameOrRole())
+                                 : isUsual && line.hasColon && !line.hasMultiWordHead
+                                       && (line.name.size() > 1 || line.entryCount() > 0
+                                           || line.items.front().mayBeTermJoinedToCommand());
+        return !isMeant                         ? RowConfidence::NotARow
+               : isUsual || line.name.isEmpty() ? RowConfidence::Strong
+                                                : RowConfidence::Weak;
     }
     const bool isBare = line.items.isEmpty()
                         && (line.values.isEmpty() || line.source.text.trimmed().endsWith(u':'));
-    const bool hasValues = line.entries() > 0 && !line.values.isEmpty();
-    if (line.name.isEmpty() && (line.hasHead() || hasValues))
-        return Rowness::Firm;
+    const bool hasValues = line.entryCount() > 0 && !line.values.isEmpty();
+    if (line.name.isEmpty() && (line.hasNameOrRole() || hasValues))
+        return RowConfidence::Strong;
     if (line.name.isEmpty()) {
-        static const auto nothing = wordPattern(uR"(^[-∅\[({en])"_s);
+        static const auto nothing = caselessPattern(uR"(^[-∅\[({en])"_s);
         const bool isEmptyLog =
             line.items.size() == 1 && line.items.front().fields.front().text.contains(nothing);
-        return line.entries() > 0 || isEmptyLog || !line.values.isEmpty() ? Rowness::Loose
-                                                                          : Rowness::No;
+        return line.entryCount() > 0 || isEmptyLog || !line.values.isEmpty()
+                   ? RowConfidence::Weak
+                   : RowConfidence::NotARow;
     }
-    if (line.entries() == 0
-        && (line.isWordy || (!line.hasColon && (!isUsual || line.name.size() < 2))))
-        return isUsual && !line.isWordy ? Rowness::Loose : Rowness::No;
-    return isUsual || (line.hasColon && !isBare) ? Rowness::Firm : Rowness::Loose;
+    if (line.entryCount() == 0
+        && (line.hasMultiWordHead || (!line.hasColon && (!isUsual || line.name.size() < 2))))
+        return isUsual && !line.hasMultiWordHead ? RowConfidence::Weak : RowConfidence::NotARow;
+    return isUsual || (line.hasColon && !isBare) ? RowConfidence::Strong : RowConfidence::Weak;
 }
 
 /// True if a line that is no row has something like a log in it.
 bool mayBeLog(const TableLine &line)
 {
-    static const auto listed = wordPattern(
+    static const auto listed = caselessPattern(
         uR"(\b(?:servers|nodes|peers|terms|entries|indexes|indices|steps)\h+\d+(?:,\h*\d+)+)"_s);
-    static const auto run = wordPattern(
+    static const auto run = caselessPattern(
         uR"((?<![\w.§/:-])(?<entry>t?\d+(?:[/:.-]\w+)?+)(?<next>[\s,;|\[\](){}"]++(?&entry)))"
         uR"((?:(?&next)|\s*[\])}]|[\s.,;|"]*$)|\[\d+\]\s*$|^\W*\d+\s+(?:\S\s|\S$))"
         // A heading that is not understood, whose column of terms would be taken for entries.
         uR"(|\d\s*[,;|\t]\s*(?:current[ _]?)?(?:term|voted|commit)\w*\s*(?:[,;|\t]|$))"_s);
     Span text = line.source;
-    text.erase(listed);
-    return !isOtherNumbers(line)
-           && (text.text.contains(run) || std::ranges::any_of(line.items, [](const LogItem &item) {
-                   return item.kind == LogItem::Kind::Record;
+    text.blankOut(listed);
+    return !listsNonLogNumbers(line)
+           && (text.text.contains(run) || std::ranges::any_of(line.items, [](const LogToken &item) {
+                   return item.kind == LogToken::Kind::Record;
                }));
 }
 
 /// Returns a remark with a number for each entry of its row: "1:a 2:b (terms 1, 1)".
 std::optional<Span> logInRemarks(const TableLine &row)
 {
-    static const auto run = wordPattern(uR"(\b(?<entry>t?\d+\b)(?:[\s,;\[\]]+(?&entry))+)"_s);
-    static const auto number = wordPattern(uR"(\b\w)"_s);
+    static const auto run = caselessPattern(uR"(\b(?<entry>t?\d+\b)(?:[\s,;\[\]]+(?&entry))+)"_s);
+    static const auto number = caselessPattern(uR"(\b\w)"_s);
     for (const Span &remark : row.remarks)
-        if (run.match(remark.text).captured().count(number) == row.entries() && row.entries() > 0)
+        if (run.match(remark.text).captured().count(number) == row.entryCount()
+            && row.entryCount() > 0)
             return remark;
     return std::nullopt;
 }
@@ -224,76 +229,81 @@ public:
         dropComments();
         for (qsizetype i = 0; i < m_lines.size(); ++i) {
             const Line &line = m_lines[i];
-            if (line.heading && !line.heading->hasServers())
+            if (line.heading && !line.heading->hasServerColumns())
                 useHeading(*line.heading);
-            else if (const qsizetype lines = readColumns(i); lines > 0)
+            else if (const qsizetype lines = readServerColumns(i); lines > 0)
                 i += lines;
             else if (endsTable(line))
                 break;
             else if (m_heading && m_heading->count(Heading::Kind::Value) > 0)
-                add(splitRow(line.words.source, *m_heading), line.isApart);
+                addCandidate(splitRow(line.parsed.source, *m_heading), line.followsBlankLine);
             else
-                for (const Span &part : serversInLine(line.words.source))
-                    add(m_heading ? splitRow(part, *m_heading) : splitLine(part), line.isApart);
+                for (const Span &part : splitLineByServer(line.parsed.source))
+                    addCandidate(m_heading ? splitRow(part, *m_heading) : splitTableLine(part),
+                                 line.followsBlankLine);
         }
-        sortOut();
-        for (const Line &line : std::as_const(m_found))
-            if (m_table.rows.isEmpty() && !m_table.doubt && !line.words.isWordy
-                && !line.words.items.isEmpty() && line.words.items.front().lacksColon())
-                m_table.rows << line.words; // so that the error names the word
+        classifyCandidates();
+        for (const Line &line : std::as_const(m_candidates))
+            if (m_table.rows.isEmpty() && !m_table.suspectedRow && !line.parsed.hasMultiWordHead
+                && !line.parsed.items.isEmpty()
+                && line.parsed.items.front().mayBeTermJoinedToCommand())
+                m_table.rows << line.parsed; // so that the error names the word
         return std::move(m_table);
     }
 
 private:
     struct Line {
-        TableLine words;
-        Rowness rowness = Rowness::No;
-        bool isApart = false; ///< a blank line is before it
+        TableLine parsed;
+        RowConfidence confidence = RowConfidence::NotARow;
+        bool followsBlankLine = false; ///< a blank line is before it
         bool isComment = false;
         std::optional<Heading> heading = {};
     };
 
     static bool isNamedRow(const Line &line)
     {
-        return line.rowness != Rowness::No && line.words.hasHead() && !line.heading
-               && (line.rowness == Rowness::Firm || line.words.entries() > 0);
+        return line.confidence != RowConfidence::NotARow && line.parsed.hasNameOrRole()
+               && !line.heading
+               && (line.confidence == RowConfidence::Strong || line.parsed.entryCount() > 0);
     }
 
     void splitLines(Span text)
     {
-        static const auto line = wordPattern(uR"((?m)^.*$)"_s);
+        static const auto line = caselessPattern(uR"((?m)^.*$)"_s);
         static const auto comment =
-            wordPattern(uR"(^\s*(?://+!?|/\*+|#+(?!\d|\s*[|,;\t])|;+(?=\s)|%+|--(?=\s)))"_s);
+            caselessPattern(uR"(^\s*(?://+!?|/\*+|#+(?!\d|\s*[|,;\t])|;+(?=\s)|%+|--(?=\s)))"_s);
         static const auto bullet =
-            wordPattern(uR"(^\s*(?:>[ >]*|[*•+]\s|-\s+(?=[\p{L}(\[]|\d+[ ,]+\d)))"_s);
-        static const auto rule = wordPattern(uR"(^(?=.*\S.*\S)[\s|+:=_\x{2500}-\x{257F}-]{3,}$)"_s);
-        static const auto markdownRule = wordPattern(uR"(^[\s|:]*-+[\s:]*\|[\s|:-]*$)"_s);
+            caselessPattern(uR"(^\s*(?:>[ >]*|[*•+]\s|-\s+(?=[\p{L}(\[]|\d+[ ,]+\d)))"_s);
+        static const auto rule =
+            caselessPattern(uR"(^(?=.*\S.*\S)[\s|+:=_\x{2500}-\x{257F}-]{3,}$)"_s);
+        static const auto markdownRule = caselessPattern(uR"(^[\s|:]*-+[\s:]*\|[\s|:-]*$)"_s);
         // Where one line has "term: 1 1 2", this word is the label of a log in all lines.
-        static const auto termLabel = wordPattern(
+        static const auto termLabel = caselessPattern(
             uR"((?m)^[^\p{L}\d\n]*(?:(?:\p{L}|\p{L}+\h?\d+)\h+(?=term:))?\K\b(?:term|任期)\b(?!\h*=))"_s);
         static const auto termsAfterLabel =
-            wordPattern(termLabel.pattern() + uR"(\h*:?[\h\[|,]*t?\d+[\h,|\[\]]+t?\d)"_s);
+            caselessPattern(termLabel.pattern() + uR"(\h*:?[\h\[|,]*t?\d+[\h,|\[\]]+t?\d)"_s);
         if (text.text.contains(termsAfterLabel))
-            text.erase(termLabel);
+            text.blankOut(termLabel);
         // Where one line has "1,1 1,2", a comma between two numbers joins them in all lines.
-        static const auto pair = wordPattern(uR"((?<![\d,])(\d+),(\d+)(?!,?\d))"_s);
-        static const auto pairs = wordPattern(pair.pattern() + uR"(\h+)"_s + pair.pattern());
+        static const auto pair = caselessPattern(uR"((?<![\d,])(\d+),(\d+)(?!,?\d))"_s);
+        static const auto pairs = caselessPattern(pair.pattern() + uR"(\h+)"_s + pair.pattern());
         if (text.text.contains(pairs))
             text.text.replace(pair, uR"(\1/\2)"_s);
         joinCommandWords(text.text);
         eraseDashBullets(text);
-        bool isApart = false;
+        bool followsBlankLine = false;
         for (const QRegularExpressionMatch &match : line.globalMatch(text.text)) {
-            Span words = text.part(match);
+            Span words = text.capturedSpan(match);
             const bool isComment = words.text.contains(comment);
-            words.erase(comment);
-            words.erase(bullet);
+            words.blankOut(comment);
+            words.blankOut(bullet);
             words.text.replace(u'\f', u' ');
             if (words.text.trimmed().isEmpty()) {
-                isApart = true;
+                followsBlankLine = true;
             } else if (!words.text.contains(rule)) {
-                const TableLine split = splitLine(words);
-                m_lines.append({split, rownessOf(split), std::exchange(isApart, false), isComment,
+                const TableLine split = splitTableLine(words);
+                m_lines.append({split, rowConfidenceOf(split),
+                                std::exchange(followsBlankLine, false), isComment,
                                 headingOf(words)});
             } else if (!m_lines.isEmpty() && m_lines.back().heading
                        && words.text.contains(markdownRule)) {
@@ -313,16 +323,16 @@ private:
             const qsizetype indexes = line->heading->count(Heading::Kind::Index);
             const bool isAbove =
                 line + 1 == first && first != m_lines.end()
-                && ((line->heading->firstIndex <= 1 && !first->words.name.isEmpty())
-                    || (first->words.entries() > 0 && indexes >= first->words.entries()));
+                && ((line->heading->firstIndex <= 1 && !first->parsed.name.isEmpty())
+                    || (first->parsed.entryCount() > 0 && indexes >= first->parsed.entryCount()));
             const bool isBelow = line >= end && end != m_lines.begin();
             if (!line->heading->isCertain && !isAbove
-                && !(isBelow && line == end && (end - 1)->words.entries() > 0
-                     && !(end - 1)->words.name.isEmpty() && !line->words.source.text[0].isDigit()
-                     && indexes >= std::max<qsizetype>(first->words.entries(), 2)))
+                && !(isBelow && line == end && (end - 1)->parsed.entryCount() > 0
+                     && !(end - 1)->parsed.name.isEmpty() && !line->parsed.source.text[0].isDigit()
+                     && indexes >= std::max<qsizetype>(first->parsed.entryCount(), 2)))
                 line->heading.reset();
             else if ((isBelow || line + 1 == m_lines.end()) && !m_heading
-                     && !line->heading->hasServers())
+                     && !line->heading->hasServerColumns())
                 m_heading = line->heading;
         }
     }
@@ -332,15 +342,17 @@ private:
     {
         const auto rows = [this](bool isComment) {
             return std::ranges::count_if(m_lines, [isComment](const Line &line) {
-                return line.isComment == isComment && line.rowness != Rowness::No && !line.heading
-                       && line.words.entries() > (line.rowness == Rowness::Firm ? 0 : 1);
+                return line.isComment == isComment && line.confidence != RowConfidence::NotARow
+                       && !line.heading
+                       && line.parsed.entryCount()
+                              > (line.confidence == RowConfidence::Strong ? 0 : 1);
             });
         };
         if (rows(false) < std::clamp<qsizetype>(rows(true), 1, 2))
             return;
         m_lines.removeIf([this](const Line &line) {
-            if (line.isComment && !line.heading && line.rowness != Rowness::No)
-                m_table.comments << line.words.source;
+            if (line.isComment && !line.heading && line.confidence != RowConfidence::NotARow)
+                m_table.commentedOutRows << line.parsed.source;
             return line.isComment && !line.heading;
         });
     }
@@ -348,59 +360,62 @@ private:
     /// After the table of a question come its words, and answers with numbers.
     [[nodiscard]] bool endsTable(const Line &line) const
     {
-        return m_heading && m_heading->separator == u' ' && line.isApart && !m_found.isEmpty()
-               && m_heading->count(Heading::Kind::Value) > 0 && line.rowness == Rowness::No
-               && line.words.source.at > m_heading->lineAt && !mayBeLog(line.words);
+        return m_heading && m_heading->separator == u' ' && line.followsBlankLine
+               && !m_candidates.isEmpty() && m_heading->count(Heading::Kind::Value) > 0
+               && line.confidence == RowConfidence::NotARow
+               && line.parsed.source.at > m_heading->lineStartInText && !mayBeLog(line.parsed);
     }
 
     void useHeading(const Heading &heading)
     {
         m_heading = heading;
         for (const Heading::Column &column : heading.columns)
-            m_table.titles << column.cell;
+            m_table.headingCells << column.cell;
     }
 
     /// Reads a table with a column for each server. Returns the number of lines below its heading.
-    qsizetype readColumns(qsizetype first)
+    qsizetype readServerColumns(qsizetype first)
     {
         if (!m_lines[first].heading || m_heading)
             return 0;
         const Heading &heading = *m_lines[first].heading;
-        QList<TableLine> rows = serversOf(heading);
+        QList<TableLine> rows = emptyServerRows(heading);
         qsizetype last = first;
-        while (last + 1 < m_lines.size() && (last == first || !m_lines[last + 1].isApart)
-               && addToServers(m_lines[last + 1].words.source, heading, rows))
+        while (last + 1 < m_lines.size() && (last == first || !m_lines[last + 1].followsBlankLine)
+               && addLineToServerRows(m_lines[last + 1].parsed.source, heading, rows))
             ++last;
         for (const TableLine &row : std::as_const(rows))
-            if (last > first && !continuesRow(row))
-                m_found.append({row, Rowness::Firm});
+            if (last > first && !tryAppendToLastRow(row))
+                m_candidates.append({row, RowConfidence::Strong});
         return last - first;
     }
 
     /// Adds a line without a name to the row before it, if it belongs there.
-    bool continuesRow(const TableLine &line)
+    bool tryAppendToLastRow(const TableLine &line)
     {
-        static const auto opening = wordPattern(uR"([\[{])"_s);
-        static const auto closing = wordPattern(uR"([\]}])"_s);
-        static const auto text = wordPattern(uR"(\S)"_s);
-        if (m_found.isEmpty() || m_found.back().rowness == Rowness::No || line.hasHead()
-            || line.stray())
+        static const auto opening = caselessPattern(uR"([\[{])"_s);
+        static const auto closing = caselessPattern(uR"([\]}])"_s);
+        static const auto text = caselessPattern(uR"(\S)"_s);
+        if (m_candidates.isEmpty() || m_candidates.back().confidence == RowConfidence::NotARow
+            || line.hasNameOrRole() || line.firstStrayWord())
             return false;
-        TableLine &row = m_found.back().words;
-        const auto indexOf = [](const LogItem &item) {
-            return item.kind == LogItem::Kind::Record ? item.fields.value(1).text.toUInt() : 0;
+        TableLine &row = m_candidates.back().parsed;
+        const auto indexOf = [](const LogToken &item) {
+            return item.kind == LogToken::Kind::Record ? item.fields.value(1).text.toUInt() : 0;
         };
         // Within open brackets, lists of terms may be the logs of several servers.
-        const bool isOpen = m_openBrackets > 0 && isUsualName(row.name)
-                            && std::ranges::none_of(
-                                line.items, [](const LogItem &item) { return item.group >= 0; });
+        const bool isOpen = m_openBrackets > 0 && isTypicalServerName(row.name)
+                            && std::ranges::none_of(line.items, [](const LogToken &item) {
+                                   return item.openingBracketOffset >= 0;
+                               });
         const bool belongs =
             line.items.isEmpty()
-                ? row.hasHead() && line.source.text.indexOf(text) > row.source.text.indexOf(text)
+                ? row.hasNameOrRole()
+                      && line.source.text.indexOf(text) > row.source.text.indexOf(text)
             : row.items.isEmpty()
-                ? isUsualName(row.name) || (row.hasColon && line.hasColon)
+                ? isTypicalServerName(row.name) || (row.hasColon && line.hasColon)
                       || (row.name.isEmpty() && !meansCrashed(row.values.value(0).second.text)
-                          && row.hasHead())
+                          && row.hasNameOrRole())
                 : indexOf(row.items.back()) > 0
                       && indexOf(line.items.front()) == indexOf(row.items.back()) + 1;
         if (!belongs && !isOpen)
@@ -410,129 +425,135 @@ private:
             row.firstIndex = line.firstIndex;
         row.items += line.items;
         row.values += line.values;
-        row.labels += line.labels;
+        row.labelledValueSpans += line.labelledValueSpans;
         row.remarks += line.remarks;
-        if (row.hasHead() && !line.items.isEmpty())
-            m_found.back().rowness = Rowness::Firm;
+        if (row.hasNameOrRole() && !line.items.isEmpty())
+            m_candidates.back().confidence = RowConfidence::Strong;
         return true;
     }
 
-    void add(const TableLine &line, bool isApart)
+    void addCandidate(const TableLine &line, bool followsBlankLine)
     {
-        if (continuesRow(line))
+        if (tryAppendToLastRow(line))
             return;
         const QString &text = line.source.text;
         m_openBrackets = text.count(u'[') + text.count(u'{') - text.count(u']') - text.count(u'}');
-        m_found.append({line, rownessOf(line), isApart});
+        m_candidates.append({line, rowConfidenceOf(line), followsBlankLine});
     }
 
     /// The style of the lines that have entries.
-    struct Census {
+    struct RowStatistics {
         int named = 0;
-        int firm = 0; ///< of the named ones; a leader may have a name among rows that have none
+        int strong = 0; ///< of the named ones; a leader may have a name among rows that have none
         int unnamed = 0;
         bool haveColons = false;
         bool haveUsualNames = false;
         bool haveValues = false;
     };
 
-    [[nodiscard]] Census takeCensus() const
+    [[nodiscard]] RowStatistics collectRowStatistics() const
     {
-        Census all;
-        for (const Line &line : m_found) {
-            const TableLine &row = line.words;
-            if (line.rowness == Rowness::No || row.entries() == 0)
+        RowStatistics all;
+        for (const Line &line : m_candidates) {
+            const TableLine &row = line.parsed;
+            if (line.confidence == RowConfidence::NotARow || row.entryCount() == 0)
                 continue;
             if (!row.name.isEmpty() && !row.name.contains(u"leader", Qt::CaseInsensitive)) {
                 ++all.named;
-                all.firm += line.rowness == Rowness::Firm ? 1 : 0;
+                all.strong += line.confidence == RowConfidence::Strong ? 1 : 0;
             }
-            all.unnamed += row.hasHead() ? 0 : 1;
+            all.unnamed += row.hasNameOrRole() ? 0 : 1;
             all.haveColons = all.haveColons || row.hasColon;
-            all.haveUsualNames = all.haveUsualNames || isUsualName(row.name);
+            all.haveUsualNames = all.haveUsualNames || isTypicalServerName(row.name);
             all.haveValues = all.haveValues || !row.values.isEmpty();
         }
         return all;
     }
 
     /// True if a loose line is of the same kind as the other rows.
-    [[nodiscard]] bool fitsIn(qsizetype at, const Census &census) const
+    [[nodiscard]] bool matchesOtherRows(qsizetype at, const RowStatistics &statistics) const
     {
-        const TableLine &line = m_found[at].words;
+        const TableLine &line = m_candidates[at].parsed;
         if (line.name.isEmpty())
-            return census.firm == 0 && census.unnamed >= census.named
-                   && (!line.items.isEmpty() || census.haveValues);
-        if (line.stray())
-            return !census.haveUsualNames;
-        if (line.entries() > 0)
-            return census.named > census.unnamed && !census.haveColons
-                   && (census.firm == 0 || line.entries() > 1);
-        const bool follows = at > 0 && !m_found[at].isApart && isNamedRow(m_found[at - 1]);
+            return statistics.strong == 0 && statistics.unnamed >= statistics.named
+                   && (!line.items.isEmpty() || statistics.haveValues);
+        if (line.firstStrayWord())
+            return !statistics.haveUsualNames;
+        if (line.entryCount() > 0)
+            return statistics.named > statistics.unnamed && !statistics.haveColons
+                   && (statistics.strong == 0 || line.entryCount() > 1);
+        const bool follows =
+            at > 0 && !m_candidates[at].followsBlankLine && isNamedRow(m_candidates[at - 1]);
         const qsizetype beside = follows ? at - 1 : at + 1;
-        if (beside == m_found.size() || !isNamedRow(m_found[beside])
-            || (!follows && m_found[beside].isApart))
+        if (beside == m_candidates.size() || !isNamedRow(m_candidates[beside])
+            || (!follows && m_candidates[beside].followsBlankLine))
             return false;
-        const TableLine &other = m_found[beside].words;
+        const TableLine &other = m_candidates[beside].parsed;
         return other.hasColon == line.hasColon && !other.name.isEmpty()
-               && isUsualName(other.name) == isUsualName(line.name)
+               && isTypicalServerName(other.name) == isTypicalServerName(line.name)
                && other.name.front().isUpper() == line.name.front().isUpper();
     }
 
     /// True if a line only mentions a server: "S1 crashed" after the log of S1, or the title "Lab2".
     [[nodiscard]] bool isMention(const TableLine &line) const
     {
-        if (line.name.isEmpty() || line.entries() > (line.isWordy ? 1 : 0))
+        if (line.name.isEmpty() || line.entryCount() > (line.hasMultiWordHead ? 1 : 0))
             return false;
         const auto any = [&](const auto &holds) {
-            return std::ranges::any_of(m_found, [&](const Line &other) {
-                return &other.words != &line && other.rowness == Rowness::Firm
-                       && holds(other.words);
+            return std::ranges::any_of(m_candidates, [&](const Line &other) {
+                return &other.parsed != &line && other.confidence == RowConfidence::Strong
+                       && holds(other.parsed);
             });
         };
-        return any([&](const TableLine &row) { return row.name == line.name && row.entries() > 0; })
-               || ((line.stray()
+        return any([&](const TableLine &row) {
+                   return row.name == line.name && row.entryCount() > 0;
+               })
+               || ((line.firstStrayWord()
                     || (!line.hasColon && line.items.isEmpty() && line.values.isEmpty()))
-                   && any([](const TableLine &row) { return row.entries() > 0; })
-                   && line.entries() == 0 && !any([&](const TableLine &row) {
+                   && any([](const TableLine &row) { return row.entryCount() > 0; })
+                   && line.entryCount() == 0 && !any([&](const TableLine &row) {
                           return row.name.left(1) == line.name.left(1);
                       }));
     }
 
-    void sortOut()
+    void classifyCandidates()
     {
-        static const auto digit = wordPattern(uR"(\d)"_s);
+        static const auto digit = caselessPattern(uR"(\d)"_s);
         qsizetype inBlock = 0; // rows since the last other line
         bool hadBlock = false;
-        const Census census = takeCensus();
-        for (qsizetype i = 0; i < m_found.size() && m_table.rows.size() <= kMostRows; ++i) {
-            const auto &[line, rowness, isApart, isComment, heading] = m_found[i];
+        const RowStatistics statistics = collectRowStatistics();
+        for (qsizetype i = 0; i < m_candidates.size() && m_table.rows.size() <= kMostRows; ++i) {
+            const auto &[line, confidence, followsBlankLine, isComment, heading] = m_candidates[i];
             const bool isInRemark =
-                line.entries() == 0 && !line.remarks.isEmpty() && mayBeLog(line);
+                line.entryCount() == 0 && !line.remarks.isEmpty() && mayBeLog(line);
             const bool isRow =
                 !isInRemark
-                && (rowness == Rowness::Firm ? !isMention(line)
-                                             : rowness == Rowness::Loose && fitsIn(i, census));
-            const bool follows = inBlock > 0 && !isApart;
-            if (isApart || !isRow)
+                && (confidence == RowConfidence::Strong
+                        ? !isMention(line)
+                        : confidence == RowConfidence::Weak && matchesOtherRows(i, statistics));
+            const bool follows = inBlock > 0 && !followsBlankLine;
+            if (followsBlankLine || !isRow)
                 hadBlock = std::exchange(inBlock, 0) > 1 || hadBlock;
             if (isRow) {
                 m_table.rows << line;
-                m_table.doubt = m_table.doubt ? m_table.doubt : logInRemarks(line);
-                if (++inBlock == 2 && hadBlock && line.name.isEmpty() && !m_table.second)
-                    m_table.second = m_found[i - 1].words.source;
-            } else if (mayBeLog(line) || namesNewServer(line) || isLogButForItsName(line)
-                       || (rowness == Rowness::Loose && follows && line.entries() > 0
-                           && !line.stray())) {
-                m_table.doubt = m_table.doubt.value_or(line.source);
+                m_table.suspectedRow =
+                    m_table.suspectedRow ? m_table.suspectedRow : logInRemarks(line);
+                if (++inBlock == 2 && hadBlock && line.name.isEmpty() && !m_table.secondTableStart)
+                    m_table.secondTableStart = m_candidates[i - 1].parsed.source;
+            } else if (mayBeLog(line) || namesNewServer(line) || isLogWithSuspectName(line)
+                       || (confidence == RowConfidence::Weak && follows && line.entryCount() > 0
+                           && !line.firstStrayWord())) {
+                m_table.suspectedRow = m_table.suspectedRow.value_or(line.source);
             } else if (line.source.text.contains(digit)
                        && (!m_table.rows.isEmpty()
-                           || line.source.at >= m_table.titles.value(0).at)) {
-                m_table.skipped << line.source;
+                           || line.source.at >= m_table.headingCells.value(0).at)) {
+                m_table.skippedLinesWithDigits << line.source;
             }
-            const bool precedes =
-                i + 1 < m_found.size() && !m_found[i + 1].isApart && isNamedRow(m_found[i + 1]);
+            const bool precedes = i + 1 < m_candidates.size()
+                                  && !m_candidates[i + 1].followsBlankLine
+                                  && isNamedRow(m_candidates[i + 1]);
             if (!isRow && (follows || precedes) && line.hasColon && !line.items.isEmpty())
-                m_table.beside << line.source;
+                m_table.adjacentNamedNonRows << line.source;
         }
     }
 
@@ -540,18 +561,18 @@ private:
     [[nodiscard]] bool namesNewServer(const TableLine &line) const
     {
         static const auto named =
-            wordPattern(uR"(\b((?!q)\p{L}{1,8}\d+)\b(?:\W+\p{L}+){0,2}\W+\d+\W*$)"_s);
+            caselessPattern(uR"(\b((?!q)\p{L}{1,8}\d+)\b(?:\W+\p{L}+){0,2}\W+\d+\W*$)"_s);
         const QString name = named.match(line.source.text).captured(1);
-        return !name.isEmpty() && !isOtherNumbers(line) && line.values.isEmpty()
-               && std::ranges::none_of(m_found, [&](const Line &other) {
-                      return other.rowness == Rowness::Firm && other.words.name == name;
+        return !name.isEmpty() && !listsNonLogNumbers(line) && line.values.isEmpty()
+               && std::ranges::none_of(m_candidates, [&](const Line &other) {
+                      return other.confidence == RowConfidence::Strong && other.parsed.name == name;
                   });
     }
 
     static constexpr qsizetype kMostRows = 60;
 
-    QList<Line> m_lines; ///< without blank lines and rules
-    QList<Line> m_found; ///< after headings are applied, and continued rows are joined
+    QList<Line> m_lines;      ///< without blank lines and rules
+    QList<Line> m_candidates; ///< after headings are applied, and continued rows are joined
     std::optional<Heading> m_heading;
     qsizetype m_openBrackets = 0; ///< of the last row
     FoundTable m_table;
@@ -561,7 +582,7 @@ private:
 
 FoundTable findTable(const QString &text)
 {
-    const Span plain = plainCopy(text);
+    const Span plain = plainTextWithoutMarkup(text);
     const QList<TableLine> presets = presetRows(plain);
     return presets.isEmpty() ? TableFinder(plain).find() : FoundTable{presets};
 }

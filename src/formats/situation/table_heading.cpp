@@ -10,18 +10,18 @@ using namespace Qt::StringLiterals;
 using ColumnKind = Heading::Kind;
 
 /// As a separator: two spaces or more.
-constexpr QChar kWideSpace = u'\f';
+constexpr QChar kWideSpaceSeparator = u'\f';
 
 /// Returns the cells of a line, without their quotes and the space around them.
 QList<Span> cellsOf(const Span &line, QChar separator)
 {
-    static const auto word = wordPattern(uR"(\d+: [^\s\d]\S*|[^\s|]+)"_s);
-    static const auto words = wordPattern(uR"([^\s|]+(?: [^\s|]+)*)"_s);
-    static const auto content = wordPattern(uR"([^\s"](?:.*[^\s"])?|$)"_s);
+    static const auto word = caselessPattern(uR"(\d+: [^\s\d]\S*|[^\s|]+)"_s);
+    static const auto words = caselessPattern(uR"([^\s|]+(?: [^\s|]+)*)"_s);
+    static const auto content = caselessPattern(uR"([^\s"](?:.*[^\s"])?|$)"_s);
     QList<Span> cells;
-    if (separator == u' ' || separator == kWideSpace) {
+    if (separator == u' ' || separator == kWideSpaceSeparator) {
         for (const auto &match : (separator == u' ' ? word : words).globalMatch(line.text))
-            cells << line.part(match);
+            cells << line.capturedSpan(match);
         return cells;
     }
     bool isQuoted = false;
@@ -31,32 +31,32 @@ QList<Span> cellsOf(const Span &line, QChar separator)
             continue;
         }
         const Span cell{line.at + from, line.text.sliced(from, i - from)};
-        cells << cell.part(content.match(cell.text));
+        cells << cell.capturedSpan(content.match(cell.text));
         from = i + 1;
     }
     return cells;
 }
 
-std::optional<uint> indexIn(const QString &cell)
+std::optional<uint> indexInCell(const QString &cell)
 {
-    static const auto index =
-        wordPattern(uR"(^\[?(?:#|(?:(?:log ?)?index|idx|i|entry|slot)[ =]?)?(\d{1,6})[\],:]?$)"_s);
+    static const auto index = caselessPattern(
+        uR"(^\[?(?:#|(?:(?:log ?)?index|idx|i|entry|slot)[ =]?)?(\d{1,6})[\],:]?$)"_s);
     const QRegularExpressionMatch match = index.match(cell);
     return match.hasMatch() ? std::optional(match.captured(1).toUInt()) : std::nullopt;
 }
 
 ColumnKind kindOfColumn(const QString &cell)
 {
-    static const auto index = wordPattern(
+    static const auto index = caselessPattern(
         uR"(^(?!commit|last|next|match|prev)[\p{L}\s_/\\(]*?)"
         uR"((?:ind(?:ex|exes|ices)|idx|\bslots?|\bpos(?:ition)?|索引|下标)[\W\p{L}]{0,9}$|^[#i]:?$)"_s);
-    static const auto name = wordPattern(
+    static const auto name = caselessPattern(
         uR"(^(?:(?:server|node|peer|replica)s?(?:[ _]?(?:id|name))?|name|id|服务器|节点):?$)"_s);
-    static const auto log = wordPattern(uR"(^(?:logs?|entry|entries|terms|日志)(?:\W\D*)?$)"_s);
-    static const auto label = wordPattern(uR"(^[^\p{L}\d]*$)"_s);
-    if (indexIn(cell))
+    static const auto log = caselessPattern(uR"(^(?:logs?|entry|entries|terms|日志)(?:\W\D*)?$)"_s);
+    static const auto label = caselessPattern(uR"(^[^\p{L}\d]*$)"_s);
+    if (indexInCell(cell))
         return ColumnKind::Index;
-    if (valueNamed(cell) != RowValue::None)
+    if (valueKindNamed(cell) != RowValueKind::None)
         return ColumnKind::Value;
     if (cell.contains(index))
         return ColumnKind::IndexLabel;
@@ -65,41 +65,43 @@ ColumnKind kindOfColumn(const QString &cell)
     if (cell.contains(log))
         return ColumnKind::Log;
     if (cell.contains(label))
-        return ColumnKind::Label;
-    static const auto word = wordPattern(uR"(^\(?(?!t\d+$)\p{L})"_s);
-    const TableLine server = splitLine({0, cell + u':'});
-    return cell.contains(word) && server.items.isEmpty() && !server.isWordy
-                   && (isUsualName(server.name) || (server.name.isEmpty() && server.hasHead()))
+        return ColumnKind::Untitled;
+    static const auto word = caselessPattern(uR"(^\(?(?!t\d+$)\p{L})"_s);
+    const TableLine server = splitTableLine({0, cell + u':'});
+    return cell.contains(word) && server.items.isEmpty() && !server.hasMultiWordHead
+                   && (isTypicalServerName(server.name)
+                       || (server.name.isEmpty() && server.hasNameOrRole()))
                ? ColumnKind::Server
                : ColumnKind::Other;
 }
 
 /// Returns the heading of a table with a column for each server, or for the terms of one server.
-std::optional<Heading> withServersInColumns(Heading heading)
+std::optional<Heading> asTransposedHeading(Heading heading)
 {
-    static const auto command = wordPattern(u"^(?:commands?|cmd|data|type|value|notes?|op.*)$"_s);
+    static const auto command =
+        caselessPattern(u"^(?:commands?|cmd|data|type|value|notes?|op.*)$"_s);
     const bool hasIndexes = heading.count(ColumnKind::IndexLabel) == 1;
-    if (hasIndexes && !heading.hasServers())
+    if (hasIndexes && !heading.hasServerColumns())
         for (Heading::Column &column : heading.columns)
-            if (valueNamed(column.cell.text) == RowValue::Term
+            if (valueKindNamed(column.cell.text) == RowValueKind::Term
                 || (column.kind == ColumnKind::Other && heading.separator != u' '
                     && !column.cell.text.contains(command) && !column.cell.text.contains(u' ')
                     && heading.count(ColumnKind::Value) + heading.count(ColumnKind::Name) == 0))
                 column.kind = ColumnKind::Server;
     const bool fits =
-        hasIndexes ? heading.hasServers() && heading.count(ColumnKind::Name) == 0
+        hasIndexes ? heading.hasServerColumns() && heading.count(ColumnKind::Name) == 0
                    : heading.count(ColumnKind::Server) > 1 && heading.count(ColumnKind::Other) == 0;
     heading.isCertain = true;
     return fits ? std::optional(heading) : std::nullopt;
 }
 
-std::optional<Heading> headingWith(const Span &line, QChar separator)
+std::optional<Heading> headingWithSeparator(const Span &line, QChar separator)
 {
     Heading heading{separator.isSpace() && separator != u'\t' ? QChar(u' ') : separator};
     QList<uint> indexes;
     for (const Span &cell : cellsOf(line, separator)) {
         heading.columns.append({cell, kindOfColumn(cell.text)});
-        if (const auto index = indexIn(cell.text)) {
+        if (const auto index = indexInCell(cell.text)) {
             if (!indexes.isEmpty() && (*index != indexes.back() + 1 || line.text.count(u':') > 1))
                 return std::nullopt;
             indexes << *index;
@@ -110,10 +112,10 @@ std::optional<Heading> headingWith(const Span &line, QChar separator)
     if (heading.columns.size() < 2)
         return std::nullopt;
     if (indexes.isEmpty())
-        if (auto turned = withServersInColumns(heading))
+        if (auto turned = asTransposedHeading(heading))
             return turned;
     const auto first = std::ranges::find_if(
-        heading.columns, [](const auto &column) { return column.kind != ColumnKind::Label; });
+        heading.columns, [](const auto &column) { return column.kind != ColumnKind::Untitled; });
     const bool hasValues = heading.count(ColumnKind::Value) > 0;
     const bool hasLog = !indexes.isEmpty() || heading.count(ColumnKind::Log) > 0;
     const bool isAligned = heading.separator == u' ';
@@ -126,7 +128,8 @@ std::optional<Heading> headingWith(const Span &line, QChar separator)
     if (heading.firstIndex > 1 && index - first > 1 && (index - 1)->kind != ColumnKind::Value
         && (index - 1)->kind != ColumnKind::IndexLabel)
         return std::nullopt;
-    if (first == heading.columns.end() || heading.hasServers() || first->kind == ColumnKind::Other
+    if (first == heading.columns.end() || heading.hasServerColumns()
+        || first->kind == ColumnKind::Other
         || (first->kind == ColumnKind::Value && !indexes.isEmpty() && !heading.isCertain
             && (isAligned || first - heading.columns.begin() == (separator == u'|' ? 1 : 0))))
         return std::nullopt; // "alice 1 2" and "term 1 2" are logs
@@ -142,22 +145,22 @@ std::optional<Heading> headingWith(const Span &line, QChar separator)
 }
 
 /// Returns the entry of a cell such as "3 x = 1" or "3 (x=1)".
-std::optional<LogItem> entryWithCommand(const Span &cell)
+std::optional<LogToken> entryWithCommand(const Span &cell)
 {
     static const auto entry =
-        wordPattern(uR"(^t?(\d+)(?:\s*:\s*|\s*\((?!\d)|,?\s+(?=\p{L}))(.+?)\)?$)"_s);
-    static const auto breaks = wordPattern(uR"([\s,;\[\](){}|]+)"_s);
+        caselessPattern(uR"(^t?(\d+)(?:\s*:\s*|\s*\((?!\d)|,?\s+(?=\p{L}))(.+?)\)?$)"_s);
+    static const auto breaks = caselessPattern(uR"([\s,;\[\](){}|]+)"_s);
     const QRegularExpressionMatch match = entry.match(cell.text);
-    if (!match.hasMatch() || isStateWord(match.captured(2)))
+    if (!match.hasMatch() || isServerStateWord(match.captured(2)))
         return std::nullopt;
-    Span command = cell.part(match, 2);
+    Span command = cell.capturedSpan(match, 2);
     command.text.replace(breaks, u"_"_s);
-    return LogItem{LogItem::Kind::Command, {cell.part(match, 1), command}};
+    return LogToken{LogToken::Kind::Command, {cell.capturedSpan(match, 1), command}};
 }
 
-void addValues(TableLine &row, RowValue value, const Span &cell)
+void addValues(TableLine &row, RowValueKind value, const Span &cell)
 {
-    if (value == RowValue::State) {
+    if (value == RowValueKind::State) {
         for (const Span &word : cellsOf(cell, u' '))
             if (word.text != u"-")
                 row.values.append({value, word});
@@ -168,7 +171,7 @@ void addValues(TableLine &row, RowValue value, const Span &cell)
 
 /// Returns the columns of a row that is aligned by spaces. Only their order is known, since the
 /// width of a letter is not: the log has the cells that the other columns leave.
-QList<Heading::Column> columnsFor(const QList<Span> &cells, const Heading &heading)
+QList<Heading::Column> columnsOfAlignedRow(const QList<Span> &cells, const Heading &heading)
 {
     QList<Heading::Column> before{{{}, ColumnKind::Name}};
     QList<Heading::Column> after;
@@ -179,8 +182,8 @@ QList<Heading::Column> columnsFor(const QList<Span> &cells, const Heading &headi
         if (column.kind == ColumnKind::Value || column.kind == ColumnKind::Other)
             (isAfterLog ? after : before) << column;
     }
-    if (isStateWord(cells.value(1).text)
-        && valueNamed(before.value(1).cell.text) != RowValue::State)
+    if (isServerStateWord(cells.value(1).text)
+        && valueKindNamed(before.value(1).cell.text) != RowValueKind::State)
         before.insert(1, {{0, u"state"_s}, ColumnKind::Value});
     const qsizetype entries = std::max<qsizetype>(0, cells.size() - before.size() - after.size());
     return before + QList<Heading::Column>(entries, {{}, ColumnKind::Index}) + after;
@@ -190,7 +193,7 @@ QList<Heading::Column> columnsFor(const QList<Span> &cells, const Heading &headi
 qsizetype columnAbove(const Span &piece, const Span &line, const Heading &heading)
 {
     const auto found = std::ranges::find_if(heading.columns, [&](const Heading::Column &column) {
-        const qsizetype shift = line.at - heading.lineAt;
+        const qsizetype shift = line.at - heading.lineStartInText;
         return piece.at < column.cell.end() + shift && column.cell.at + shift < piece.end();
     });
     return found == heading.columns.end() ? -1 : found - heading.columns.begin();
@@ -199,17 +202,17 @@ qsizetype columnAbove(const Span &piece, const Span &line, const Heading &headin
 /// Adds the gaps of a row, if each of its entries stands below an index.
 void addGaps(TableLine &row, const Heading &heading)
 {
-    QList<LogItem> items;
+    QList<LogToken> items;
     qsizetype next = std::ranges::find(heading.columns, ColumnKind::Index, &Heading::Column::kind)
                      - heading.columns.begin();
     qsizetype end = std::max(row.head.end(), row.source.at);
-    for (const LogItem &item : std::as_const(row.items)) {
+    for (const LogToken &item : std::as_const(row.items)) {
         const qsizetype column = columnAbove(item.fields.front(), row.source, heading);
         if (column < next
             || (column > next
                 && !row.source.text.mid(end - row.source.at, item.at() - end).contains(u"   ")))
             return;
-        items += QList<LogItem>(column - next, {LogItem::Kind::Gap, {{item.at()}}}) << item;
+        items += QList<LogToken>(column - next, {LogToken::Kind::Gap, {{item.at()}}}) << item;
         next = column + 1;
         end = item.fields.back().end();
     }
@@ -223,27 +226,28 @@ qsizetype Heading::count(Kind kind) const
     return std::ranges::count(columns, kind, &Column::kind);
 }
 
-bool Heading::hasNumbers() const
+bool Heading::hasNonLogColumns() const
 {
     return std::ranges::any_of(columns, [](const Column &column) {
         return column.kind == Kind::Other
-               || (column.kind == Kind::Value && valueNamed(column.cell.text) != RowValue::State);
+               || (column.kind == Kind::Value
+                   && valueKindNamed(column.cell.text) != RowValueKind::State);
     });
 }
 
 std::optional<Heading> headingOf(Span line)
 {
-    static const auto brackets = wordPattern(uR"([\[\]]|:(?=\d)|\s\(\D*\)\s*$)"_s);
+    static const auto brackets = caselessPattern(uR"([\[\]]|:(?=\d)|\s\(\D*\)\s*$)"_s);
     const Span label = indexRemarkOf(line);
-    line.erase(label);
+    line.blankOut(label);
     if (!line.text.contains(u'|'))
-        line.erase(remarkOf(line));
-    line.erase(brackets);
+        line.blankOut(trailingRemarkOf(line));
+    line.blankOut(brackets);
     for (const QChar separator :
-         {QChar(u'|'), QChar(u'\t'), QChar(u','), QChar(u';'), kWideSpace, QChar(u' ')})
-        if (auto heading = headingWith(line, separator)) {
+         {QChar(u'|'), QChar(u'\t'), QChar(u','), QChar(u';'), kWideSpaceSeparator, QChar(u' ')})
+        if (auto heading = headingWithSeparator(line, separator)) {
             heading->isCertain = heading->isCertain || !label.text.isEmpty();
-            heading->lineAt = line.at;
+            heading->lineStartInText = line.at;
             return heading;
         }
     return std::nullopt;
@@ -252,16 +256,18 @@ std::optional<Heading> headingOf(Span line)
 TableLine splitRow(const Span &line, const Heading &heading)
 {
     const bool isAligned = heading.separator == u' ';
-    if (isAligned ? !heading.hasNumbers() : !line.text.contains(heading.separator)) {
-        TableLine row = splitLine(line);
+    if (isAligned ? !heading.hasNonLogColumns() : !line.text.contains(heading.separator)) {
+        TableLine row = splitTableLine(line);
         if (isAligned)
             addGaps(row, heading);
         row.firstIndex = heading.firstIndex;
         return row;
     }
     const bool isWide = line.text.trimmed().contains(u"  ");
-    const QList<Span> cells = cellsOf(line, isAligned && isWide ? kWideSpace : heading.separator);
-    const QList<Heading::Column> columns = isAligned ? columnsFor(cells, heading) : heading.columns;
+    const QList<Span> cells =
+        cellsOf(line, isAligned && isWide ? kWideSpaceSeparator : heading.separator);
+    const QList<Heading::Column> columns =
+        isAligned ? columnsOfAlignedRow(cells, heading) : heading.columns;
     Span rest{line.at, QString(line.text.size() + 1, u'\f')};
     TableLine taken{line};
     bool hasName = false;
@@ -270,11 +276,11 @@ TableLine splitRow(const Span &line, const Heading &heading)
         const auto [title, kind] = columns.value(i, {{}, ColumnKind::Log});
         const auto entry = kind == ColumnKind::Index ? entryWithCommand(cell) : std::nullopt;
         if (kind == ColumnKind::Value) {
-            addValues(taken, valueNamed(title.text), cell);
+            addValues(taken, valueKindNamed(title.text), cell);
         } else if (kind == ColumnKind::Other && !cell.text.isEmpty()) {
             taken.remarks << cell;
         } else if (entry || (kind == ColumnKind::Index && cell.text.isEmpty())) {
-            taken.items << entry.value_or(LogItem{LogItem::Kind::Gap, {cell}});
+            taken.items << entry.value_or(LogToken{LogToken::Kind::Gap, {cell}});
         } else if (!cell.text.isEmpty()) {
             const bool isName = !std::exchange(hasName, true) && kind != ColumnKind::Index
                                 && (kind != ColumnKind::Log || i < 2) && !cell.text.contains(u':')
@@ -283,31 +289,32 @@ TableLine splitRow(const Span &line, const Heading &heading)
             rest.text.replace(cell.at - line.at, text.size(), text);
         }
     }
-    TableLine row = splitLine(rest);
+    TableLine row = splitTableLine(rest);
     row.source = line;
     row.items += taken.items;
     row.values += taken.values;
     row.remarks += taken.remarks;
     row.firstIndex = heading.firstIndex;
-    std::ranges::sort(row.items, {}, &LogItem::at);
+    std::ranges::sort(row.items, {}, &LogToken::at);
     return row;
 }
 
-QList<TableLine> serversOf(const Heading &heading)
+QList<TableLine> emptyServerRows(const Heading &heading)
 {
     QList<TableLine> rows;
     for (const auto &[cell, kind] : heading.columns)
         if (kind == ColumnKind::Server)
-            rows << splitLine({cell.at, cell.text + u':'});
+            rows << splitTableLine({cell.at, cell.text + u':'});
     return rows;
 }
 
-bool addToServers(const Span &line, const Heading &heading, QList<TableLine> &rows)
+bool addLineToServerRows(const Span &line, const Heading &heading, QList<TableLine> &rows)
 {
     QList<Span> cells = cellsOf(line, heading.separator);
     Span label; // the index, or the name of a value
     if (heading.separator == u' ' && !cells.isEmpty()
-        && cells.front().end() - line.at <= heading.columns.front().cell.at - heading.lineAt)
+        && cells.front().end() - line.at
+               <= heading.columns.front().cell.at - heading.lineStartInText)
         label = cells.takeFirst();
     if (heading.separator == u' ' && cells.size() != heading.columns.size()) {
         for (const Span &cell : std::exchange(cells, QList<Span>(heading.columns.size()))) {
@@ -320,12 +327,12 @@ bool addToServers(const Span &line, const Heading &heading, QList<TableLine> &ro
     for (qsizetype i = 0; i < std::min(cells.size(), heading.columns.size()); ++i)
         if (label.text.isEmpty() && heading.columns[i].kind < ColumnKind::Index)
             label = cells[i];
-    const RowValue value = valueNamed(label.text);
-    const std::optional<uint> index = indexIn(label.text);
+    const RowValueKind value = valueKindNamed(label.text);
+    const std::optional<uint> index = indexInCell(label.text);
     const auto length = static_cast<uint>(rows.front().items.size());
-    if (value == RowValue::None
+    if (value == RowValueKind::None
         && (label.text.isEmpty()
-                ? splitLine(line).hasHead()
+                ? splitTableLine(line).hasNameOrRole()
                 : !index || (length > 0 && index != rows.front().firstIndex + length)))
         return false;
     auto row = rows.begin();
@@ -333,14 +340,14 @@ bool addToServers(const Span &line, const Heading &heading, QList<TableLine> &ro
         if (heading.columns[i].kind != ColumnKind::Server)
             continue;
         const Span cell = cells.value(i);
-        const QList<LogItem> items = splitLine(cell).items;
-        if (value != RowValue::None)
+        const QList<LogToken> items = splitTableLine(cell).items;
+        if (value != RowValueKind::None)
             addValues(*row, value, cell);
         else if (cell.text.isEmpty())
-            row->items << LogItem{LogItem::Kind::Gap, {cell}};
+            row->items << LogToken{LogToken::Kind::Gap, {cell}};
         else
             row->items << entryWithCommand(cell).value_or(
-                items.size() == 1 ? items.front() : LogItem{LogItem::Kind::Word, {cell}});
+                items.size() == 1 ? items.front() : LogToken{LogToken::Kind::Word, {cell}});
         if (index && length == 0)
             row->firstIndex = *index;
         ++row;

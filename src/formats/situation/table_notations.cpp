@@ -14,10 +14,10 @@ using namespace Qt::StringLiterals;
 using Rows = QList<TableLine>;
 
 /// Rows whose items are taken apart or together in one way.
-struct Shape {
+struct RowsVariant {
     Rows rows;
-    QString words; ///< that tell it from the others
-    int cost = 0;  ///< the lower, the likelier
+    QString description; ///< that tell it from the others
+    int cost = 0;        ///< the lower, the likelier
 };
 
 /// Tries each shape of the rows with each order of fields.
@@ -25,57 +25,58 @@ class Notations {
     Q_DECLARE_TR_FUNCTIONS(Notations)
 
 public:
-    Attempt bestOf(const Rows &rows, bool hasHeading)
+    TableParseAttempt bestOf(const Rows &rows, bool hasHeading)
     {
-        tryEntries({rows, tr("every number is a term")}, hasHeading);
+        tryEntryGroupings({rows, tr("every number is a term")}, hasHeading);
         if (!hasHeading) {
             tryFirstRowAsIndexes(rows);
             tryFirstNumberAsName(rows);
         }
         if (m_fits.isEmpty())
-            return readRows(rows, {}).misfit ? readRows(rows, {}) : unclear(rows);
-        std::ranges::stable_sort(m_fits, {}, &Fit::cost);
-        Fit best = m_fits.takeFirst();
-        const auto other = std::ranges::find_if(m_fits, [&](const Fit &fit) {
-            return termsOf(fit) != termsOf(best) && !fit.isFlawed
-                   && (fit.cost <= best.cost + kNear || best.isFlawed);
+            return readRows(rows, {}).error ? readRows(rows, {}) : ambiguousBracketsResult(rows);
+        std::ranges::stable_sort(m_fits, {}, &FittingReading::cost);
+        FittingReading best = m_fits.takeFirst();
+        const auto alternative = std::ranges::find_if(m_fits, [&](const FittingReading &fit) {
+            return termsOf(fit) != termsOf(best) && !fit.hasImpossibleTerms
+                   && (fit.cost <= best.cost + kAlternativeCostMargin || best.hasImpossibleTerms);
         });
-        if (other != m_fits.end())
-            best.attempt.reading.other = {other->attempt.reading.situation, best.words,
-                                          other->words};
+        if (alternative != m_fits.end())
+            best.attempt.reading.alternative = {alternative->attempt.reading.situation,
+                                                best.description, alternative->description};
         return best.attempt;
     }
 
 private:
-    using Kind = LogItem::Kind;
+    using Kind = LogToken::Kind;
 
     /// A reading that is consistent with all rows.
-    struct Fit {
-        Attempt attempt;
-        QString words;
+    struct FittingReading {
+        TableParseAttempt attempt;
+        QString description;
         int cost = 0;
-        bool isFlawed = false; ///< its terms fall
+        bool hasImpossibleTerms = false; ///< its terms fall
     };
 
     // Costs. An index that counts from 1 is the best evidence of a notation.
-    static constexpr int kIndexFromOne = -10;
-    static constexpr int kLaterIndex = -5;
-    static constexpr int kLikelier = -2;
-    static constexpr int kLessLikely = 4;
-    static constexpr int kNear = 10; ///< a second reading within this distance is offered
-    static constexpr int kUnlikely = 30;
+    static constexpr int kCostIndexFromOne = -10;
+    static constexpr int kCostIndexFromLater = -5;
+    static constexpr int kCostLikelier = -2;
+    static constexpr int kCostLessLikely = 4;
+    static constexpr int kAlternativeCostMargin =
+        10; ///< a second reading within this distance is offered
+    static constexpr int kCostUnlikely = 30;
     static constexpr qsizetype kMostFields = 4;
 
-    static Attempt unclear(const Rows &rows)
+    static TableParseAttempt ambiguousBracketsResult(const Rows &rows)
     {
         return {{},
                 {},
                 1,
-                Misfit{rows.front().source, tr("the brackets may hold entries or logs. "
-                                               "Write a line of terms for each server.")}};
+                TableError{rows.front().source, tr("the brackets may hold entries or logs. "
+                                                   "Write a line of terms for each server.")}};
     }
 
-    static std::vector<std::vector<std::uint32_t>> termsOf(const Fit &fit)
+    static std::vector<std::vector<std::uint32_t>> termsOf(const FittingReading &fit)
     {
         std::vector<std::vector<std::uint32_t>> all;
         for (const Row &row : fit.attempt.reading.situation.rows) {
@@ -95,7 +96,7 @@ private:
     /// "1 2 3 4" above logs without names, or "Host,1,2,3" above S1 and S2.
     void tryFirstRowAsIndexes(Rows rows)
     {
-        static const auto cells = wordPattern(u"[,;|\\t]"_s);
+        static const auto cells = caselessPattern(u"[,;|\\t]"_s);
         const TableLine first = rows.takeFirst();
         bool isShared = false;
         for (qsizetype i = 0; i < first.items.size(); ++i)
@@ -107,15 +108,15 @@ private:
             row.firstIndex = firstNumberOf(first);
             isShared = isShared || firstNumberOf(row, 2) == firstNumberOf(first, 2);
         }
-        const bool hasTitle = !first.name.isEmpty() && !isUsualName(first.name)
-                              && std::ranges::all_of(rows, isUsualName, &TableLine::name);
+        const bool hasTitle = !first.name.isEmpty() && !isTypicalServerName(first.name)
+                              && std::ranges::all_of(rows, isTypicalServerName, &TableLine::name);
         const bool isLikely = hasTitle ? !first.hasColon && first.source.text.contains(cells)
                                        : first.items.size() > 3 && !isShared;
-        if ((hasTitle || !first.hasHead()) && first.values.isEmpty() && first.items.size() > 2
+        if ((hasTitle || !first.hasNameOrRole()) && first.values.isEmpty() && first.items.size() > 2
             && rows.size() > 1)
-            tryEntries(
-                {rows, tr("the first line has the indexes"), isLikely ? kLikelier : kLessLikely},
-                true);
+            tryEntryGroupings({rows, tr("the first line has the indexes"),
+                               isLikely ? kCostLikelier : kCostLessLikely},
+                              true);
     }
 
     /// "1 | 1 1 2" and "Follower 2  1 1".
@@ -125,71 +126,72 @@ private:
         bool haveRoles = true;
         for (TableLine &row : rows) {
             if (!row.name.isEmpty() || row.hasColon
-                || (row.hasHead() && meansLeader(row.values.value(0).second.text)))
+                || (row.hasNameOrRole() && meansLeader(row.values.value(0).second.text)))
                 continue;
             numbers << firstNumberOf(row);
             if (numbers.front() > 2 || numbers.back() != numbers.front() + numbers.size() - 1)
                 return;
-            haveRoles = haveRoles && row.hasHead();
+            haveRoles = haveRoles && row.hasNameOrRole();
             row.head = row.items.takeFirst().fields.front();
             row.name = serverNameOf(row.head.text);
         }
-        const bool isFlawed = m_fits.isEmpty() || m_fits.front().isFlawed;
-        if (numbers.size() > 1 && (haveRoles || isFlawed))
-            tryEntries({rows, tr("the first number is the server"),
-                        haveRoles || numbers.size() > 2 ? kLikelier : kLessLikely},
-                       true);
+        const bool hasImpossibleTerms = m_fits.isEmpty() || m_fits.front().hasImpossibleTerms;
+        if (numbers.size() > 1 && (haveRoles || hasImpossibleTerms))
+            tryEntryGroupings({rows, tr("the first number is the server"),
+                               haveRoles || numbers.size() > 2 ? kCostLikelier : kCostLessLikely},
+                              true);
     }
 
-    void tryEntries(const Shape &shape, bool hasHeading)
+    void tryEntryGroupings(const RowsVariant &variant, bool hasHeading)
     {
-        static const auto nested = wordPattern(uR"([\[{]\s*[\[({].*[\])}]\s*[\]}])"_s);
-        Shape tuples = shape;
+        static const auto nested = caselessPattern(uR"([\[{]\s*[\[({].*[\])}]\s*[\]}])"_s);
+        RowsVariant tuples = variant;
         QList<qsizetype> sizes;
         bool hasSeveral = false;
         bool hasWords = false;
         for (TableLine &row : tuples.rows) {
             row.items = tuplesOf(row.items);
             qsizetype count = row.source.text.contains(nested) ? 1 : 0;
-            for (const LogItem &item : std::as_const(row.items)) {
+            for (const LogToken &item : std::as_const(row.items)) {
                 if (item.isEntry())
                     sizes << (item.kind == Kind::Tuple ? item.fields.size() : 1);
                 count += item.kind == Kind::Tuple ? 1 : 0;
             }
             hasSeveral = hasSeveral || count > 1;
         }
-        for (const TableLine &row : shape.rows)
-            hasWords = hasWords || std::ranges::any_of(row.items, [](const LogItem &item) {
+        for (const TableLine &row : variant.rows)
+            hasWords = hasWords || std::ranges::any_of(row.items, [](const LogToken &item) {
                            return item.kind == Kind::Word && item.bracket != u'[';
                        });
         const bool isUniform = !sizes.isEmpty() && sizes.count(sizes.front()) == sizes.size();
         const bool areTuples = !sizes.isEmpty() && !sizes.contains(1);
         const qsizetype before = m_fits.size();
-        tryFields(shape);
+        tryAllFieldOrders(variant);
         if (hasSeveral && m_fits.size() > before) { // but [1 1] [2 2] may be one log
-            m_fits.back().cost += isUniform ? kLessLikely : 0;
-            if (m_fits.back().isFlawed && (isUniform || shape.rows.size() == 1))
+            m_fits.back().cost += isUniform ? kCostLessLikely : 0;
+            if (m_fits.back().hasImpossibleTerms && (isUniform || variant.rows.size() == 1))
                 m_fits.removeLast();
         }
-        const bool isFlat = !readRows(shape.rows, {}).misfit;
-        tuples.cost += hasSeveral ? 0 : kUnlikely;
+        const bool isFlat = !readRows(variant.rows, {}).error;
+        tuples.cost += hasSeveral ? 0 : kCostUnlikely;
         if (areTuples && (isUniform || !isFlat)
             && (hasSeveral || isFlat || (hasWords && sizes.front() == 2)))
-            tryFields(tuples);
+            tryAllFieldOrders(tuples);
         if (!hasHeading)
-            tryDigits(shape);
+            tryDigitsAsTerms(variant);
     }
 
     /// Joins the items within each pair of brackets.
-    static QList<LogItem> tuplesOf(const QList<LogItem> &items)
+    static QList<LogToken> tuplesOf(const QList<LogToken> &items)
     {
-        QList<LogItem> joined;
-        for (const LogItem &item : items) {
-            if (joined.isEmpty() || item.group < 0 || joined.back().group != item.group) {
+        QList<LogToken> joined;
+        for (const LogToken &item : items) {
+            if (joined.isEmpty() || item.openingBracketOffset < 0
+                || joined.back().openingBracketOffset != item.openingBracketOffset) {
                 joined << item;
                 continue;
             }
-            LogItem &tuple = joined.back();
+            LogToken &tuple = joined.back();
             const bool isList = tuple.kind == Kind::Pair || tuple.kind == Kind::Command;
             if (isList || item.kind == Kind::Pair || item.kind == Kind::Command)
                 return items;
@@ -200,45 +202,47 @@ private:
     }
 
     /// "S1: 1124".
-    void tryDigits(Shape shape)
+    void tryDigitsAsTerms(RowsVariant variant)
     {
         qsizetype longest = 0;
-        for (TableLine &row : shape.rows) {
-            if (row.entries() == 0)
+        for (TableLine &row : variant.rows) {
+            if (row.entryCount() == 0)
                 continue;
-            const LogItem all = row.items.takeFirst();
+            const LogToken all = row.items.takeFirst();
             const Span &digits = all.fields.front();
-            if (!row.items.isEmpty() || all.kind != Kind::Term || all.group >= 0)
+            if (!row.items.isEmpty() || all.kind != Kind::Term || all.openingBracketOffset >= 0)
                 return;
             for (qsizetype i = 0; i < digits.text.size(); ++i)
-                row.items << LogItem{Kind::Term, {{digits.at + i, digits.text[i]}}};
+                row.items << LogToken{Kind::Term, {{digits.at + i, digits.text[i]}}};
             longest = std::max(longest, digits.text.size());
         }
         if (longest > 1 && longest < std::numeric_limits<quint64>::digits10)
-            tryFields({shape.rows, tr("every digit is a term"),
-                       shape.cost + (longest > 2 ? kLikelier : kLessLikely)});
+            tryAllFieldOrders({variant.rows, tr("every digit is a term"),
+                               variant.cost + (longest > 2 ? kCostLikelier : kCostLessLikely)});
     }
 
-    void tryFields(const Shape &shape)
+    void tryAllFieldOrders(const RowsVariant &variant)
     {
-        LogItem widest{Kind::Term, {{}}};
-        for (const TableLine &row : shape.rows)
-            for (const LogItem &item : row.items)
+        LogToken widest{Kind::Term, {{}}};
+        for (const TableLine &row : variant.rows)
+            for (const LogToken &item : row.items)
                 if (item.kind != Kind::Record && item.fields.size() > widest.fields.size())
                     widest = item;
         const qsizetype fields = std::min(widest.fields.size(), kMostFields);
         for (qsizetype term = 0; term < fields; ++term)
             for (qsizetype index = 0; index < fields; ++index)
-                tryOrder(shape, widest, index == term ? FieldOrder{term} : FieldOrder{term, index});
+                tryFieldOrder(variant, widest,
+                              index == term ? EntryFieldOrder{term} : EntryFieldOrder{term, index});
     }
 
-    void tryOrder(const Shape &shape, const LogItem &example, const FieldOrder &order)
+    void tryFieldOrder(const RowsVariant &variant, const LogToken &example,
+                       const EntryFieldOrder &order)
     {
-        Fit fit{readRows(shape.rows, order), shape.words, shape.cost};
-        if (fit.attempt.misfit)
+        FittingReading fit{readRows(variant.rows, order), variant.description, variant.cost};
+        if (fit.attempt.error)
             return;
         const Situation &logs = fit.attempt.reading.situation;
-        fit.isFlawed = termFlawOf(logs).has_value();
+        fit.hasImpossibleTerms = termFlawOf(logs).has_value();
         if (example.fields.size() > 1) {
             const std::optional<int> cost = costOf(fit, example, order);
             if (!cost)
@@ -249,15 +253,15 @@ private:
                            : i == order.index ? tr("index")
                                               : tr("command"));
             fields.removeDuplicates();
-            fit.words = tr("an entry is (%1)").arg(fields.join(u", "));
+            fit.description = tr("an entry is (%1)").arg(fields.join(u", "));
             fit.cost += *cost;
         }
         m_fits << fit;
     }
 
     /// Returns how unlikely an order of fields is; nothing if people do not write it.
-    static std::optional<int> costOf(const Fit &fit, const LogItem &example,
-                                     const FieldOrder &order)
+    static std::optional<int> costOf(const FittingReading &fit, const LogToken &example,
+                                     const EntryFieldOrder &order)
     {
         const Situation &logs = fit.attempt.reading.situation;
         std::uint32_t highest = 0;
@@ -273,29 +277,30 @@ private:
         const auto shown = static_cast<qsizetype>(logs.longest()) - (first > 1 ? first - 1 : 0);
         if (order.index && hasHoles)
             return first == 1 && shown > 3 && !hasCommand && example.kind != Kind::Command
-                       ? std::optional(kLikelier)
+                       ? std::optional(kCostLikelier)
                        : std::nullopt;
         if (order.index && first <= 1)
-            return kIndexFromOne + (first == 0 ? 1 : 0);
+            return kCostIndexFromOne + (first == 0 ? 1 : 0);
         if (order.index)
-            return shown > 1 ? std::optional(hasCommand ? kLessLikely : kLaterIndex) : std::nullopt;
+            return shown > 1 ? std::optional(hasCommand ? kCostLessLikely : kCostIndexFromLater)
+                             : std::nullopt;
         if ((example.kind == Kind::Command && order.term > 0)
             || (example.kind == Kind::Tuple && example.bracket == u'[' && logs.rows.size() == 1))
             return std::nullopt;
         // Of two numbers, the term is the one that never falls, or else the shorter one.
-        return (fit.isFlawed && example.kind == Kind::Tuple ? kLessLikely : 0)
+        return (fit.hasImpossibleTerms && example.kind == Kind::Tuple ? kCostLessLikely : 0)
                + (order.term > 0 ? 1 : 0)
-               + (highest > 99                                 ? kUnlikely
-                  : highest > 9 && example.kind == Kind::Tuple ? kLessLikely
+               + (highest > 99                                 ? kCostUnlikely
+                  : highest > 9 && example.kind == Kind::Tuple ? kCostLessLikely
                                                                : 0);
     }
 
-    QList<Fit> m_fits;
+    QList<FittingReading> m_fits;
 };
 
 } // namespace
 
-Attempt bestReadingOf(const QList<TableLine> &rows, bool hasHeading)
+TableParseAttempt bestReadingOf(const QList<TableLine> &rows, bool hasHeading)
 {
     return Notations().bestOf(rows, hasHeading);
 }

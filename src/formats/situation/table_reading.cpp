@@ -19,42 +19,43 @@ class RowReader {
     Q_DECLARE_TR_FUNCTIONS(RowReader)
 
 public:
-    RowReader(const QList<TableLine> &rows, const FieldOrder &order) : m_rows(rows), m_order(order)
+    RowReader(const QList<TableLine> &rows, const EntryFieldOrder &order)
+        : m_rows(rows), m_order(order)
     {
     }
 
-    Attempt read()
+    TableParseAttempt read()
     {
         for (const auto step : {&RowReader::readName, &RowReader::readLog, &RowReader::readValues})
             for (const NodeId id : idsOf(NodeSet::first(static_cast<std::size_t>(m_rows.size()))))
-                if (m_result.misfit = (this->*step)(id); m_result.misfit)
+                if (m_result.error = (this->*step)(id); m_result.error)
                     return std::move(m_result);
-        m_result.misfit = addEarlierEntries();
+        m_result.error = addEarlierEntries();
         return std::move(m_result);
     }
 
 private:
-    using Kind = LogItem::Kind;
-    using Role = ReadWord::Role;
+    using Kind = LogToken::Kind;
+    using Role = ClassifiedWord::Role;
     static constexpr uint kHighestIndex = 10'000;
 
     [[nodiscard]] Situation &logs() { return m_result.reading.situation; }
 
-    void note(const QString &text) { m_result.reading.addAlteration(text, false); }
+    void addNote(const QString &text) { m_result.reading.addAlterationMessage(text, false); }
 
-    void mark(const Span &word, Role role)
+    void classifyWord(const Span &word, Role role)
     {
         m_result.words.append({word.at, word.text.size(), role});
     }
 
-    static Misfit misfit(const Span &word, const QString &why)
+    static TableError errorAtWord(const Span &word, const QString &why)
     {
-        return {word, why.arg(quotable(word.text))};
+        return {word, why.arg(shortenedForMessage(word.text))};
     }
 
-    std::optional<Misfit> readName(NodeId id)
+    std::optional<TableError> readName(NodeId id)
     {
-        static const auto reserved = wordPattern(u"^(?:all|none|not)$"_s);
+        static const auto reserved = caselessPattern(u"^(?:all|none|not)$"_s);
         const auto isTaken = [this](const QString &name) {
             return logs().names().find(name.toStdString())
                    || std::ranges::count(m_rows, name, &TableLine::name) > 0;
@@ -69,27 +70,28 @@ private:
             if (!isTaken(u'S' + QString::number(number)))
                 name = u'S' + QString::number(number);
         if (name.size() > kLongestName || name.contains(reserved) || name.contains(u' '))
-            return Misfit{
-                row.head,
-                tr("“%1” cannot be the name of a server. Use one such as S1.").arg(quotable(name))};
+            return TableError{row.head,
+                              tr("“%1” cannot be the name of a server. Use one such as S1.")
+                                  .arg(shortenedForMessage(name))};
         if (logs().names().find(name.toStdString()))
-            return Misfit{row.head, tr("%1 has a line already. Keep one table, with one line for "
-                                       "each server.")
-                                        .arg(name)};
+            return TableError{row.head,
+                              tr("%1 has a line already. Keep one table, with one line for "
+                                 "each server.")
+                                  .arg(name)};
         logs().rows.push_back({name.toStdString()});
         if (!row.name.isEmpty())
-            mark(row.head, Role::Name);
+            classifyWord(row.head, Role::Name);
         return std::nullopt;
     }
 
-    std::optional<Misfit> readLog(NodeId id)
+    std::optional<TableError> readLog(NodeId id)
     {
         const TableLine &row = m_rows[id.value];
         Cells &log = logs()[id].log;
         std::optional<uint> start;
         uint placeholders = 0;
         uint next = row.firstIndex;
-        for (const LogItem &item : row.items) {
+        for (const LogToken &item : row.items) {
             if (item.kind == Kind::Gap) {
                 ++next;
                 continue;
@@ -97,60 +99,60 @@ private:
             Cell cell;
             uint index = next;
             if (auto problem = readEntry(item, cell, index))
-                return commandMisfit(row, item).value_or(*problem);
+                return commandErrorFor(row, item).value_or(*problem);
             if (index > kHighestIndex || (start && index < next))
-                return misfit(item.fields.back(), tr("the indexes do not count up at “%1”. "
-                                                     "Write only the terms."));
+                return errorAtWord(item.fields.back(), tr("the indexes do not count up at “%1”. "
+                                                          "Write only the terms."));
             const bool isPlaceholder =
                 cell.term == 0 && item.fields.value(m_order.term).text != u"?";
             if (isPlaceholder && start)
-                return misfit(item.fields.value(m_order.term, item.fields.front()),
-                              tr("“%1” is not a term. Terms count from 1."));
+                return errorAtWord(item.fields.value(m_order.term, item.fields.front()),
+                                   tr("“%1” is not a term. Terms count from 1."));
             const bool isFirst = !start;
             start = start.value_or(index);
-            if (isFirst && (index != m_start.value_or(index) || next != row.firstIndex))
-                return misfit(item.fields.front(),
-                              tr("the entries before “%1” are missing. Fill in their terms."));
+            if (isFirst && (index != m_firstIndex.value_or(index) || next != row.firstIndex))
+                return errorAtWord(item.fields.front(),
+                                   tr("the entries before “%1” are missing. Fill in their terms."));
             if (isFirst && isPlaceholder) {
-                note(tr("An entry of term 0 is a placeholder before the log, and is left out."));
+                addNote(tr("An entry of term 0 is a placeholder before the log, and is left out."));
                 m_hasPlaceholder = true;
                 placeholders = 1;
             } else {
                 log.resize(index - *start - placeholders, Cell::hole());
                 log.push_back(cell);
             }
-            m_start = start;
+            m_firstIndex = start;
             next = index + 1;
         }
         return std::nullopt;
     }
 
     /// Explains an unreadable item of a row, if it may be part of a command.
-    static std::optional<Misfit> commandMisfit(const TableLine &row, const LogItem &item)
+    static std::optional<TableError> commandErrorFor(const TableLine &row, const LogToken &item)
     {
-        static const auto commandWord = wordPattern(uR"(^(?:\w+|=|←)$)"_s);
+        static const auto commandWord = caselessPattern(uR"(^(?:\w+|=|←)$)"_s);
         const Span &word = item.fields.front();
-        if (item.lacksColon())
-            return misfit(word, tr("“%1” is not a term. Put a colon between a term and its "
-                                   "command, as in 2:x."));
+        if (item.mayBeTermJoinedToCommand())
+            return errorAtWord(word, tr("“%1” is not a term. Put a colon between a term and its "
+                                        "command, as in 2:x."));
         if (item.kind == Kind::Word && word.text.contains(commandWord)
             && row.items.value(&item - row.items.data() - 1).kind == Kind::Command)
-            return misfit(word, tr("“%1” is not a term. If it is part of a command, write the "
-                                   "command without spaces, as in 1:put_x_1."));
+            return errorAtWord(word, tr("“%1” is not a term. If it is part of a command, write the "
+                                        "command without spaces, as in 1:put_x_1."));
         return std::nullopt;
     }
 
     /// index: is changed only if the entry has one.
-    std::optional<Misfit> readEntry(const LogItem &item, Cell &cell, uint &index)
+    std::optional<TableError> readEntry(const LogToken &item, Cell &cell, uint &index)
     {
         if (item.kind == Kind::Term && m_order.index && item.fields.front().text == u"0") {
             index = 0; // a placeholder before pairs
-            mark(item.fields.front(), Role::Term);
+            classifyWord(item.fields.front(), Role::Term);
             return std::nullopt;
         }
-        const FieldOrder order = item.kind != Kind::Record ? m_order
-                                 : item.fields.size() > 1  ? FieldOrder{0, 1}
-                                                           : FieldOrder{};
+        const EntryFieldOrder order = item.kind != Kind::Record ? m_order
+                                      : item.fields.size() > 1  ? EntryFieldOrder{0, 1}
+                                                                : EntryFieldOrder{};
         const Span term = item.fields.value(order.term, {item.at()});
         bool isTerm = false;
         bool isIndex = item.kind != Kind::Pair;
@@ -160,84 +162,86 @@ private:
         if (order.index)
             index = item.fields.value(*order.index).text.toUInt(&isIndex);
         if (!isTerm && term.text != u"?")
-            return misfit(term, tr("“%1” is not a term. Write the terms of the entries, and then "
-                                   "term=, votedFor=, commitIndex=, leader or crashed."));
+            return errorAtWord(term,
+                               tr("“%1” is not a term. Write the terms of the entries, and then "
+                                  "term=, votedFor=, commitIndex=, leader or crashed."));
         if (!isIndex)
-            return misfit({term.at, term.text + u'/' + item.fields.back().text},
-                          tr("in “%1” and the other pairs, neither number counts up like an "
-                             "index. Write only the terms."));
-        static const auto quoted = wordPattern(u"^'(.+)'$"_s);
+            return errorAtWord({term.at, term.text + u'/' + item.fields.back().text},
+                               tr("in “%1” and the other pairs, neither number counts up like an "
+                                  "index. Write only the terms."));
+        static const auto quoted = caselessPattern(u"^'(.+)'$"_s);
         QStringList command;
         for (qsizetype i = 0; i < item.fields.size(); ++i) {
             const Role role = i == order.term    ? Role::Term
                               : i == order.index ? Role::Index
                                                  : Role::Command;
-            mark(item.fields[i], role);
+            classifyWord(item.fields[i], role);
             m_result.words.back().term = cell.term;
             if (role == Role::Command)
                 command << unescaped(item.fields[i].text).replace(quoted, uR"(\1)"_s);
         }
-        static const auto breaks = wordPattern(uR"([\s,;\[\](){}|]+)"_s);
+        static const auto breaks = caselessPattern(uR"([\s,;\[\](){}|]+)"_s);
         cell.command =
             command.join(u'_').split(breaks, Qt::SkipEmptyParts).join(u'_').toStdString();
         return std::nullopt;
     }
 
-    std::optional<Misfit> readValues(NodeId id)
+    std::optional<TableError> readValues(NodeId id)
     {
-        static const auto nobody = wordPattern(u"^(?:none|null|nil|nobody|-1|-)$"_s);
+        static const auto nobody = caselessPattern(u"^(?:none|null|nil|nobody|-1|-)$"_s);
         Row &row = logs()[id];
-        for (const Span &label : m_rows[id.value].labels)
-            mark(label, Role::Value);
+        for (const Span &label : m_rows[id.value].labelledValueSpans)
+            classifyWord(label, Role::Value);
         for (const auto &[value, word] : m_rows[id.value].values) {
-            if (value == RowValue::State) {
-                if (!isStateWord(word.text))
-                    return misfit(word,
-                                  tr("“%1” is not a state. Write leader, follower or crashed."));
+            if (value == RowValueKind::State) {
+                if (!isServerStateWord(word.text))
+                    return errorAtWord(
+                        word, tr("“%1” is not a state. Write leader, follower or crashed."));
                 row.leads = row.leads || meansLeader(word.text);
                 row.isCrashed = row.isCrashed || meansCrashed(word.text);
-            } else if (value == RowValue::VotedFor) {
+            } else if (value == RowValueKind::VotedFor) {
                 row.votedFor = word.text.contains(nobody)
                                    ? kNobody
                                    : logs().names().find(serverNameOf(word.text).toStdString());
                 if (!row.votedFor)
-                    return misfit(
+                    return errorAtWord(
                         word,
                         tr("votedFor names “%1”, which has no line. Add one, or write none."));
-            } else if (value != RowValue::None) {
+            } else if (value != RowValueKind::None) {
                 bool isNumber = false;
-                auto &number = value == RowValue::Term ? row.term : row.commitIndex;
+                auto &number = value == RowValueKind::Term ? row.term : row.commitIndex;
                 const uint given = word.text.toUInt(&isNumber);
                 if (!isNumber || (number && number != given))
-                    return misfit(word, tr("term and commitIndex take one number each, not “%1”."));
+                    return errorAtWord(word,
+                                       tr("term and commitIndex take one number each, not “%1”."));
                 number = given;
             }
-            if (value != RowValue::None)
-                mark(word, Role::Value);
+            if (value != RowValueKind::None)
+                classifyWord(word, Role::Value);
         }
         return std::nullopt;
     }
 
     /// A table may begin in the middle of the logs.
-    std::optional<Misfit> addEarlierEntries()
+    std::optional<TableError> addEarlierEntries()
     {
-        m_result.firstIndex = m_start.value_or(1);
-        const uint first = m_result.firstIndex + (m_hasPlaceholder && m_start != 1U ? 1 : 0);
+        m_result.firstIndex = m_firstIndex.value_or(1);
+        const uint first = m_result.firstIndex + (m_hasPlaceholder && m_firstIndex != 1U ? 1 : 0);
         std::vector<Row> &rows = logs().rows;
         if (first == 0)
-            note(tr("The text counts indexes from 0. Here they count from 1, as in the paper."));
+            addNote(tr("The text counts indexes from 0. Here they count from 1, as in the paper."));
         if (first <= 1)
             return std::nullopt;
         const std::uint32_t term = rows.front().termAt(1);
         if (term == 0
             || std::ranges::any_of(rows, [&](const Row &row) { return row.termAt(1) != term; }))
-            return Misfit{m_rows.front().source,
-                          tr("the table begins at index %1, and the entries before it are not "
-                             "known. Add them, or count from 1.")
-                              .arg(first)};
+            return TableError{m_rows.front().source,
+                              tr("the table begins at index %1, and the entries before it are not "
+                                 "known. Add them, or count from 1.")
+                                  .arg(first)};
         for (Row &row : rows)
             row.log.insert(row.log.begin(), first - 1, {term});
-        m_result.reading.addAlteration(
+        m_result.reading.addAlterationMessage(
             tr("The table begins at index %1. The entries before it are taken to be of term %2.")
                 .arg(first)
                 .arg(term),
@@ -246,20 +250,20 @@ private:
     }
 
     const QList<TableLine> &m_rows;
-    FieldOrder m_order;
-    std::optional<uint> m_start; ///< the index at which all logs begin
+    EntryFieldOrder m_order;
+    std::optional<uint> m_firstIndex; ///< the index at which all logs begin
     bool m_hasPlaceholder = false;
-    Attempt m_result;
+    TableParseAttempt m_result;
 };
 
 } // namespace
 
-Attempt readRows(const QList<TableLine> &rows, const FieldOrder &order)
+TableParseAttempt readRows(const QList<TableLine> &rows, const EntryFieldOrder &order)
 {
     return RowReader(rows, order).read();
 }
 
-QString quotable(const QString &words)
+QString shortenedForMessage(const QString &words)
 {
     const QString plain = words.simplified();
     return QString::fromStdString(plainText(plain.left(kLongestName).toStdString()))

@@ -8,29 +8,30 @@
 namespace flotilla::situation {
 
 /// The meaning of the fields of an entry such as 2/3 or {2 40}. Other fields are its command.
-struct FieldOrder {
+struct EntryFieldOrder {
     qsizetype term = 0;
     std::optional<qsizetype> index = {};
 
-    bool operator==(const FieldOrder &) const = default;
+    bool operator==(const EntryFieldOrder &) const = default;
 };
 
 /// Why a text cannot be read, and the words that are the cause.
-struct Misfit {
+struct TableError {
     Span where;
     QString why;
 };
 
 /// The result of reading rows with one order of fields.
-struct Attempt {
-    Reading reading;
-    QList<ReadWord> words = {};
+struct TableParseAttempt {
+    ParsedSituation reading;
+    QList<ClassifiedWord> words = {};
     uint firstIndex = 1;
-    std::optional<Misfit> misfit = {};
+    std::optional<TableError> error = {};
 };
 
-[[nodiscard]] Attempt readRows(const QList<TableLine> &rows, const FieldOrder &order);
+[[nodiscard]] TableParseAttempt readRows(const QList<TableLine> &rows,
+                                         const EntryFieldOrder &order);
 /// Returns words of the user's, short enough for a message.
-[[nodiscard]] QString quotable(const QString &words);
+[[nodiscard]] QString shortenedForMessage(const QString &words);
 
 } // namespace flotilla::situation

@@ -27,8 +27,8 @@ Pasted kindOfPasted(const QString &text)
         return call && !QString::fromStdString(call->value).contains(log);
     };
     const bool areCalls = std::ranges::count_if(lines, isCall) * 2 > lines.size();
-    return lines.size() > 1 && !areCalls && situation::isSurelyTable(text) ? Pasted::Logs
-                                                                           : Pasted::Commands;
+    return lines.size() > 1 && !areCalls && situation::isSurelyLogTable(text) ? Pasted::Logs
+                                                                              : Pasted::Commands;
 }
 
 QStringList filledLinesOf(const QString &text)

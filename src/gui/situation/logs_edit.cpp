@@ -7,7 +7,7 @@
 
 namespace flotilla {
 
-using WordRole = situation::ReadWord::Role;
+using WordRole = situation::ClassifiedWord::Role;
 
 void LogsEdit::setTheme(const Theme &theme)
 {
@@ -16,7 +16,7 @@ void LogsEdit::setTheme(const Theme &theme)
     colourWords();
 }
 
-void LogsEdit::setWords(const QList<situation::ReadWord> &words)
+void LogsEdit::setWords(const QList<situation::ClassifiedWord> &words)
 {
     m_words = words;
     colourWords();
@@ -24,10 +24,10 @@ void LogsEdit::setWords(const QList<situation::ReadWord> &words)
 
 QString LogsEdit::meaningAt(int position) const
 {
-    const auto word =
-        std::find_if(m_words.rbegin(), m_words.rend(), [position](const situation::ReadWord &one) {
-            return one.at <= position && position <= one.at + one.size;
-        });
+    const auto word = std::find_if(m_words.rbegin(), m_words.rend(),
+                                   [position](const situation::ClassifiedWord &one) {
+                                       return one.at <= position && position <= one.at + one.size;
+                                   });
     if (word == m_words.rend())
         return tr("Not read");
     switch (word->role) {

@@ -15,7 +15,7 @@ public:
     using QPlainTextEdit::QPlainTextEdit;
 
     void setTheme(const Theme &theme);
-    void setWords(const QList<situation::ReadWord> &words);
+    void setWords(const QList<situation::ClassifiedWord> &words);
     /// Returns how the character at a position was read, such as "Term of an entry".
     [[nodiscard]] QString meaningAt(int position) const;
 
@@ -26,7 +26,7 @@ private:
     void colourWords();
 
     Theme m_theme = Theme::light();
-    QList<situation::ReadWord> m_words;
+    QList<situation::ClassifiedWord> m_words;
 };
 
 } // namespace flotilla

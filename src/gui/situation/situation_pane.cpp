@@ -158,7 +158,8 @@ void SituationPane::chooseLogs(const situation::Situation &logs)
 void SituationPane::keepText()
 {
     const QString text = m_ui->logsEdit->toPlainText();
-    if (!m_ui->keepButton->isHidden() || text.size() > situation::kLongestText || isLink(text))
+    if (!m_ui->keepButton->isHidden() || text.size() > situation::kMostTableTextLength
+        || isLink(text))
         return;
     KeptWork &work = KeptWork::instance();
     const qint64 before = work.item(progress::ownLogsKey()).value_or(KeptWork::Item{}).rank;
@@ -176,13 +177,14 @@ void SituationPane::read()
     if (const auto target = isLinked ? parseLink(text) : Error{};
         target && std::holds_alternative<LinkedLogTable>(*target))
         text = std::get<LinkedLogTable>(*target).text;
-    QList<situation::ReadWord> words;
+    QList<situation::ClassifiedWord> words;
     const auto reading = situation::readSituation(text, isLinked ? nullptr : &words);
     m_ui->logsEdit->setWords(words);
     for (QPushButton *button : {m_ui->copyButton, m_ui->exportButton})
         button->setEnabled(reading.ok());
     m_logs = reading ? reading->situation : situation::Situation{};
-    m_other = reading && reading->other ? reading->other->situation : situation::Situation{};
+    m_other =
+        reading && reading->alternative ? reading->alternative->situation : situation::Situation{};
     m_isInDoubt = reading && !reading->doubts.isEmpty() && !isConfirmed;
     m_ui->confirmButton->setVisible(m_isInDoubt);
     m_ui->otherButton->setVisible(m_isInDoubt && !m_other.rows.empty());
