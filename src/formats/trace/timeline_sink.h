@@ -18,11 +18,11 @@ class Chronicler;
 class TimelineSink final : public TraceSink {
 public:
     /// Returns when a message arrives; nothing if it waits to be delivered.
-    using Arrival = std::function<std::optional<Instant>(std::uint32_t id, Instant sent)>;
+    using ArrivalTimeLookup = std::function<std::optional<Instant>(std::uint32_t id, Instant sent)>;
 
     /// words: gets all events, and those that a change of role implies. from: the time of the first moment.
-    TimelineSink(const TraceFold &state, const LinkTable &links, Arrival arrival, TraceSink &words,
-                 Instant from = {});
+    TimelineSink(const TraceFold &state, const LinkTable &links, ArrivalTimeLookup arrival,
+                 TraceSink &nextSink, Instant startTime = {});
     ~TimelineSink() override;
 
     void begin(const TraceHeader &header) override;
@@ -34,23 +34,23 @@ public:
     [[nodiscard]] Timeline timeline(Instant now);
     [[nodiscard]] const TraceHeader &header() const { return m_header; }
     /// Returns the violations that the trace itself names.
-    [[nodiscard]] const std::vector<Violation> &violations() const { return m_violations; }
+    [[nodiscard]] const std::vector<Violation> &violations() const { return m_violationsInTrace; }
 
 private:
-    enum class Kind { Timer, Message, Loss, Act };
+    enum class MomentCause { Timer, Message, Loss, Act };
 
-    [[nodiscard]] std::optional<Kind> beginning(const Event &event) const;
-    void start();
-    void flush();
-    void flushTurn();
+    [[nodiscard]] std::optional<MomentCause> causeOfNewMoment(const Event &event) const;
+    void ensureStarted();
+    void finishMoment();
+    void recordTurn();
     void chronicleLastEvent();
     void readOptions();
-    void add(const Event &event);
-    void mark(const Event &event);
-    [[nodiscard]] std::optional<Event> untoldRole(const Event &event) const;
+    void addToMoment(const Event &event);
+    void addNoteFor(const Event &event);
+    [[nodiscard]] std::optional<Event> impliedRoleEvent(const Event &event) const;
     [[nodiscard]] RunFacts facts();
 
-    struct Sent {
+    struct SentMessage {
         std::uint32_t id;
         MessagePtr message;
         Instant at;
@@ -58,36 +58,36 @@ private:
         bool lost;
     };
 
-    const TraceFold &m_state;
+    const TraceFold &m_traceFold;
     const LinkTable &m_links;
-    Arrival m_arrival;
-    TraceSink &m_words;
+    ArrivalTimeLookup m_arrivalTimeOf;
+    TraceSink &m_nextSink;
     TraceHeader m_header;
-    std::vector<RaftOptions> m_options; ///< by server: as far as a trace tells
-    std::vector<Violation> m_violations;
+    std::vector<RaftOptions> m_optionsByServer; ///< by server: as far as a trace tells
+    std::vector<Violation> m_violationsInTrace;
     std::optional<TimelineRecorder> m_recorder;
     std::unique_ptr<Chronicler> m_chronicler;
     std::optional<Event> m_lastEvent; ///< the chronicler gets it once it has changed the state
     Status m_lastStatus;
 
     // The current moment.
-    std::optional<Kind> m_kind; ///< none: the run has not begun
-    NodeId m_who;
-    std::uint32_t m_messageId = 0;
-    Instant m_at;
-    std::uint64_t m_seq = 0;
-    bool m_logChanged = false;
-    bool m_isToStand = false; ///< the message at hand may begin an election
-    bool m_madeUp = false;    ///< an injected message is about to be received
-    std::vector<Sent> m_sent;
-    std::vector<std::pair<NodeId, NoteBody>> m_notes;
-    struct Row {
+    std::optional<MomentCause> m_momentCause; ///< none: the run has not begun
+    NodeId m_momentNode;
+    std::uint32_t m_momentMessageId = 0;
+    Instant m_momentTime;
+    std::uint64_t m_lastSeq = 0;
+    bool m_logChangedInMoment = false;
+    bool m_mayStartElection = false;   ///< the message at hand may begin an election
+    bool m_lastEventWasInject = false; ///< an injected message is about to be received
+    std::vector<SentMessage> m_messagesSentInMoment;
+    std::vector<std::pair<NodeId, NoteBody>> m_momentNotes;
+    struct PendingLedgerRow {
         LedgerRow row;
         NodeId leader;
     };
-    std::vector<Row> m_rows;
-    bool m_violated = false;
-    bool m_acted = false;
+    std::vector<PendingLedgerRow> m_pendingLedgerRows;
+    bool m_momentHasViolation = false;
+    bool m_momentHasAction = false;
 };
 
 } // namespace flotilla

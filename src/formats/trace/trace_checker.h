@@ -18,8 +18,9 @@ public:
     /// Which clients the trace shows. Linearizability can be checked only with all of them.
     enum class Clients { All, Some };
 
-    TraceChecker(const TraceFold &state, Clients clients, std::function<void(Violation)> found)
-        : m_state(state), m_clients(clients), m_found(std::move(found))
+    TraceChecker(const TraceFold &state, Clients clients,
+                 std::function<void(Violation)> onViolation)
+        : m_traceFold(state), m_clientCoverage(clients), m_onViolation(std::move(onViolation))
     {
     }
 
@@ -28,7 +29,7 @@ public:
     /// To be called when the last event has changed the state.
     void look();
     /// Returns how many commands of clients were answered.
-    [[nodiscard]] std::uint64_t operations() const { return m_operations; }
+    [[nodiscard]] std::uint64_t operations() const { return m_answeredCommandCount; }
     /// Returns what the checks have left out so far.
     [[nodiscard]] std::vector<Unchecked> unchecked() const;
 
@@ -37,33 +38,33 @@ private:
         Term term;
         std::optional<NodeId> votedFor;
     };
-    struct Applied {
+    struct AppliedEntry {
         Entry entry;
-        NodeId by;
+        NodeId server;
     };
 
-    void keep(Violation violation);
-    void keep(std::vector<Violation> violations);
-    void takeOver(const Violation &violation);
+    void reportViolation(Violation violation);
+    void reportViolation(std::vector<Violation> violations);
+    void adoptTracedViolation(const Violation &violation);
     void checkVote(const ServerView &server);
-    void checkKept(const ServerView &server);
+    void checkNoEntriesLost(const ServerView &server);
     void checkApplied(const ServerView &server, const what::Apply &apply);
 
-    const TraceFold &m_state;
-    Clients m_clients;
-    std::function<void(Violation)> m_found;
-    std::optional<SafetyMonitor> m_safety; ///< empty before the header
-    Linearizability m_calls;
-    CheckGaps m_gaps;
-    std::optional<Instant> m_snapshotDiffered; ///< when that was last found
-    Event m_event;
-    Log m_before;             ///< of its server
-    bool m_isRebuilt = false; ///< the last action was `rebuild`
-    bool m_isMadeUp = false;  ///< the event follows an `inject`
-    std::uint64_t m_operations = 0;
-    std::array<Vote, kMaxServers> m_votes{};
-    std::array<Index, kMaxServers> m_applied{}; ///< by server, the last entry
-    std::map<Index, Applied> m_entries;         ///< as they were applied first
+    const TraceFold &m_traceFold;
+    Clients m_clientCoverage;
+    std::function<void(Violation)> m_onViolation;
+    std::optional<SafetyMonitor> m_safetyMonitor; ///< empty before the header
+    Linearizability m_linearizability;
+    CheckGaps m_checkGaps;
+    std::optional<Instant> m_lastSnapshotMismatchAt; ///< when that was last found
+    Event m_lastEvent;
+    Log m_logBeforeEvent;          ///< of its server
+    bool m_followsRebuild = false; ///< the last action was `rebuild`
+    bool m_followsInject = false;  ///< the event follows an `inject`
+    std::uint64_t m_answeredCommandCount = 0;
+    std::array<Vote, kMaxServers> m_lastVoteByServer{};
+    std::array<Index, kMaxServers> m_lastApplied{};      ///< by server, the last entry
+    std::map<Index, AppliedEntry> m_firstAppliedEntries; ///< as they were applied first
 };
 
 } // namespace flotilla

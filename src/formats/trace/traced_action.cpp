@@ -9,7 +9,7 @@ namespace flotilla {
 
 namespace {
 
-act::Set setIn(const ActionLine &line, const Names &names)
+act::Set parseSetAction(const ActionLine &line, const Names &names)
 {
     act::Set set;
     for (const std::string &word : line.words)
@@ -20,7 +20,7 @@ act::Set setIn(const ActionLine &line, const Names &names)
     return set;
 }
 
-act::Partition partitionIn(const ActionLine &line, const Names &names)
+act::Partition parsePartitionAction(const ActionLine &line, const Names &names)
 {
     act::Partition partition;
     for (std::string word : line.words) {
@@ -33,7 +33,7 @@ act::Partition partitionIn(const ActionLine &line, const Names &names)
     return partition;
 }
 
-TraitsChange traitsIn(const ActionLine &line)
+TraitsChange parseLinkTraits(const ActionLine &line)
 {
     TraitsChange change;
     for (const auto &[name, value] : line.options)
@@ -41,7 +41,7 @@ TraitsChange traitsIn(const ActionLine &line)
     return change;
 }
 
-act::CreateServer createIn(const ActionLine &line, const Names &names)
+act::CreateServer parseCreateAction(const ActionLine &line, const Names &names)
 {
     act::CreateServer create{line.word(0), std::nullopt};
     const std::string connect = line.option("connect");
@@ -54,7 +54,7 @@ act::CreateServer createIn(const ActionLine &line, const Names &names)
 }
 
 /// Returns an action of which only the kind matters to a reader.
-std::optional<Action> kindNamed(std::string_view verb)
+std::optional<Action> emptyActionForVerb(std::string_view verb)
 {
     const std::initializer_list<std::pair<std::string_view, Action>> kinds{
         {"settle", act::Settle{}},       {"advance", act::Advance{}},
@@ -80,18 +80,18 @@ std::optional<Action> actionInTrace(std::string_view text, const Names &names)
     const auto first = names.find(line.word(0));
     const auto second = names.find(line.word(1));
     if (line.verb == "set")
-        return setIn(line, names);
+        return parseSetAction(line, names);
     if (line.verb == "partition")
-        return partitionIn(line, names);
+        return parsePartitionAction(line, names);
     if (line.verb == "create")
-        return createIn(line, names);
+        return parseCreateAction(line, names);
     if (line.verb == "net" && !first)
-        return act::Net{line.word(0) == "manual", traitsIn(line)};
+        return act::Net{line.word(0) == "manual", parseLinkTraits(line)};
     if (line.verb == "net" && second)
-        return act::NetLink{*first, *second, traitsIn(line), line.words.back() == "oneway"};
+        return act::NetLink{*first, *second, parseLinkTraits(line), line.words.back() == "oneway"};
     if (line.verb == "transfer" && first && second && first->isServer() && second->isServer())
         return act::Transfer{*first, *second};
-    if (auto kind = kindNamed(line.verb))
+    if (auto kind = emptyActionForVerb(line.verb))
         return kind;
     if (line.verb == "heal" && (first || line.words.empty()))
         return act::Heal{first};

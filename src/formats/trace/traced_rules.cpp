@@ -6,10 +6,11 @@ namespace flotilla {
 
 void TracedRules::begin(const TraceHeader &header)
 {
-    m_options.fill(header.options);
+    m_optionsByServer.fill(header.options);
     for (const TraceHeader::Server &server : header.servers)
-        m_options[server.id.value].broken = server.rulesOff.value_or(header.options.broken);
-    m_wasAnyOff = !header.options.broken.empty() || !offAtAny(header.names).empty();
+        m_optionsByServer[server.id.value].broken = server.rulesOff.value_or(header.options.broken);
+    m_wasAnyRuleEverDisabled =
+        !header.options.broken.empty() || !rulesDisabledAtAnyServer(header.names).empty();
 }
 
 void TracedRules::take(const act::Set &set)
@@ -17,12 +18,13 @@ void TracedRules::take(const act::Set &set)
     for (std::size_t place = 0; place < kMaxServers; ++place) {
         if (!set.servers.empty() && std::ranges::count(set.servers, Names::serverId(place)) == 0)
             continue;
-        set.change.applyTo(m_options[place]);
-        m_wasAnyOff = m_wasAnyOff || !m_options[place].broken.empty();
+        set.change.applyTo(m_optionsByServer[place]);
+        m_wasAnyRuleEverDisabled =
+            m_wasAnyRuleEverDisabled || !m_optionsByServer[place].broken.empty();
     }
 }
 
-RuleSet TracedRules::offAtAny(const Names &names) const
+RuleSet TracedRules::rulesDisabledAtAnyServer(const Names &names) const
 {
     RuleSet all;
     for (const NodeId id : names.serverIds())

@@ -16,17 +16,18 @@ public:
 
     [[nodiscard]] const RaftOptions &optionsAt(NodeId server) const
     {
-        return m_options[server.value];
+        return m_optionsByServer[server.value];
     }
     [[nodiscard]] RuleSet offAt(NodeId server) const { return optionsAt(server).broken; }
     /// Returns the rules that are off at one of these servers or more.
-    [[nodiscard]] RuleSet offAtAny(const Names &names) const;
+    [[nodiscard]] RuleSet rulesDisabledAtAnyServer(const Names &names) const;
     /// True if a rule is off, or was. Its effects can outlast that.
-    [[nodiscard]] bool wasAnyOff() const { return m_wasAnyOff; }
+    [[nodiscard]] bool wasAnyOff() const { return m_wasAnyRuleEverDisabled; }
 
 private:
-    std::array<RaftOptions, kMaxServers> m_options{}; ///< also of servers that may be created later
-    bool m_wasAnyOff = false;
+    std::array<RaftOptions, kMaxServers>
+        m_optionsByServer{}; ///< also of servers that may be created later
+    bool m_wasAnyRuleEverDisabled = false;
 };
 
 } // namespace flotilla
