@@ -11,10 +11,10 @@ namespace flotilla {
 namespace {
 
 // SAYS marks a text for lupdate, which finds it in this context.
-constexpr const char *kContext = "flotilla";
+constexpr const char *kCommandTranslationContext = "flotilla";
 #define SAYS(text) text
 
-constexpr std::array<MenuSpec, kMenus> kMenuSpecs{{
+constexpr std::array<MenuSpec, kMenuTopicCount> kMenuSpecs{{
     {Menu::File, "menuFile", SAYS("&File")},
     {Menu::Cluster, "menuCluster", SAYS("&Cluster")},
     {Menu::Selection, "menuSelection", SAYS("&Selection")},
@@ -30,7 +30,7 @@ constexpr std::array<MenuSpec, kMenus> kMenuSpecs{{
 
 #define COMMAND(name) CommandId::name, #name
 
-constexpr std::array<CommandSpec, kCommands> kSpecs{{
+constexpr std::array<CommandSpec, kCommands> kCommandSpecs{{
     {COMMAND(NewCluster), Menu::File, 1, "Ctrl+N", false, SAYS("&New cluster…"),
      SAYS("Start a new run: choose the number of servers, the seed and the timing")},
     {COMMAND(NewEtcd), Menu::File, 1, "", false, SAYS("New etc&d cluster…"),
@@ -330,38 +330,39 @@ constexpr std::array<CommandSpec, kCommands> kSpecs{{
 #undef COMMAND
 #undef SAYS
 
-constexpr bool isInOrder()
+constexpr bool isTableInEnumOrder()
 {
     for (std::size_t i = 0; i < kCommands; ++i) {
-        if (kSpecs[i].command != static_cast<CommandId>(i))
+        if (kCommandSpecs[i].command != static_cast<CommandId>(i))
             return false;
     }
     return true;
 }
-static_assert(isInOrder(), "the table tells every command, in the order of the enumeration");
+static_assert(isTableInEnumOrder(),
+              "the table tells every command, in the order of the enumeration");
 
 } // namespace
 
-const std::array<MenuSpec, kMenus> &menuTable()
+const std::array<MenuSpec, kMenuTopicCount> &menuTable()
 {
     return kMenuSpecs;
 }
 
 const std::array<CommandSpec, kCommands> &commandTable()
 {
-    return kSpecs;
+    return kCommandSpecs;
 }
 
 const CommandSpec *commandNamed(QStringView name)
 {
-    for (const CommandSpec &spec : kSpecs) {
+    for (const CommandSpec &spec : kCommandSpecs) {
         if (name == QLatin1StringView(spec.name))
             return &spec;
     }
     return nullptr;
 }
 
-const CommandSpec *commandOrSuccessor(QStringView name)
+const CommandSpec *commandNamedOrReplacement(QStringView name)
 {
     using enum CommandId;
     constexpr std::pair<const char *, CommandId> kSuccessors[] = {
@@ -371,7 +372,7 @@ const CommandSpec *commandOrSuccessor(QStringView name)
     };
     for (const auto &[removed, successor] : kSuccessors)
         if (name == QLatin1StringView(removed))
-            return &kSpecs[static_cast<std::size_t>(successor)];
+            return &kCommandSpecs[static_cast<std::size_t>(successor)];
     return commandNamed(name);
 }
 
@@ -395,7 +396,7 @@ bool isInMenuBar(CommandId command)
 
 QString saidInTable(const char *text)
 {
-    return QCoreApplication::translate(kContext, text);
+    return QCoreApplication::translate(kCommandTranslationContext, text);
 }
 
 } // namespace flotilla

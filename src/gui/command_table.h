@@ -20,7 +20,7 @@ enum class Menu {
     Lessons,
     Help
 };
-inline constexpr std::size_t kMenus = static_cast<std::size_t>(Menu::Help) + 1;
+inline constexpr std::size_t kMenuTopicCount = static_cast<std::size_t>(Menu::Help) + 1;
 
 struct MenuSpec {
     Menu within; ///< the menu that has its frequent commands
@@ -41,13 +41,13 @@ struct CommandSpec {
 };
 
 /// Returns the menus, in the order of the enumeration.
-[[nodiscard]] const std::array<MenuSpec, kMenus> &menuTable();
+[[nodiscard]] const std::array<MenuSpec, kMenuTopicCount> &menuTable();
 /// Returns the commands, in the order of the enumeration.
 [[nodiscard]] const std::array<CommandSpec, kCommands> &commandTable();
 /// Returns the command of this name, such as "CrashLeader", or nullptr.
 [[nodiscard]] const CommandSpec *commandNamed(QStringView name);
 /// As commandNamed(). For a removed command, which lessons and settings may name, returns the one in its place.
-[[nodiscard]] const CommandSpec *commandOrSuccessor(QStringView name);
+[[nodiscard]] const CommandSpec *commandNamedOrReplacement(QStringView name);
 /// True for the frequent commands. The others are in context menus, in panels and in the command search.
 [[nodiscard]] bool isInMenuBar(CommandId command);
 /// Returns a text of these tables in the user's language.

@@ -10,8 +10,8 @@ namespace flotilla {
 
 namespace {
 
-constexpr Duration kSlowSave = Duration::millis(40);
-constexpr Duration kLazyFlush = Duration::seconds(120);
+constexpr Duration kSlowDiskDelay = Duration::millis(40);
+constexpr Duration kCacheFlushInterval = Duration::seconds(120);
 
 } // namespace
 
@@ -21,33 +21,35 @@ DiskCommands::DiskCommands(SessionLink *session, Commands *commands, Selection *
 {
     const auto when = [this](CommandId command, auto slot) {
         m_commands->when(command, this, [this, slot](bool isOn) {
-            if (chosen() != nullptr)
+            if (selectedServer() != nullptr)
                 slot(isOn);
         });
     };
     using How = act::Damage::How;
-    when(CommandId::SlowDisk,
-         [this](bool isOn) { setDelay(*chosen(), isOn ? kSlowSave : Duration{}, false); });
-    when(CommandId::StallDisk, [this](bool isOn) {
-        setDelay(*chosen(), isOn ? longestTimeout() * 2 : Duration{}, isOn);
+    when(CommandId::SlowDisk, [this](bool isOn) {
+        setDiskDelay(*selectedServer(), isOn ? kSlowDiskDelay : Duration{}, false);
     });
-    when(CommandId::DiskDelay, [this](bool) { askDelay(); });
+    when(CommandId::StallDisk, [this](bool isOn) {
+        setDiskDelay(*selectedServer(), isOn ? longestElectionTimeout() * 2 : Duration{}, isOn);
+    });
+    when(CommandId::DiskDelay, [this](bool) { openDelayDialog(); });
     when(CommandId::CacheDisk, [this](bool isOn) {
         DiskOptionsChange change;
-        change.flush = isOn ? kLazyFlush : Duration{};
-        m_session->act(act::Disk{{chosen()->id}, change});
+        change.flush = isOn ? kCacheFlushInterval : Duration{};
+        m_session->act(act::Disk{{selectedServer()->id}, change});
     });
-    when(CommandId::CutPower, [this](bool) { m_session->act(act::PowerFail{{chosen()->id}}); });
-    when(CommandId::WipeFile, [this](bool) { damage(How::Wipe); });
-    when(CommandId::CutFile, [this](bool) { damage(How::Tail); });
-    when(CommandId::DamageEntry, [this](bool) { damage(How::Entry); });
+    when(CommandId::CutPower,
+         [this](bool) { m_session->act(act::PowerFail{{selectedServer()->id}}); });
+    when(CommandId::WipeFile, [this](bool) { damageFile(How::Wipe); });
+    when(CommandId::CutFile, [this](bool) { damageFile(How::Tail); });
+    when(CommandId::DamageEntry, [this](bool) { damageFile(How::Entry); });
     commands->when(CommandId::CutAllPower, this, [this] { m_session->act(act::PowerFail{}); });
-    connect(session, &SessionLink::frameChanged, this, &DiskCommands::update);
-    connect(selection, &Selection::changed, this, &DiskCommands::update);
-    update();
+    connect(session, &SessionLink::frameChanged, this, &DiskCommands::updateCommands);
+    connect(selection, &Selection::changed, this, &DiskCommands::updateCommands);
+    updateCommands();
 }
 
-Duration DiskCommands::longestTimeout() const
+Duration DiskCommands::longestElectionTimeout() const
 {
     Duration longest;
     for (const RaftOptions &options : m_session->shown().options)
@@ -55,14 +57,14 @@ Duration DiskCommands::longestTimeout() const
     return longest;
 }
 
-const ServerView *DiskCommands::chosen() const
+const ServerView *DiskCommands::selectedServer() const
 {
     return m_selection->serverIn(m_session->shown().view.get());
 }
 
-Index DiskCommands::entryInFile() const
+Index DiskCommands::entryToDamage() const
 {
-    const ServerView &server = *chosen();
+    const ServerView &server = *selectedServer();
     const Index last = server.disk ? server.disk->saved.lastIndex : server.log.lastIndex();
     const auto *entry = std::get_if<EntryHit>(&m_selection->current());
     if (entry != nullptr && entry->index > server.status.snapshotIndex && entry->index <= last)
@@ -70,9 +72,9 @@ Index DiskCommands::entryInFile() const
     return last > server.status.snapshotIndex ? last : Index{};
 }
 
-void DiskCommands::askDelay()
+void DiskCommands::openDelayDialog()
 {
-    const ServerView &server = *chosen();
+    const ServerView &server = *selectedServer();
     const DiskOptions now = server.disk ? server.disk->options : DiskOptions{};
     auto *dialog = new QDialog(qobject_cast<QWidget *>(m_commands->parent()));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -87,13 +89,13 @@ void DiskCommands::askDelay()
     connect(dialog, &QDialog::accepted, this, [this, form, id = server.id] {
         const auto view = m_session->shown().view;
         if (const ServerView *meant = view ? view->server(id) : nullptr)
-            setDelay(*meant, {qRound64(form.delayBox->value() * 1000)},
-                     form.blockingBox->isChecked());
+            setDiskDelay(*meant, {qRound64(form.delayBox->value() * 1000)},
+                         form.blockingBox->isChecked());
     });
     dialog->open();
 }
 
-void DiskCommands::setDelay(const ServerView &server, Duration delay, bool blocks)
+void DiskCommands::setDiskDelay(const ServerView &server, Duration delay, bool blocks)
 {
     DiskOptionsChange change{std::pair(delay, delay)};
     if (blocks != (server.disk && server.disk->options.blocking))
@@ -101,24 +103,24 @@ void DiskCommands::setDelay(const ServerView &server, Duration delay, bool block
     m_session->act(act::Disk{{server.id}, change});
 }
 
-void DiskCommands::damage(act::Damage::How how)
+void DiskCommands::damageFile(act::Damage::How how)
 {
     using How = act::Damage::How;
-    const act::Damage damage{chosen()->id, how,
-                             how == How::Entry  ? entryInFile().value
+    const act::Damage damage{selectedServer()->id, how,
+                             how == How::Entry  ? entryToDamage().value
                              : how == How::Tail ? 1U
                                                 : 0U};
-    if (chosen()->up)
+    if (selectedServer()->up)
         m_session->actAll({act::Crash{damage.server}, damage});
     else
         m_session->act(damage);
 }
 
-void DiskCommands::update()
+void DiskCommands::updateCommands()
 {
     using enum CommandId;
     const Commands &on = *m_commands;
-    const ServerView *server = chosen();
+    const ServerView *server = selectedServer();
     const DiskView disk = server != nullptr && server->disk ? *server->disk : DiskView{};
     const QString unselected = server != nullptr ? QString() : tr("select a server");
     for (const CommandId command : {SlowDisk, StallDisk, DiskDelay, CacheDisk, CutPower})
@@ -126,7 +128,7 @@ void DiskCommands::update()
     const QString gone = disk.damage.isWiped ? tr("its file is gone") : unselected;
     m_commands->allow(WipeFile, gone);
     for (const CommandId command : {CutFile, DamageEntry})
-        m_commands->allow(command, gone.isEmpty() && entryInFile() == Index{}
+        m_commands->allow(command, gone.isEmpty() && entryToDamage() == Index{}
                                        ? tr("its file has no entries")
                                        : gone);
     on[CutAllPower]->setEnabled(m_session->shown().view != nullptr);

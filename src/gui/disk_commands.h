@@ -16,16 +16,16 @@ public:
     DiskCommands(SessionLink *session, Commands *commands, Selection *selection, QObject *parent);
 
 private:
-    void update();
-    void askDelay();
-    void setDelay(const ServerView &server, Duration delay, bool blocks);
+    void updateCommands();
+    void openDelayDialog();
+    void setDiskDelay(const ServerView &server, Duration delay, bool blocks);
     /// Crashes the selected server first if it is up.
-    void damage(act::Damage::How how);
+    void damageFile(act::Damage::How how);
     /// Returns the longest election timeout of all servers.
-    [[nodiscard]] Duration longestTimeout() const;
-    [[nodiscard]] const ServerView *chosen() const;
+    [[nodiscard]] Duration longestElectionTimeout() const;
+    [[nodiscard]] const ServerView *selectedServer() const;
     /// Returns the selected entry if the server's file has it, or else the file's last one; 0 if it has none.
-    [[nodiscard]] Index entryInFile() const;
+    [[nodiscard]] Index entryToDamage() const;
 
     SessionLink *m_session;
     Commands *m_commands;

@@ -18,7 +18,7 @@ EtcdCommands::EtcdCommands(SessionLink *session, Commands *commands, Selection *
     };
     commands->when(CommandId::NewEtcd, this, [=] { askForNewEtcd(window, open); });
     commands->when(CommandId::WatchEtcd, this, [=] { askForWatchedEtcd(window, open); });
-    commands->when(CommandId::Hold, this, &EtcdCommands::hold);
+    commands->when(CommandId::Hold, this, &EtcdCommands::setSelectionHeld);
     commands->when(CommandId::KeepMark, this, [this] { Q_EMIT m_session->keepMarkRequested(); });
     commands->when(CommandId::BackToMark, this, [this] {
         Q_EMIT m_session->goBackToMarkRequested(static_cast<int>(m_session->shown().marks.size())
@@ -26,11 +26,11 @@ EtcdCommands::EtcdCommands(SessionLink *session, Commands *commands, Selection *
     });
     for (const CommandId command : {CommandId::NewEtcd, CommandId::WatchEtcd})
         (*commands)[command]->setVisible(kHasRealServers);
-    connect(session, &SessionLink::textsChanged, this, &EtcdCommands::update);
-    connect(selection, &Selection::changed, this, &EtcdCommands::update);
+    connect(session, &SessionLink::textsChanged, this, &EtcdCommands::updateCommands);
+    connect(selection, &Selection::changed, this, &EtcdCommands::updateCommands);
 }
 
-void EtcdCommands::hold(bool held)
+void EtcdCommands::setSelectionHeld(bool held)
 {
     if (const auto link = m_selection->link())
         Q_EMIT m_session->backendRequested(request::HoldLink{link->from, link->to, held});
@@ -40,7 +40,7 @@ void EtcdCommands::hold(bool held)
         (*m_commands)[CommandId::DeliverMessage]->trigger();
 }
 
-void EtcdCommands::update()
+void EtcdCommands::updateCommands()
 {
     const Snapshot &shown = m_session->shown();
     const ClusterView *live = shown.past ? nullptr : shown.view.get();

@@ -19,8 +19,8 @@ public:
                  QWidget *window);
 
 private:
-    void hold(bool held);
-    void update();
+    void setSelectionHeld(bool held);
+    void updateCommands();
 
     SessionLink *m_session;
     Commands *m_commands;

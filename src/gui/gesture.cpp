@@ -10,7 +10,7 @@ namespace flotilla {
 namespace {
 
 constexpr int kNotchAngle = QWheelEvent::DefaultDeltasPerStep;
-constexpr qreal kNotchesToDouble = 4;
+constexpr qreal kNotchesPerZoomDoubling = 4;
 /// Events that follow each other so closely belong to one movement of the fingers.
 constexpr quint64 kSwipeGapMillis = 200;
 
@@ -35,12 +35,12 @@ std::optional<Gesture> GestureReader::read(const QEvent &event)
     const auto &wheel = static_cast<const QWheelEvent &>(event);
     const QPointF notches = QPointF(wheel.angleDelta()) / kNotchAngle;
     Gesture gesture{Gesture::Kind::Wheel, wheel.position(), notches * Gesture::kPixelsPerNotch,
-                    std::exp2(notches.y() / kNotchesToDouble)};
+                    std::exp2(notches.y() / kNotchesPerZoomDoubling)};
     if (wheel.modifiers().testFlag(Qt::ShiftModifier) && notches.x() == 0) // macOS has done that
         gesture.pixels = gesture.pixels.transposed();
     if (wheel.phase() != Qt::NoScrollPhase && !wheel.pixelDelta().isNull())
         gesture.pixels = wheel.pixelDelta();
-    const bool scrolls = isByFingers(wheel) || wheel.angleDelta().x() != 0
+    const bool scrolls = isFromTrackpad(wheel) || wheel.angleDelta().x() != 0
                          || wheel.modifiers().testFlag(Qt::ShiftModifier);
     if (wheel.modifiers().testFlag(Qt::ControlModifier))
         gesture.kind = Gesture::Kind::Zoom;
@@ -50,14 +50,14 @@ std::optional<Gesture> GestureReader::read(const QEvent &event)
 }
 
 /// Fingers can move a whole notch by chance, so the events before count too.
-bool GestureReader::isByFingers(const QWheelEvent &wheel)
+bool GestureReader::isFromTrackpad(const QWheelEvent &wheel)
 {
     const bool continues =
-        m_lastByFingers && wheel.timestamp() - *m_lastByFingers < kSwipeGapMillis;
+        m_lastTrackpadTimestamp && wheel.timestamp() - *m_lastTrackpadTimestamp < kSwipeGapMillis;
     if (!continues && wheel.phase() == Qt::NoScrollPhase
         && wheel.angleDelta().y() % kNotchAngle == 0)
         return false;
-    m_lastByFingers = wheel.timestamp();
+    m_lastTrackpadTimestamp = wheel.timestamp();
     return true;
 }
 

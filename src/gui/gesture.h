@@ -39,9 +39,9 @@ public:
     [[nodiscard]] std::optional<Gesture> read(const QEvent &event);
 
 private:
-    [[nodiscard]] bool isByFingers(const QWheelEvent &wheel);
+    [[nodiscard]] bool isFromTrackpad(const QWheelEvent &wheel);
 
-    std::optional<quint64> m_lastByFingers; ///< timestamp, in milliseconds
+    std::optional<quint64> m_lastTrackpadTimestamp; ///< timestamp, in milliseconds
 };
 
 } // namespace flotilla

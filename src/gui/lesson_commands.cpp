@@ -17,7 +17,7 @@ void connectLessons(Commands *commands, SidePanel *side, RunOpener *opener)
     QObject::connect(panel, &LessonPanel::lessonChosen, opener, &RunOpener::openScenario);
     QObject::connect(panel, &LessonPanel::pageRequested, opener, &RunOpener::openAtPage);
     QObject::connect(panel, &LessonPanel::turned, side,
-                     [side] { side->bringUp(CommandId::ShowLessons); });
+                     [side] { side->showPanelUnlessTyping(CommandId::ShowLessons); });
     QObject::connect(
         panel, &LessonPanel::predicted, side, [](const QString &file, int number, bool isRight) {
             if (isRight && isOnShelf(file))
@@ -30,7 +30,7 @@ void connectLessons(Commands *commands, SidePanel *side, RunOpener *opener)
     });
     for (const CommandId turn :
          {CommandId::LessonNext, CommandId::LessonBack, CommandId::LessonAnswer})
-        commands->when(turn, side, [side] { side->turnTo(CommandId::ShowLessons); });
+        commands->when(turn, side, [side] { side->showPanel(CommandId::ShowLessons); });
     for (const ShelfLesson &lesson : shelfLessons()) {
         const QString title = QString(lesson.title).replace(u'&', QStringLiteral("&&"));
         auto *open = new QAction(QStringLiteral("%1  %2").arg(lesson.number).arg(title), side);

@@ -34,7 +34,7 @@
 #include "gui/time/time_commands.h"
 #include "gui/time/time_cursor.h"
 #include "gui/time/until_bar.h"
-#include "gui/touch.h"
+#include "gui/touch_handler.h"
 #include "gui/window_place.h"
 #include "gui/words.h"
 #include "practice/assignment.h"
@@ -51,7 +51,7 @@ void MainWindow::makePanels()
     m_side = new SidePanel(m_session, m_selection, m_commands, m_ui->canvas, m_ui->centre);
     dress(m_side);
     auto *start = new StartCard(m_session, m_commands, m_side);
-    static_cast<QBoxLayout *>(m_side->events()->layout())->insertWidget(0, start);
+    static_cast<QBoxLayout *>(m_side->eventsPanel()->layout())->insertWidget(0, start);
     connectLessons(m_commands, m_side, m_opener);
     connect(start, &StartCard::lessonRequested, this,
             [this] { m_side->lessons()->open(shelfLessons().front().file); });
@@ -127,7 +127,7 @@ void MainWindow::makeTime()
     connect(m_session, &SessionLink::pointRequested, m_cursor, &TimeCursor::showPoint);
     connect(m_session, &SessionLink::glideRequested, m_cursor, &TimeCursor::glideTo);
     connect(m_session, &SessionLink::lookRequested, m_cursor, &TimeCursor::lookAtEvent);
-    connect(m_side->events(), &FeedPanel::stepRequested, m_cursor, &TimeCursor::lookAtStep);
+    connect(m_side->eventsPanel(), &FeedPanel::stepRequested, m_cursor, &TimeCursor::lookAtStep);
     connect(m_cursor, &TimeCursor::moved, this, [this] {
         if (m_cursor->isPast())
             pauseServers();
@@ -145,7 +145,7 @@ void MainWindow::makeBranches()
             [this] { m_side->choose(CommandId::ShowBranches); });
     connect(m_bin, &BranchBin::changed, this, [this] { showAtCursor(m_session->live()); });
     connect(m_opener, &RunOpener::ended, m_bin, &BranchBin::empty);
-    connect(m_side->branches(), &BranchesPanel::removeRequested, this, [this](int id) {
+    connect(m_side->branchesPanel(), &BranchesPanel::removeRequested, this, [this](int id) {
         const BranchesPtr branches = m_session->live().branches;
         const QString title = branchTitle(*branches->find(id));
         const auto others = static_cast<int>(branches->withChildren(id).size()) - 1;
@@ -191,7 +191,7 @@ void MainWindow::makeFiles()
             [this](MessageBar::Tone tone, const QString &text) { m_messages->tell(tone, text); });
     m_commands->when(CommandId::CopyMermaid, this,
                      [this] { m_files->copyMermaid(m_diagram->mermaid()); });
-    connect(m_side->why(), &WhyPanel::filmRequested, m_files, &FileCommands::exportStory);
+    connect(m_side->whyPanel(), &WhyPanel::filmRequested, m_files, &FileCommands::exportStory);
     auto *links = new LinkCommands(m_commands, m_opener, m_opener->page(), this);
     connect(links, &LinkCommands::recordingRequested, m_files, &FileCommands::recordingRequested);
     connect(links, &LinkCommands::told, m_files, &FileCommands::told);
@@ -230,7 +230,7 @@ void MainWindow::makeFiles()
             });
     connect(m_opener, &RunOpener::begun, m_messages, &MessageBar::withdrawOffer);
     connect(m_opener, &RunOpener::ended, m_messages, &QWidget::hide);
-    connect(m_opener, &RunOpener::ended, m_side->events(), &FeedPanel::showAll);
+    connect(m_opener, &RunOpener::ended, m_side->eventsPanel(), &FeedPanel::showAll);
 }
 
 void MainWindow::makeLook()
@@ -238,11 +238,12 @@ void MainWindow::makeLook()
     auto *status = new StatusLine(m_session, &m_appearance, this);
     connect(m_ui->pages, &QStackedWidget::currentChanged, status,
             [status](int page) { status->setWanted(page == 0); });
-    connect(new Touch(this), &Touch::begun, &m_appearance, &Appearance::setForFingers);
+    connect(new TouchHandler(this), &TouchHandler::firstTouchDetected, &m_appearance,
+            &Appearance::setForFingers);
     new LayoutRepairs(this);
     new LookCommands(m_commands, &m_appearance, this);
     m_presentation = new Presentation(m_commands, &m_appearance, m_side, this);
-    connect(m_presentation, &Presentation::changed, this, [this](bool isOn) {
+    connect(m_presentation, &Presentation::activeChanged, this, [this](bool isOn) {
         m_place->save();
         m_place->setHeld(isOn);
         m_ui->canvas->setPresenting(isOn);

@@ -8,19 +8,19 @@ MemberCommands::MemberCommands(SessionLink *session, Commands *commands, Selecti
                                QObject *parent)
     : QObject(parent), m_session(session), m_commands(commands), m_selection(selection)
 {
-    commands->when(CommandId::TransferLeadership, this, &MemberCommands::transfer);
-    commands->when(CommandId::AddServer, this, &MemberCommands::add);
-    commands->when(CommandId::RemoveServer, this, &MemberCommands::remove);
-    connect(session, &SessionLink::frameChanged, this, &MemberCommands::update);
+    commands->when(CommandId::TransferLeadership, this, &MemberCommands::transferLeadership);
+    commands->when(CommandId::AddServer, this, &MemberCommands::addServer);
+    commands->when(CommandId::RemoveServer, this, &MemberCommands::removeServer);
+    connect(session, &SessionLink::frameChanged, this, &MemberCommands::updateCommands);
     connect(session, &SessionLink::aboutToSwitch, this, [this](const Snapshot &, bool isOtherRun) {
         if (isOtherRun)
-            m_created.clear();
+            m_requestedServerNames.clear();
     });
-    connect(selection, &Selection::changed, this, &MemberCommands::update);
-    update();
+    connect(selection, &Selection::changed, this, &MemberCommands::updateCommands);
+    updateCommands();
 }
 
-bool MemberCommands::hasBegun() const
+bool MemberCommands::hasRunBegun() const
 {
     const Snapshot &shown = m_session->shown();
     return shown.turns > 0 || shown.can.isRealTime() || (view() && view()->now > Instant{});
@@ -28,12 +28,12 @@ bool MemberCommands::hasBegun() const
 
 const ServerView *MemberCommands::leader() const
 {
-    return view() && hasBegun() ? view()->leader() : nullptr;
+    return view() && hasRunBegun() ? view()->leader() : nullptr;
 }
 
-const ServerView *MemberCommands::successor() const
+const ServerView *MemberCommands::leadershipTransferTarget() const
 {
-    const ServerView *server = chosen();
+    const ServerView *server = selectedServer();
     if (!server || server != view()->leader())
         return server;
     const ServerView *longest = nullptr;
@@ -44,11 +44,11 @@ const ServerView *MemberCommands::successor() const
     return longest ? longest : server;
 }
 
-const ServerView *MemberCommands::leaving() const
+const ServerView *MemberCommands::serverToRemove() const
 {
     if (!leader())
         return nullptr;
-    if (const ServerView *server = chosen();
+    if (const ServerView *server = selectedServer();
         server && view()->members.members().contains(server->id))
         return server;
     const auto &servers = view()->servers;
@@ -58,30 +58,30 @@ const ServerView *MemberCommands::leaving() const
     return last == servers.rend() ? nullptr : &*last;
 }
 
-void MemberCommands::transfer()
+void MemberCommands::transferLeadership()
 {
-    const ServerView *to = successor();
+    const ServerView *to = leadershipTransferTarget();
     if (const ServerView *from = view() ? view()->leader() : nullptr; from && to)
         m_session->act(act::Transfer{from->id, to->id});
 }
 
 /// The selected server if it is no member; else a new one.
-void MemberCommands::add()
+void MemberCommands::addServer()
 {
-    if (!hasBegun())
+    if (!hasRunBegun())
         return Q_EMIT resizeRequested(1);
-    if (const ServerView *server = chosen(); server && !server->voter)
+    if (const ServerView *server = selectedServer(); server && !server->voter)
         return addToCluster(server->id);
     const auto isTaken = [this](const std::string &name) {
         const bool mayBeComing = m_session->isBehind() || !m_session->shown().can.repeats;
-        return (mayBeComing && m_created.contains(name))
+        return (mayBeComing && m_requestedServerNames.contains(name))
                || std::ranges::count(view()->servers, name, &ServerView::name) > 0;
     };
     std::size_t number = view()->servers.size() + 1;
     while (isTaken("S" + std::to_string(number)))
         ++number;
     const std::string name = "S" + std::to_string(number);
-    m_created.insert(name);
+    m_requestedServerNames.insert(name);
     m_session->addVoter(QString::fromStdString(name), act::CreateServer{name, std::nullopt});
 }
 
@@ -96,32 +96,33 @@ void MemberCommands::addToCluster(NodeId id)
     else if (!m_session->shown().past)
         m_session->addVoter(name, std::nullopt);
     else // only an action can start a branch
-        changeAtLeader(MemberChange::adding(id));
+        requestChangeAtLeader(MemberChange::adding(id));
 }
 
-void MemberCommands::remove()
+void MemberCommands::removeServer()
 {
-    const ServerView *server = leaving();
-    if (!hasBegun())
+    const ServerView *server = serverToRemove();
+    if (!hasRunBegun())
         return Q_EMIT resizeRequested(-1);
     if (!server)
         return;
-    changeAtLeader({{}, {}, only(server->id), view()->members.learners.contains(server->id)});
+    requestChangeAtLeader(
+        {{}, {}, only(server->id), view()->members.learners.contains(server->id)});
 }
 
-void MemberCommands::changeAtLeader(const MemberChange &change)
+void MemberCommands::requestChangeAtLeader(const MemberChange &change)
 {
     if (const auto action = leader() ? change.actionAt(*leader()) : std::nullopt)
         m_session->act(*action);
 }
 
-void MemberCommands::update()
+void MemberCommands::updateCommands()
 {
     const auto nameOf = [](const ServerView *server) {
         return server ? QString::fromStdString(server->name) : QString();
     };
     const ServerView *from = view() ? view()->leader() : nullptr;
-    const ServerView *to = successor();
+    const ServerView *to = leadershipTransferTarget();
     const QString obstacle = !to            ? tr("select a server")
                              : !from        ? tr("there is no leader")
                              : from->paused ? tr("the leader is paused")
@@ -135,21 +136,22 @@ void MemberCommands::update()
     m_commands->allow(CommandId::TransferLeadership, obstacle);
 
     const std::size_t servers = view() ? view()->servers.size() : 0;
-    const ServerView *joining = hasBegun() && chosen() && !chosen()->voter ? chosen() : nullptr;
+    const ServerView *joining =
+        hasRunBegun() && selectedServer() && !selectedServer()->voter ? selectedServer() : nullptr;
     QAction *add = (*m_commands)[CommandId::AddServer];
     const bool needsLeader = joining && joining->up && m_session->shown().past;
     add->setEnabled(needsLeader ? leader() != nullptr
                                 : servers > 0 && (joining || servers < kMaxServers));
     add->setText(joining ? tr("A&dd %1 to the cluster").arg(nameOf(joining)) : tr("A&dd a server"));
-    const ServerView *removed = leaving();
+    const ServerView *removed = serverToRemove();
     QAction *remove = (*m_commands)[CommandId::RemoveServer];
     remove->setText(removed ? tr("Remo&ve %1 from the cluster").arg(nameOf(removed))
                             : tr("Remo&ve a server"));
     const bool isVoter = removed && removed->voter;
     const bool isLast =
-        hasBegun() ? !removed || (isVoter && view()->voters.size() < 2) : servers < 2;
+        hasRunBegun() ? !removed || (isVoter && view()->voters.size() < 2) : servers < 2;
     const bool isBusy = isVoter && leader()->changesMembers;
-    m_commands->allow(CommandId::RemoveServer, hasBegun() && !leader() ? tr("there is no leader")
+    m_commands->allow(CommandId::RemoveServer, hasRunBegun() && !leader() ? tr("there is no leader")
                                                : isLast ? tr("a cluster needs one voter")
                                                : isBusy ? tr("another change is under way")
                                                         : QString());

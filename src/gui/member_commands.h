@@ -24,29 +24,30 @@ public:
 
 Q_SIGNALS:
     /// Emitted before the run has begun: a new run is to have so many servers more.
-    void resizeRequested(int by);
+    void resizeRequested(int serverCountChange);
 
 private:
-    void update();
-    void transfer();
-    void add();
-    void remove();
-    void changeAtLeader(const MemberChange &change);
+    void updateCommands();
+    void transferLeadership();
+    void addServer();
+    void removeServer();
+    void requestChangeAtLeader(const MemberChange &change);
     /// Returns nullptr if there is no run.
     [[nodiscard]] const ClusterView *view() const { return m_session->shown().view.get(); }
-    [[nodiscard]] bool hasBegun() const;
-    [[nodiscard]] const ServerView *chosen() const { return m_selection->serverIn(view()); }
+    [[nodiscard]] bool hasRunBegun() const;
+    [[nodiscard]] const ServerView *selectedServer() const { return m_selection->serverIn(view()); }
     /// Returns the server that takes over: the selected one; if that leads, the one with the longest log.
-    [[nodiscard]] const ServerView *successor() const;
+    [[nodiscard]] const ServerView *leadershipTransferTarget() const;
     /// Returns the selected member, or the last voter that does not lead.
-    [[nodiscard]] const ServerView *leaving() const;
+    [[nodiscard]] const ServerView *serverToRemove() const;
     /// Returns the leader that can change the members, or nullptr.
     [[nodiscard]] const ServerView *leader() const;
 
     SessionLink *m_session;
     Commands *m_commands;
     Selection *m_selection;
-    std::set<std::string> m_created; ///< The names of the servers that were requested for this run.
+    std::set<std::string>
+        m_requestedServerNames; ///< The names of the servers that were requested for this run.
 };
 
 } // namespace flotilla

@@ -17,66 +17,66 @@ namespace flotilla {
 namespace {
 
 /// In per cent; the largest one that leaves the window room for so many letters.
-constexpr int kTypeSize = 175;
-constexpr int kLettersAcross = 56;
-constexpr int kLettersDown = 42;
+constexpr int kPresentationFontPercent = 175;
+constexpr int kMinLettersAcross = 56;
+constexpr int kMinLettersDown = 42;
 
 } // namespace
 
 Presentation::Presentation(Commands *commands, Appearance *appearance, SidePanel *side,
                            QMainWindow *window)
     : QObject(window), m_commands(commands), m_appearance(appearance), m_window(window),
-      m_side(side)
+      m_sidePanel(side)
 {
     connect((*commands)[CommandId::Present], &QAction::toggled, this,
             [this](bool on) { on ? begin() : end(); });
-    connect(this, &Presentation::changed, commands->keys(), &KeyRouter::setPresenting);
-    connect(commands->keys(), &KeyRouter::remotePressed, this, &Presentation::press);
+    connect(this, &Presentation::activeChanged, commands->keys(), &KeyRouter::setPresenting);
+    connect(commands->keys(), &KeyRouter::remotePressed, this, &Presentation::handleRemoteKey);
 }
 
 void Presentation::begin()
 {
-    if (std::exchange(m_isOn, true))
+    if (std::exchange(m_isActive, true))
         return;
-    Q_EMIT changed(true);
-    m_panel = m_side->chosen();
+    Q_EMIT activeChanged(true);
+    m_previousPanel = m_sidePanel->chosenPanel();
     QAction *full = (*m_commands)[CommandId::FullScreen];
-    m_wasFull = full->isChecked();
+    m_wasFullScreen = full->isChecked();
     const int usual = m_appearance->size();
     const qreal letter = m_appearance->theme().readingSize() / usual;
     const int widest =
-        static_cast<int>(m_window->screen()->size().width() / (kLettersAcross * letter));
+        static_cast<int>(m_window->screen()->size().width() / (kMinLettersAcross * letter));
     m_appearance->setPassing(true);
     const int highest =
-        static_cast<int>(m_window->screen()->size().height() / (kLettersDown * letter));
-    m_appearance->setSize(std::max(usual, std::min({kTypeSize, widest, highest})));
-    m_side->choose(std::nullopt); // a lesson stays
+        static_cast<int>(m_window->screen()->size().height() / (kMinLettersDown * letter));
+    m_appearance->setSize(std::max(usual, std::min({kPresentationFontPercent, widest, highest})));
+    m_sidePanel->choose(std::nullopt); // a lesson stays
     m_window->menuBar()->hide();
     full->setChecked(true);
 }
 
 void Presentation::end()
 {
-    if (!std::exchange(m_isOn, false))
+    if (!std::exchange(m_isActive, false))
         return;
     (*m_commands)[CommandId::Present]->setChecked(false);
     m_window->menuBar()->show();
-    (*m_commands)[CommandId::FullScreen]->setChecked(m_wasFull);
+    (*m_commands)[CommandId::FullScreen]->setChecked(m_wasFullScreen);
     m_appearance->setPassing(false);
-    m_side->choose(m_panel);
-    Q_EMIT changed(false);
+    m_sidePanel->choose(m_previousPanel);
+    Q_EMIT activeChanged(false);
 }
 
-void Presentation::press(int key)
+void Presentation::handleRemoteKey(int key)
 {
     if (key == Qt::Key_Escape)
         return end();
     const bool isNext = key == Qt::Key_PageDown || key == Qt::Key_Right;
-    LessonPanel *lesson = m_side->lessons();
+    LessonPanel *lesson = m_sidePanel->lessons();
     const bool isArrow = key == Qt::Key_Right || key == Qt::Key_Left;
     if (!lesson->isOpen() || (isArrow && !lesson->leadsOn(isNext)))
         return (*m_commands)[isNext ? CommandId::NextStep : CommandId::PreviousStep]->trigger();
-    m_side->turnTo(CommandId::ShowLessons);
+    m_sidePanel->showPanel(CommandId::ShowLessons);
     if (isNext)
         lesson->presentNext();
     else

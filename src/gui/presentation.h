@@ -28,19 +28,19 @@ public:
 
 Q_SIGNALS:
     /// Emitted when it has begun or ended.
-    void changed(bool isOn);
+    void activeChanged(bool isOn);
 
 private:
     void begin();
-    void press(int key);
+    void handleRemoteKey(int key);
 
     Commands *m_commands;
     Appearance *m_appearance;
     QMainWindow *m_window;
-    SidePanel *m_side;
-    std::optional<CommandId> m_panel; ///< that was chosen before
-    bool m_wasFull = false;
-    bool m_isOn = false;
+    SidePanel *m_sidePanel;
+    std::optional<CommandId> m_previousPanel; ///< that was chosen before
+    bool m_wasFullScreen = false;
+    bool m_isActive = false;
 };
 
 } // namespace flotilla

@@ -15,7 +15,7 @@ namespace flotilla {
 namespace {
 
 /// A refusal within this time after an action is the answer to it.
-constexpr qint64 kAnswerMillis = 2000;
+constexpr qint64 kRefusalWindowMillis = 2000;
 
 } // namespace
 
@@ -23,18 +23,18 @@ RunNotices::RunNotices(SessionLink *session, Acts *acts, MessageBar *bar)
     : QObject(bar), m_session(session), m_acts(acts), m_bar(bar)
 {
     connect(session, &SessionLink::branchRequested, this, [this] {
-        if (m_bar->isFading() || (m_saidAtStart && m_saidAtStart->contains(m_bar->text())))
+        if (m_bar->isFading() || (m_openingNotices && m_openingNotices->contains(m_bar->text())))
             m_bar->hide(); // it is about the branch that is being left
     });
-    connect(session, &SessionLink::actionRequested, this, &RunNotices::countClick);
-    connect(session, &SessionLink::branchRequested, this, &RunNotices::countClick);
-    connect(session, &SessionLink::undoRequested, this, &RunNotices::countClick);
-    connect(session, &SessionLink::goToBranchRequested, this, &RunNotices::countClick);
-    connect(session, &SessionLink::removeBranchRequested, this, &RunNotices::countClick);
-    connect(session, &SessionLink::actionRequested, this, &RunNotices::showLateness);
-    connect(session, &SessionLink::actionRequested, this, &RunNotices::showAdvice);
+    connect(session, &SessionLink::actionRequested, this, &RunNotices::recordUserAction);
+    connect(session, &SessionLink::branchRequested, this, &RunNotices::recordUserAction);
+    connect(session, &SessionLink::undoRequested, this, &RunNotices::recordUserAction);
+    connect(session, &SessionLink::goToBranchRequested, this, &RunNotices::recordUserAction);
+    connect(session, &SessionLink::removeBranchRequested, this, &RunNotices::recordUserAction);
+    connect(session, &SessionLink::actionRequested, this, &RunNotices::warnIfActionIsLate);
+    connect(session, &SessionLink::actionRequested, this, &RunNotices::showSpellingAdvice);
     connect(session, &SessionLink::branchRequested, this,
-            [this](const BranchPoint &, const Action &action) { showAdvice(action); });
+            [this](const BranchPoint &, const Action &action) { showSpellingAdvice(action); });
     connect(session, &SessionLink::refused, this, &RunNotices::showRefusal);
     connect(session, &SessionLink::inputRefused, this, &RunNotices::showInputRefusal);
     connect(session, &SessionLink::waitsForTask, this, [this] {
@@ -49,40 +49,40 @@ RunNotices::RunNotices(SessionLink *session, Acts *acts, MessageBar *bar)
         if (m_session->live().can.repeats) // other back ends have the panel "Terminal"
             m_bar->tell(MessageBar::Tone::Note, measured);
     });
-    connect(session, &SessionLink::staysDown, this, &RunNotices::showDown);
-    connect(session, &SessionLink::memberChangeFailed, this, &RunNotices::showMemberChange);
-    connect(session, &SessionLink::aboutToSwitch, this, [this] { ++m_switches; });
-    connect(session, &SessionLink::liveChanged, this, &RunNotices::showLive);
+    connect(session, &SessionLink::staysDown, this, &RunNotices::showServerStaysDown);
+    connect(session, &SessionLink::memberChangeFailed, this, &RunNotices::showFailedMemberChange);
+    connect(session, &SessionLink::aboutToSwitch, this, [this] { ++m_runOrBranchSwitchCount; });
+    connect(session, &SessionLink::liveChanged, this, &RunNotices::handleLiveChanged);
     connect(session, &SessionLink::frameChanged, bar, &MessageBar::check);
     connect(session, &SessionLink::switched, this, [this](const Snapshot &, bool isOtherRun) {
         if (isOtherRun)
-            m_saidAtStart = m_bar->isHidden() ? QStringList() : QStringList(m_bar->text());
+            m_openingNotices = m_bar->isHidden() ? QStringList() : QStringList(m_bar->text());
     });
 }
 
-void RunNotices::replaceOpeningNotice(const QString &text, const RunNotice &rest)
+void RunNotices::replaceOpeningNotice(const QString &text, const RunNotice &replacement)
 {
-    if (m_saidAtStart && m_saidAtStart->contains(text))
-        m_saidAtStart->replace(m_saidAtStart->indexOf(text), rest.text);
+    if (m_openingNotices && m_openingNotices->contains(text))
+        m_openingNotices->replace(m_openingNotices->indexOf(text), replacement.text);
     if (m_bar->isHidden() || m_bar->text() != text)
         return;
-    if (rest.text.isEmpty())
+    if (replacement.text.isEmpty())
         m_bar->hide();
     else
-        m_bar->tell(rest.tone, rest.text, rest.actionText, rest.action);
+        m_bar->tell(replacement.tone, replacement.text, replacement.actionText, replacement.action);
 }
 
-void RunNotices::countClick()
+void RunNotices::recordUserAction()
 {
-    ++m_clicks;
-    m_saidAtStart.reset();
-    m_sinceClick.start();
+    ++m_userActionCount;
+    m_openingNotices.reset();
+    m_sinceUserAction.start();
     if (m_session->live().real.files == RealParts::Files::Locked) // the action has to wait
         showFilesProblem();
 }
 
 /// Step lets servers without a forecast run ahead, and an action cannot reach back.
-void RunNotices::showLateness()
+void RunNotices::warnIfActionIsLate()
 {
     const Snapshot &shown = m_session->shown();
     const Snapshot &live = m_session->live();
@@ -94,7 +94,7 @@ void RunNotices::showLateness()
                     .arg(clockWords(shown.view->now), clockWords(live.view->now)));
 }
 
-void RunNotices::showAdvice(const Action &action)
+void RunNotices::showSpellingAdvice(const Action &action)
 {
     const auto *submit = std::get_if<act::Submit>(&action);
     const QString advice =
@@ -104,7 +104,7 @@ void RunNotices::showAdvice(const Action &action)
     if (advice.isEmpty() || m_session->live().real.files == RealParts::Files::Locked)
         return;
     m_bar->tell(MessageBar::Tone::Note, advice);
-    m_bar->endWhen([this, clicks = m_clicks] { return m_clicks != clicks; });
+    m_bar->endWhen([this, clicks = m_userActionCount] { return m_userActionCount != clicks; });
 }
 
 void RunNotices::showFilesProblem()
@@ -114,9 +114,9 @@ void RunNotices::showFilesProblem()
 }
 
 /// The bar shows one message, and a folder can give rise to several.
-QString RunNotices::afterStartNotes(const QString &message) const
+QString RunNotices::prependOpeningNotices(const QString &message) const
 {
-    QStringList all = m_bar->isHidden() ? QStringList() : m_saidAtStart.value_or(QStringList());
+    QStringList all = m_bar->isHidden() ? QStringList() : m_openingNotices.value_or(QStringList());
     all.removeAll(message);
     all.removeAll(QString());
     return (all << message).join(u'\n');
@@ -124,30 +124,31 @@ QString RunNotices::afterStartNotes(const QString &message) const
 
 void RunNotices::showRefusal(const QString &message)
 {
-    m_bar->tell(MessageBar::Tone::Problem, afterStartNotes(message));
+    m_bar->tell(MessageBar::Tone::Problem, prependOpeningNotices(message));
     if (!m_session->live().traceFile.isEmpty() && !m_session->shown().past) // it says to go back
         m_bar->endWhen([this] { return m_session->shown().past.has_value(); });
-    if (m_saidAtStart) {
-        *m_saidAtStart << message;
+    if (m_openingNotices) {
+        *m_openingNotices << message;
         return;
     }
     // It is over when the user has done something else. Other problems stay.
-    if (m_sinceClick.isValid() && !m_sinceClick.hasExpired(kAnswerMillis))
-        m_bar->endWhen([this, clicks = m_clicks] { return m_clicks != clicks; });
+    if (m_sinceUserAction.isValid() && !m_sinceUserAction.hasExpired(kRefusalWindowMillis))
+        m_bar->endWhen([this, clicks = m_userActionCount] { return m_userActionCount != clicks; });
 }
 
-void RunNotices::showInputRefusal(const QString &message, const std::function<bool()> &isObeyed)
+void RunNotices::showInputRefusal(const QString &message, const std::function<bool()> &isResolved)
 {
-    m_saidAtStart.reset();
+    m_openingNotices.reset();
     m_bar->tell(MessageBar::Tone::Problem, message);
-    m_bar->endWhen([this, isObeyed, clicks = m_clicks] {
-        return m_clicks != clicks || (isObeyed && isObeyed());
+    m_bar->endWhen([this, isResolved, clicks = m_userActionCount] {
+        return m_userActionCount != clicks || (isResolved && isResolved());
     });
 }
 
-void RunNotices::showDown(NodeId server, const QString &name, const QString &why)
+void RunNotices::showServerStaysDown(NodeId server, const QString &name, const QString &why)
 {
-    m_bar->tell(MessageBar::Tone::Problem, afterStartNotes(tr("%1 stays down: %2").arg(name, why)),
+    m_bar->tell(MessageBar::Tone::Problem,
+                prependOpeningNotices(tr("%1 stays down: %2").arg(name, why)),
                 tr("Rebuild it from the leader"), [this, server] { m_acts->rebuild(server); });
     m_bar->endWhen([this, server] {
         const ClusterView *view = m_session->live().view.get();
@@ -156,7 +157,7 @@ void RunNotices::showDown(NodeId server, const QString &name, const QString &why
     });
 }
 
-void RunNotices::showMemberChange(const MemberOutcome &outcome, const Names &names)
+void RunNotices::showFailedMemberChange(const MemberOutcome &outcome, const Names &names)
 {
     const MemberChange change = outcome.change;
     const QString words = QString::fromStdString(change.words(names));
@@ -182,18 +183,18 @@ void RunNotices::showMemberChange(const MemberOutcome &outcome, const Names &nam
                     });
     else
         m_bar->tell(MessageBar::Tone::Problem, text);
-    m_bar->endWhen([this, change, switches = m_switches] {
+    m_bar->endWhen([this, change, switches = m_runOrBranchSwitchCount] {
         const ClusterView *view = m_session->live().view.get();
         const ServerView *now = view != nullptr ? view->leader() : nullptr;
-        return m_switches != switches
+        return m_runOrBranchSwitchCount != switches
                || (now != nullptr && !now->changesMembers && change.isDoneIn(now->members));
     });
 }
 
-void RunNotices::showLive(const Snapshot &live, const Snapshot &before)
+void RunNotices::handleLiveChanged(const Snapshot &live, const Snapshot &before)
 {
     if (live.turns != before.turns)
-        m_saidAtStart.reset();
+        m_openingNotices.reset();
     // The user knows of the checks and rules that they have turned off.
     for (const Unchecked &gap : live.unchecked)
         if (gap.cause != Unchecked::Cause::ChecksOff && gap.cause != Unchecked::Cause::RuleOff

@@ -25,28 +25,28 @@ public:
     RunNotices(SessionLink *session, Acts *acts, MessageBar *bar);
 
     /// Replaces the notice of a run's opening by `rest`, if the bar still shows its `text`.
-    void replaceOpeningNotice(const QString &text, const RunNotice &rest);
+    void replaceOpeningNotice(const QString &text, const RunNotice &replacement);
 
 private:
-    void countClick();
-    void showLateness();
-    void showAdvice(const Action &action);
+    void recordUserAction();
+    void warnIfActionIsLate();
+    void showSpellingAdvice(const Action &action);
     void showFilesProblem();
-    [[nodiscard]] QString afterStartNotes(const QString &message) const;
+    [[nodiscard]] QString prependOpeningNotices(const QString &message) const;
     void showRefusal(const QString &message);
-    void showInputRefusal(const QString &message, const std::function<bool()> &isObeyed);
-    void showDown(NodeId server, const QString &name, const QString &why);
-    void showMemberChange(const MemberOutcome &outcome, const Names &names);
-    void showLive(const Snapshot &live, const Snapshot &before);
+    void showInputRefusal(const QString &message, const std::function<bool()> &isResolved);
+    void showServerStaysDown(NodeId server, const QString &name, const QString &why);
+    void showFailedMemberChange(const MemberOutcome &outcome, const Names &names);
+    void handleLiveChanged(const Snapshot &live, const Snapshot &before);
 
     SessionLink *m_session;
     Acts *m_acts;
     MessageBar *m_bar;
-    QElapsedTimer m_sinceClick;
-    int m_clicks = 0;   ///< the user's actions, Undos and changes of branches
-    int m_switches = 0; ///< The number of switches to another run, branch or state.
+    QElapsedTimer m_sinceUserAction;
+    int m_userActionCount = 0;        ///< the user's actions, Undos and changes of branches
+    int m_runOrBranchSwitchCount = 0; ///< The number of switches to another run, branch or state.
     /// The messages since the run has opened; nothing after its next event or a click.
-    std::optional<QStringList> m_saidAtStart;
+    std::optional<QStringList> m_openingNotices;
 };
 
 } // namespace flotilla

@@ -16,7 +16,7 @@ struct SavingWords {
     Q_DECLARE_TR_FUNCTIONS(flotilla::SavingWords)
 };
 
-QString lackingWords(const DiskContent &old, const DiskContent &now)
+QString addedContentWords(const DiskContent &old, const DiskContent &now)
 {
     return QString::fromStdString(newContentWords(old, now));
 }
@@ -58,19 +58,19 @@ QList<DiskFact> diskFactsOf(const ClusterView &view, const ServerView &server)
     if (!disk.nextFlush.isNever())
         facts.append({SavingWords::tr("only in the cache"),
                       SavingWords::tr("%1, for another %2")
-                          .arg(lackingWords(disk.flushed, disk.saved), until(disk.nextFlush)),
+                          .arg(addedContentWords(disk.flushed, disk.saved), until(disk.nextFlush)),
                       true});
     if (disk.save)
         facts.append(
             {server.isBlocked() ? SavingWords::tr("blocked while it saves")
                                 : SavingWords::tr("being saved"),
              SavingWords::tr("%1, for another %2")
-                 .arg(lackingWords(disk.saved, disk.save->content), until(disk.save->end))});
+                 .arg(addedContentWords(disk.saved, disk.save->content), until(disk.save->end))});
     const DiskContent &covered = disk.save ? disk.save->content : disk.saved;
     const DiskContent held{server.status.currentTerm, server.status.votedFor,
                            server.log.lastIndex(), covered.snapshotIndex};
     if (server.up && held != covered)
-        facts.append({SavingWords::tr("only in memory"), lackingWords(covered, held)});
+        facts.append({SavingWords::tr("only in memory"), addedContentWords(covered, held)});
     for (const HeldMessages &waiting : disk.waiting)
         facts.append(
             {SavingWords::tr("waits for the save"),
@@ -83,12 +83,12 @@ QString diskSummaryOf(const ClusterView &view, const ServerView &server)
 {
     QStringList parts; // the newest first, since a line may be cut
     for (const DiskFact &fact : diskFactsOf(view, server))
-        if (!fact.isOption)
+        if (!fact.isDiskSetting)
             parts.prepend(SavingWords::tr("%1: %2").arg(fact.field, fact.value));
     return parts.join(QStringLiteral(" · "));
 }
 
-QString entryPlaceWords(const ServerView &server, Index at)
+QString entryStorageWords(const ServerView &server, Index at)
 {
     if (!server.disk)
         return {};

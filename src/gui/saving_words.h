@@ -12,7 +12,7 @@ struct DiskFact {
     QString field;
     QString value;
     bool isBroken = false;
-    bool isOption = false; ///< it says how the disk works, not what it holds
+    bool isDiskSetting = false; ///< it says how the disk works, not what it holds
 };
 
 /// Returns nothing for a sound disk that saves at once.
@@ -20,6 +20,6 @@ struct DiskFact {
 /// Returns those facts without the options, as one line.
 [[nodiscard]] QString diskSummaryOf(const ClusterView &view, const ServerView &server);
 /// Returns where an entry is, such as "only in the cache"; "" for a sound disk that saves at once.
-[[nodiscard]] QString entryPlaceWords(const ServerView &server, Index at);
+[[nodiscard]] QString entryStorageWords(const ServerView &server, Index at);
 
 } // namespace flotilla

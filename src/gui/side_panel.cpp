@@ -24,7 +24,7 @@ namespace flotilla {
 
 namespace {
 
-QWidget *rowOfTabs(const char *name, QWidget *parent)
+QWidget *makeTabRow(const char *name, QWidget *parent)
 {
     auto *row = new QWidget(parent);
     row->setObjectName(QLatin1StringView(name));
@@ -34,7 +34,7 @@ QWidget *rowOfTabs(const char *name, QWidget *parent)
     return row;
 }
 
-QToolButton *tabIn(QWidget *row, const QString &text)
+QToolButton *addTabButton(QWidget *row, const QString &text)
 {
     auto *tab = new QToolButton(row);
     tab->setText(text);
@@ -46,9 +46,9 @@ QToolButton *tabIn(QWidget *row, const QString &text)
 }
 
 /// Returns a row of buttons for the faults that are no setting of a panel.
-QWidget *rowOfFaults(const Commands &commands, QWidget *parent)
+QWidget *makeFaultButtonRow(const Commands &commands, QWidget *parent)
 {
-    QWidget *row = rowOfTabs("faultButtons", parent);
+    QWidget *row = makeTabRow("faultButtons", parent);
     row->layout()->setContentsMargins(8, 0, 8, 4);
     row->layout()->setSpacing(6);
     for (const CommandId name : {CommandId::CrashLeader, CommandId::Partition}) {
@@ -64,75 +64,76 @@ QWidget *rowOfFaults(const Commands &commands, QWidget *parent)
 SidePanel::SidePanel(SessionLink *link, Selection *selection, Commands *commands, QWidget *stage,
                      QWidget *parent)
     : QWidget(parent), m_selection(selection), m_commands(commands), m_stage(stage),
-      m_tabs(rowOfTabs("sideTabs", parent)), m_faultTabs(rowOfTabs("faultTabs", this)),
-      m_faultButtons(rowOfFaults(*commands, this)), m_title(new QLabel(this)),
-      m_stack(new QStackedWidget(this)), m_menu(new QMenu(this))
+      m_tabs(makeTabRow("sideTabs", parent)), m_faultSubTabs(makeTabRow("faultTabs", this)),
+      m_faultButtons(makeFaultButtonRow(*commands, this)), m_panelTitle(new QLabel(this)),
+      m_stack(new QStackedWidget(this)), m_moreMenu(new QMenu(this))
 {
     setObjectName(QStringLiteral("sidePanel"));
-    m_title->setObjectName(QStringLiteral("panelTitle"));
+    m_panelTitle->setObjectName(QStringLiteral("panelTitle"));
     auto *column = columnIn(this, {0, 8, 0, 0}, 2);
     column->addWidget(m_faultButtons);
-    column->addWidget(m_faultTabs);
-    column->addWidget(m_title);
+    column->addWidget(m_faultSubTabs);
+    column->addWidget(m_panelTitle);
     column->addWidget(m_stack, 1);
     using enum CommandId;
-    m_lessons = new LessonPanel(link, selection, commands, this);
-    add(m_lessons, ShowLessons, Offer::Tab);
-    m_events = new FeedPanel(link, selection, commands, this);
-    add(m_events, ShowFeed, Offer::Tab);
+    m_lessonPanel = new LessonPanel(link, selection, commands, this);
+    addPanel(m_lessonPanel, ShowLessons, Placement::Tab);
+    m_eventsPanel = new FeedPanel(link, selection, commands, this);
+    addPanel(m_eventsPanel, ShowFeed, Placement::Tab);
     connect(link, &SessionLink::frameChanged, this, [this](const Snapshot &shown) {
-        m_events->setHidesOutcome(shown.isLesson() && !m_lessons->openQuestion().isEmpty());
+        m_eventsPanel->setHidesOutcome(shown.isLesson()
+                                       && !m_lessonPanel->openQuestion().isEmpty());
     });
-    add(new OutputPanel(link, selection, commands, this), ShowOutput, Offer::Tab);
-    m_why = new WhyPanel(link, selection, commands, this);
-    add(m_why, ShowWhy, Offer::Tab);
-    m_faults = tabIn(m_tabs, tr("Faults"));
-    m_faults->setObjectName(QStringLiteral("faultsTab"));
-    m_faults->setToolTip(
+    addPanel(new OutputPanel(link, selection, commands, this), ShowOutput, Placement::Tab);
+    m_whyPanel = new WhyPanel(link, selection, commands, this);
+    addPanel(m_whyPanel, ShowWhy, Placement::Tab);
+    m_faultsTab = addTabButton(m_tabs, tr("Faults"));
+    m_faultsTab->setObjectName(QStringLiteral("faultsTab"));
+    m_faultsTab->setToolTip(
         tr("Crash the leader, partition or slow the network, change the timing, or break a rule"));
-    connect(m_faults, &QToolButton::clicked, this, [this] {
+    connect(m_faultsTab, &QToolButton::clicked, this, [this] {
         const QList<CommandId> some = faultPanels();
-        choose(some.contains(m_lastFault) ? m_lastFault : some.front());
+        choose(some.contains(m_lastFaultPanel) ? m_lastFaultPanel : some.front());
     });
-    m_more = tabIn(m_tabs, tr("More"));
-    add(new NetworkPanel(link, selection, commands, this), ShowNetwork, Offer::Faults);
-    add(new TimingPanel(link, selection, commands, this), ShowTiming, Offer::Faults);
-    add(new RulesPanel(link, selection, commands, this), ShowRules, Offer::Faults);
-    add(new DiskPanel(link, selection, commands, this), ShowDisk, Offer::More);
-    m_branches = new BranchesPanel(link, selection, commands, this);
-    add(m_branches, ShowBranches, Offer::More);
-    add(new TerminalPanel(link, selection, commands, this), ShowTerminal, Offer::More);
-    m_menu->setObjectName(QStringLiteral("menuMore"));
-    m_menu->setToolTipsVisible(true);
-    m_menu->addSeparator();
-    m_menu->addAction((*commands)[HidePanel]);
-    m_more->setObjectName(QStringLiteral("moreTab"));
-    m_more->setMenu(m_menu);
-    m_more->setPopupMode(QToolButton::InstantPopup);
+    m_moreTab = addTabButton(m_tabs, tr("More"));
+    addPanel(new NetworkPanel(link, selection, commands, this), ShowNetwork, Placement::Faults);
+    addPanel(new TimingPanel(link, selection, commands, this), ShowTiming, Placement::Faults);
+    addPanel(new RulesPanel(link, selection, commands, this), ShowRules, Placement::Faults);
+    addPanel(new DiskPanel(link, selection, commands, this), ShowDisk, Placement::More);
+    m_branchesPanel = new BranchesPanel(link, selection, commands, this);
+    addPanel(m_branchesPanel, ShowBranches, Placement::More);
+    addPanel(new TerminalPanel(link, selection, commands, this), ShowTerminal, Placement::More);
+    m_moreMenu->setObjectName(QStringLiteral("menuMore"));
+    m_moreMenu->setToolTipsVisible(true);
+    m_moreMenu->addSeparator();
+    m_moreMenu->addAction((*commands)[HidePanel]);
+    m_moreTab->setObjectName(QStringLiteral("moreTab"));
+    m_moreTab->setMenu(m_moreMenu);
+    m_moreTab->setPopupMode(QToolButton::InstantPopup);
     commands->when(HidePanel, this,
                    [this](bool hides) { choose(hides ? std::nullopt : std::optional(ShowFeed)); });
     connect(lessons(), &LessonPanel::panelRequested, this, &SidePanel::choose);
     commands->when(CommandId::Why, this, [selection] { selection->ask(); });
-    connect(selection, &Selection::asked, this, [this] { turnTo(ShowWhy); });
-    connect(link, &SessionLink::luckRequested, this, [this] { turnTo(ShowWhy); });
-    commands->when(Inspect, this, [this] { turnTo(ShowWhy); });
+    connect(selection, &Selection::asked, this, [this] { showPanel(ShowWhy); });
+    connect(link, &SessionLink::luckRequested, this, [this] { showPanel(ShowWhy); });
+    commands->when(Inspect, this, [this] { showPanel(ShowWhy); });
     commands->when(FindEvent, this, [this] {
         choose(ShowFeed);
-        m_events->beginFinding();
+        m_eventsPanel->beginFinding();
     });
-    commands->when(EditLink, this, [this] { turnTo(ShowNetwork); });
-    connect(link, &SessionLink::liveChanged, this, &SidePanel::showLive);
+    commands->when(EditLink, this, [this] { showPanel(ShowNetwork); });
+    connect(link, &SessionLink::liveChanged, this, &SidePanel::handleLiveChanged);
     connect(link, &SessionLink::switched, this, [this](const Snapshot &live, bool isOtherRun) {
         if (isOtherRun && live.view)
-            showSwitched(live);
+            handleRunOpened(live);
     });
-    turnTo(m_chosen);
+    showPanel(m_chosenPanel);
 }
 
 QToolButton *SidePanel::addTab(QWidget *row, CommandId name)
 {
     const QAction *command = (*m_commands)[name];
-    QToolButton *tab = tabIn(row, Commands::nameOf(command));
+    QToolButton *tab = addTabButton(row, Commands::nameOf(command));
     tab->setObjectName(command->objectName() + QStringLiteral("Tab"));
     const auto follow = [tab, command] {
         tab->setText(Commands::nameOf(command));
@@ -146,15 +147,15 @@ QToolButton *SidePanel::addTab(QWidget *row, CommandId name)
     return tab;
 }
 
-void SidePanel::add(Panel *panel, CommandId name, Offer offer)
+void SidePanel::addPanel(Panel *panel, CommandId name, Placement placement)
 {
     QAction *command = (*m_commands)[name];
     QToolButton *tab = nullptr;
-    if (offer == Offer::Tab || offer == Offer::Faults)
-        tab = addTab(offer == Offer::Tab ? m_tabs : m_faultTabs, name);
+    if (placement == Placement::Tab || placement == Placement::Faults)
+        tab = addTab(placement == Placement::Tab ? m_tabs : m_faultSubTabs, name);
     else
-        m_menu->addAction(command);
-    m_pages.append({panel, name, offer, tab});
+        m_moreMenu->addAction(command);
+    m_panelEntries.append({panel, name, placement, tab});
     m_stack->addWidget(panel);
     connect(command, &QAction::triggered, this,
             [this, name](bool opens) { choose(opens ? std::optional(name) : std::nullopt); });
@@ -162,7 +163,7 @@ void SidePanel::add(Panel *panel, CommandId name, Offer offer)
 
 Panel *SidePanel::panel(CommandId name) const
 {
-    for (const Page &page : m_pages)
+    for (const PanelEntry &page : m_panelEntries)
         if (page.name == name)
             return page.panel;
     return nullptr;
@@ -170,80 +171,81 @@ Panel *SidePanel::panel(CommandId name) const
 
 void SidePanel::choose(std::optional<CommandId> name)
 {
-    const bool opensWhy = name == CommandId::ShowWhy && m_shown != name && !why()->showsLuck();
-    m_chosen = name;
-    turnTo(name);
+    const bool opensWhy =
+        name == CommandId::ShowWhy && m_shownPanel != name && !whyPanel()->showsLuck();
+    m_chosenPanel = name;
+    showPanel(name);
     if (opensWhy)
         m_selection->ask();
-    Q_EMIT choiceMade();
+    Q_EMIT panelChosen();
 }
 
-void SidePanel::bringUp(CommandId name)
+void SidePanel::showPanelUnlessTyping(CommandId name)
 {
     if (!isAncestorOf(window()->focusWidget()) || !isTypedIn(window()->focusWidget()))
-        turnTo(name);
+        showPanel(name);
 }
 
 QList<CommandId> SidePanel::faultPanels() const
 {
     QList<CommandId> some;
-    for (const Page &page : m_pages)
-        if (page.offer == Offer::Faults && (*m_commands)[page.name]->isVisible())
+    for (const PanelEntry &page : m_panelEntries)
+        if (page.placement == Placement::Faults && (*m_commands)[page.name]->isVisible())
             some.append(page.name);
     return some;
 }
 
 /// Goes back to the chosen panel if the new run has no use for the current one.
-void SidePanel::showSwitched(const Snapshot &live)
+void SidePanel::handleRunOpened(const Snapshot &live)
 {
     const QList<CommandId> faults = faultPanels();
-    m_faults->setText(faults.size() == 1 ? Commands::nameOf((*m_commands)[faults.front()])
-                                         : tr("Faults"));
-    m_faults->setAccessibleName(m_faults->text());
-    const bool isLessonOver = m_shown == CommandId::ShowLessons && !lessons()->isOpen();
-    const bool stays = m_shown && !isLessonOver && (*m_commands)[*m_shown]->isVisible();
-    turnTo(stays ? m_shown : m_chosen);
+    m_faultsTab->setText(faults.size() == 1 ? Commands::nameOf((*m_commands)[faults.front()])
+                                            : tr("Faults"));
+    m_faultsTab->setAccessibleName(m_faultsTab->text());
+    const bool isLessonOver = m_shownPanel == CommandId::ShowLessons && !lessons()->isOpen();
+    const bool stays = m_shownPanel && !isLessonOver && (*m_commands)[*m_shownPanel]->isVisible();
+    showPanel(stays ? m_shownPanel : m_chosenPanel);
     if (live.can.terminal && !live.isLesson())
-        bringUp(CommandId::ShowTerminal);
+        showPanelUnlessTyping(CommandId::ShowTerminal);
 }
 
-void SidePanel::showLive(const Snapshot &live, const Snapshot &before)
+void SidePanel::handleLiveChanged(const Snapshot &live, const Snapshot &before)
 {
     const bool hasNews = live.violations.size() > before.violations.size()
                          || (live.diagnosis && live.diagnosis != before.diagnosis);
     if (hasNews && !live.isLesson())
-        bringUp(live.can.repeats ? CommandId::ShowWhy : CommandId::ShowRules);
+        showPanelUnlessTyping(live.can.repeats ? CommandId::ShowWhy : CommandId::ShowRules);
 }
 
-void SidePanel::turnTo(std::optional<CommandId> name)
+void SidePanel::showPanel(std::optional<CommandId> name)
 {
     if (name && (panel(*name) == nullptr || !(*m_commands)[*name]->isVisible()))
         name = CommandId::ShowFeed;
     if (!name && lessons()->isOpen())
         name = CommandId::ShowLessons;
-    if (name != m_shown && isAncestorOf(window()->focusWidget()))
+    if (name != m_shownPanel && isAncestorOf(window()->focusWidget()))
         m_stage->setFocus(Qt::OtherFocusReason); // or any button would get it
-    m_shown = name;
-    std::optional<Offer> offer;
-    for (const Page &page : std::as_const(m_pages)) {
+    m_shownPanel = name;
+    std::optional<Placement> placement;
+    for (const PanelEntry &page : std::as_const(m_panelEntries)) {
         (*m_commands)[page.name]->setChecked(page.name == name);
         if (page.button != nullptr)
             page.button->setChecked(page.name == name);
         if (page.name != name)
             continue;
-        offer = page.offer;
-        m_title->setText(Commands::nameOf((*m_commands)[page.name]));
+        placement = page.placement;
+        m_panelTitle->setText(Commands::nameOf((*m_commands)[page.name]));
         m_stack->setCurrentWidget(page.panel);
     }
-    m_faults->setChecked(offer == Offer::Faults);
-    if (offer == Offer::Faults)
-        m_lastFault = *name;
-    m_faultTabs->setVisible(offer == Offer::Faults && faultPanels().size() > 1);
-    m_faultButtons->setVisible(offer == Offer::Faults
+    m_faultsTab->setChecked(placement == Placement::Faults);
+    if (placement == Placement::Faults)
+        m_lastFaultPanel = *name;
+    m_faultSubTabs->setVisible(placement == Placement::Faults && faultPanels().size() > 1);
+    m_faultButtons->setVisible(placement == Placement::Faults
                                && !lessons()->isOpen() // its task needs the room
                                && (*m_commands)[CommandId::CrashLeader]->isVisible());
-    m_more->setChecked(offer == Offer::More);
-    m_title->setVisible(offer == Offer::More);
+    m_moreTab->setChecked(placement == Placement::More);
+    m_panelTitle->setVisible(placement == Placement::More);
     (*m_commands)[CommandId::HidePanel]->setChecked(!name);
     setHidden(!name);
     updateGeometry();
@@ -255,12 +257,12 @@ QSize SidePanel::minimumSizeHint() const
     const QLayout *page = m_stack->currentWidget()->layout();
     const int least = page->hasHeightForWidth() ? page->totalMinimumHeightForWidth(width())
                                                 : page->totalMinimumSize().height();
-    return {m_faultTabs->sizeHint().width(), m_stack->y() + least + 3 * fontMetrics().height()};
+    return {m_faultSubTabs->sizeHint().width(), m_stack->y() + least + 3 * fontMetrics().height()};
 }
 
 void SidePanel::setTheme(const Theme &theme)
 {
-    for (const Page &page : std::as_const(m_pages))
+    for (const PanelEntry &page : std::as_const(m_panelEntries))
         page.panel->setTheme(theme);
 }
 

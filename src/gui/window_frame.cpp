@@ -14,20 +14,20 @@ namespace flotilla {
 namespace {
 
 // Widths, in sizes of type.
-constexpr int kLeastSide = 23;
-constexpr int kUsualSide = 28;
-constexpr int kWidestSide = 36;
+constexpr int kMinSideEms = 23;
+constexpr int kDefaultSideEms = 28;
+constexpr int kWidestDefaultSideEms = 36;
 /// In an upright window that is narrower, the side panel is below the stage.
-constexpr int kLeastBeside = 66;
+constexpr int kMinPortraitEms = 66;
 /// Likewise in any window.
-constexpr int kLeastBesideLying = 38;
+constexpr int kMinLandscapeEms = 38;
 
 constexpr int kGripPixels = 4;
 /// Of the height of an upright window, for the tabs and all below them.
-constexpr int kSidePercent = 30;
+constexpr int kSideBelowHeightPercent = 30;
 
 /// Takes a row off the top or the bottom of the room, and leaves a gap for a line.
-QRect cutRow(QRect &room, Qt::Edge edge, int height, int gap = 0)
+QRect sliceOffRow(QRect &room, Qt::Edge edge, int height, int gap = 0)
 {
     QRect row = room;
     if (edge == Qt::TopEdge) {
@@ -50,141 +50,143 @@ int neededHeight(const QWidget &part, int width)
 } // namespace
 
 WindowFrame::WindowFrame(QWidget *parent)
-    : QWidget(parent), m_notices(new FittedArea(this)), m_cards(new QVBoxLayout),
-      m_grip(new QWidget(this))
+    : QWidget(parent), m_noticeArea(new FittedArea(this)), m_noticeLayout(new QVBoxLayout),
+      m_sidePanelResizeGrip(new QWidget(this))
 {
     auto *column = new QWidget;
-    column->setLayout(m_cards);
-    m_cards->setContentsMargins(14, 4, 14, 6);
-    m_cards->setSpacing(6);
-    m_notices->setObjectName(QStringLiteral("notices"));
-    m_notices->setWidget(column);
-    m_grip->setObjectName(QStringLiteral("sideGrip"));
-    m_grip->setCursor(Qt::SplitHCursor);
-    m_grip->installEventFilter(this);
+    column->setLayout(m_noticeLayout);
+    m_noticeLayout->setContentsMargins(14, 4, 14, 6);
+    m_noticeLayout->setSpacing(6);
+    m_noticeArea->setObjectName(QStringLiteral("notices"));
+    m_noticeArea->setWidget(column);
+    m_sidePanelResizeGrip->setObjectName(QStringLiteral("sideGrip"));
+    m_sidePanelResizeGrip->setCursor(Qt::SplitHCursor);
+    m_sidePanelResizeGrip->installEventFilter(this);
 }
 
 void WindowFrame::setParts(const Parts &parts)
 {
     m_parts = parts;
-    place();
+    layOutParts();
 }
 
 void WindowFrame::addNotice(QWidget *card)
 {
     const bool isHidden = card->isHidden();
-    m_cards->insertWidget(0, card);
+    m_noticeLayout->insertWidget(0, card);
     card->setHidden(isHidden);
     card->installEventFilter(this);
 }
 
-void WindowFrame::chooseWidth(int pixels)
+void WindowFrame::setChosenSideWidth(int pixels)
 {
-    m_chosenWidth = pixels;
-    place();
+    m_chosenSideWidth = pixels;
+    layOutParts();
 }
 
 bool WindowFrame::event(QEvent *event)
 {
     const QEvent::Type type = event->type();
     if (type == QEvent::Resize || type == QEvent::LayoutRequest || type == QEvent::Show)
-        place();
+        layOutParts();
     return QWidget::event(event);
 }
 
 bool WindowFrame::eventFilter(QObject *watched, QEvent *event)
 {
     const QEvent::Type type = event->type();
-    if (watched == m_grip && type == QEvent::MouseMove) {
+    if (watched == m_sidePanelResizeGrip && type == QEvent::MouseMove) {
         const QPointF at = mapFromGlobal(static_cast<QMouseEvent *>(event)->globalPosition());
-        chooseWidth(std::max(1, width() - static_cast<int>(at.x())));
-    } else if (watched == m_grip && type == QEvent::MouseButtonRelease) {
-        Q_EMIT widthChosen();
-    } else if (watched != m_grip && type == QEvent::ShowToParent) {
-        place();
-        m_notices->ensureWidgetVisible(static_cast<QWidget *>(watched), 0, 0);
+        setChosenSideWidth(std::max(1, width() - static_cast<int>(at.x())));
+    } else if (watched == m_sidePanelResizeGrip && type == QEvent::MouseButtonRelease) {
+        Q_EMIT sideWidthChosen();
+    } else if (watched != m_sidePanelResizeGrip && type == QEvent::ShowToParent) {
+        layOutParts();
+        m_noticeArea->ensureWidgetVisible(static_cast<QWidget *>(watched), 0, 0);
     } else if (type == QEvent::Hide && !event->spontaneous()
                && static_cast<QWidget *>(watched)->isAncestorOf(window()->focusWidget())) {
         m_parts.stage->setFocus(Qt::OtherFocusReason); // or Space would press the next button
     }
-    return (watched == m_grip && type == QEvent::MouseButtonPress)
+    return (watched == m_sidePanelResizeGrip && type == QEvent::MouseButtonPress)
            || QWidget::eventFilter(watched, event);
 }
 
 int WindowFrame::sideWidth() const
 {
-    const int em = m_parts.head->fontInfo().pixelSize(); // it stops growing for the stage's sake
-    const int usual =
-        std::clamp(width() * 23 / 100, std::min(em * kUsualSide, width() / 3), em * kWidestSide);
-    return std::min(std::max({m_chosenWidth > 0 ? m_chosenWidth : usual, em * kLeastSide,
+    const int em = m_parts.topBar->fontInfo().pixelSize(); // it stops growing for the stage's sake
+    const int usual = std::clamp(width() * 23 / 100, std::min(em * kDefaultSideEms, width() / 3),
+                                 em * kWidestDefaultSideEms);
+    return std::min(std::max({m_chosenSideWidth > 0 ? m_chosenSideWidth : usual, em * kMinSideEms,
                               m_parts.tabs->sizeHint().width(),
-                              m_parts.side->minimumSizeHint().width() + kGripPixels}),
+                              m_parts.sidePanel->minimumSizeHint().width() + kGripPixels}),
                     width() / 2);
 }
 
-void WindowFrame::place()
+void WindowFrame::layOutParts()
 {
     if (m_parts.stage == nullptr)
         return;
     const QRect before = m_parts.stage->geometry();
-    const int least = width() < height() ? kLeastBeside : kLeastBesideLying;
+    const int least = width() < height() ? kMinPortraitEms : kMinLandscapeEms;
     const bool isBelow = width() < fontInfo().pixelSize() * least;
-    const bool isOpen = !m_parts.side->isHidden();
+    const bool isOpen = !m_parts.sidePanel->isHidden();
     QRect room = rect();
-    QRect head = cutRow(room, Qt::TopEdge, m_parts.head->sizeHint().height(), 1);
+    QRect head = sliceOffRow(room, Qt::TopEdge, m_parts.topBar->sizeHint().height(), 1);
     QRect side = room;
     QRect tabs = head;
     int timeline = m_parts.timeline->sizeHint().height();
     if (isBelow) {
-        int below = height() * kSidePercent / 100;
-        if (!m_parts.foot->isHidden()) // a lesson needs the row, and has a button to go back
+        int below = height() * kSideBelowHeightPercent / 100;
+        if (!m_parts.lessonButtons
+                 ->isHidden()) // a lesson needs the row, and has a button to go back
             below += std::exchange(timeline, 0);
         const int tabsHeight = m_parts.tabs->sizeHint().height();
-        side = cutRow(room, Qt::BottomEdge, isOpen ? below : tabsHeight, 1);
-        tabs = cutRow(side, Qt::TopEdge, tabsHeight, 1);
+        side = sliceOffRow(room, Qt::BottomEdge, isOpen ? below : tabsHeight, 1);
+        tabs = sliceOffRow(side, Qt::TopEdge, tabsHeight, 1);
     } else {
         side.setLeft(width() - sideWidth());
         tabs.setLeft(side.left());
         head.setRight(side.left() - 1);
         if (isOpen)
             room.setRight(side.left() - 2);
-        m_grip->setGeometry(side.left() - 1, side.top(), kGripPixels + 1, side.height());
+        m_sidePanelResizeGrip->setGeometry(side.left() - 1, side.top(), kGripPixels + 1,
+                                           side.height());
         side.setLeft(side.left() + kGripPixels);
     }
-    m_grip->setVisible(isOpen && !isBelow);
-    m_parts.head->setGeometry(head);
+    m_sidePanelResizeGrip->setVisible(isOpen && !isBelow);
+    m_parts.topBar->setGeometry(head);
     m_parts.tabs->setGeometry(tabs);
-    placeTimeline(cutRow(room, Qt::BottomEdge, timeline, 1));
+    placeTimeline(sliceOffRow(room, Qt::BottomEdge, timeline, 1));
     m_parts.stage->setGeometry(room);
     if (isOpen)
-        placeSide(side);
+        placeSideColumn(side);
     if (room != before)
         update();
-    if (isVisible() && std::exchange(m_isSideBelow, isBelow) != isBelow)
+    if (isVisible() && std::exchange(m_isSidePanelBelowStage, isBelow) != isBelow)
         Q_EMIT sideMoved(isBelow);
 }
 
 /// Notices get up to two thirds of the column, and leave the panel what it cannot do without.
-void WindowFrame::placeSide(QRect column)
+void WindowFrame::placeSideColumn(QRect column)
 {
-    m_parts.foot->setGeometry(
-        cutRow(column, Qt::BottomEdge, neededHeight(*m_parts.foot, column.width())));
-    const int spare = column.height() - m_parts.side->minimumSizeHint().height();
+    m_parts.lessonButtons->setGeometry(
+        sliceOffRow(column, Qt::BottomEdge, neededHeight(*m_parts.lessonButtons, column.width())));
+    const int spare = column.height() - m_parts.sidePanel->minimumSizeHint().height();
     const int most = std::clamp(spare, column.height() / 3, column.height() * 2 / 3);
-    const int wanted = m_notices->contentHeight(column.width());
-    m_notices->setMaximumHeight(wanted);
-    m_notices->setGeometry(cutRow(column, Qt::BottomEdge, std::min(wanted, most)));
-    m_parts.side->setGeometry(column);
+    const int wanted = m_noticeArea->contentHeight(column.width());
+    m_noticeArea->setMaximumHeight(wanted);
+    m_noticeArea->setGeometry(sliceOffRow(column, Qt::BottomEdge, std::min(wanted, most)));
+    m_parts.sidePanel->setGeometry(column);
 }
 
 void WindowFrame::placeTimeline(QRect row)
 {
-    if (m_parts.side->isHidden()) {
+    if (m_parts.sidePanel->isHidden()) {
         const int half = row.width() / 2;
-        const int share = half < fontInfo().pixelSize() * kLeastSide ? row.width() : half;
-        const int wanted = m_notices->contentHeight(share);
-        m_notices->setMaximumHeight(wanted);
-        m_notices->setGeometry(row.adjusted(row.width() - share, 0, 0, 0));
+        const int share = half < fontInfo().pixelSize() * kMinSideEms ? row.width() : half;
+        const int wanted = m_noticeArea->contentHeight(share);
+        m_noticeArea->setMaximumHeight(wanted);
+        m_noticeArea->setGeometry(row.adjusted(row.width() - share, 0, 0, 0));
         if (wanted > 0)
             row.setWidth(row.width() - share);
     }

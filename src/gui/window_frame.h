@@ -22,12 +22,12 @@ class WindowFrame : public QWidget {
 
 public:
     struct Parts {
-        QWidget *head = nullptr;
+        QWidget *topBar = nullptr;
         QWidget *stage = nullptr;
         QWidget *timeline = nullptr;
         QWidget *tabs = nullptr;
-        QWidget *side = nullptr;
-        QWidget *foot = nullptr;
+        QWidget *sidePanel = nullptr;
+        QWidget *lessonButtons = nullptr;
     };
 
     explicit WindowFrame(QWidget *parent = nullptr);
@@ -37,12 +37,12 @@ public:
     /// Adds a card above the others. It is shown whenever it is not hidden.
     void addNotice(QWidget *card);
     /// Returns the width that the user has dragged the side panel to, in pixels; 0: the usual one.
-    [[nodiscard]] int chosenWidth() const { return m_chosenWidth; }
-    void chooseWidth(int pixels);
+    [[nodiscard]] int chosenSideWidth() const { return m_chosenSideWidth; }
+    void setChosenSideWidth(int pixels);
     [[nodiscard]] QSize minimumSizeHint() const override { return {320, 300}; }
 
 Q_SIGNALS:
-    void widthChosen();
+    void sideWidthChosen();
     /// Below the stage, the side panel and the notices share only a few lines.
     void sideMoved(bool isBelow);
 
@@ -53,16 +53,16 @@ protected:
 
 private:
     [[nodiscard]] int sideWidth() const;
-    void place();
-    void placeSide(QRect column);
+    void layOutParts();
+    void placeSideColumn(QRect column);
     void placeTimeline(QRect row);
 
     Parts m_parts;
-    FittedArea *m_notices;
-    QVBoxLayout *m_cards;
-    QWidget *m_grip; ///< between the stage and the side panel
-    int m_chosenWidth = 0;
-    bool m_isSideBelow = false;
+    FittedArea *m_noticeArea;
+    QVBoxLayout *m_noticeLayout;
+    QWidget *m_sidePanelResizeGrip; ///< between the stage and the side panel
+    int m_chosenSideWidth = 0;
+    bool m_isSidePanelBelowStage = false;
 };
 
 } // namespace flotilla

@@ -17,14 +17,15 @@ namespace flotilla {
 
 namespace {
 
-constexpr std::chrono::milliseconds kPlaceRest{400};
+constexpr std::chrono::milliseconds kGeometrySettleDelay{400};
 
 /// At the first start, where the screen has the room.
-constexpr QSize kUsualSize(1440, 900);
+constexpr QSize kDefaultWindowSize(1440, 900);
 
-QSize usualSize(const QScreen &screen)
+QSize defaultWindowSize(const QScreen &screen)
 {
-    return kUsualSize.boundedTo(screen.availableSize() - QSize(40, 60)); // a frame around it
+    return kDefaultWindowSize.boundedTo(screen.availableSize()
+                                        - QSize(40, 60)); // a frame around it
 }
 
 constexpr QLatin1StringView kGeometryKey("geometry");
@@ -38,30 +39,32 @@ WindowPlace::WindowPlace(Commands *commands, SidePanel *side, WindowFrame *frame
                          QMainWindow *window)
     : QObject(window), m_window(window)
 {
-    m_rest.setSingleShot(true);
-    m_rest.setInterval(kPlaceRest);
-    connect(&m_rest, &QTimer::timeout, this, &WindowPlace::settle);
+    m_settleTimer.setSingleShot(true);
+    m_settleTimer.setInterval(kGeometrySettleDelay);
+    connect(&m_settleTimer, &QTimer::timeout, this, &WindowPlace::handleGeometrySettled);
     window->installEventFilter(this);
     const QSettings settings;
-    window->resize(usualSize(*window->screen()));
+    window->resize(defaultWindowSize(*window->screen()));
     window->restoreGeometry(settings.value(kGeometryKey).toByteArray());
-    m_kept = window->saveGeometry();
-    frame->chooseWidth(settings.value(kSideWidthKey).toInt());
+    m_baselineGeometry = window->saveGeometry();
+    frame->setChosenSideWidth(settings.value(kSideWidthKey).toInt());
     const QVariant name = settings.value(kSidePanelKey);
     if (name.isValid() && name.toString().isEmpty())
         side->choose(std::nullopt);
-    if (const CommandSpec *spec = commandOrSuccessor(name.toString()))
+    if (const CommandSpec *spec = commandNamedOrReplacement(name.toString()))
         side->choose(spec->command);
-    connect(side, &SidePanel::choiceMade, this, [this, side, commands] {
-        const std::optional<CommandId> chosen = side->chosen();
-        if (!m_isHeld)
+    connect(side, &SidePanel::panelChosen, this, [this, side, commands] {
+        const std::optional<CommandId> chosen = side->chosenPanel();
+        if (!m_isSavingSuspended)
             QSettings().setValue(kSidePanelKey,
                                  chosen ? (*commands)[*chosen]->objectName() : QStringLiteral(""));
     });
-    const auto saveWidth = [frame] { QSettings().setValue(kSideWidthKey, frame->chosenWidth()); };
-    connect(frame, &WindowFrame::widthChosen, this, saveWidth);
+    const auto saveWidth = [frame] {
+        QSettings().setValue(kSideWidthKey, frame->chosenSideWidth());
+    };
+    connect(frame, &WindowFrame::sideWidthChosen, this, saveWidth);
     commands->when(CommandId::ResetLayout, this, [=] {
-        frame->chooseWidth(0);
+        frame->setChosenSideWidth(0);
         saveWidth();
         side->choose(CommandId::ShowFeed);
         (*commands)[CommandId::ShowSpacetime]->setChecked(false);
@@ -71,19 +74,19 @@ WindowPlace::WindowPlace(Commands *commands, SidePanel *side, WindowFrame *frame
 bool WindowPlace::eventFilter(QObject *watched, QEvent *event)
 {
     const QEvent::Type type = event->type();
-    if (type == QEvent::Show && !m_hasSettled)
-        QTimer::singleShot(0, this,
-                           [this] { m_kept = m_window->saveGeometry(); }); // with its frame
+    if (type == QEvent::Show && !m_isInitialPlacementDone)
+        QTimer::singleShot(
+            0, this, [this] { m_baselineGeometry = m_window->saveGeometry(); }); // with its frame
     const bool isChange = type == QEvent::Move || type == QEvent::Resize || type == QEvent::Show
                           || type == QEvent::WindowStateChange;
     if (isChange && m_window->isVisible())
-        m_rest.start();
+        m_settleTimer.start();
     return QObject::eventFilter(watched, event);
 }
 
 void WindowPlace::show()
 {
-    const bool isSmall = usualSize(*m_window->screen()) != kUsualSize;
+    const bool isSmall = defaultWindowSize(*m_window->screen()) != kDefaultWindowSize;
     if (isSmall && !QSettings().contains(kGeometryKey))
         m_window->showMaximized();
     else
@@ -91,19 +94,19 @@ void WindowPlace::show()
 }
 
 /// A first change of the window's size or place is the window system's.
-void WindowPlace::settle()
+void WindowPlace::handleGeometrySettled()
 {
-    if (std::exchange(m_hasSettled, true))
+    if (std::exchange(m_isInitialPlacementDone, true))
         save();
     else
-        m_kept = m_window->saveGeometry();
+        m_baselineGeometry = m_window->saveGeometry();
 }
 
 void WindowPlace::save()
 {
-    m_rest.stop();
+    m_settleTimer.stop();
     const QByteArray geometry = m_window->saveGeometry();
-    if (!m_isHeld && std::exchange(m_kept, geometry) != geometry)
+    if (!m_isSavingSuspended && std::exchange(m_baselineGeometry, geometry) != geometry)
         QSettings().setValue(kGeometryKey, geometry);
 }
 

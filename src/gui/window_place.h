@@ -28,19 +28,19 @@ public:
     /// Saves what is not saved yet. To be called when the window closes.
     void save();
     /// While it is held, changes are not the user's and are not saved.
-    void setHeld(bool isHeld) { m_isHeld = isHeld; }
+    void setHeld(bool isHeld) { m_isSavingSuspended = isHeld; }
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void settle();
+    void handleGeometrySettled();
 
     QMainWindow *m_window;
-    QByteArray m_kept;         ///< the geometry that needs no saving
-    QTimer m_rest;             ///< runs for a moment after each change
-    bool m_hasSettled = false; ///< the window system has put the window in its place
-    bool m_isHeld = false;
+    QByteArray m_baselineGeometry;         ///< the geometry that needs no saving
+    QTimer m_settleTimer;                  ///< runs for a moment after each change
+    bool m_isInitialPlacementDone = false; ///< the window system has put the window in its place
+    bool m_isSavingSuspended = false;
 };
 
 } // namespace flotilla

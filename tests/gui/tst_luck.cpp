@@ -237,7 +237,7 @@ private Q_SLOTS:
 
 private:
     [[nodiscard]] SessionLink &link() { return m_window->session(); }
-    [[nodiscard]] LuckView *luck() { return m_window->side().why()->findChild<LuckView *>(); }
+    [[nodiscard]] LuckView *luck() { return m_window->side().whyPanel()->findChild<LuckView *>(); }
     [[nodiscard]] Wait lastWait()
     {
         return waitForLeader(link().live().timeline, link().live().moment()).value_or(Wait{});

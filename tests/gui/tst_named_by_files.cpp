@@ -119,7 +119,7 @@ private Q_SLOTS:
         QCOMPARE(keyOf(CommandId::CrashLeader), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_X));
         QCOMPARE(keyOf(CommandId::ShowRules), QKeySequence(Qt::CTRL | Qt::Key_9));
         QCOMPARE(keyOf(CommandId::RunToCommit), QKeySequence(Qt::Key_J));
-        QCOMPARE(window.side().chosen(), std::optional(CommandId::ShowRules));
+        QCOMPARE(window.side().chosenPanel(), std::optional(CommandId::ShowRules));
     }
 
 private:

@@ -104,7 +104,7 @@ QStringList entryWords(const ClusterView &view, const ServerView &server, Index 
                  QString::number(entry.term.value), commitWords(view, server, at)),
         contentWords(view, entry), originWords(view, entry)};
     if (server.disk)
-        words.insert(1, entryPlaceWords(server, at));
+        words.insert(1, entryStorageWords(server, at));
     return words;
 }
 

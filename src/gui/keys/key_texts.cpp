@@ -54,7 +54,7 @@ QString withKeys(const QString &text)
             const QKeySequence key(name, QKeySequence::PortableText);
             return key[0].key() == Qt::Key_unknown ? match.captured() : keyText(key);
         }
-        const CommandSpec *spec = commandOrSuccessor(name);
+        const CommandSpec *spec = commandNamedOrReplacement(name);
         return spec != nullptr ? keyOrName(*spec, KeyBindings()) : match.captured();
     });
 }
