@@ -5,7 +5,7 @@
 #include "gui/canvas/cut_tool.h"
 #include "gui/canvas/diagram_control.h"
 #include "gui/canvas/ledger_button.h"
-#include "gui/canvas/run_stage.h"
+#include "gui/canvas/stage_controller.h"
 #include "gui/canvas/start_card.h"
 #include "gui/files/file_commands.h"
 #include "gui/files/lesson_shelf.h"
@@ -89,9 +89,9 @@ void MainWindow::makeStage()
     connect(cut, &CutTool::closed, this, &MainWindow::focusStage);
     connect(cut, &CutTool::partitionRequested, this,
             [this](const auto &groups) { m_session->act(act::Partition{groups}); });
-    new RunStage(m_session, m_selection, m_opener, lesson, canvas);
+    new StageController(m_session, m_selection, m_opener, lesson, canvas);
     m_diagram = new DiagramControl(m_session, m_selection, canvas);
-    connect(m_diagram, &DiagramControl::momentRequested, m_cursor, &TimeCursor::lookAtMoment);
+    connect(m_diagram, &DiagramControl::goToMomentRequested, m_cursor, &TimeCursor::lookAtMoment);
 }
 
 void MainWindow::makeTime()
@@ -190,7 +190,7 @@ void MainWindow::makeFiles()
     connect(m_files, &FileCommands::told, this,
             [this](MessageBar::Tone tone, const QString &text) { m_messages->tell(tone, text); });
     m_commands->when(CommandId::CopyMermaid, this,
-                     [this] { m_files->copyMermaid(m_diagram->mermaid()); });
+                     [this] { m_files->copyMermaid(m_diagram->toMermaid()); });
     connect(m_side->whyPanel(), &WhyPanel::filmRequested, m_files, &FileCommands::exportStory);
     auto *links = new LinkCommands(m_commands, m_opener, m_opener->page(), this);
     connect(links, &LinkCommands::recordingRequested, m_files, &FileCommands::recordingRequested);

@@ -58,7 +58,7 @@ private:
 };
 
 /// Returns the place of a server's "+"; an empty rectangle if it has none.
-QRect plusRectOf(const ClusterCanvas &canvas, const ServerView *server)
+QRect appendButtonRect(const ClusterCanvas &canvas, const ServerView *server)
 {
     if (server == nullptr || !server->leads() || server->paused || server->isBlocked()
         || !(*canvas.commands())[CommandId::GiveCommand]->isVisible())
@@ -86,19 +86,20 @@ AppendButtons::AppendButtons(ClusterCanvas *canvas) : QObject(canvas), m_canvas(
 bool AppendButtons::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::Paint)
-        place();
+        placeButtons();
     return QObject::eventFilter(watched, event);
 }
 
-void AppendButtons::place()
+void AppendButtons::placeButtons()
 {
     const ClusterView *view = m_canvas->view().get();
     if (view != nullptr)
         for (const ServerView &server : view->servers)
             if (server.leads() && !m_buttons.contains(server.id))
-                m_buttons[server.id] = add(server.id);
+                m_buttons[server.id] = addButton(server.id);
     for (const auto &[id, button] : m_buttons) {
-        const QRect rect = view != nullptr ? plusRectOf(*m_canvas, view->server(id)) : QRect();
+        const QRect rect =
+            view != nullptr ? appendButtonRect(*m_canvas, view->server(id)) : QRect();
         if (rect.isEmpty()) {
             if (button->hasFocus())
                 m_canvas->setFocus(Qt::OtherFocusReason);
@@ -116,7 +117,7 @@ void AppendButtons::place()
     }
 }
 
-QToolButton *AppendButtons::add(NodeId leader)
+QToolButton *AppendButtons::addButton(NodeId leader)
 {
     auto *button = new PlusButton(m_canvas);
     button->setObjectName(QStringLiteral("appendButton"));
@@ -128,7 +129,7 @@ QToolButton *AppendButtons::add(NodeId leader)
     return button;
 }
 
-QString appendHint(const ClusterCanvas &canvas)
+QString appendButtonHint(const ClusterCanvas &canvas)
 {
     const ClusterView *view = canvas.view().get();
     if (view == nullptr)
@@ -136,7 +137,7 @@ QString appendHint(const ClusterCanvas &canvas)
     const auto stuck = std::ranges::find_if(
         view->clients, [](const ClientView &client) { return client.status.waiting > 0; });
     if (stuck == view->clients.end() || hasRunningMajority(*view)
-        || plusRectOf(canvas, view->leader()).isEmpty())
+        || appendButtonRect(canvas, view->leader()).isEmpty())
         return {};
     return AppendButtons::
         tr("Further commands wait at %1. Click + in the log of %2 to give it commands directly.")

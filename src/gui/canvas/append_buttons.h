@@ -27,8 +27,8 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void place();
-    QToolButton *add(NodeId leader);
+    void placeButtons();
+    QToolButton *addButton(NodeId leader);
 
     ClusterCanvas *m_canvas;
     std::map<NodeId, QToolButton *> m_buttons;
@@ -36,6 +36,6 @@ private:
 
 /// Returns a hint at the "+" while a client's commands wait behind one that no leader can commit;
 /// else "".
-[[nodiscard]] QString appendHint(const ClusterCanvas &canvas);
+[[nodiscard]] QString appendButtonHint(const ClusterCanvas &canvas);
 
 } // namespace flotilla

@@ -20,11 +20,12 @@ namespace flotilla {
 
 namespace {
 
-constexpr qreal kShortestCut = 40; ///< pixels; a shorter line was a slip
+constexpr qreal kMinCutLength = 40; ///< pixels; a shorter line was a slip
 
 } // namespace
 
-std::array<std::vector<NodeId>, 2> sidesOf(const QLineF &line, const std::vector<QPointF> &servers)
+std::array<std::vector<NodeId>, 2> serversOnEachSide(const QLineF &line,
+                                                     const std::vector<QPointF> &servers)
 {
     const QPointF right = rightOf(line.p2() - line.p1());
     std::array<std::vector<NodeId>, 2> sides;
@@ -37,14 +38,14 @@ std::array<std::vector<NodeId>, 2> sidesOf(const QLineF &line, const std::vector
 }
 
 CutTool::CutTool(ClusterCanvas *canvas)
-    : QWidget(canvas), m_canvas(canvas), m_accept(addButton(tr("Cut here"), "cutHereButton")),
-      m_cancel(addButton(tr("Cancel"), "cancelCutButton"))
+    : QWidget(canvas), m_canvas(canvas), m_cutButton(addButton(tr("Cut here"), "cutHereButton")),
+      m_cancelButton(addButton(tr("Cancel"), "cancelCutButton"))
 {
-    connect(m_accept, &QToolButton::clicked, this, &CutTool::cut);
-    connect(m_cancel, &QToolButton::clicked, this, &QWidget::hide);
+    connect(m_cutButton, &QToolButton::clicked, this, &CutTool::cutAlongLine);
+    connect(m_cancelButton, &QToolButton::clicked, this, &QWidget::hide);
     connect(canvas, &ClusterCanvas::laidOut, this, [this] {
         if (isVisible())
-            propose(m_first);
+            proposeLine(m_firstCutOffServer);
     });
     setMouseTracking(true);
     setContextMenuPolicy(Qt::PreventContextMenu);
@@ -67,24 +68,24 @@ QToolButton *CutTool::addButton(const QString &text, const char *name)
     return button;
 }
 
-bool CutTool::isOnLine(QPointF point) const
+bool CutTool::isOnCutLine(QPointF point) const
 {
     constexpr qreal kReach = 12;
-    return passes(m_line, boxAround(point, {1, 1}), kReach);
+    return passes(m_cutLine, boxAround(point, {1, 1}), kReach);
 }
 
 void CutTool::open()
 {
-    if (servers().size() < 2)
+    if (serverCentres().size() < 2)
         return;
     const ServerView *leader = m_canvas->view()->leader();
-    propose(leader != nullptr ? leader->id.value : 0);
+    proposeLine(leader != nullptr ? leader->id.value : 0);
     show();
     raise();
     setFocus(Qt::OtherFocusReason);
 }
 
-std::vector<QPointF> CutTool::servers() const
+std::vector<QPointF> CutTool::serverCentres() const
 {
     std::vector<QPointF> centres;
     const std::size_t count = m_canvas->view() ? m_canvas->view()->servers.size() : 0;
@@ -94,15 +95,15 @@ std::vector<QPointF> CutTool::servers() const
     return centres;
 }
 
-void CutTool::propose(int first)
+void CutTool::proposeLine(int first)
 {
-    const std::vector<QPointF> centres = servers();
+    const std::vector<QPointF> centres = serverCentres();
     const int count = static_cast<int>(centres.size());
     if (count < 2)
         return hide(); // another run has begun meanwhile
-    m_first = (first % count + count) % count;
+    m_firstCutOffServer = (first % count + count) % count;
     const auto centreOf = [&](int place) {
-        return centres[static_cast<std::size_t>((m_first + place) % count)];
+        return centres[static_cast<std::size_t>((m_firstCutOffServer + place) % count)];
     };
     // It cuts off at most half of the servers. Near a crowded rim, wall and label have no room.
     const int some = std::max(std::min(2, count / 2), (count - 1) / 2);
@@ -112,15 +113,15 @@ void CutTool::propose(int first)
     const QLineF normal = across.normalVector().unitVector();
     const QSizeF room = m_canvas->stage().circle.rect.size();
     const QPointF way = (normal.p2() - normal.p1()) * std::min(room.width(), room.height()) * 0.5;
-    m_line = QLineF(middle - way, middle + way);
+    m_cutLine = QLineF(middle - way, middle + way);
     setGeometry(m_canvas->rect());
-    QRect button(QPoint(), m_accept->sizeHint());
+    QRect button(QPoint(), m_cutButton->sizeHint());
     button.moveCenter(middle.toPoint());
-    m_accept->setGeometry(button);
-    m_accept->show();
-    button.setSize(m_cancel->sizeHint());
+    m_cutButton->setGeometry(button);
+    m_cutButton->show();
+    button.setSize(m_cancelButton->sizeHint());
     button.moveBottomRight(m_canvas->stage().foot.toRect().bottomRight());
-    m_cancel->setGeometry(button);
+    m_cancelButton->setGeometry(button);
     setAccessibleDescription(sidesWords());
     update();
 }
@@ -128,7 +129,7 @@ void CutTool::propose(int first)
 QString CutTool::sidesWords() const
 {
     QStringList parts;
-    for (const std::vector<NodeId> &side : sidesOf(m_line, servers())) {
+    for (const std::vector<NodeId> &side : serversOnEachSide(m_cutLine, serverCentres())) {
         QStringList names;
         for (const NodeId id : side)
             names << nameOf(*m_canvas->view(), id);
@@ -141,28 +142,30 @@ void CutTool::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    const std::vector<QPointF> centres = servers();
-    const std::array<std::vector<NodeId>, 2> sides = sidesOf(m_line, centres);
+    const std::vector<QPointF> centres = serverCentres();
+    const std::array<std::vector<NodeId>, 2> sides = serversOnEachSide(m_cutLine, centres);
     painter.setPen(QPen(m_theme.accent, 1.5));
     for (const NodeId from : sides[0])
         for (const NodeId to : sides[1])
-            if (QPointF at; QLineF(centres[from.value], centres[to.value]).intersects(m_line, &at)
-                            == QLineF::BoundedIntersection)
+            if (QPointF at;
+                QLineF(centres[from.value], centres[to.value]).intersects(m_cutLine, &at)
+                == QLineF::BoundedIntersection)
                 painter.drawEllipse(at, 4, 4);
     painter.setPen(QPen(m_theme.accent, 2, Qt::DashLine, Qt::RoundCap));
-    painter.drawLine(m_line);
+    painter.drawLine(m_cutLine);
 
     const QString sidesText = sidesWords();
     const QString text =
         (sidesText.isEmpty() ? tr("The line has all servers on one side.") : sidesText)
         + QStringLiteral(" · ")
-        + (m_isDrawing ? tr("Release the mouse to cut the links; Esc cancels")
-                       : withKeys(tr("Click the line or press {key:Return} to cut there, or draw "
-                                     "another line. ← → turn it")));
+        + (m_isUserDrawingLine
+               ? tr("Release the mouse to cut the links; Esc cancels")
+               : withKeys(tr("Click the line or press {key:Return} to cut there, or draw "
+                             "another line. ← → turn it")));
     const StageLayout &stage = m_canvas->stage();
     painter.fillRect(stage.foot, m_theme.paper);
-    StageFoot().paint(painter, stage.foot.adjusted(0, 0, -m_cancel->width() - stage.em, 0), m_theme,
-                      stage.em, {text, true, {}});
+    StageFoot().paint(painter, stage.foot.adjusted(0, 0, -m_cancelButton->width() - stage.em, 0),
+                      m_theme, stage.em, {text, true, {}});
 }
 
 void CutTool::mousePressEvent(QMouseEvent *event)
@@ -171,36 +174,37 @@ void CutTool::mousePressEvent(QMouseEvent *event)
         hide();
         return;
     }
-    m_pressed = event->position();
+    m_pressPosition = event->position();
 }
 
 void CutTool::mouseMoveEvent(QMouseEvent *event)
 {
     const QPointF at = event->position();
-    setCursor(!m_pressed && isOnLine(at) ? Qt::PointingHandCursor : Qt::CrossCursor);
-    if (!m_pressed
-        || (!m_isDrawing && distance(*m_pressed, at) < QApplication::startDragDistance()))
+    setCursor(!m_pressPosition && isOnCutLine(at) ? Qt::PointingHandCursor : Qt::CrossCursor);
+    if (!m_pressPosition
+        || (!m_isUserDrawingLine
+            && distance(*m_pressPosition, at) < QApplication::startDragDistance()))
         return;
-    m_isDrawing = true;
-    m_accept->hide();
-    m_line = {*m_pressed, at};
+    m_isUserDrawingLine = true;
+    m_cutButton->hide();
+    m_cutLine = {*m_pressPosition, at};
     update();
 }
 
 void CutTool::mouseReleaseEvent(QMouseEvent *event)
 {
-    if (!std::exchange(m_pressed, std::nullopt))
+    if (!std::exchange(m_pressPosition, std::nullopt))
         return;
-    if (std::exchange(m_isDrawing, false) ? m_line.length() >= kShortestCut
-                                          : isOnLine(event->position()))
-        cut();
+    if (std::exchange(m_isUserDrawingLine, false) ? m_cutLine.length() >= kMinCutLength
+                                                  : isOnCutLine(event->position()))
+        cutAlongLine();
     else
-        propose(m_first);
+        proposeLine(m_firstCutOffServer);
 }
 
-void CutTool::cut()
+void CutTool::cutAlongLine()
 {
-    const std::array<std::vector<NodeId>, 2> sides = sidesOf(m_line, servers());
+    const std::array<std::vector<NodeId>, 2> sides = serversOnEachSide(m_cutLine, serverCentres());
     if (sides[0].empty())
         return update(); // the text says why
     // The line divides the sides that there are, so that their walls stay.
@@ -224,15 +228,15 @@ void CutTool::keyPressEvent(QKeyEvent *event)
     switch (event->key()) {
     case Qt::Key_Return:
     case Qt::Key_Enter:
-        return cut();
+        return cutAlongLine();
     case Qt::Key_Escape:
         return hide();
     case Qt::Key_Left:
     case Qt::Key_Up:
-        return propose(m_first - 1);
+        return proposeLine(m_firstCutOffServer - 1);
     case Qt::Key_Right:
     case Qt::Key_Down:
-        return propose(m_first + 1);
+        return proposeLine(m_firstCutOffServer + 1);
     default:
         return QWidget::keyPressEvent(event);
     }
@@ -247,8 +251,8 @@ void CutTool::focusOutEvent(QFocusEvent *event)
 
 void CutTool::hideEvent(QHideEvent *event)
 {
-    m_isDrawing = false;
-    m_pressed.reset();
+    m_isUserDrawingLine = false;
+    m_pressPosition.reset();
     QWidget::hideEvent(event);
     Q_EMIT closed();
 }

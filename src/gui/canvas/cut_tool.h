@@ -17,8 +17,8 @@ class ClusterCanvas;
 
 /// Returns the servers on each side of a line, by their place in the list; two empty lists if one side has
 /// none. Only the direction of the line counts, not its length.
-[[nodiscard]] std::array<std::vector<NodeId>, 2> sidesOf(const QLineF &line,
-                                                         const std::vector<QPointF> &servers);
+[[nodiscard]] std::array<std::vector<NodeId>, 2>
+serversOnEachSide(const QLineF &line, const std::vector<QPointF> &servers);
 
 /// Partitions the cluster along a line that the user draws through it. It covers the canvas while it is
 /// open, and proposes a line that a click accepts and keys can turn.
@@ -46,22 +46,22 @@ protected:
     void hideEvent(QHideEvent *event) override;
 
 private:
-    [[nodiscard]] std::vector<QPointF> servers() const;
+    [[nodiscard]] std::vector<QPointF> serverCentres() const;
     /// Puts the line between some neighbours on the ring and the other servers.
-    void propose(int first);
-    void cut();
+    void proposeLine(int first);
+    void cutAlongLine();
     [[nodiscard]] QToolButton *addButton(const QString &text, const char *name);
-    [[nodiscard]] bool isOnLine(QPointF point) const;
+    [[nodiscard]] bool isOnCutLine(QPointF point) const;
     [[nodiscard]] QString sidesWords() const;
 
     ClusterCanvas *m_canvas;
-    QToolButton *m_accept;
-    QToolButton *m_cancel;
-    std::optional<QPointF> m_pressed; ///< where the mouse button went down
+    QToolButton *m_cutButton;
+    QToolButton *m_cancelButton;
+    std::optional<QPointF> m_pressPosition; ///< where the mouse button went down
     Theme m_theme;
-    QLineF m_line;
-    int m_first = 0; ///< of the neighbours on one side of the proposed line
-    bool m_isDrawing = false;
+    QLineF m_cutLine;
+    int m_firstCutOffServer = 0; ///< of the neighbours on one side of the proposed line
+    bool m_isUserDrawingLine = false;
 };
 
 } // namespace flotilla

@@ -23,21 +23,21 @@ DiagramControl::DiagramControl(SessionLink *session, Selection *selection, Clust
     commands.when(CommandId::ZoomIn, this, [this] { zoomBy(kZoomStep); });
     commands.when(CommandId::ZoomOut, this, [this] { zoomBy(1 / kZoomStep); });
     commands.when(CommandId::ZoomToFit, this, [this] {
-        m_source.wishes = {};
+        m_diagramSource.wishes = {};
         refresh();
     });
     QAction *show = commands[CommandId::ShowSpacetime];
     connect(show, &QAction::toggled, this,
             [this, ofStage = canvas->accessibleDescription()](bool isShown) {
-                m_canvas->setAccessibleDescription(isShown ? description() : ofStage);
+                m_canvas->setAccessibleDescription(isShown ? screenReaderDescription() : ofStage);
                 refresh();
             });
     connect(commands[CommandId::Everything], &QAction::toggled, this, &DiagramControl::refresh);
     connect(canvas, &ClusterCanvas::laidOut, this, &DiagramControl::refresh);
     connect(session, &SessionLink::frameChanged, this, &DiagramControl::showFrame);
     connect(session, &SessionLink::aboutToSwitch, this, [this] {
-        m_maker = {};
-        m_source = {};
+        m_diagramMaker = {};
+        m_diagramSource = {};
         refresh();
     });
     // The first pages of a lesson speak of the stage.
@@ -48,7 +48,7 @@ DiagramControl::DiagramControl(SessionLink *session, Selection *selection, Clust
     canvas->installEventFilter(this);
 }
 
-QString DiagramControl::description()
+QString DiagramControl::screenReaderDescription()
 {
     return withKeys(
         tr("Messages over time. Left and Right go from event to event. Tab selects a server "
@@ -58,15 +58,15 @@ QString DiagramControl::description()
 
 std::optional<DiagramSource> DiagramControl::shown() const
 {
-    return m_canvas->diagram() != nullptr ? std::optional(m_source) : std::nullopt;
+    return m_canvas->diagram() != nullptr ? std::optional(m_diagramSource) : std::nullopt;
 }
 
-Result<QString> DiagramControl::mermaid()
+Result<QString> DiagramControl::toMermaid()
 {
-    if (m_source.timeline.isEmpty())
+    if (m_diagramSource.timeline.isEmpty())
         return Error{tr("There is no run to copy.").toStdString(), Fault::Refused};
-    const auto [first, last] = layOut().moments();
-    return mermaidOf(m_source.timeline, first, last, m_source.wishes.hidesIdle);
+    const auto [first, last] = layOutDiagram().moments();
+    return mermaidOf(m_diagramSource.timeline, first, last, m_diagramSource.wishes.hidesIdle);
 }
 
 /// Scrolling ends when the user goes to another time, but not when the live run goes on.
@@ -76,43 +76,44 @@ void DiagramControl::showFrame(const Snapshot &snapshot)
         return;
     const std::uint64_t moment =
         snapshot.past ? snapshot.past->number : snapshot.timeline.end() - 1;
-    const bool hasMoved = moment != m_source.moment || snapshot.view->now != m_source.now;
-    const bool followsTime =
-        m_source.wishes.followsTime || (hasMoved && (snapshot.past || m_source.showsLater));
-    m_source = {snapshot.timeline, moment, snapshot.view->now, snapshot.past.has_value(),
-                m_source.wishes};
-    m_source.wishes.followsTime = followsTime;
+    const bool hasMoved =
+        moment != m_diagramSource.moment || snapshot.view->now != m_diagramSource.now;
+    const bool followsTime = m_diagramSource.wishes.followsTime
+                             || (hasMoved && (snapshot.past || m_diagramSource.showsLater));
+    m_diagramSource = {snapshot.timeline, moment, snapshot.view->now, snapshot.past.has_value(),
+                       m_diagramSource.wishes};
+    m_diagramSource.wishes.followsTime = followsTime;
     refresh();
 }
 
 void DiagramControl::refresh()
 {
-    if (m_source.timeline.isEmpty() || !m_canvas->view()
+    if (m_diagramSource.timeline.isEmpty() || !m_canvas->view()
         || !(*m_canvas->commands())[CommandId::ShowSpacetime]->isChecked())
         m_canvas->setDiagram(nullptr);
     else
-        m_canvas->setDiagram(std::make_shared<const Diagram>(layOut()));
+        m_canvas->setDiagram(std::make_shared<const Diagram>(layOutDiagram()));
 }
 
-Diagram DiagramControl::layOut()
+Diagram DiagramControl::layOutDiagram()
 {
-    m_source.wishes.hidesIdle = !(*m_canvas->commands())[CommandId::Everything]->isChecked();
+    m_diagramSource.wishes.hidesIdle = !(*m_canvas->commands())[CommandId::Everything]->isChecked();
     const StageLayout &stage = m_canvas->stage();
-    Diagram diagram = m_maker.make(m_source, stage.body, stage.em, m_canvas->theme());
-    m_source.wishes.anchor = diagram.anchor();
+    Diagram diagram = m_diagramMaker.make(m_diagramSource, stage.body, stage.em, m_canvas->theme());
+    m_diagramSource.wishes.anchor = diagram.anchor();
     return diagram;
 }
 
 /// At the live end, the diagram follows the run again.
 void DiagramControl::scrollBy(qreal pixels)
 {
-    DiagramWishes &wishes = m_source.wishes;
+    DiagramWishes &wishes = m_diagramSource.wishes;
     const Diagram &diagram = *m_canvas->diagram();
     wishes.anchor = diagram.anchor();
     wishes.anchor->x += pixels;
     const bool reachesEnd = diagram.axis.points().back().x + pixels <= diagram.plot.right() + 1;
-    wishes.followsTime = !m_source.showsLater && reachesEnd
-                         && diagram.axis.points().back().moment == m_source.timeline.end();
+    wishes.followsTime = !m_diagramSource.showsLater && reachesEnd
+                         && diagram.axis.points().back().moment == m_diagramSource.timeline.end();
     refresh();
 }
 
@@ -120,7 +121,7 @@ void DiagramControl::zoomBy(qreal factor)
 {
     if (m_canvas->diagram() == nullptr)
         return;
-    m_source.wishes.zoom = std::clamp(m_source.wishes.zoom * factor, 0.25, 8.0);
+    m_diagramSource.wishes.zoom = std::clamp(m_diagramSource.wishes.zoom * factor, 0.25, 8.0);
     refresh();
 }
 
@@ -128,7 +129,7 @@ bool DiagramControl::eventFilter(QObject *watched, QEvent *event)
 {
     if (m_canvas->diagram() == nullptr)
         return QObject::eventFilter(watched, event);
-    if (const auto gesture = m_gestures.read(*event)) {
+    if (const auto gesture = m_gestureReader.read(*event)) {
         if (gesture->kind == Gesture::Kind::Zoom)
             zoomBy(gesture->zoom);
         else
@@ -137,37 +138,37 @@ bool DiagramControl::eventFilter(QObject *watched, QEvent *event)
         return true;
     }
     if (const auto *mouse = dynamic_cast<QMouseEvent *>(event))
-        return takeMouse(*mouse);
+        return handleMouseEvent(*mouse);
     if (event->type() == QEvent::KeyPress)
-        return takeKey(*static_cast<QKeyEvent *>(event));
+        return handleKeyPress(*static_cast<QKeyEvent *>(event));
     if (event->type() == QEvent::Leave)
         m_canvas->pointInDiagram({}, {});
     if (event->type() != QEvent::ContextMenu)
         return false;
-    m_press.reset(); // of a finger that rests
+    m_mousePress.reset(); // of a finger that rests
     const auto *menu = static_cast<QContextMenuEvent *>(event);
     const Diagram::Arrow *arrow = m_canvas->diagram()->arrowAt(menu->pos());
     if (arrow == nullptr || menu->reason() == QContextMenuEvent::Keyboard)
         return false;
-    chooseArrow(*arrow);
+    selectMessageOfArrow(*arrow);
     m_canvas->openMenu(Hit(m_selection->chosen()), menu->globalPos());
     return true;
 }
 
-bool DiagramControl::takeMouse(const QMouseEvent &event)
+bool DiagramControl::handleMouseEvent(const QMouseEvent &event)
 {
     const QPointF at = event.position();
     const Diagram &diagram = *m_canvas->diagram();
-    if (event.type() == QEvent::MouseMove && !m_press) {
+    if (event.type() == QEvent::MouseMove && !m_mousePress) {
         const Diagram::Arrow *arrow = diagram.arrowAt(at);
         m_canvas->pointInDiagram(arrow != nullptr ? std::optional(arrow->passage.id) : std::nullopt,
-                                 wordsAt(at));
+                                 hoverWordsAt(at));
         return false;
     }
     if (event.type() == QEvent::MouseMove) {
-        const qreal way = at.x() - m_press->at.x();
-        if (m_press->drags || std::abs(way) >= QApplication::startDragDistance()) {
-            m_press = Press{at, true};
+        const qreal way = at.x() - m_mousePress->position.x();
+        if (m_mousePress->isDragging || std::abs(way) >= QApplication::startDragDistance()) {
+            m_mousePress = MousePress{at, true};
             scrollBy(way);
         }
         return true;
@@ -176,72 +177,73 @@ bool DiagramControl::takeMouse(const QMouseEvent &event)
         return false;
     if (event.type() != QEvent::MouseButtonRelease) {
         if (diagram.rect.contains(at) && at.x() >= diagram.plot.left())
-            m_press = Press{at};
-        return m_press.has_value();
+            m_mousePress = MousePress{at};
+        return m_mousePress.has_value();
     }
-    const std::optional<Press> press = std::exchange(m_press, std::nullopt);
-    if (press && !press->drags)
-        click(press->at);
+    const std::optional<MousePress> press = std::exchange(m_mousePress, std::nullopt);
+    if (press && !press->isDragging)
+        handleClick(press->position);
     return press.has_value();
 }
 
-void DiagramControl::click(QPointF point)
+void DiagramControl::handleClick(QPointF point)
 {
     if (const Diagram::Arrow *arrow = m_canvas->diagram()->arrowAt(point))
-        return chooseArrow(*arrow);
+        return selectMessageOfArrow(*arrow);
     const TimeAxis &axis = m_canvas->diagram()->axis;
     const TimeAxis::Point there = axis.pointAt(point.x());
     m_selection->choose({});
     // Several steps may have the same time.
     if (there.moment < axis.points().back().moment
-        && m_source.timeline.moment(there.moment).at == there.at)
-        Q_EMIT momentRequested(there.moment);
+        && m_diagramSource.timeline.moment(there.moment).at == there.at)
+        Q_EMIT goToMomentRequested(there.moment);
     else
         Q_EMIT m_session->instantRequested(there.at);
 }
 
 /// A message that is dropped as it is sent is never in flight, so its sender is selected.
-void DiagramControl::chooseArrow(const Diagram::Arrow &arrow)
+void DiagramControl::selectMessageOfArrow(const Diagram::Arrow &arrow)
 {
     const auto passage = arrow.passage; // a copy: another time has another diagram
     if (!arrow.isInFlight)
-        Q_EMIT momentRequested(passage.sentMoment);
+        Q_EMIT goToMomentRequested(passage.sentMoment);
     const bool flies = passage.fate == Fate::UnderWay || passage.endMoment > passage.sentMoment;
     m_selection->choose(flies ? Hit(MessageHit{passage.id}) : Hit(passage.message->from));
 }
 
-bool DiagramControl::takeKey(const QKeyEvent &event)
+bool DiagramControl::handleKeyPress(const QKeyEvent &event)
 {
     const int key = event.key();
     if (event.modifiers().testFlag(Qt::AltModifier)) // with Alt they turn a lesson's pages
         return false;
     if (key == Qt::Key_Left || key == Qt::Key_Right)
-        step(key == Qt::Key_Right);
+        goToAdjacentEvent(key == Qt::Key_Right);
     else if ((key == Qt::Key_Up || key == Qt::Key_Down) && m_canvas->isNavigated())
-        chooseLane(key == Qt::Key_Down);
+        selectAdjacentLane(key == Qt::Key_Down);
     else
         return false;
     return true;
 }
 
 /// Goes to the next or previous step that is drawn, and tells a screen reader what happens there.
-void DiagramControl::step(bool isForward)
+void DiagramControl::goToAdjacentEvent(bool isForward)
 {
-    m_source.wishes.followsTime = true;
+    m_diagramSource.wishes.followsTime = true;
     refresh();
     const std::vector<TimeAxis::Point> &points = m_canvas->diagram()->axis.points();
-    const bool isAfterMoment = m_source.timeline.moment(m_source.moment).at < m_source.now;
-    auto point =
-        std::ranges::lower_bound(points, m_source.moment + (isForward || isAfterMoment ? 1 : 0), {},
-                                 &TimeAxis::Point::moment);
+    const bool isAfterMoment =
+        m_diagramSource.timeline.moment(m_diagramSource.moment).at < m_diagramSource.now;
+    auto point = std::ranges::lower_bound(
+        points, m_diagramSource.moment + (isForward || isAfterMoment ? 1 : 0), {},
+        &TimeAxis::Point::moment);
     if (!isForward && point != points.begin())
         --point;
     const std::uint64_t moment = point->moment;
-    if (moment == m_source.timeline.end())
-        return Q_EMIT m_session->instantRequested(m_source.timeline.frontier());
-    Q_EMIT momentRequested(moment);
-    QStringList words{clockText(m_source.now)};
-    for (const DiagramNote &note : m_maker.notes(m_source.timeline, moment))
+    if (moment == m_diagramSource.timeline.end())
+        return Q_EMIT m_session->instantRequested(m_diagramSource.timeline.frontier());
+    Q_EMIT goToMomentRequested(moment);
+    QStringList words{clockText(m_diagramSource.now)};
+    for (const DiagramNote &note : m_diagramMaker.notes(m_diagramSource.timeline, moment))
         words << (nameOf(*m_canvas->view(), note.who) + QStringLiteral(" ") + note.text).trimmed();
     for (const Diagram::Arrow &arrow : m_canvas->diagram()->arrows)
         if (arrow.passage.fate != Fate::UnderWay && arrow.passage.endMoment == moment)
@@ -249,7 +251,7 @@ void DiagramControl::step(bool isForward)
     m_canvas->announcer()->announce(words.join(QStringLiteral("; ")));
 }
 
-void DiagramControl::chooseLane(bool isNext)
+void DiagramControl::selectAdjacentLane(bool isNext)
 {
     const std::vector<NodeId> all = namesNow(*m_canvas->view()).all();
     const auto *chosen = std::get_if<NodeId>(&m_selection->chosen());
@@ -259,7 +261,7 @@ void DiagramControl::chooseLane(bool isNext)
         m_canvas->takeUp(all[static_cast<std::size_t>(place)]);
 }
 
-QString DiagramControl::wordsAt(QPointF point) const
+QString DiagramControl::hoverWordsAt(QPointF point) const
 {
     const Diagram &diagram = *m_canvas->diagram();
     if (const Diagram::Arrow *arrow = diagram.arrowAt(point))
@@ -272,14 +274,14 @@ QString DiagramControl::wordsAt(QPointF point) const
 
 QString DiagramControl::arrowWords(const Passage &passage) const
 {
-    const Names &names = m_source.timeline.names();
+    const Names &names = m_diagramSource.timeline.names();
     const Message &message = *passage.message;
     const QString form =
         passage.fate == Fate::Arrived ? tr("%1 → %2: %3. Sent at %4, arrived after %5.")
         : passage.fate == Fate::Lost  ? tr("%1 → %2: %3. Sent at %4, dropped after %5.")
                                       : tr("%1 → %2: %3. Sent at %4, in flight for %5.");
     const Instant end =
-        passage.fate == Fate::UnderWay ? m_source.timeline.frontier() : passage.ended;
+        passage.fate == Fate::UnderWay ? m_diagramSource.timeline.frontier() : passage.ended;
     return form.arg(QString::fromStdString(names.of(message.from)),
                     QString::fromStdString(names.of(message.to)),
                     QString::fromStdString(messageWords(message, names)), clockText(passage.sent),

@@ -14,7 +14,7 @@ namespace flotilla {
 namespace {
 
 /// Who led that term, where somebody in it still knows; nobody where two did.
-std::optional<NodeId> leaderOf(const ClusterView &view, Term term)
+std::optional<NodeId> knownLeaderOfTerm(const ClusterView &view, Term term)
 {
     std::optional<NodeId> found;
     for (const ServerView &server : view.servers) {
@@ -29,7 +29,7 @@ std::optional<NodeId> leaderOf(const ClusterView &view, Term term)
     return found;
 }
 
-QString originWords(const ClusterView &view, const Entry &entry)
+QString entryOriginWords(const ClusterView &view, const Entry &entry)
 {
     QString words = entry.fromClient() ? Phrases::tr("command %1 of %2")
                                              .arg(entry.command->op)
@@ -37,14 +37,14 @@ QString originWords(const ClusterView &view, const Entry &entry)
                     : entry.configuration() ? Phrases::tr("in force as soon as it is in a log")
                     : entry.command         ? Phrases::tr("proposed directly to the leader")
                                     : Phrases::tr("empty entry that a new leader appends first");
-    if (const auto leader = leaderOf(view, entry.term))
+    if (const auto leader = knownLeaderOfTerm(view, entry.term))
         words += Phrases::tr(", appended by %1, the leader of term %2")
                      .arg(nameOf(view, *leader))
                      .arg(entry.term.value);
     return words;
 }
 
-QString commitWords(const ClusterView &view, const ServerView &server, Index at)
+QString entryCommitStateWords(const ClusterView &view, const ServerView &server, Index at)
 {
     if (server.up && at <= server.status.commitIndex)
         return at <= server.status.lastApplied ? Phrases::tr("committed and applied")
@@ -82,7 +82,7 @@ QString snapshotWords(const ServerView &server)
     return lines.join(QStringLiteral(" · "));
 }
 
-QString contentWords(const ClusterView &view, const Entry &entry)
+QString entryContentWords(const ClusterView &view, const Entry &entry)
 {
     if (const auto members = entry.configuration())
         return Phrases::tr("members: %1")
@@ -101,14 +101,14 @@ QStringList entryWords(const ClusterView &view, const ServerView &server, Index 
     QStringList words{
         Phrases::tr("%1, entry %2, term %3: %4", "server, index, term, committed or not")
             .arg(QString::fromStdString(server.name), QString::number(at.value),
-                 QString::number(entry.term.value), commitWords(view, server, at)),
-        contentWords(view, entry), originWords(view, entry)};
+                 QString::number(entry.term.value), entryCommitStateWords(view, server, at)),
+        entryContentWords(view, entry), entryOriginWords(view, entry)};
     if (server.disk)
         words.insert(1, entryStorageWords(server, at));
     return words;
 }
 
-QStringList rowWords(const ClusterView &view, const ServerView &server, AppliedValues &values)
+QStringList logRowWords(const ClusterView &view, const ServerView &server, AppliedValues &values)
 {
     constexpr std::size_t kMostValues = 8;
     const Status &status = server.status;
@@ -147,7 +147,7 @@ QStringList ledgerWords(const ClusterView &view, Index at)
     if (!entry)
         return {name, Phrases::tr("not here")};
     QStringList words{name, Phrases::tr("term %1").arg(entry->term.value),
-                      contentWords(view, *entry)};
+                      entryContentWords(view, *entry)};
     if (const auto row = view.history.ledger.row(at); row && !row->leader.empty())
         words << Phrases::tr("written by %1 at %2 s")
                      .arg(QString::fromStdString(row->leader), clockWords(row->committedAt));
@@ -156,43 +156,43 @@ QStringList ledgerWords(const ClusterView &view, Index at)
 
 } // namespace
 
-QString logName(const ClusterView &view, EntryHit what)
+QString logName(const ClusterView &view, EntryHit hit)
 {
-    const QString row = what.server.isServer()         ? nameOf(view, what.server)
+    const QString row = hit.server.isServer()          ? nameOf(view, hit.server)
                         : view.history.ledger.exists() ? QStringLiteral("leader_logs.db")
                                                        : Phrases::tr("Committed entries");
-    if (what.index != Index{})
-        return Phrases::tr("%1, entry %2").arg(row, QString::number(what.index.value));
-    return what.server.isServer() ? Phrases::tr("Log of %1").arg(row) : row;
+    if (hit.index != Index{})
+        return Phrases::tr("%1, entry %2").arg(row, QString::number(hit.index.value));
+    return hit.server.isServer() ? Phrases::tr("Log of %1").arg(row) : row;
 }
 
-QString logWords(const ClusterView &view, EntryHit what, AppliedValues &values)
+QString logWords(const ClusterView &view, EntryHit hit, AppliedValues &values)
 {
-    const ServerView *server = view.server(what.server);
-    return (!server                 ? ledgerWords(view, what.index)
-            : what.index == Index{} ? rowWords(view, *server, values)
-                                    : entryWords(view, *server, what.index))
+    const ServerView *server = view.server(hit.server);
+    return (!server                ? ledgerWords(view, hit.index)
+            : hit.index == Index{} ? logRowWords(view, *server, values)
+                                   : entryWords(view, *server, hit.index))
         .join(QStringLiteral(" · "));
 }
 
-QString termWords(const ClusterView &view, EntryHit what, bool withCommits)
+QString termWords(const ClusterView &view, EntryHit hit, bool withCommits)
 {
-    const ServerView *server = view.server(what.server);
-    if (!server || !server->log.has(what.index))
+    const ServerView *server = view.server(hit.server);
+    if (!server || !server->log.has(hit.index))
         return {};
-    const Entry &entry = server->log.at(what.index);
-    QStringList words{logName(view, what), Phrases::tr("term %1").arg(entry.term.value)};
-    if (!isToldByTerm(view, entry, what.index))
-        words << contentWords(view, entry);
+    const Entry &entry = server->log.at(hit.index);
+    QStringList words{logName(view, hit), Phrases::tr("term %1").arg(entry.term.value)};
+    if (!isToldByTerm(view, entry, hit.index))
+        words << entryContentWords(view, entry);
     if (withCommits)
-        words << commitWords(view, *server, what.index);
+        words << entryCommitStateWords(view, *server, hit.index);
     return words.join(QStringLiteral(" · "));
 }
 
-QString bareWords(const ClusterView &view, const Hit &what, const QStringList &timeouts)
+QString bareWords(const ClusterView &view, const Hit &hit, const QStringList &timeouts)
 {
-    const auto *entry = std::get_if<EntryHit>(&what);
-    const auto *id = entry ? &entry->server : std::get_if<NodeId>(&what);
+    const auto *entry = std::get_if<EntryHit>(&hit);
+    const auto *id = entry ? &entry->server : std::get_if<NodeId>(&hit);
     const ServerView *server = id ? view.server(*id) : nullptr;
     if (!server)
         return {};

@@ -15,7 +15,7 @@ namespace flotilla {
 namespace {
 
 /// True if a page of a lesson has come since the last violation.
-bool isPastViolationPage(const Snapshot &snapshot)
+bool hasPageAfterViolation(const Snapshot &snapshot)
 {
     return snapshot.lesson && !snapshot.violations.empty()
            && std::ranges::any_of(snapshot.lesson->pages, [&](const LessonState::Page &page) {
@@ -26,7 +26,7 @@ bool isPastViolationPage(const Snapshot &snapshot)
 }
 
 /// True if nothing has happened since an action, and no page of a lesson says how to go on.
-bool restsAfterAction(const Snapshot &snapshot)
+bool isPausedAfterAction(const Snapshot &snapshot)
 {
     const Timeline &run = snapshot.timeline;
     if (!snapshot.view || run.isEmpty() || snapshot.past || snapshot.isStepping
@@ -52,7 +52,8 @@ bool holdsAllMessages(const Snapshot &snapshot)
 QString paceNoteOf(const Snapshot &snapshot)
 {
     if (!snapshot.playing)
-        return restsAfterAction(snapshot) ? Narrator::tr("Paused: press Play or Step.") : QString();
+        return isPausedAfterAction(snapshot) ? Narrator::tr("Paused: press Play or Step.")
+                                             : QString();
     if (snapshot.isStill())
         return Narrator::tr("Time waits while you choose.");
     if (holdsAllMessages(snapshot))
@@ -81,88 +82,90 @@ QString bookmarkNoteOf(const Snapshot &snapshot)
 Narrator::Narrator(Selection *selection, ClusterCanvas *canvas)
     : QObject(canvas), m_selection(selection), m_canvas(canvas)
 {
-    connect(selection, &Selection::changed, this, &Narrator::tell);
+    connect(selection, &Selection::changed, this, &Narrator::updateHeadline);
 }
 
-void Narrator::show(const Snapshot &snapshot, const std::optional<std::string> &whyUnreachable)
+void Narrator::showSnapshot(const Snapshot &snapshot,
+                            const std::optional<std::string> &whyUnreachable)
 {
     m_view = snapshot.view;
-    m_headline = m_view ? headlineOf(*m_view, snapshot.options, snapshot.violations,
-                                     &snapshot.timeline, snapshot.scriptActsAt)
-                        : Headline{};
+    m_baseHeadline = m_view ? headlineOf(*m_view, snapshot.options, snapshot.violations,
+                                         &snapshot.timeline, snapshot.scriptActsAt)
+                            : Headline{};
     if (!snapshot.violations.empty() && whyUnreachable)
-        m_headline.detail = situation::unreachableBlame() + ' ' + *whyUnreachable;
+        m_baseHeadline.detail = situation::unreachableBlame() + ' ' + *whyUnreachable;
     const bool isScripted = isDemonstration(snapshot);
-    if (isScripted && m_headline.isWaitingForTimer) // its pages decide which timer expires
-        m_headline.detail.clear();
+    if (isScripted && m_baseHeadline.isWaitingForTimer) // its pages decide which timer expires
+        m_baseHeadline.detail.clear();
     const ServerView *leader = m_view ? m_view->leader() : nullptr;
     if (leader != nullptr && snapshot.following && snapshot.can.repeats && snapshot.acts == 0
-        && !snapshot.lesson && !m_headline.isBroken)
-        m_headline.detail = tr("Your turn: send a command such as x=1, or click %1 to crash it.")
-                                .arg(QString::fromStdString(leader->name))
-                                .toStdString();
-    const bool restsAtPage = // its text is about the state
+        && !snapshot.lesson && !m_baseHeadline.isBroken)
+        m_baseHeadline.detail =
+            tr("Your turn: send a command such as x=1, or click %1 to crash it.")
+                .arg(QString::fromStdString(leader->name))
+                .toStdString();
+    const bool isPausedAtPage = // its text is about the state
         snapshot.lesson && !snapshot.playing && !snapshot.headsFor && !snapshot.news.isFastForward
         && std::ranges::count(snapshot.lesson->pages, snapshot.moment(), &LessonState::Page::moment)
                > 0;
     News news = snapshot.news;
     news.precedesViolation =
-        news.precedesViolation || isPastViolationPage(snapshot); // it need not stay then
-    if (!restsAtPage)
-        m_headline = withNews(std::move(m_headline), news);
+        news.precedesViolation || hasPageAfterViolation(snapshot); // it need not stay then
+    if (!isPausedAtPage)
+        m_baseHeadline = withNews(std::move(m_baseHeadline), news);
     // The state would stand only for a moment before the first caption.
-    m_keepsQuestion =
-        !m_question.isEmpty() && snapshot.lesson && snapshot.playing && snapshot.news.title.empty();
+    m_isQuestionPinned = !m_predictionQuestion.isEmpty() && snapshot.lesson && snapshot.playing
+                         && snapshot.news.title.empty();
     QString pace = paceNoteOf(snapshot);
     const QString bookmark = bookmarkNoteOf(snapshot);
-    if (std::exchange(m_news, news) != news)
-        m_bookmarkAtUndo = news.isUndo ? bookmark : QString();
+    if (std::exchange(m_lastNews, news) != news)
+        m_bookmarkCaptionAtUndo = news.isUndo ? bookmark : QString();
     if (!bookmark.isEmpty()) {
-        if (!snapshot.playing && !m_headline.isBroken && bookmark != m_bookmarkAtUndo) {
-            m_headline.detail =
-                std::exchange(m_headline.title, bookmark.toStdString()) + ' ' + m_headline.detail;
-            m_headline.flag = Headline::Flag::Title;
+        if (!snapshot.playing && !m_baseHeadline.isBroken && bookmark != m_bookmarkCaptionAtUndo) {
+            m_baseHeadline.detail = std::exchange(m_baseHeadline.title, bookmark.toStdString())
+                                    + ' ' + m_baseHeadline.detail;
+            m_baseHeadline.flag = Headline::Flag::Title;
         } else if (!snapshot.isChoosing) {
             pace = bookmark;
-            m_headline.flag = Headline::Flag::PaceNote;
+            m_baseHeadline.flag = Headline::Flag::PaceNote;
         }
     }
     m_canvas->setPace(pace);
-    m_canvas->setHint(snapshot.lesson || snapshot.past ? QString() : appendHint(*m_canvas));
+    m_canvas->setHint(snapshot.lesson || snapshot.past ? QString() : appendButtonHint(*m_canvas));
     const bool waitsForChoice =
         snapshot.playing && snapshot.isStill(); // its step is announced whole
-    if (!restsAtPage && m_question.isEmpty() && !waitsForChoice)
-        m_canvas->announcer()->tellHeadline(m_headline,
+    if (!isPausedAtPage && m_predictionQuestion.isEmpty() && !waitsForChoice)
+        m_canvas->announcer()->tellHeadline(m_baseHeadline,
                                             !snapshot.news.title.empty() || !snapshot.playing);
-    announcePause(snapshot, restsAtPage);
-    tell();
+    announcePause(snapshot, isPausedAtPage);
+    updateHeadline();
 }
 
 /// A page of a lesson is announced itself.
-void Narrator::announcePause(const Snapshot &snapshot, bool restsAtPage)
+void Narrator::announcePause(const Snapshot &snapshot, bool isPausedAtPage)
 {
-    const bool played = std::exchange(m_plays, snapshot.playing && !snapshot.isStepping);
+    const bool played = std::exchange(m_wasPlaying, snapshot.playing && !snapshot.isStepping);
     const bool rested =
-        std::exchange(m_restsAfterAction, !snapshot.playing && restsAfterAction(snapshot));
-    if (m_restsAfterAction && !rested)
+        std::exchange(m_wasPausedAfterAction, !snapshot.playing && isPausedAfterAction(snapshot));
+    if (m_wasPausedAfterAction && !rested)
         announce(m_canvas, paceNoteOf(snapshot));
-    else if (played && !snapshot.playing && !restsAtPage)
+    else if (played && !snapshot.playing && !isPausedAtPage)
         announce(m_canvas, tr("Paused."));
 }
 
 void Narrator::setQuestion(const QString &question)
 {
     m_canvas->setHidesOutcome(!question.isEmpty());
-    if (!m_keepsQuestion && std::exchange(m_question, question) != question)
-        tell();
+    if (!m_isQuestionPinned && std::exchange(m_predictionQuestion, question) != question)
+        updateHeadline();
 }
 
-void Narrator::tell()
+void Narrator::updateHeadline()
 {
-    Headline headline = m_headline;
-    if (!m_question.isEmpty()) {
+    Headline headline = m_baseHeadline;
+    if (!m_predictionQuestion.isEmpty()) {
         headline.title = tr("What do you predict?").toStdString();
-        headline.detail = m_question.toStdString();
+        headline.detail = m_predictionQuestion.toStdString();
         headline.isBroken = false;
         headline.flag = Headline::Flag::None;
     }
@@ -172,7 +175,7 @@ void Narrator::tell()
         return m_view && group.servers.bits() >> m_view->servers.size() == 0;
     };
     if (!explained.isEmpty() && std::ranges::all_of(explained.groups, isThere)
-        && !m_headline.isBroken)
+        && !m_baseHeadline.isBroken)
         headline.argument = explained;
     m_canvas->setHeadline(headline);
 }

@@ -23,24 +23,26 @@ public:
     Narrator(Selection *selection, ClusterCanvas *canvas);
 
     /// whyUnreachable: why Raft cannot reach the run's start, which a violation is then blamed on.
-    void show(const Snapshot &snapshot, const std::optional<std::string> &whyUnreachable = {});
+    void showSnapshot(const Snapshot &snapshot,
+                      const std::optional<std::string> &whyUnreachable = {});
     /// Sets a question that the headline must not give away; "" for none.
     void setQuestion(const QString &question);
 
 private:
-    void tell();
-    void announcePause(const Snapshot &snapshot, bool restsAtPage);
+    void updateHeadline();
+    void announcePause(const Snapshot &snapshot, bool isPausedAtPage);
 
     Selection *m_selection;
     ClusterCanvas *m_canvas;
     std::shared_ptr<const ClusterView> m_view;
-    Headline m_headline; ///< of the run
-    News m_news;
-    QString m_bookmarkAtUndo; ///< leaves the title to the Undo, unlike one that is set afterwards
-    QString m_question;
-    bool m_keepsQuestion = false; ///< its scene has begun, and has no caption yet
-    bool m_plays = false;         ///< at the last frame; a step does not count
-    bool m_restsAfterAction = false;
+    Headline m_baseHeadline; ///< of the run
+    News m_lastNews;
+    QString
+        m_bookmarkCaptionAtUndo; ///< leaves the title to the Undo, unlike one that is set afterwards
+    QString m_predictionQuestion;
+    bool m_isQuestionPinned = false; ///< its scene has begun, and has no caption yet
+    bool m_wasPlaying = false;       ///< at the last frame; a step does not count
+    bool m_wasPausedAfterAction = false;
 };
 
 } // namespace flotilla

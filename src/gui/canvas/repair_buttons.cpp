@@ -27,7 +27,7 @@ bool hasCutLinks(const ClusterView &view)
 }
 
 /// Returns how many ways of messages cross a box of the stage: of servers, and of clients.
-std::pair<int, int> lanesThrough(const ClusterLayout &circle, const QRectF &box)
+std::pair<int, int> countLinksCrossing(const ClusterLayout &circle, const QRectF &box)
 {
     const std::size_t servers = circle.servers.size();
     std::pair<int, int> lanes;
@@ -45,18 +45,20 @@ std::pair<int, int> lanesThrough(const ClusterLayout &circle, const QRectF &box)
 
 RepairButtons::RepairButtons(ClusterCanvas *canvas)
     : QObject(canvas), m_canvas(canvas),
-      m_join(add(Commands::nameOf((*canvas->commands())[CommandId::HealAll]),
-                 (*canvas->commands())[CommandId::HealAll]->statusTip())),
-      m_shortJoin(add(tr("Heal"), m_join->toolTip())),
-      m_release(add(tr("Release all"), tr("Stop holding messages, and let them arrive"))),
-      m_whole(add(Commands::nameOf((*canvas->commands())[CommandId::ZoomToFit]),
-                  (*canvas->commands())[CommandId::ZoomToFit]->statusTip()))
+      m_healButton(addButton(Commands::nameOf((*canvas->commands())[CommandId::HealAll]),
+                             (*canvas->commands())[CommandId::HealAll]->statusTip())),
+      m_shortHealButton(addButton(tr("Heal"), m_healButton->toolTip())),
+      m_releaseMessagesButton(
+          addButton(tr("Release all"), tr("Stop holding messages, and let them arrive"))),
+      m_zoomResetButton(addButton(Commands::nameOf((*canvas->commands())[CommandId::ZoomToFit]),
+                                  (*canvas->commands())[CommandId::ZoomToFit]->statusTip()))
 {
-    connect(m_whole, &QToolButton::clicked, canvas, &ClusterCanvas::zoomToFit);
-    m_whole->setObjectName(QStringLiteral("wholeButton"));
-    connect(m_release, &QToolButton::clicked, this, [this] { Q_EMIT actionRequested(act::Net{}); });
-    m_release->setObjectName(QStringLiteral("releaseButton"));
-    for (QToolButton *join : {m_join, m_shortJoin}) {
+    connect(m_zoomResetButton, &QToolButton::clicked, canvas, &ClusterCanvas::zoomToFit);
+    m_zoomResetButton->setObjectName(QStringLiteral("wholeButton"));
+    connect(m_releaseMessagesButton, &QToolButton::clicked, this,
+            [this] { Q_EMIT actionRequested(act::Net{}); });
+    m_releaseMessagesButton->setObjectName(QStringLiteral("releaseButton"));
+    for (QToolButton *join : {m_healButton, m_shortHealButton}) {
         connect(join, &QToolButton::clicked, (*canvas->commands())[CommandId::HealAll],
                 &QAction::trigger);
         join->setObjectName(QStringLiteral("joinButton"));
@@ -64,7 +66,7 @@ RepairButtons::RepairButtons(ClusterCanvas *canvas)
     canvas->installEventFilter(this);
 }
 
-QToolButton *RepairButtons::add(const QString &text, const QString &tip)
+QToolButton *RepairButtons::addButton(const QString &text, const QString &tip)
 {
     auto *button = new QToolButton(m_canvas);
     button->setProperty("repairs", true); // for the style sheet
@@ -79,41 +81,43 @@ QToolButton *RepairButtons::add(const QString &text, const QString &tip)
 bool RepairButtons::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::Paint)
-        update();
+        updateButtons();
     return QObject::eventFilter(watched, event);
 }
 
 /// A zoomed picture has no corner that is sure to be free.
-void RepairButtons::placeWayBack()
+void RepairButtons::placeZoomResetButton()
 {
-    QRect rect(QPoint(), m_whole->sizeHint());
+    QRect rect(QPoint(), m_zoomResetButton->sizeHint());
     rect.moveTopRight(m_canvas->stage().body.topRight().toPoint());
-    m_whole->setGeometry(rect);
-    m_whole->setVisible(m_canvas->isZoomed());
+    m_zoomResetButton->setGeometry(rect);
+    m_zoomResetButton->setVisible(m_canvas->isZoomed());
 }
 
-void RepairButtons::update()
+void RepairButtons::updateButtons()
 {
-    placeWayBack();
+    placeZoomResetButton();
     const ClusterView *view =
         m_canvas->isReadOnly() || m_canvas->diagram() ? nullptr : m_canvas->view().get();
-    for (const auto &[id, button] : m_restart) {
+    for (const auto &[id, button] : m_restartButtons) {
         const ServerView *server = view ? view->server(id) : nullptr;
         if (!server || server->up)
             button->hide();
     }
-    placeInCorner(m_join, view && hasCutLinks(*view));
-    placeInCorner(m_shortJoin, view && !m_isScripted && m_join->isHidden() && hasCutLinks(*view));
-    placeInCorner(m_release,
-                  view && !m_deliversMessages && view->links.isManual() && !view->inFlight.empty());
+    placeInCorner(m_healButton, view && hasCutLinks(*view));
+    placeInCorner(m_shortHealButton,
+                  view && !m_isLesson && m_healButton->isHidden() && hasCutLinks(*view));
+    placeInCorner(m_releaseMessagesButton, view && !m_lessonDeliversMessages
+                                               && view->links.isManual()
+                                               && !view->inFlight.empty());
     if (!view)
         return;
     for (const ServerView &server : view->servers) {
         if (server.up)
             continue;
-        QToolButton *&button = m_restart[server.id];
+        QToolButton *&button = m_restartButtons[server.id];
         if (!button) {
-            button = add(tr("Restart"), tr("Restart %1").arg(nameOf(*view, server.id)));
+            button = addButton(tr("Restart"), tr("Restart %1").arg(nameOf(*view, server.id)));
             connect(button, &QToolButton::clicked, this,
                     [this, id = server.id] { Q_EMIT actionRequested(act::Restart{{id}}); });
             button->setObjectName(QStringLiteral("restartButton"));
@@ -122,9 +126,9 @@ void RepairButtons::update()
         const QPointF centre = disc.center();
         const QPointF down(0, (disc.height() + button->sizeHint().height()) / 2 - 2);
         const QPointF right((disc.width() + button->sizeHint().width()) / 2 + 1, 0);
-        place(button, {centre + down, centre - down, centre + right, centre - right,
-                       centre + down + right / 2, centre + down - right / 2,
-                       centre - down + right / 2, centre - down - right / 2});
+        placeAtBestCentre(button, {centre + down, centre - down, centre + right, centre - right,
+                                   centre + down + right / 2, centre + down - right / 2,
+                                   centre - down + right / 2, centre - down - right / 2});
     }
 }
 
@@ -135,18 +139,19 @@ void RepairButtons::placeInCorner(QToolButton *button, bool isNeeded)
     const QPointF half(button->sizeHint().width() / 2.0 + 1, button->sizeHint().height() / 2.0 + 1);
     const QRectF corners =
         m_canvas->stage().circle.rect.adjusted(half.x(), half.y(), -half.x(), -half.y());
-    place(button,
-          {corners.topRight(), corners.topLeft(), corners.bottomRight(), corners.bottomLeft()});
+    placeAtBestCentre(button, {corners.topRight(), corners.topLeft(), corners.bottomRight(),
+                               corners.bottomLeft()});
 }
 
 /// Shows a button at that one of these centres where it covers no figure, and the fewest messages
 /// pass behind it. Without such a place it is hidden: a click on the server and the context menu do
 /// the same.
-void RepairButtons::place(QToolButton *button, std::initializer_list<QPointF> centres)
+void RepairButtons::placeAtBestCentre(QToolButton *button, std::initializer_list<QPointF> centres)
 {
     const ClusterView &view = *m_canvas->view();
     QRect rect(QPoint(), button->sizeHint());
-    const bool isInCorner = button == m_join || button == m_shortJoin || button == m_release;
+    const bool isInCorner =
+        button == m_healButton || button == m_shortHealButton || button == m_releaseMessagesButton;
     const auto covers = [&](const auto &endpoint) {
         const QRectF figure = m_canvas->rectOf(endpoint.id);
         const qreal radius = figure.width() / 2;
@@ -177,7 +182,7 @@ void RepairButtons::place(QToolButton *button, std::initializer_list<QPointF> ce
         };
         const std::pair covered(
             std::ranges::any_of(wallsBetween(circle, partitionOf(view)), isCovered),
-            lanesThrough(circle, box));
+            countLinksCrossing(circle, box));
         if (best.isNull() || covered < fewest) {
             best = rect;
             fewest = covered;

@@ -23,10 +23,10 @@ public:
 
     /// In a lesson, the short button for Heal leaves its room to the lesson's labels. While the
     /// lesson `deliversMessages` itself, the button for held messages is hidden.
-    void setScripted(bool isLesson, bool deliversMessages)
+    void setLessonState(bool isLesson, bool deliversMessages)
     {
-        m_isScripted = isLesson;
-        m_deliversMessages = deliversMessages;
+        m_isLesson = isLesson;
+        m_lessonDeliversMessages = deliversMessages;
     }
 
 Q_SIGNALS:
@@ -36,20 +36,20 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void update();
-    void placeWayBack();
-    QToolButton *add(const QString &text, const QString &tip);
+    void updateButtons();
+    void placeZoomResetButton();
+    QToolButton *addButton(const QString &text, const QString &tip);
     void placeInCorner(QToolButton *button, bool isNeeded);
-    void place(QToolButton *button, std::initializer_list<QPointF> centres);
+    void placeAtBestCentre(QToolButton *button, std::initializer_list<QPointF> centres);
 
     ClusterCanvas *m_canvas;
-    std::map<NodeId, QToolButton *> m_restart; ///< by server
-    QToolButton *m_join;
-    QToolButton *m_shortJoin; ///< where that one has no room
-    QToolButton *m_release;
-    QToolButton *m_whole;
-    bool m_isScripted = false;
-    bool m_deliversMessages = false;
+    std::map<NodeId, QToolButton *> m_restartButtons; ///< by server
+    QToolButton *m_healButton;
+    QToolButton *m_shortHealButton; ///< where that one has no room
+    QToolButton *m_releaseMessagesButton;
+    QToolButton *m_zoomResetButton;
+    bool m_isLesson = false;
+    bool m_lessonDeliversMessages = false;
 };
 
 } // namespace flotilla

@@ -15,19 +15,20 @@ namespace flotilla {
 
 StartCard::StartCard(const SessionLink *session, const Commands *commands, QWidget *parent)
     : QFrame(parent), m_title(new QLabel(tr("Watch Raft at work"), this)),
-      m_real(new QLabel(tr("These are real servers on this computer. Each has its own thread, TCP "
-                           "port and SQLite file."),
-                        this)),
-      m_slow(new QLabel(tr("The pace “normal” is slow motion."), this))
+      m_realServersLabel(
+          new QLabel(tr("These are real servers on this computer. Each has its own thread, TCP "
+                        "port and SQLite file."),
+                     this)),
+      m_slowMotionLabel(new QLabel(tr("The pace “normal” is slow motion."), this))
 {
     setObjectName(QStringLiteral("startCard"));
     m_title->setObjectName(QStringLiteral("startTitle"));
     m_title->setWordWrap(true);
     makeTabStop(m_title);
-    m_real->setObjectName(QStringLiteral("realLabel"));
-    m_real->setWordWrap(true);
-    m_slow->setObjectName(QStringLiteral("slowLabel"));
-    m_slow->setWordWrap(true);
+    m_realServersLabel->setObjectName(QStringLiteral("realLabel"));
+    m_realServersLabel->setWordWrap(true);
+    m_slowMotionLabel->setObjectName(QStringLiteral("slowLabel"));
+    m_slowMotionLabel->setWordWrap(true);
     auto *begin = new KeyButton(tr("Begin"), (*commands)[CommandId::PlayPause], this);
     begin->setObjectName(QStringLiteral("beginButton"));
     auto *learn = new QPushButton(tr("Learn Raft step by step"), this);
@@ -35,30 +36,31 @@ StartCard::StartCard(const SessionLink *session, const Commands *commands, QWidg
     learn->setAccessibleName(learn->text());
     learn->setToolTip(tr("Open the first lesson"));
     QAction *search = (*commands)[CommandId::CommandPalette];
-    m_ask = new QPushButton(tr("Ask a question…"), this);
-    m_ask->setObjectName(QStringLiteral("beginSearch"));
-    m_ask->setAccessibleName(m_ask->text());
-    m_ask->setToolTip(search->statusTip());
+    m_askButton = new QPushButton(tr("Ask a question…"), this);
+    m_askButton->setObjectName(QStringLiteral("beginSearch"));
+    m_askButton->setAccessibleName(m_askButton->text());
+    m_askButton->setToolTip(search->statusTip());
     auto *column = columnIn(this, {14, 4, 14, 4}, 8);
     column->addWidget(m_title);
-    column->addWidget(m_real);
-    column->addWidget(m_slow);
+    column->addWidget(m_realServersLabel);
+    column->addWidget(m_slowMotionLabel);
     column->addWidget(begin);
     column->addWidget(learn);
-    column->addWidget(m_ask);
-    connect(m_ask, &QPushButton::clicked, search, &QAction::trigger);
+    column->addWidget(m_askButton);
+    connect(m_askButton, &QPushButton::clicked, search, &QAction::trigger);
     connect(learn, &QPushButton::clicked, this, &StartCard::lessonRequested);
     connect(
         session, &SessionLink::switched, this, [=, this](const Snapshot &live, bool isOtherRun) {
-            m_isReal = live.real.hasAllRows();
-            m_real->setVisible(m_isReal && !m_title->isHidden());
+            m_hasRealServers = live.real.hasAllRows();
+            m_realServersLabel->setVisible(m_hasRealServers && !m_title->isHidden());
             if (isOtherRun)
                 setVisible(live.view && !live.isLesson() && live.turns == 0 && live.can.repeats);
             m_title->setAccessibleName(spokenTogether(
-                {m_title->text(), m_isReal ? m_real->text() : QString(), m_slow->text()}));
-            if (isVisible() && !std::exchange(m_isAnnounced, true))
+                {m_title->text(), m_hasRealServers ? m_realServersLabel->text() : QString(),
+                 m_slowMotionLabel->text()}));
+            if (isVisible() && !std::exchange(m_wasAnnouncedToScreenReader, true))
                 announce(this, spokenTogether({m_title->accessibleName(), begin->accessibleName(),
-                                               learn->text(), m_ask->text()}));
+                                               learn->text(), m_askButton->text()}));
         });
     connect(session, &SessionLink::frameChanged, this, [this](const Snapshot &shown) {
         if (shown.playing || shown.past || (shown.view && shown.view->now > Instant{}))
@@ -73,9 +75,9 @@ void StartCard::resizeEvent(QResizeEvent *event)
     const bool isBelowStage = width() > window()->width() / 2;
     if (isBelowStage != m_title->isHidden()) {
         m_title->setHidden(isBelowStage);
-        m_slow->setHidden(isBelowStage);
+        m_slowMotionLabel->setHidden(isBelowStage);
         layout()->setSpacing(isBelowStage ? 5 : 8);
-        m_real->setVisible(m_isReal && !isBelowStage);
+        m_realServersLabel->setVisible(m_hasRealServers && !isBelowStage);
         for (QPushButton *button : findChildren<QPushButton *>())
             button->setStyleSheet(
                 isBelowStage ? QStringLiteral("QPushButton { padding: 3px 14px; }") : QString());

@@ -25,11 +25,11 @@ protected:
 
 private:
     QLabel *m_title;
-    QLabel *m_real;
-    QLabel *m_slow;
-    bool m_isReal = false;
-    bool m_isAnnounced = false;
-    QPushButton *m_ask = nullptr;
+    QLabel *m_realServersLabel;
+    QLabel *m_slowMotionLabel;
+    bool m_hasRealServers = false;
+    bool m_wasAnnouncedToScreenReader = false;
+    QPushButton *m_askButton = nullptr;
 };
 
 } // namespace flotilla

@@ -9,17 +9,19 @@
 namespace flotilla {
 
 ViewSwitch::ViewSwitch(ClusterCanvas *canvas)
-    : QObject(canvas), m_canvas(canvas), m_command((*canvas->commands())[CommandId::ShowSpacetime]),
-      m_stage(add(tr("Stage"), false)), m_messages(add(tr("Messages"), true))
+    : QObject(canvas), m_canvas(canvas),
+      m_showDiagramAction((*canvas->commands())[CommandId::ShowSpacetime]),
+      m_stageButton(addButton(tr("Stage"), false)),
+      m_messagesButton(addButton(tr("Messages"), true))
 {
-    m_stage->setToolTip(tr("Show the servers and their logs"));
-    connect(m_command, &QAction::changed, this, &ViewSwitch::reserve);
-    connect(canvas, &ClusterCanvas::laidOut, this, &ViewSwitch::place);
+    m_stageButton->setToolTip(tr("Show the servers and their logs"));
+    connect(m_showDiagramAction, &QAction::changed, this, &ViewSwitch::reserveSpace);
+    connect(canvas, &ClusterCanvas::laidOut, this, &ViewSwitch::placeButtons);
     canvas->installEventFilter(this);
-    reserve();
+    reserveSpace();
 }
 
-QToolButton *ViewSwitch::add(const QString &text, bool showsMessages)
+QToolButton *ViewSwitch::addButton(const QString &text, bool showsMessages)
 {
     auto *button = new QToolButton(m_canvas);
     button->setObjectName(showsMessages ? QStringLiteral("messagesButton")
@@ -29,9 +31,9 @@ QToolButton *ViewSwitch::add(const QString &text, bool showsMessages)
     button->setCheckable(true);
     button->setFocusPolicy(Qt::TabFocus);
     connect(button, &QToolButton::clicked, this, [this, showsMessages] {
-        m_command->setChecked(showsMessages);
+        m_showDiagramAction->setChecked(showsMessages);
         m_canvas->setFocus(Qt::OtherFocusReason);
-        place();
+        placeButtons();
     });
     return button;
 }
@@ -40,28 +42,30 @@ QToolButton *ViewSwitch::add(const QString &text, bool showsMessages)
 bool ViewSwitch::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Show)
-        reserve();
+        reserveSpace();
     return QObject::eventFilter(watched, event);
 }
 
-void ViewSwitch::reserve()
+void ViewSwitch::reserveSpace()
 {
-    m_messages->setToolTip(m_command->toolTip());
+    m_messagesButton->setToolTip(m_showDiagramAction->toolTip());
     m_canvas->setSwitchButton(
-        m_command->isVisible() ? m_stage->sizeHint().expandedTo(m_messages->sizeHint()) : QSize());
-    place();
+        m_showDiagramAction->isVisible()
+            ? m_stageButton->sizeHint().expandedTo(m_messagesButton->sizeHint())
+            : QSize());
+    placeButtons();
 }
 
-void ViewSwitch::place()
+void ViewSwitch::placeButtons()
 {
     const QRect room = m_canvas->stage().viewSwitch.toRect();
     const int width = m_canvas->options().switchButton.width();
     const bool hasBoth = room.width() > width;
-    for (QToolButton *button : {m_stage, m_messages}) {
-        const bool isCurrent = m_command->isChecked() == (button == m_messages);
+    for (QToolButton *button : {m_stageButton, m_messagesButton}) {
+        const bool isCurrent = m_showDiagramAction->isChecked() == (button == m_messagesButton);
         button->setChecked(isCurrent);
-        button->setGeometry(button == m_stage ? room.left() : room.right() + 1 - width, room.top(),
-                            width, room.height());
+        button->setGeometry(button == m_stageButton ? room.left() : room.right() + 1 - width,
+                            room.top(), width, room.height());
         button->setVisible(!room.isEmpty() && (hasBoth || !isCurrent));
     }
 }

@@ -22,15 +22,15 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    QToolButton *add(const QString &text, bool showsMessages);
+    QToolButton *addButton(const QString &text, bool showsMessages);
     /// Asks the canvas for room.
-    void reserve();
-    void place();
+    void reserveSpace();
+    void placeButtons();
 
     ClusterCanvas *m_canvas;
-    QAction *m_command;
-    QToolButton *m_stage;
-    QToolButton *m_messages;
+    QAction *m_showDiagramAction;
+    QToolButton *m_stageButton;
+    QToolButton *m_messagesButton;
 };
 
 } // namespace flotilla

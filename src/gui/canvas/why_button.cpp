@@ -15,12 +15,12 @@ namespace flotilla {
 
 namespace {
 
-constexpr std::chrono::milliseconds kPointerRest{250};
+constexpr std::chrono::milliseconds kQuestionHoverDelay{250};
 
 /// Returns what a question about it says of it; "" for what never changes.
-QString stateOf(const ClusterView &view, const WhyHit &about)
+QString subjectStateKey(const ClusterView &view, const WhyHit &subject)
 {
-    const auto *id = std::get_if<NodeId>(&about);
+    const auto *id = std::get_if<NodeId>(&subject);
     if (const ServerView *server = id ? view.server(*id) : nullptr)
         return QStringLiteral("%1 %2 %3")
             .arg(server->up)
@@ -28,7 +28,7 @@ QString stateOf(const ClusterView &view, const WhyHit &about)
             .arg(server->status.currentTerm.value);
     if (const ClientView *client = id ? view.client(*id) : nullptr)
         return QStringLiteral("%1 %2").arg(client->status.open).arg(client->status.op);
-    const auto *entry = std::get_if<EntryHit>(&about);
+    const auto *entry = std::get_if<EntryHit>(&subject);
     const ServerView *holder = entry ? view.server(entry->server) : nullptr;
     return holder ? QString::number(isCommitted(view, *holder, entry->index)) : QString();
 }
@@ -40,13 +40,15 @@ WhyButton::WhyButton(const SessionLink *session, Selection *selection, ClusterCa
 {
     setObjectName(QStringLiteral("whyButton"));
     setFocusPolicy(Qt::TabFocus);
-    m_rest.setSingleShot(true);
-    m_rest.setInterval(kPointerRest);
-    connect(&m_rest, &QTimer::timeout, this, &WhyButton::offer);
-    connect(selection, &Selection::changed, &m_rest, qOverload<>(&QTimer::start));
-    connect(this, &QToolButton::clicked, this, &WhyButton::ask);
-    connect(session, &SessionLink::aboutToSwitch, this, &WhyButton::forget);
-    connect(session, &SessionLink::aboutToSwitch, &m_rest, &QTimer::stop);
+    m_subjectChangeDelayTimer.setSingleShot(true);
+    m_subjectChangeDelayTimer.setInterval(kQuestionHoverDelay);
+    connect(&m_subjectChangeDelayTimer, &QTimer::timeout, this,
+            &WhyButton::showQuestionForSelection);
+    connect(selection, &Selection::changed, &m_subjectChangeDelayTimer,
+            qOverload<>(&QTimer::start));
+    connect(this, &QToolButton::clicked, this, &WhyButton::askQuestion);
+    connect(session, &SessionLink::aboutToSwitch, this, &WhyButton::clearQuestion);
+    connect(session, &SessionLink::aboutToSwitch, &m_subjectChangeDelayTimer, &QTimer::stop);
     connect(session, &SessionLink::textsChanged, this, &WhyButton::refresh);
     canvas->installEventFilter(this);
     hide();
@@ -55,23 +57,24 @@ WhyButton::WhyButton(const SessionLink *session, Selection *selection, ClusterCa
 void WhyButton::setHidesOutcome(bool hides)
 {
     if (!std::exchange(m_hidesOutcome, hides) && hides)
-        forget();
+        clearQuestion();
 }
 
-void WhyButton::forget()
+void WhyButton::clearQuestion()
 {
-    m_about = {};
+    m_subject = {};
     hide();
     m_canvas->setAside(0);
 }
 
-void WhyButton::offer()
+void WhyButton::showQuestionForSelection()
 {
     if (m_hidesOutcome)
         return;
-    const WhyHit about = m_selection->asks();
-    if (!std::holds_alternative<std::monostate>(about) && !underMouse() && m_session->shown().view)
-        offerAbout(about); // else the last question stays
+    const WhyHit subject = m_selection->asks();
+    if (!std::holds_alternative<std::monostate>(subject) && !underMouse()
+        && m_session->shown().view)
+        showQuestionAbout(subject); // else the last question stays
 }
 
 void WhyButton::refresh()
@@ -81,50 +84,53 @@ void WhyButton::refresh()
         return;
     // The question outlasts the pointer's way to the button, but neither an action nor further steps.
     const Snapshot &shown = m_session->shown();
-    const auto *message = std::get_if<MessageHit>(&m_about);
+    const auto *message = std::get_if<MessageHit>(&m_subject);
     const bool isGone = message != nullptr && view->message(message->id) == nullptr;
-    const bool isHeld = underMouse() || (m_selection->asks() == m_about && !isGone);
+    const bool isHeld = underMouse() || (m_selection->asks() == m_subject && !isGone);
     if (isHeld)
-        notePlace();
-    const bool isOutdated =
-        shown.acts != m_acts || shown.news.steps > m_steps + 1 || shown.news.steps + 1 < m_steps;
-    if (isOutdated || termOfEntry(*view, m_about) != m_entryTerm) // or that entry is another by now
-        forget();
-    else if (stateOf(*view, m_about) != m_state)
-        offerAbout(m_about);
+        recordActionAndStepCounts();
+    const bool isOutdated = shown.acts != m_actionCountWhenSelected
+                            || shown.news.steps > m_stepCountWhenSelected + 1
+                            || shown.news.steps + 1 < m_stepCountWhenSelected;
+    if (isOutdated
+        || termOfEntry(*view, m_subject)
+               != m_entryTermWhenWorded) // or that entry is another by now
+        clearQuestion();
+    else if (subjectStateKey(*view, m_subject) != m_subjectStateWhenWorded)
+        showQuestionAbout(m_subject);
 }
 
-void WhyButton::notePlace()
+void WhyButton::recordActionAndStepCounts()
 {
-    m_acts = m_session->shown().acts;
-    m_steps = m_session->shown().news.steps;
+    m_actionCountWhenSelected = m_session->shown().acts;
+    m_stepCountWhenSelected = m_session->shown().news.steps;
 }
 
-void WhyButton::offerAbout(const WhyHit &about)
+void WhyButton::showQuestionAbout(const WhyHit &subject)
 {
-    const QString title = answerWhy(m_session->shown(), about).title;
+    const QString title = answerWhy(m_session->shown(), subject).title;
     if (!title.contains(u'?') && !title.contains(u'？'))
-        return forget(); // there is nothing to ask: the title says so
-    if (std::exchange(m_about, about) != about)
-        notePlace();
-    m_state = stateOf(*m_session->shown().view, about);
-    m_entryTerm = termOfEntry(*m_session->shown().view, about);
+        return clearQuestion(); // there is nothing to ask: the title says so
+    if (std::exchange(m_subject, subject) != subject)
+        recordActionAndStepCounts();
+    m_subjectStateWhenWorded = subjectStateKey(*m_session->shown().view, subject);
+    m_entryTermWhenWorded = termOfEntry(*m_session->shown().view, subject);
     m_question = title;
     setReaderName(this, title);
     setVisible(true);
-    place();
+    updateTextAndGeometry();
 }
 
-void WhyButton::ask()
+void WhyButton::askQuestion()
 {
-    if (const auto *endpoint = std::get_if<NodeId>(&m_about))
+    if (const auto *endpoint = std::get_if<NodeId>(&m_subject))
         m_selection->choose(*endpoint);
-    else if (const auto *message = std::get_if<MessageHit>(&m_about))
+    else if (const auto *message = std::get_if<MessageHit>(&m_subject))
         m_selection->choose(*message);
-    else if (const auto *entry = std::get_if<EntryHit>(&m_about))
+    else if (const auto *entry = std::get_if<EntryHit>(&m_subject))
         m_selection->choose(*entry);
     else
-        m_selection->takeUp(m_about);
+        m_selection->takeUp(m_subject);
     m_selection->point({});
     m_selection->ask();
 }
@@ -132,11 +138,11 @@ void WhyButton::ask()
 bool WhyButton::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::Paint && isVisible())
-        place();
+        updateTextAndGeometry();
     return QToolButton::eventFilter(watched, event);
 }
 
-void WhyButton::place()
+void WhyButton::updateTextAndGeometry()
 {
     const int room = m_canvas->width() / 2 - 3 * fontInfo().pixelSize();
     const qsizetype mark = m_question.indexOf(m_question.contains(u'？') ? u'？' : u'?');

@@ -25,25 +25,28 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void forget();
+    void clearQuestion();
     /// Asks again if the thing that the question is about has changed.
     void refresh();
-    void offer();
-    void notePlace();
-    void offerAbout(const WhyHit &about);
-    void ask();
-    void place();
+    void showQuestionForSelection();
+    void recordActionAndStepCounts();
+    void showQuestionAbout(const WhyHit &subject);
+    void askQuestion();
+    void updateTextAndGeometry();
 
     const SessionLink *m_session;
     Selection *m_selection;
     ClusterCanvas *m_canvas;
-    WhyHit m_about;
-    QString m_question;       ///< at full length
-    QString m_state;          ///< of the thing that it is about, as far as the question names it
-    Term m_entryTerm;         ///< as of termOfEntry(), at the same time
-    std::uint64_t m_acts = 0; ///< of the run, when its subject was last pointed at or selected
-    std::size_t m_steps = 0;  ///< likewise
-    QTimer m_rest;            ///< the mouse passes over many things on its way to the button
+    WhyHit m_subject;
+    QString m_question; ///< at full length
+    QString
+        m_subjectStateWhenWorded; ///< of the thing that it is about, as far as the question names it
+    Term m_entryTermWhenWorded;   ///< as of termOfEntry(), at the same time
+    std::uint64_t m_actionCountWhenSelected =
+        0; ///< of the run, when its subject was last pointed at or selected
+    std::size_t m_stepCountWhenSelected = 0; ///< likewise
+    QTimer
+        m_subjectChangeDelayTimer; ///< the mouse passes over many things on its way to the button
     bool m_hidesOutcome = false;
 };
 

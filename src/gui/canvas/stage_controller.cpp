@@ -1,4 +1,4 @@
-#include "gui/canvas/run_stage.h"
+#include "gui/canvas/stage_controller.h"
 
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/canvas/narrator.h"
@@ -15,7 +15,7 @@ namespace flotilla {
 
 namespace {
 
-constexpr std::uint32_t kDemonstrationColumns = 6;
+constexpr std::uint32_t kDemoTermColumns = 6;
 /// The length of a frame while the practice room hides the canvas.
 constexpr int kHiddenFrameMillis = 16;
 
@@ -46,17 +46,18 @@ bool isLedByLesson(const Snapshot &snapshot)
 
 } // namespace
 
-RunStage::RunStage(SessionLink *session, Selection *selection, const RunOpener *opener,
-                   LessonPanel *lesson, ClusterCanvas *canvas)
-    : QObject(canvas), m_session(session), m_opener(opener), m_lesson(lesson), m_canvas(canvas),
-      m_narrator(new Narrator(selection, canvas))
+StageController::StageController(SessionLink *session, Selection *selection,
+                                 const RunOpener *opener, LessonPanel *lesson,
+                                 ClusterCanvas *canvas)
+    : QObject(canvas), m_session(session), m_opener(opener), m_lessonPanel(lesson),
+      m_canvas(canvas), m_narrator(new Narrator(selection, canvas))
 {
     new ViewSwitch(canvas);
-    m_why = new WhyButton(session, selection, canvas);
+    m_whyButton = new WhyButton(session, selection, canvas);
     auto *repairs = new RepairButtons(canvas);
     connect(repairs, &RepairButtons::actionRequested, session, &SessionLink::act);
     connect(session, &SessionLink::frameChanged, repairs, [repairs](const Snapshot &snapshot) {
-        repairs->setScripted(snapshot.isLesson(), isLedByLesson(snapshot));
+        repairs->setLessonState(snapshot.isLesson(), isLedByLesson(snapshot));
     });
     connect(canvas, &ClusterCanvas::viewPainted, session, &SessionLink::snapshotShown);
     connect(lesson, &LessonPanel::stageTaskChanged, canvas,
@@ -69,10 +70,10 @@ RunStage::RunStage(SessionLink *session, Selection *selection, const RunOpener *
                 m_canvas->zoomToFit();
                 m_canvas->setWishes({m_opener->view().moved});
             });
-    connect(session, &SessionLink::frameChanged, this, &RunStage::showFrame);
+    connect(session, &SessionLink::frameChanged, this, &StageController::showFrame);
 }
 
-void RunStage::showFrame(const Snapshot &snapshot)
+void StageController::showFrame(const Snapshot &snapshot)
 {
     m_canvas->setView(snapshot.view);
     m_canvas->setPast(snapshot.past.has_value());
@@ -82,16 +83,16 @@ void RunStage::showFrame(const Snapshot &snapshot)
         real.ports.clear();
     m_canvas->setRealParts(real);
     m_canvas->setReadOnly(!snapshot.can.takes(act::Crash{}));
-    m_narrator->show(snapshot, m_opener->whyUnreachable());
-    const QString question = snapshot.isLesson() ? m_lesson->openQuestion() : QString();
+    m_narrator->showSnapshot(snapshot, m_opener->whyUnreachable());
+    const QString question = snapshot.isLesson() ? m_lessonPanel->openQuestion() : QString();
     m_narrator->setQuestion(question);
-    m_why->setHidesOutcome(!question.isEmpty());
+    m_whyButton->setHidesOutcome(!question.isEmpty());
     m_canvas->setNext(nextEventWords(snapshot));
-    m_canvas->setLogsShown(!m_lesson->showsCircleAlone());
-    m_canvas->setNamedEntries(snapshot.view ? m_lesson->namedEntries(*snapshot.view)
+    m_canvas->setLogsShown(!m_lessonPanel->showsCircleAlone());
+    m_canvas->setNamedEntries(snapshot.view ? m_lessonPanel->namedEntries(*snapshot.view)
                                             : std::vector<Index>());
     m_canvas->setTermColumns(
-        isDemonstration(snapshot) || m_lesson->showsTerms() ? kDemonstrationColumns : 0);
+        isDemonstration(snapshot) || m_lessonPanel->showsTerms() ? kDemoTermColumns : 0);
     if (!m_canvas->isVisibleTo(m_canvas->window())) // it paints nothing that it could report
         QTimer::singleShot(kHiddenFrameMillis, m_session, &SessionLink::snapshotShown);
 }
