@@ -16,8 +16,8 @@ EtcdCommands::EtcdCommands(SessionLink *session, Commands *commands, Selection *
         opener->open(LoadedRun{source, plainSetup(5, RunOpener::kUsualSeed),
                                LoadedRun::Storage::AsGiven, QStringLiteral("etcd")});
     };
-    commands->when(CommandId::NewEtcd, this, [=] { askForNewEtcd(window, open); });
-    commands->when(CommandId::WatchEtcd, this, [=] { askForWatchedEtcd(window, open); });
+    commands->when(CommandId::NewEtcd, this, [=] { openNewEtcdDialog(window, open); });
+    commands->when(CommandId::WatchEtcd, this, [=] { openWatchEtcdDialog(window, open); });
     commands->when(CommandId::Hold, this, &EtcdCommands::setSelectionHeld);
     commands->when(CommandId::KeepMark, this, [this] { Q_EMIT m_session->keepMarkRequested(); });
     commands->when(CommandId::BackToMark, this, [this] {

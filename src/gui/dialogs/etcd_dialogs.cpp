@@ -30,11 +30,11 @@ class EtcdDialog : public QDialog {
     Q_DECLARE_TR_FUNCTIONS(flotilla::EtcdDialog)
 
 public:
-    enum class Path { File, Folder };
+    enum class PathKind { File, Folder };
 
     EtcdDialog(QWidget *window, const QString &title, const QString &explanation)
-        : QDialog(window), m_form(new QFormLayout(this)), m_problem(new QLabel(this)),
-          m_chooser(this)
+        : QDialog(window), m_form(new QFormLayout(this)), m_errorLabel(new QLabel(this)),
+          m_fileChooser(this)
     {
         setAttribute(Qt::WA_DeleteOnClose);
         setWindowTitle(title);
@@ -42,12 +42,12 @@ public:
         auto *label = new QLabel(explanation, this);
         label->setWordWrap(true);
         m_form->addRow(label);
-        setUpPlainLabel(m_problem, "advice");
-        m_problem->setTextInteractionFlags(Qt::TextSelectableByMouse);
+        setUpPlainLabel(m_errorLabel, "advice");
+        m_errorLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
 
     template <typename Field>
-    Field *add(const QString &label, const char *name)
+    Field *addField(const QString &label, const char *name)
     {
         auto *field = new Field(this);
         field->setObjectName(QLatin1StringView(name));
@@ -56,9 +56,10 @@ public:
         return field;
     }
 
-    FigureBox *addMillis(const QString &label, const char *name, int least, int most, int value)
+    FigureBox *addMillisField(const QString &label, const char *name, int least, int most,
+                              int value)
     {
-        auto *box = add<FigureBox>(label, name);
+        auto *box = addField<FigureBox>(label, name);
         box->setDecimals(0);
         box->setRange(least, most);
         box->setSuffix(tr(" ms"));
@@ -66,22 +67,23 @@ public:
         return box;
     }
 
-    QLineEdit *addPath(const QString &label, const char *name, Path kind, const QString &ifEmpty)
+    QLineEdit *addPathField(const QString &label, const char *name, PathKind kind,
+                            const QString &placeholder)
     {
         auto *edit = new QLineEdit(this);
         edit->setObjectName(QLatin1StringView(name));
         edit->setAccessibleName(label);
-        edit->setPlaceholderText(ifEmpty);
+        edit->setPlaceholderText(placeholder);
         auto *button = new QPushButton(tr("Choose…"), this);
         button->setAccessibleName(tr("Choose: %1").arg(label));
         button->setAutoDefault(false);
         connect(button, &QPushButton::clicked, this, [this, label, kind, edit] {
             const auto take = [edit](const QString &path) { edit->setText(path); };
-            if (kind == Path::Folder)
-                m_chooser.chooseFolder(label, QDir::homePath(), take);
+            if (kind == PathKind::Folder)
+                m_fileChooser.chooseFolder(label, QDir::homePath(), take);
             else
-                m_chooser.chooseToRead({label, {tr("All files (*)")}, 0, QDir::homePath(), {}},
-                                       take);
+                m_fileChooser.chooseToRead({label, {tr("All files (*)")}, 0, QDir::homePath(), {}},
+                                           take);
         });
         auto *row = new QHBoxLayout;
         row->addWidget(edit, 1);
@@ -91,72 +93,75 @@ public:
     }
 
     /// Returns false, and shows why, if the source cannot be opened.
-    bool check(const RunSource &source)
+    bool validateSource(const RunSource &source)
     {
         const auto checked = checkSource(source);
-        m_problem->setText(checked ? QString()
-                                   : QStringLiteral("⚠ ")
-                                         + QString::fromStdString(checked.error().message));
+        m_errorLabel->setText(checked ? QString()
+                                      : QStringLiteral("⚠ ")
+                                            + QString::fromStdString(checked.error().message));
         growToText(this);
         return checked.ok();
     }
 
-    void ask(const QString &verb, const std::function<RunSource()> &make,
-             const SourceChosen &chosen)
+    void addButtonsAndOpen(const QString &okButtonText,
+                           const std::function<RunSource()> &makeSource,
+                           const RunSourceCallback &onAccepted)
     {
         auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
-        buttons->button(QDialogButtonBox::Ok)->setText(verb);
-        m_form->addRow(m_problem);
+        buttons->button(QDialogButtonBox::Ok)->setText(okButtonText);
+        m_form->addRow(m_errorLabel);
         m_form->addRow(buttons);
         connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-        connect(buttons, &QDialogButtonBox::accepted, this, [this, make, chosen] {
+        connect(buttons, &QDialogButtonBox::accepted, this, [this, makeSource, onAccepted] {
             for (FigureBox *box : findChildren<FigureBox *>())
                 box->interpretText();
-            const RunSource source = make();
-            if (!check(source))
+            const RunSource source = makeSource();
+            if (!validateSource(source))
                 return;
             accept();
-            chosen(source);
+            onAccepted(source);
         });
         open();
     }
 
 private:
     QFormLayout *m_form;
-    QLabel *m_problem;
-    DiskChooser m_chooser;
+    QLabel *m_errorLabel;
+    DiskChooser m_fileChooser;
 };
 
 } // namespace
 
-void askForNewEtcd(QWidget *window, const SourceChosen &chosen)
+void openNewEtcdDialog(QWidget *window, const RunSourceCallback &onAccepted)
 {
-    using Path = EtcdDialog::Path;
+    using PathKind = EtcdDialog::PathKind;
     auto *dialog = new EtcdDialog(
         window, EtcdDialog::tr("New etcd cluster"),
         EtcdDialog::tr("Flotilla starts unmodified etcd members on this computer and shows their "
                        "Raft messages. Every run is different. You can look at any earlier time, "
                        "but continue only from marks that you keep."));
-    auto *members = dialog->add<QComboBox>(EtcdDialog::tr("Members"), "membersBox");
+    auto *members = dialog->addField<QComboBox>(EtcdDialog::tr("Members"), "membersBox");
     for (const int count : {1, 3, 5, 7})
         members->addItem(QString::number(count), count);
     members->setCurrentIndex(1);
-    auto *heartbeat =
-        dialog->addMillis(EtcdDialog::tr("Heartbeat interval"), "heartbeatBox", 1, 10'000, 100);
+    auto *heartbeat = dialog->addMillisField(EtcdDialog::tr("Heartbeat interval"), "heartbeatBox",
+                                             1, 10'000, 100);
     auto *timeout =
-        dialog->addMillis(EtcdDialog::tr("Election timeout"), "timeoutBox", 5, 50'000, 1000);
+        dialog->addMillisField(EtcdDialog::tr("Election timeout"), "timeoutBox", 5, 50'000, 1000);
     auto *delay =
-        dialog->addMillis(EtcdDialog::tr("Delay of each message"), "delayBox", 0, 10'000, 40);
-    auto *preVote = dialog->add<QCheckBox>(EtcdDialog::tr("Pre-vote"), "preVoteBox");
+        dialog->addMillisField(EtcdDialog::tr("Delay of each message"), "delayBox", 0, 10'000, 40);
+    auto *preVote = dialog->addField<QCheckBox>(EtcdDialog::tr("Pre-vote"), "preVoteBox");
     preVote->setText(EtcdDialog::tr("etcd's own default is on since version 3.5"));
-    auto *program = dialog->addPath(EtcdDialog::tr("Program"), "programEdit", Path::File, {});
-    auto *folder = dialog->addPath(EtcdDialog::tr("Keep the data in"), "folderEdit", Path::Folder,
-                                   EtcdDialog::tr("deleted with the cluster"));
+    auto *program =
+        dialog->addPathField(EtcdDialog::tr("Program"), "programEdit", PathKind::File, {});
+    auto *folder =
+        dialog->addPathField(EtcdDialog::tr("Keep the data in"), "folderEdit", PathKind::Folder,
+                             EtcdDialog::tr("deleted with the cluster"));
     const auto withProgram = [=] {
         return newEtcdSource(plainSetup(members->currentData().toUInt(), 1),
                              {{QStringLiteral("program"), program->text().trimmed()}});
     };
-    const auto make = [=] {
+    const auto makeSource = [=] {
         RunSource source = withProgram();
         source.settings.insert(
             {{QStringLiteral("heartbeat"), qint64{heartbeat->duration().micros}},
@@ -166,16 +171,17 @@ void askForNewEtcd(QWidget *window, const SourceChosen &chosen)
         source.options.dataFolder = folder->text().trimmed();
         return source;
     };
-    dialog->ask(EtcdDialog::tr("Start members"), make, [=](const RunSource &source) {
-        QSettings().setValue(kProgramKey, program->text().trimmed());
-        chosen(source);
-    });
+    dialog->addButtonsAndOpen(EtcdDialog::tr("Start members"), makeSource,
+                              [=](const RunSource &source) {
+                                  QSettings().setValue(kProgramKey, program->text().trimmed());
+                                  onAccepted(source);
+                              });
     QObject::connect(program, &QLineEdit::textChanged, dialog,
-                     [=] { dialog->check(withProgram()); });
+                     [=] { dialog->validateSource(withProgram()); });
     program->setText(QSettings().value(kProgramKey, QStringLiteral("etcd")).toString());
 }
 
-void askForWatchedEtcd(QWidget *window, const SourceChosen &chosen)
+void openWatchEtcdDialog(QWidget *window, const RunSourceCallback &onAccepted)
 {
     auto *dialog = new EtcdDialog(
         window, EtcdDialog::tr("Watch an etcd cluster"),
@@ -183,10 +189,11 @@ void askForWatchedEtcd(QWidget *window, const SourceChosen &chosen)
             "Enter the client address of each member. After you confirm, Flotilla sends one status "
             "request per second (GET /debug/vars) to each address, and asks one for the list of "
             "members. It changes nothing."));
-    auto *endpoints = dialog->add<QLineEdit>(EtcdDialog::tr("Addresses"), "endpointsEdit");
+    auto *endpoints = dialog->addField<QLineEdit>(EtcdDialog::tr("Addresses"), "endpointsEdit");
     endpoints->setPlaceholderText(QStringLiteral("https://host1:2379, https://host2:2379"));
     const auto addFile = [dialog](const QString &label, const char *name) {
-        return dialog->addPath(label, name, EtcdDialog::Path::File, EtcdDialog::tr("optional"));
+        return dialog->addPathField(label, name, EtcdDialog::PathKind::File,
+                                    EtcdDialog::tr("optional"));
     };
     auto *authority = addFile(EtcdDialog::tr("CA certificate"), "authorityEdit");
     auto *certificate = addFile(EtcdDialog::tr("Client certificate"), "certificateEdit");
@@ -195,13 +202,13 @@ void askForWatchedEtcd(QWidget *window, const SourceChosen &chosen)
     authority->setText(qEnvironmentVariable("ETCDCTL_CACERT"));
     certificate->setText(qEnvironmentVariable("ETCDCTL_CERT"));
     key->setText(qEnvironmentVariable("ETCDCTL_KEY"));
-    const auto make = [=] {
+    const auto makeSource = [=] {
         return watchedEtcdSource({{QStringLiteral("endpoints"), endpoints->text()},
                                   {QStringLiteral("authority"), authority->text()},
                                   {QStringLiteral("certificate"), certificate->text()},
                                   {QStringLiteral("key"), key->text()}});
     };
-    dialog->ask(EtcdDialog::tr("Watch these addresses"), make, chosen);
+    dialog->addButtonsAndOpen(EtcdDialog::tr("Watch these addresses"), makeSource, onAccepted);
 }
 
 } // namespace flotilla

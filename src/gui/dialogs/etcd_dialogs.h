@@ -6,11 +6,11 @@ class QWidget;
 
 namespace flotilla {
 
-using SourceChosen = std::function<void(const RunSource &)>;
+using RunSourceCallback = std::function<void(const RunSource &)>;
 
 /// Opens the dialog "New etcd cluster".
-void askForNewEtcd(QWidget *window, const SourceChosen &chosen);
+void openNewEtcdDialog(QWidget *window, const RunSourceCallback &onAccepted);
 /// Opens the dialog in which the addresses of a running cluster are entered and confirmed.
-void askForWatchedEtcd(QWidget *window, const SourceChosen &chosen);
+void openWatchEtcdDialog(QWidget *window, const RunSourceCallback &onAccepted);
 
 } // namespace flotilla

@@ -31,18 +31,18 @@ namespace flotilla {
 
 namespace {
 
-const QString kFolder = QStringLiteral(":/flotilla/docs/");
+const QString kManualFolder = QStringLiteral(":/flotilla/docs/");
 enum ItemRole { Source = Qt::UserRole, Content };
 
 /// True for program text. The reader of Markdown names the language of every such block, even if it is
 /// "". The font tells nothing, since it depends on the fonts of the system.
-bool isCode(const QTextBlock &block)
+bool isCodeBlock(const QTextBlock &block)
 {
     return block.blockFormat().hasProperty(QTextFormat::BlockCodeLanguage);
 }
 
 /// True for a further line of the same example. A command and its output differ in their language.
-bool continuesCode(const QTextBlock &block)
+bool continuesCodeBlock(const QTextBlock &block)
 {
     const QTextBlock before = block.previous();
     return before.blockFormat().property(QTextFormat::BlockCodeLanguage)
@@ -71,8 +71,8 @@ void formatBlocks(QTextDocument &document, const QPalette &palette, qreal em)
             continue;
         QTextBlockFormat format = block.blockFormat();
         format.setTopMargin(em * (format.headingLevel() > 0 ? 1.3 : 0.6));
-        if (isCode(block)) {
-            format.setTopMargin(continuesCode(block) ? 0 : em * 0.6);
+        if (isCodeBlock(block)) {
+            format.setTopMargin(continuesCodeBlock(block) ? 0 : em * 0.6);
             format.setBackground(palette.alternateBase());
             format.setLeftMargin(em);
             format.setNonBreakableLines(true);
@@ -124,8 +124,8 @@ public:
         const QVariant loaded = QTextBrowser::loadResource(type, name);
         if (type == QTextDocument::ImageResource) {
             const QImage picture = QImage::fromData(loaded.toByteArray());
-            m_pictures.insert(name, picture);
-            return fitted(picture);
+            m_originalImages.insert(name, picture);
+            return scaledToViewport(picture);
         }
         return type == QTextDocument::MarkdownResource
                    ? withKeysInMarkdown(QString::fromUtf8(loaded.toByteArray()))
@@ -136,7 +136,7 @@ protected:
     void doSetSource(const QUrl &name, QTextDocument::ResourceType type) override
     {
         if (source().resolved(name).path() != source().path())
-            m_pictures.clear();
+            m_originalImages.clear();
         // Qt would lay the page out again for every cell of a table. Manual::showPage ends this.
         document()->setLayoutEnabled(false);
         QTextBrowser::doSetSource(name, type);
@@ -145,16 +145,17 @@ protected:
     void resizeEvent(QResizeEvent *event) override
     {
         if (event->size().width() != event->oldSize().width()) {
-            for (auto picture = m_pictures.cbegin(); picture != m_pictures.cend(); ++picture)
+            for (auto picture = m_originalImages.cbegin(); picture != m_originalImages.cend();
+                 ++picture)
                 document()->addResource(QTextDocument::ImageResource, picture.key(),
-                                        fitted(picture.value()));
+                                        scaledToViewport(picture.value()));
         }
         QTextBrowser::resizeEvent(event);
     }
 
 private:
     /// Returns the picture no wider than the text. The document's own scaling is not smooth.
-    [[nodiscard]] QImage fitted(const QImage &picture) const
+    [[nodiscard]] QImage scaledToViewport(const QImage &picture) const
     {
         const qreal room = viewport()->width() - 2 * document()->documentMargin() - 1;
         if (room < 1 || picture.width() <= room)
@@ -165,40 +166,40 @@ private:
         return smaller;
     }
 
-    QHash<QUrl, QImage> m_pictures; ///< of the open page, in their own size
+    QHash<QUrl, QImage> m_originalImages; ///< of the open page, in their own size
 };
 
 } // namespace
 
 Manual::Manual(QWidget *parent)
-    : QWidget(parent, Qt::Window), m_search(new QLineEdit), m_note(new QLabel),
-      m_pages(new QListWidget), m_text(new ManualBrowser)
+    : QWidget(parent, Qt::Window), m_searchEdit(new QLineEdit), m_noResultsLabel(new QLabel),
+      m_pageList(new QListWidget), m_browser(new ManualBrowser)
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Manual"));
-    m_search->setPlaceholderText(tr("Search all pages"));
-    m_search->setAccessibleName(tr("Search all pages"));
-    m_search->setClearButtonEnabled(true);
-    m_note->setText(tr("Nothing was found. Try other words."));
-    m_note->setWordWrap(true);
-    m_note->hide();
-    m_pages->setAccessibleName(tr("Pages"));
-    m_pages->setWordWrap(true);
-    m_pages->setSpacing(2);
-    m_pages->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_text->setAccessibleName(tr("Manual"));
-    m_text->setOpenExternalLinks(true);
-    m_text->document()->setDocumentMargin(20);
+    m_searchEdit->setPlaceholderText(tr("Search all pages"));
+    m_searchEdit->setAccessibleName(tr("Search all pages"));
+    m_searchEdit->setClearButtonEnabled(true);
+    m_noResultsLabel->setText(tr("Nothing was found. Try other words."));
+    m_noResultsLabel->setWordWrap(true);
+    m_noResultsLabel->hide();
+    m_pageList->setAccessibleName(tr("Pages"));
+    m_pageList->setWordWrap(true);
+    m_pageList->setSpacing(2);
+    m_pageList->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_browser->setAccessibleName(tr("Manual"));
+    m_browser->setOpenExternalLinks(true);
+    m_browser->document()->setDocumentMargin(20);
 
     auto *side = new QWidget;
     auto *sideLayout = new QVBoxLayout(side);
     sideLayout->setContentsMargins(8, 8, 8, 8);
-    sideLayout->addWidget(m_search);
-    sideLayout->addWidget(m_note);
-    sideLayout->addWidget(m_pages);
+    sideLayout->addWidget(m_searchEdit);
+    sideLayout->addWidget(m_noResultsLabel);
+    sideLayout->addWidget(m_pageList);
     auto *parts = new QSplitter;
     parts->addWidget(side);
-    parts->addWidget(m_text);
+    parts->addWidget(m_browser);
     parts->setStretchFactor(1, 1);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
@@ -214,91 +215,94 @@ Manual::Manual(QWidget *parent)
     find->setShortcut(QKeySequence::Find);
     addActions({close, find});
     connect(close, &QAction::triggered, this, &QWidget::close);
-    connect(find, &QAction::triggered, m_search, [this] { m_search->setFocus(); });
-    connect(m_search, &QLineEdit::textChanged, this, &Manual::findPages);
-    connect(m_search, &QLineEdit::returnPressed, this, &Manual::findNext);
-    connect(m_text, &QTextBrowser::sourceChanged, this, &Manual::showPage);
-    connect(m_pages, &QListWidget::currentItemChanged, this, [this](const QListWidgetItem *page) {
-        if (page != nullptr)
-            m_text->setSource(page->data(Source).toUrl());
-    });
-    listPages();
+    connect(find, &QAction::triggered, m_searchEdit, [this] { m_searchEdit->setFocus(); });
+    connect(m_searchEdit, &QLineEdit::textChanged, this, &Manual::filterPages);
+    connect(m_searchEdit, &QLineEdit::returnPressed, this, &Manual::findNext);
+    connect(m_browser, &QTextBrowser::sourceChanged, this, &Manual::handlePageLoaded);
+    connect(m_pageList, &QListWidget::currentItemChanged, this,
+            [this](const QListWidgetItem *page) {
+                if (page != nullptr)
+                    m_browser->setSource(page->data(Source).toUrl());
+            });
+    fillPageList();
     KeyBindings::follow(this, [this] {
-        if (!m_text->source().isEmpty())
-            m_text->reload();
+        if (!m_browser->source().isEmpty())
+            m_browser->reload();
     });
 }
 
 void Manual::open(const QString &page, const QString &heading)
 {
-    QUrl source(QStringLiteral("qrc") + kFolder + page + QStringLiteral(".md"));
+    QUrl source(QStringLiteral("qrc") + kManualFolder + page + QStringLiteral(".md"));
     if (!heading.isEmpty())
         source.setFragment(anchorOf(heading));
-    m_text->setSource(source);
+    m_browser->setSource(source);
 }
 
 /// Lists every page that the program carries, by its first heading, in the order of the contents.
-void Manual::listPages()
+void Manual::fillPageList()
 {
     QStringList names{QStringLiteral("README.md")};
     static const QRegularExpression link(QStringLiteral(R"(\]\(([\w-]+\.md)\))"));
-    for (const auto &match : link.globalMatch(QString::fromUtf8(bytesOfFile(kFolder + names[0]))))
+    for (const auto &match :
+         link.globalMatch(QString::fromUtf8(bytesOfFile(kManualFolder + names[0]))))
         names << match.captured(1);
-    names += QDir(kFolder).entryList({QStringLiteral("*.md")});
+    names += QDir(kManualFolder).entryList({QStringLiteral("*.md")});
     names.removeDuplicates();
     for (const QString &name : names) {
-        const QString content = withKeysInMarkdown(QString::fromUtf8(bytesOfFile(kFolder + name)));
+        const QString content =
+            withKeysInMarkdown(QString::fromUtf8(bytesOfFile(kManualFolder + name)));
         if (content.isEmpty())
             continue;
         auto *item = new QListWidgetItem(content.section(u'\n', 0, 0).remove(QStringLiteral("# ")));
-        item->setData(Source, QUrl(QStringLiteral("qrc") + kFolder + name));
+        item->setData(Source, QUrl(QStringLiteral("qrc") + kManualFolder + name));
         item->setData(Content, content);
-        m_pages->addItem(item);
+        m_pageList->addItem(item);
     }
 }
 
-void Manual::showPage(const QUrl &source)
+void Manual::handlePageLoaded(const QUrl &source)
 {
     const qreal em = fontInfo().pixelSize();
-    QTextCursor editing(m_text->document());
+    QTextCursor editing(m_browser->document());
     editing.beginEditBlock(); // or the page is laid out again after every change
-    formatBlocks(*m_text->document(), palette(), em);
-    formatTables(*m_text->document(), palette(), em);
+    formatBlocks(*m_browser->document(), palette(), em);
+    formatTables(*m_browser->document(), palette(), em);
     editing.endEditBlock();
-    m_text->document()->setLayoutEnabled(true);
+    m_browser->document()->setLayoutEnabled(true);
     if (source.hasFragment()) // which had no place in the text before
-        m_text->scrollToAnchor(source.fragment());
-    const QSignalBlocker isOpen(m_pages);
-    for (int row = 0; row < m_pages->count(); ++row) {
-        if (m_pages->item(row)->data(Source).toUrl() == source.adjusted(QUrl::RemoveFragment))
-            m_pages->setCurrentRow(row);
+        m_browser->scrollToAnchor(source.fragment());
+    const QSignalBlocker blocker(m_pageList);
+    for (int row = 0; row < m_pageList->count(); ++row) {
+        if (m_pageList->item(row)->data(Source).toUrl() == source.adjusted(QUrl::RemoveFragment))
+            m_pageList->setCurrentRow(row);
     }
 }
 
 /// Lists only the pages that have these words, or else those with sections that are about them.
-void Manual::findPages(const QString &words)
+void Manual::filterPages(const QString &words)
 {
     const auto list = [this](const auto &isListed) {
         bool isAny = false;
-        for (int row = 0; row < m_pages->count(); ++row) {
-            QListWidgetItem *page = m_pages->item(row);
+        for (int row = 0; row < m_pageList->count(); ++row) {
+            QListWidgetItem *page = m_pageList->item(row);
             page->setHidden(!isListed(*page));
             isAny = isAny || !page->isHidden();
         }
-        m_note->setVisible(!isAny);
+        m_noResultsLabel->setVisible(!isAny);
         return isAny;
     };
-    m_nearMatches.clear();
+    m_relatedSections.clear();
     if (list([&words](const QListWidgetItem &page) {
             return page.data(Content).toString().contains(words, Qt::CaseInsensitive);
         }))
         return;
-    if (m_sections.articles().isEmpty())
-        m_sections.add(manualSections());
-    for (const ArticleIndex::Match &match : m_sections.find(words))
-        m_nearMatches.append(m_sections.articles()[match.article]);
+    if (m_sectionSearchIndex.articles().isEmpty())
+        m_sectionSearchIndex.add(manualSections());
+    for (const ArticleIndex::Match &match : m_sectionSearchIndex.find(words))
+        m_relatedSections.append(m_sectionSearchIndex.articles()[match.article]);
     list([this](const QListWidgetItem &page) {
-        return std::ranges::any_of(m_nearMatches, [&page](const Article &section) {
+        return std::ranges::any_of(m_relatedSections, [&page](const Article &section) {
             return page.data(Source).toUrl().fileName() == section.file + QStringLiteral(".md");
         });
     });
@@ -307,20 +311,20 @@ void Manual::findPages(const QString &words)
 /// Goes to the next place with the words, on this page or else on the next one that has them.
 void Manual::findNext()
 {
-    if (!m_nearMatches.isEmpty()) {
-        m_nearMatches.append(m_nearMatches.takeFirst());
-        return open(m_nearMatches.back().file, m_nearMatches.back().title);
+    if (!m_relatedSections.isEmpty()) {
+        m_relatedSections.append(m_relatedSections.takeFirst());
+        return open(m_relatedSections.back().file, m_relatedSections.back().title);
     }
-    const QString words = m_search->text();
-    if (words.isEmpty() || m_text->find(words))
+    const QString words = m_searchEdit->text();
+    if (words.isEmpty() || m_browser->find(words))
         return;
-    for (int step = 1; step <= m_pages->count(); ++step) {
-        const int row = (m_pages->currentRow() + step) % m_pages->count();
-        if (m_pages->item(row)->isHidden())
+    for (int step = 1; step <= m_pageList->count(); ++step) {
+        const int row = (m_pageList->currentRow() + step) % m_pageList->count();
+        if (m_pageList->item(row)->isHidden())
             continue;
-        m_pages->setCurrentRow(row);
-        m_text->moveCursor(QTextCursor::Start);
-        m_text->find(words);
+        m_pageList->setCurrentRow(row);
+        m_browser->moveCursor(QTextCursor::Start);
+        m_browser->find(words);
         return;
     }
 }

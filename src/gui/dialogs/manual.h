@@ -24,17 +24,17 @@ public:
     void open(const QString &page, const QString &heading = {});
 
 private:
-    void listPages();
-    void showPage(const QUrl &source);
-    void findPages(const QString &words);
+    void fillPageList();
+    void handlePageLoaded(const QUrl &source);
+    void filterPages(const QString &words);
     void findNext();
 
-    QLineEdit *m_search;
-    QLabel *m_note;
-    QListWidget *m_pages;
-    QTextBrowser *m_text;
-    ArticleIndex m_sections;      ///< filled when it is first needed
-    QList<Article> m_nearMatches; ///< if no page has the exact words; the next to show first
+    QLineEdit *m_searchEdit;
+    QLabel *m_noResultsLabel;
+    QListWidget *m_pageList;
+    QTextBrowser *m_browser;
+    ArticleIndex m_sectionSearchIndex; ///< filled when it is first needed
+    QList<Article> m_relatedSections;  ///< if no page has the exact words; the next to show first
 };
 
 } // namespace flotilla
