@@ -194,9 +194,9 @@ void MainWindow::makeFiles()
     connect(m_side->whyPanel(), &WhyPanel::filmRequested, m_files, &FileCommands::exportStory);
     auto *links = new LinkCommands(m_commands, m_opener, m_opener->page(), this);
     connect(links, &LinkCommands::recordingRequested, m_files, &FileCommands::recordingRequested);
-    connect(links, &LinkCommands::told, m_files, &FileCommands::told);
+    connect(links, &LinkCommands::noticeRequested, m_files, &FileCommands::told);
     connect(m_session, &SessionLink::recorded, this, [this, links](const RunRecord &run) {
-        if (!links->take(run))
+        if (!links->copyLinkIfRequested(run))
             m_files->saveRecording(run);
     });
     connect(m_session, &SessionLink::textsChanged, m_opener, [this](const Snapshot &shown) {

@@ -59,7 +59,7 @@ public:
     /// Opens a scenario, and plays it as fast as possible up to a time.
     [[nodiscard]] bool arrivesAt(const QString &scenario, Instant time)
     {
-        auto run = loadWritten(scenario, QStringLiteral("test"));
+        auto run = loadGeneratedScenario(scenario, QStringLiteral("test"));
         if (run)
             std::get<NewRun>(run->source.run).playTo = time;
         return m_window.opener().open(run) && isReady();

@@ -130,7 +130,7 @@ private Q_SLOTS:
 
     void aChangeIsNotJudgedIfAClientHasWaitedForADeposedLeader()
     {
-        QVERIFY(m_window->opener().open(loadWritten(
+        QVERIFY(m_window->opener().open(loadGeneratedScenario(
             QStringLiteral("cluster 3\nclient C1 at=S1\ntimeout S1\nat 1s\nisolate S3\nat 2s\n"
                            "call C1 put x 1\nat 3s\nheal\nat 3100ms\ncall C1 put x 2\nat 4s\n"),
             QStringLiteral("test"))));

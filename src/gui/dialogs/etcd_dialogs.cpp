@@ -127,7 +127,7 @@ public:
 private:
     QFormLayout *m_form;
     QLabel *m_errorLabel;
-    DiskChooser m_fileChooser;
+    DesktopFileChooser m_fileChooser;
 };
 
 } // namespace

@@ -24,24 +24,24 @@ struct ChooserWords {
 };
 
 /// "gif" of "GIF animation (*.gif)".
-QString suffixOf(const QString &filter)
+QString suffixOfFilter(const QString &filter)
 {
     return filter.section(QStringLiteral("*."), 1, 1).section(u')', 0, 0).section(u' ', 0, 0);
 }
 
 /// Qt takes whatever follows a dot for a suffix, as in "lab 2.1".
-bool hasSuffix(const QString &file, const QStringList &filters)
+bool hasPlausibleSuffix(const QString &file, const QStringList &filters)
 {
     static const QRegularExpression usual(QStringLiteral("^[A-Za-z]{2,4}$"));
     const QString suffix = QFileInfo(file).suffix();
     return usual.match(suffix).hasMatch()
            || std::ranges::any_of(filters, [&](const QString &filter) {
-                  return suffixOf(filter).compare(suffix, Qt::CaseInsensitive) == 0;
+                  return suffixOfFilter(filter).compare(suffix, Qt::CaseInsensitive) == 0;
               });
 }
 
 /// A path for a file of that name in the page's memory.
-QString inMemory(const QString &name)
+QString inMemoryPath(const QString &name)
 {
     const QDir folder(QDir::temp().filePath(QStringLiteral("chosen")));
     folder.mkpath(QStringLiteral("."));
@@ -50,7 +50,7 @@ QString inMemory(const QString &name)
 
 /// Tells the kind of a file by its name. Qt's provider reads the file, and on Unix closing a
 /// database takes away the locks that the open run has on it.
-class KindsByName : public QFileIconProvider {
+class NameBasedIconProvider : public QFileIconProvider {
 public:
     using QFileIconProvider::icon;
     [[nodiscard]] QIcon icon(const QFileInfo &file) const override
@@ -68,7 +68,7 @@ public:
 
 QFileDialog *newFileDialog(QWidget *window, const QString &title, const QString &folder)
 {
-    static KindsByName kinds;
+    static NameBasedIconProvider kinds;
     auto *dialog = new QFileDialog(window, title, folder);
     dialog->setIconProvider(&kinds);
     return dialog;
@@ -79,9 +79,9 @@ QFileDialog *newFileDialog(QWidget *window, const QString &title, const QString 
 std::unique_ptr<FileChooser> FileChooser::make(QWidget *window)
 {
 #ifdef Q_OS_WASM
-    return std::make_unique<PageChooser>(window);
+    return std::make_unique<BrowserFileChooser>(window);
 #else
-    return std::make_unique<DiskChooser>(window);
+    return std::make_unique<DesktopFileChooser>(window);
 #endif
 }
 
@@ -94,95 +94,100 @@ Result<Done> FileChooser::save(const QString &file, const QByteArray &content)
     return Done{};
 }
 
-void DiskChooser::chooseToRead(const FileQuestion &question, const Chosen &chosen)
+void DesktopFileChooser::chooseToRead(const FileDialogOptions &options,
+                                      const PathCallback &onChosen)
 {
-    auto *dialog = newFileDialog(m_window, question.title, question.folder);
-    dialog->setNameFilters(question.filters);
+    auto *dialog = newFileDialog(m_window, options.title, options.folder);
+    dialog->setNameFilters(options.filters);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
-    QObject::connect(dialog, &QFileDialog::fileSelected, m_window, chosen);
+    QObject::connect(dialog, &QFileDialog::fileSelected, m_window, onChosen);
     dialog->open();
 }
 
-void DiskChooser::chooseToSave(const FileQuestion &question, const ChosenToSave &chosen,
-                               const std::function<void()> &cancelled)
+void DesktopFileChooser::chooseToSave(const FileDialogOptions &options,
+                                      const SavePathCallback &onChosen,
+                                      const std::function<void()> &onCancelled)
 {
-    auto *dialog = newFileDialog(m_window, question.title, question.folder);
-    dialog->selectFile(question.name);
+    auto *dialog = newFileDialog(m_window, options.title, options.folder);
+    dialog->selectFile(options.suggestedName);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setNameFilters(question.filters);
-    dialog->selectNameFilter(question.filters[question.filter]);
-    dialog->setDefaultSuffix(suffixOf(question.filters[question.filter]));
+    dialog->setNameFilters(options.filters);
+    dialog->selectNameFilter(options.filters[options.initialFilterIndex]);
+    dialog->setDefaultSuffix(suffixOfFilter(options.filters[options.initialFilterIndex]));
     // A file that is named without its kind gets that of the filter.
     QObject::connect(dialog, &QFileDialog::filterSelected, dialog, [dialog](const QString &filter) {
-        dialog->setDefaultSuffix(suffixOf(filter));
+        dialog->setDefaultSuffix(suffixOfFilter(filter));
     });
-    if (cancelled)
-        QObject::connect(dialog, &QFileDialog::rejected, m_window, cancelled);
+    if (onCancelled)
+        QObject::connect(dialog, &QFileDialog::rejected, m_window, onCancelled);
     QObject::connect(dialog, &QFileDialog::fileSelected, m_window, [=, this](const QString &file) {
-        const QStringList &filters = question.filters;
+        const QStringList &filters = options.filters;
         const int filter =
             std::max(0, static_cast<int>(filters.indexOf(dialog->selectedNameFilter())));
-        const QString suffix = suffixOf(filters[filter]);
-        if (suffix.isEmpty() || hasSuffix(file, filters))
-            return chosen(file, filter);
+        const QString suffix = suffixOfFilter(filters[filter]);
+        if (suffix.isEmpty() || hasPlausibleSuffix(file, filters))
+            return onChosen(file, filter);
         const QFileInfo whole(file + u'.' + suffix);
         if (whole.exists()) // the user has not agreed to replace that one
-            chooseToSave({question.title, filters, filter, whole.path(), whole.fileName()}, chosen,
-                         cancelled);
+            chooseToSave({options.title, filters, filter, whole.path(), whole.fileName()}, onChosen,
+                         onCancelled);
         else
-            chosen(whole.filePath(), filter);
+            onChosen(whole.filePath(), filter);
     });
     dialog->open();
 }
 
-void DiskChooser::chooseFolder(const QString &title, const QString &folder, const Chosen &chosen)
+void DesktopFileChooser::chooseFolder(const QString &title, const QString &folder,
+                                      const PathCallback &onChosen)
 {
     auto *dialog = newFileDialog(m_window, title, folder);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::Directory);
-    QObject::connect(dialog, &QFileDialog::fileSelected, m_window, chosen);
+    QObject::connect(dialog, &QFileDialog::fileSelected, m_window, onChosen);
     dialog->open();
 }
 
-void PageChooser::chooseToRead(const FileQuestion &question, const Chosen &chosen)
+void BrowserFileChooser::chooseToRead(const FileDialogOptions &options,
+                                      const PathCallback &onChosen)
 {
-    QFileDialog::getOpenFileContent(question.filters.join(QStringLiteral(";;")),
-                                    [chosen](const QString &name, const QByteArray &content) {
+    QFileDialog::getOpenFileContent(options.filters.join(QStringLiteral(";;")),
+                                    [onChosen](const QString &name, const QByteArray &content) {
                                         if (name.isEmpty())
                                             return; // cancelled
-                                        if (saveFile(inMemory(name), content))
-                                            chosen(inMemory(name));
+                                        if (saveFile(inMemoryPath(name), content))
+                                            onChosen(inMemoryPath(name));
                                     });
 }
 
-void PageChooser::chooseToSave(const FileQuestion &question, const ChosenToSave &chosen,
-                               const std::function<void()> &cancelled)
+void BrowserFileChooser::chooseToSave(const FileDialogOptions &options,
+                                      const SavePathCallback &onChosen,
+                                      const std::function<void()> &onCancelled)
 {
-    const QString stem = QFileInfo(question.name).completeBaseName();
-    const auto save = [chosen, stem, filters = question.filters](int filter) {
-        chosen(inMemory(stem + u'.' + suffixOf(filters[filter])), filter);
+    const QString stem = QFileInfo(options.suggestedName).completeBaseName();
+    const auto save = [onChosen, stem, filters = options.filters](int filter) {
+        onChosen(inMemoryPath(stem + u'.' + suffixOfFilter(filters[filter])), filter);
     };
-    if (question.filters.size() == 1)
+    if (options.filters.size() == 1)
         return save(0);
     auto *dialog = new QInputDialog(m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(question.title);
+    dialog->setWindowTitle(options.title);
     dialog->setLabelText(ChooserWords::tr("Save as"));
     dialog->setOkButtonText(ChooserWords::tr("Save"));
-    dialog->setComboBoxItems(question.filters);
-    dialog->setTextValue(question.filters[question.filter]);
+    dialog->setComboBoxItems(options.filters);
+    dialog->setTextValue(options.filters[options.initialFilterIndex]);
     QObject::connect(dialog, &QInputDialog::textValueSelected, m_window,
-                     [save, filters = question.filters](const QString &filter) {
+                     [save, filters = options.filters](const QString &filter) {
                          save(static_cast<int>(std::max<qsizetype>(0, filters.indexOf(filter))));
                      });
-    if (cancelled)
-        QObject::connect(dialog, &QInputDialog::rejected, m_window, cancelled);
+    if (onCancelled)
+        QObject::connect(dialog, &QInputDialog::rejected, m_window, onCancelled);
     dialog->open();
 }
 
-void PageChooser::deliver(const QString &file)
+void BrowserFileChooser::deliver(const QString &file)
 {
     QFile made(file);
     if (made.open(QIODevice::ReadOnly))

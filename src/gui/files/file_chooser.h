@@ -14,12 +14,12 @@ class QWidget;
 namespace flotilla {
 
 /// A question for a file. Filters are as in QFileDialog: "GIF animation (*.gif)".
-struct FileQuestion {
+struct FileDialogOptions {
     QString title;
     QStringList filters;
-    int filter = 0; ///< chosen at first
+    int initialFilterIndex = 0; ///< chosen at first
     QString folder;
-    QString name; ///< proposed for a file to save
+    QString suggestedName; ///< proposed for a file to save
 };
 
 /// Lets the user choose files to read and to save.
@@ -28,21 +28,21 @@ struct FileQuestion {
 /// the content of a chosen file is copied in, and a saved file is handed to the browser as a download.
 class FileChooser {
 public:
-    using Chosen = std::function<void(const QString &file)>;
+    using PathCallback = std::function<void(const QString &file)>;
     /// filter: its place in the question's filters.
-    using ChosenToSave = std::function<void(const QString &file, int filter)>;
+    using SavePathCallback = std::function<void(const QString &file, int filter)>;
 
     virtual ~FileChooser() = default;
     /// Returns the chooser for the system that the program runs on. window: parent of its dialogs.
     [[nodiscard]] static std::unique_ptr<FileChooser> make(QWidget *window);
 
-    virtual void chooseToRead(const FileQuestion &question, const Chosen &chosen) = 0;
+    virtual void chooseToRead(const FileDialogOptions &options, const PathCallback &onChosen) = 0;
     /// The file is to be written, then delivered.
-    virtual void chooseToSave(const FileQuestion &question, const ChosenToSave &chosen,
-                              const std::function<void()> &cancelled = {}) = 0;
+    virtual void chooseToSave(const FileDialogOptions &options, const SavePathCallback &onChosen,
+                              const std::function<void()> &onCancelled = {}) = 0;
     /// Only if hasDisk().
     virtual void chooseFolder(const QString &title, const QString &folder,
-                              const Chosen &chosen) = 0;
+                              const PathCallback &onChosen) = 0;
     /// Hands a file that is written completely to the user.
     virtual void deliver(const QString &file) = 0;
     /// Writes a whole file or none, and delivers it.
@@ -52,14 +52,15 @@ public:
 };
 
 /// Uses the system's dialogs.
-class DiskChooser final : public FileChooser {
+class DesktopFileChooser final : public FileChooser {
 public:
-    explicit DiskChooser(QWidget *window) : m_window(window) {}
+    explicit DesktopFileChooser(QWidget *window) : m_window(window) {}
 
-    void chooseToRead(const FileQuestion &question, const Chosen &chosen) override;
-    void chooseToSave(const FileQuestion &question, const ChosenToSave &chosen,
-                      const std::function<void()> &cancelled) override;
-    void chooseFolder(const QString &title, const QString &folder, const Chosen &chosen) override;
+    void chooseToRead(const FileDialogOptions &options, const PathCallback &onChosen) override;
+    void chooseToSave(const FileDialogOptions &options, const SavePathCallback &onChosen,
+                      const std::function<void()> &onCancelled) override;
+    void chooseFolder(const QString &title, const QString &folder,
+                      const PathCallback &onChosen) override;
     void deliver(const QString &) override {}
     [[nodiscard]] bool hasDisk() const override { return true; }
 
@@ -68,15 +69,15 @@ private:
 };
 
 /// Copies what the visitor of a page chooses into the page's memory, and downloads what is saved.
-class PageChooser final : public FileChooser {
+class BrowserFileChooser final : public FileChooser {
 public:
-    explicit PageChooser(QWidget *window) : m_window(window) {}
+    explicit BrowserFileChooser(QWidget *window) : m_window(window) {}
 
-    void chooseToRead(const FileQuestion &question, const Chosen &chosen) override;
+    void chooseToRead(const FileDialogOptions &options, const PathCallback &onChosen) override;
     /// Asks for the kind of file only if there are several.
-    void chooseToSave(const FileQuestion &question, const ChosenToSave &chosen,
-                      const std::function<void()> &cancelled) override;
-    void chooseFolder(const QString &, const QString &, const Chosen &) override {}
+    void chooseToSave(const FileDialogOptions &options, const SavePathCallback &onChosen,
+                      const std::function<void()> &onCancelled) override;
+    void chooseFolder(const QString &, const QString &, const PathCallback &) override {}
     void deliver(const QString &file) override;
     [[nodiscard]] bool hasDisk() const override { return false; }
 

@@ -31,12 +31,13 @@ std::optional<LinkedLesson> linkedLessonOf(const LessonStatePtr &state)
 
 } // namespace
 
-LinkCommands::LinkCommands(Commands *commands, RunOpener *opener, QString page, QWidget *window)
-    : QObject(window), m_commands(commands), m_opener(opener), m_page(std::move(page)),
-      m_window(window)
+LinkCommands::LinkCommands(Commands *commands, RunOpener *opener, QString linkBaseUrl,
+                           QWidget *window)
+    : QObject(window), m_commands(commands), m_opener(opener),
+      m_linkBaseUrl(std::move(linkBaseUrl)), m_window(window)
 {
     commands->when(CommandId::CopyLink, this, &LinkCommands::copyLink);
-    commands->when(CommandId::OpenLink, this, &LinkCommands::askForLink);
+    commands->when(CommandId::OpenLink, this, &LinkCommands::openLinkDialog);
 }
 
 void LinkCommands::showSnapshot(const Snapshot &snapshot)
@@ -44,9 +45,9 @@ void LinkCommands::showSnapshot(const Snapshot &snapshot)
     // A trace has events and no actions.
     (*m_commands)[CommandId::CopyLink]->setEnabled(snapshot.view && snapshot.can.repeats);
     m_lesson = snapshot.lesson;
-    m_past.reset();
+    m_shownHistoryTime.reset();
     if (snapshot.past && snapshot.view)
-        m_past = snapshot.view->now;
+        m_shownHistoryTime = snapshot.view->now;
 }
 
 void LinkCommands::copyLink()
@@ -54,37 +55,39 @@ void LinkCommands::copyLink()
     if (m_commands->isDiverted(CommandId::CopyLink))
         return;
     if (const auto lesson = linkedLessonOf(m_lesson))
-        return copy(*lesson);
-    m_awaitsRun = true;
+        return copyLinkTo(*lesson);
+    m_isAwaitingRecording = true;
     Q_EMIT recordingRequested();
 }
 
-bool LinkCommands::take(const RunRecord &run)
+bool LinkCommands::copyLinkIfRequested(const RunRecord &run)
 {
-    if (!std::exchange(m_awaitsRun, false))
+    if (!std::exchange(m_isAwaitingRecording, false))
         return false;
-    copy(LinkedRun{run.scenario, m_past});
+    copyLinkTo(LinkedRun{run.scenario, m_shownHistoryTime});
     return true;
 }
 
-void LinkCommands::copy(const LinkTarget &target)
+void LinkCommands::copyLinkTo(const LinkTarget &target)
 {
-    const auto link = linkTo(target, m_page);
+    const auto link = linkTo(target, m_linkBaseUrl);
     if (!link)
-        return Q_EMIT told(MessageBar::Tone::Problem, QString::fromStdString(link.error().message));
+        return Q_EMIT noticeRequested(MessageBar::Tone::Problem,
+                                      QString::fromStdString(link.error().message));
     QGuiApplication::clipboard()->setText(*link);
     const QString copied =
         m_lesson ? tr("The link to this page of the lesson is copied.")
                  : tr("The link to this run is copied. It has %1 characters.").arg(link->size());
-    const QString use = m_page.isEmpty()
+    const QString use = m_linkBaseUrl.isEmpty()
                             ? tr("It opens in the desktop program: paste it into the window.")
                             : tr("It opens in a browser or in the desktop program.");
     const QString lacks =
         std::holds_alternative<LinkedRun>(target) ? m_opener->unsavedParts() : QString();
-    Q_EMIT told(MessageBar::Tone::Note, (copied + u'\n' + use + u'\n' + lacks).trimmed());
+    Q_EMIT noticeRequested(MessageBar::Tone::Note,
+                           (copied + u'\n' + use + u'\n' + lacks).trimmed());
 }
 
-void LinkCommands::askForLink()
+void LinkCommands::openLinkDialog()
 {
     const QString copied = QGuiApplication::clipboard()->text();
     if (!isLink(copied) && situation::isTable(copied))

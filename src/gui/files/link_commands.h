@@ -22,30 +22,30 @@ class LinkCommands : public QObject {
 
 public:
     /// page: address of the web page that links lead to; if it is empty, they lead to the desktop program.
-    LinkCommands(Commands *commands, RunOpener *opener, QString page, QWidget *window);
+    LinkCommands(Commands *commands, RunOpener *opener, QString linkBaseUrl, QWidget *window);
 
     /// snapshot: as it is shown, which may be a time of the history.
     void showSnapshot(const Snapshot &snapshot);
     /// Makes the link of a run. False if no link was asked for.
-    [[nodiscard]] bool take(const RunRecord &run);
+    [[nodiscard]] bool copyLinkIfRequested(const RunRecord &run);
 
 Q_SIGNALS:
     /// To be answered by take().
     void recordingRequested();
-    void told(flotilla::MessageBar::Tone tone, const QString &text);
+    void noticeRequested(flotilla::MessageBar::Tone tone, const QString &text);
 
 private:
     void copyLink();
-    void copy(const LinkTarget &target);
-    void askForLink();
+    void copyLinkTo(const LinkTarget &target);
+    void openLinkDialog();
 
     Commands *m_commands;
     RunOpener *m_opener;
-    QString m_page;
+    QString m_linkBaseUrl;
     QWidget *m_window;
-    LessonStatePtr m_lesson;       ///< of the run that is shown; may be null
-    std::optional<Instant> m_past; ///< the time of the history that is shown
-    bool m_awaitsRun = false;
+    LessonStatePtr m_lesson;                   ///< of the run that is shown; may be null
+    std::optional<Instant> m_shownHistoryTime; ///< the time of the history that is shown
+    bool m_isAwaitingRecording = false;
 };
 
 } // namespace flotilla

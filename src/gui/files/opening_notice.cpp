@@ -17,7 +17,8 @@ struct OpeningWords {
 };
 
 /// Returns the sentence for the lines with these `numbers`, which have failed in the same way.
-QString failureWords(const PlayedLines::Failure &failure, const QString &numbers, bool areSeveral)
+QString lineFailureWords(const PlayedLines::Failure &failure, const QString &numbers,
+                         bool areSeveral)
 {
     using enum PlayedLines::Failure::Kind;
     if (failure.kind == Waited)
@@ -56,7 +57,7 @@ QString failedLinesWords(const PlayedLines &lines)
     }
     QStringList words;
     for (qsizetype i = 0; i < reasons.size(); ++i)
-        words << failureWords(*reasons[i], listed(numbers[i]), numbers[i].size() > 1);
+        words << lineFailureWords(*reasons[i], listed(numbers[i]), numbers[i].size() > 1);
     if (!numbers.last().isEmpty())
         words << OpeningWords::tr("Further lines that have failed or are left out: %1.")
                      .arg(listed(numbers.last()));
@@ -80,13 +81,13 @@ bool offersFirstBookmark(const LoadedRun &run, Instant end)
 }
 
 /// Says which time of the run the first frame shows. `now` is the time of the live run.
-RunNotice noticeOfPosition(const LoadedRun &run, Instant now, const OpeningOffers &offers)
+RunNotice noticeOfShownTime(const LoadedRun &run, Instant now, const OpeningOffers &offers)
 {
     const OpeningPlan &plan = run.plan;
-    if (plan.offeredEnd || (plan.start && now > Instant{}))
+    if (plan.offeredEndTime || (plan.start && now > Instant{}))
         return {MessageBar::Tone::Offer,
                 OpeningWords::tr("The run is at its start. Play repeats it, up to %1.")
-                    .arg(clockText(plan.offeredEnd.value_or(now))),
+                    .arg(clockText(plan.offeredEndTime.value_or(now))),
                 OpeningWords::tr("Go to its end"), offers.goToEnd};
     if (!plan.isWhole() || plan.start)
         return {};
@@ -124,7 +125,7 @@ OpeningNotice openingNotice(const LoadedRun &run, const Snapshot &opened,
     const RunNotice &remark = run.notice;
     const RunNotice failures =
         plan.isWhole() && opened.playedLines ? noticeOfFailures(*opened.playedLines) : RunNotice();
-    RunNotice position = noticeOfPosition(run, now, offers);
+    RunNotice position = noticeOfShownTime(run, now, offers);
     const MessageBar::Tone tone = position.text.isEmpty() ? remark.tone : position.tone;
     if (remark.tone == MessageBar::Tone::Problem && failures.text.isEmpty())
         position.text.clear(); // the warning is to come first

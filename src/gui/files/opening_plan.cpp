@@ -42,7 +42,7 @@ bool opensAtItsEnd(const Script &script)
 }
 
 /// Returns the point after the setup of network and disks, which a record has as actions.
-BranchPoint startOf(const Script &script)
+BranchPoint pointAfterSetup(const Script &script)
 {
     BranchPoint start;
     for (const Statement &statement : script.statements) {
@@ -61,18 +61,20 @@ BranchPoint startOf(const Script &script)
 
 } // namespace
 
-OpeningPlan OpeningPlan::of(const Script &script, std::optional<Instant> look, bool isReachable)
+OpeningPlan OpeningPlan::of(const Script &script, std::optional<Instant> look,
+                            bool arePresetsReachable)
 {
     if (!canBePlayedWhole(script))
         return {};
     if (opensAtItsEnd(script))
-        return {Mode::WholeAtEnd, look};
+        return {Mode::PrePlayedShowEnd, look};
     if (script.hasRecordHeading)
-        return {Mode::WholeAtStart, look, look ? std::nullopt : std::optional(startOf(script))};
+        return {Mode::PrePlayedShowStart, look,
+                look ? std::nullopt : std::optional(pointAfterSetup(script))};
     const Instant end = recordOf(script)->end.at;
-    if (look || !isReachable || end == Instant{})
+    if (look || !arePresetsReachable || end == Instant{})
         return {};
-    return {.offeredEnd = end};
+    return {.offeredEndTime = end};
 }
 
 } // namespace flotilla

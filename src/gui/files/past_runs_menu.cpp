@@ -12,15 +12,15 @@ PastRunsMenu::PastRunsMenu(RunOpener *opener, QWidget *parent)
 {
     setObjectName(QStringLiteral("menuPastRuns"));
     setToolTipsVisible(true);
-    connect(this, &QMenu::aboutToShow, this, &PastRunsMenu::fill);
+    connect(this, &QMenu::aboutToShow, this, &PastRunsMenu::rebuildEntries);
 }
 
 /// When it is opened: the runs are read from the disk.
-void PastRunsMenu::fill()
+void PastRunsMenu::rebuildEntries()
 {
     clear();
     int number = 1;
-    for (const PastRun &run : m_opener->book().pastRuns(kMost)) {
+    for (const PastRun &run : m_opener->book().pastRuns(kMostListedRuns)) {
         QString words = pastRunWords(run);
         words.replace(u'&', QStringLiteral("&&"));
         QAction *action =

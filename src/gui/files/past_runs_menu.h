@@ -11,12 +11,12 @@ class PastRunsMenu : public QMenu {
     Q_OBJECT
 
 public:
-    static constexpr std::size_t kMost = 10;
+    static constexpr std::size_t kMostListedRuns = 10;
 
     PastRunsMenu(RunOpener *opener, QWidget *parent);
 
 private:
-    void fill();
+    void rebuildEntries();
 
     RunOpener *m_opener;
 };

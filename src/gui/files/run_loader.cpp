@@ -45,7 +45,7 @@ QString pastRunTitle(const PastRun &past)
 }
 
 /// Returns the text of the last `title` line that has one; "" if there is none.
-QString titleLineOf(const Script &script)
+QString lastTitleLineText(const Script &script)
 {
     QString text;
     for (const Statement &statement : script.statements)
@@ -63,10 +63,10 @@ LoadedRun asSavedRun(LoadedRun run)
     return run;
 }
 
-Result<LoadedRun> loadParsed(const Script &script, const QString &title, std::size_t firstPage,
-                             std::optional<Instant> look)
+Result<LoadedRun> loadParsedScript(const Script &script, const QString &title,
+                                   std::size_t firstPage, std::optional<Instant> shownTime)
 {
-    LoadedRun run{RunSource::of(script, firstPage, look.value_or(Instant{})), script.setup};
+    LoadedRun run{RunSource::of(script, firstPage, shownTime.value_or(Instant{})), script.setup};
     if (practice::isPuzzle(script)) {
         auto puzzle = practice::puzzleOf(script);
         if (!puzzle)
@@ -75,13 +75,13 @@ Result<LoadedRun> loadParsed(const Script &script, const QString &title, std::si
         return run;
     }
     run.title = title;
-    run.titleOfFile = titleLineOf(script);
+    run.titleOfFile = lastTitleLineText(script);
     if (script.hasPresets)
         run.whyUnreachable = situation::whyUnreachable(script.setup);
     const bool isBuiltIn = run.source.engine == kBuiltInEngine;
     if (isBuiltIn)
-        run.plan = OpeningPlan::of(script, look, !run.whyUnreachable);
-    if (run.whyUnreachable && run.plan.mode != OpeningPlan::Mode::WholeAtEnd)
+        run.plan = OpeningPlan::of(script, shownTime, !run.whyUnreachable);
+    if (run.whyUnreachable && run.plan.mode != OpeningPlan::Mode::PrePlayedShowEnd)
         run.notice = {MessageBar::Tone::Problem,
                       QString::fromStdString(situation::unreachableWarning(*run.whyUnreachable))};
     if (run.plan.isWhole())
@@ -97,7 +97,7 @@ Result<LoadedRun> loadParsed(const Script &script, const QString &title, std::si
     return run;
 }
 
-Result<LoadedRun> loadLinked(const LinkedLesson &lesson)
+Result<LoadedRun> loadLinkTarget(const LinkedLesson &lesson)
 {
     const QList<ShelfLesson> lessons = shelfLessons();
     if (lesson.number > lessons.size())
@@ -108,7 +108,7 @@ Result<LoadedRun> loadLinked(const LinkedLesson &lesson)
                         static_cast<std::size_t>(lesson.page));
 }
 
-Result<LoadedRun> loadLinked(const LinkedBuiltInScenario &scenario)
+Result<LoadedRun> loadLinkTarget(const LinkedBuiltInScenario &scenario)
 {
     const QDir folder(QStringLiteral(":/flotilla/scenarios"));
     const QString file = scenario.name + QStringLiteral(".flotilla");
@@ -116,11 +116,11 @@ Result<LoadedRun> loadLinked(const LinkedBuiltInScenario &scenario)
         return inputError(
             RunLoader::tr("The link names the scenario “%1”, which this version does not have.")
                 .arg(scenario.name.left(80)));
-    return loadParsed(*loadScript(folder.filePath(file)), scenario.name, 1, scenario.at);
+    return loadParsedScript(*loadScript(folder.filePath(file)), scenario.name, 1, scenario.at);
 }
 
 /// A link may come from anybody, so it must neither start programs nor read files.
-Result<LoadedRun> loadLinked(const LinkedRun &run)
+Result<LoadedRun> loadLinkTarget(const LinkedRun &run)
 {
     const QString title = RunLoader::tr("Run from a link");
     const auto script = parseScript(title, run.scenario.toUtf8());
@@ -130,10 +130,10 @@ Result<LoadedRun> loadLinked(const LinkedRun &run)
         return inputError(RunLoader::tr("The link asks for the engine “%1”. A link can use the "
                                         "built-in servers only; ask its author for the file.")
                               .arg(engine.left(80)));
-    return loadParsed(*script, title, 1, run.at);
+    return loadParsedScript(*script, title, 1, run.at);
 }
 
-Result<LoadedRun> loadLinked(const LinkedLogTable &logs)
+Result<LoadedRun> loadLinkTarget(const LinkedLogTable &logs)
 {
     LoadedRun run = loadSetup({});
     run.logs = logs.text;
@@ -146,7 +146,7 @@ LoadedRun loadWhole(const LoadedRun &live)
 {
     LoadedRun run{RunSource::of(*live.source.script()), live.setup, LoadedRun::Storage::NewFolder,
                   live.title};
-    run.plan.mode = OpeningPlan::Mode::WholeAtEnd;
+    run.plan.mode = OpeningPlan::Mode::PrePlayedShowEnd;
     return asSavedRun(std::move(run));
 }
 
@@ -167,11 +167,12 @@ Result<LoadedRun> loadScenario(const QString &file, std::size_t firstPage)
     if (!script) {
         const auto text = situation::loadText(file);
         const bool isTable = !file.endsWith(u".flotilla") && text && situation::isTable(*text);
-        return isTable ? loadLinked(LinkedLogTable{*text}) : script.error();
+        return isTable ? loadLinkTarget(LinkedLogTable{*text}) : script.error();
     }
     const QFileInfo info(file);
-    return loadParsed(*script, file.startsWith(u':') ? info.completeBaseName() : info.fileName(),
-                      std::max<std::size_t>(firstPage, 1), {});
+    return loadParsedScript(*script,
+                            file.startsWith(u':') ? info.completeBaseName() : info.fileName(),
+                            std::max<std::size_t>(firstPage, 1), {});
 }
 
 Result<LoadedRun> loadLink(const QString &link)
@@ -179,7 +180,7 @@ Result<LoadedRun> loadLink(const QString &link)
     const auto target = parseLink(link);
     if (!target)
         return target.error();
-    return std::visit([](const auto &what) { return loadLinked(what); }, *target);
+    return std::visit([](const auto &what) { return loadLinkTarget(what); }, *target);
 }
 
 bool isDemonstration(const Snapshot &snapshot)
@@ -187,7 +188,7 @@ bool isDemonstration(const Snapshot &snapshot)
     return snapshot.lesson && snapshot.lesson->file == kDemonstrationFile;
 }
 
-Result<LoadedRun> loadDemonstration(const QString &scenario)
+Result<LoadedRun> loadPracticeDemonstration(const QString &scenario)
 {
     const auto script = parseScript(kDemonstrationFile, scenario.toUtf8());
     if (!script)
@@ -195,13 +196,13 @@ Result<LoadedRun> loadDemonstration(const QString &scenario)
     return LoadedRun{RunSource::of(*script, 1), script->setup, LoadedRun::Storage::AsGiven};
 }
 
-Result<LoadedRun> loadWritten(const QString &scenario, const QString &title)
+Result<LoadedRun> loadGeneratedScenario(const QString &scenario, const QString &title)
 {
     auto script = parseScript(title, scenario.toUtf8());
     if (!script)
         return script.error();
     script->hasRecordHeading = false; // it has not been played yet
-    return loadParsed(*script, title, 1, Instant{1});
+    return loadParsedScript(*script, title, 1, Instant{1});
 }
 
 LoadedRun loadFound(const FoundRun &found, const QString &title)

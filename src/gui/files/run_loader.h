@@ -51,17 +51,18 @@ struct LoadedRun {
 [[nodiscard]] LoadedRun loadSetup(const RunSetup &setup);
 /// Loads a scenario, a lesson or a saved run. firstPage: where the reader of a lesson begins, from 1.
 [[nodiscard]] Result<LoadedRun> loadScenario(const QString &file, std::size_t firstPage);
-/// Loads a run with OpeningPlan::offeredEnd again, at its end.
+/// Loads a run with OpeningPlan::offeredEndTime again, at its end.
 [[nodiscard]] LoadedRun loadWhole(const LoadedRun &live);
 /// Loads the lesson, scenario or run that a link names.
 [[nodiscard]] Result<LoadedRun> loadLink(const QString &link);
 /// Loads a scenario with pages that practice has written. Its run is not stored.
-[[nodiscard]] Result<LoadedRun> loadDemonstration(const QString &scenario);
-/// True if the run is one of loadDemonstration().
+[[nodiscard]] Result<LoadedRun> loadPracticeDemonstration(const QString &scenario);
+/// True if the run is one of loadPracticeDemonstration().
 [[nodiscard]] bool isDemonstration(const Snapshot &snapshot);
 /// Loads a scenario that the program has written, as a run of the user's own. Its actions at time
 /// 0 are done at once.
-[[nodiscard]] Result<LoadedRun> loadWritten(const QString &scenario, const QString &title);
+[[nodiscard]] Result<LoadedRun> loadGeneratedScenario(const QString &scenario,
+                                                      const QString &title);
 [[nodiscard]] LoadedRun loadFound(const FoundRun &found, const QString &title);
 [[nodiscard]] LoadedRun loadReadTrace(const QString &file,
                                       const std::shared_ptr<const ImportedTrace> &trace);

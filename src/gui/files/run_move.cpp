@@ -14,38 +14,38 @@ namespace flotilla {
 
 namespace {
 
-using Locks = std::vector<std::unique_ptr<QLockFile>>;
+using LockFileList = std::vector<std::unique_ptr<QLockFile>>;
 
 /// Beside the folder of runs rather than in it, where they would be taken for runs. They are deleted
 /// by their names, so these must be unlike a user's.
-QString incomplete(const QString &to)
+QString incompleteCopiesFolder(const QString &to)
 {
     return to + QStringLiteral(".flotilla-incomplete");
 }
-QString moved(const QString &from)
+QString movedOriginalsFolder(const QString &from)
 {
     return from + QStringLiteral(".flotilla-moved");
 }
 
-std::unique_ptr<QLockFile> lock(const QString &file)
+std::unique_ptr<QLockFile> tryLockFile(const QString &file)
 {
     auto lock = std::make_unique<QLockFile>(file);
     lock->setStaleLockTime(0);
     return lock->tryLock(0) ? std::move(lock) : nullptr;
 }
 
-QFileInfoList entries(const QString &folder, QDir::Filters which)
+QFileInfoList folderEntries(const QString &folder, QDir::Filters which)
 {
     return QDir(folder).entryInfoList(which | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot);
 }
 
 /// Locks a run and each branch in it, as Flotilla does while it has one open. Returns false if one is.
-bool lockRun(const QString &folder, Locks &locks)
+bool lockRun(const QString &folder, LockFileList &locks)
 {
-    locks.push_back(lock(RunDirectory(folder).lockFile()));
+    locks.push_back(tryLockFile(RunDirectory(folder).lockFile()));
     if (!locks.back())
         return false;
-    for (const QFileInfo &branch : entries(folder, QDir::Dirs))
+    for (const QFileInfo &branch : folderEntries(folder, QDir::Dirs))
         if (!lockRun(branch.filePath(), locks))
             return false;
     return true;
@@ -55,7 +55,7 @@ bool copyFolder(const QString &from, const QString &to)
 {
     if (!QDir().mkpath(to))
         return false;
-    for (const QFileInfo &entry : entries(from, QDir::AllEntries)) {
+    for (const QFileInfo &entry : folderEntries(from, QDir::AllEntries)) {
         const QString copy = QDir(to).filePath(entry.fileName());
         if (entry.fileName() == RunDirectory::lockName())
             continue;
@@ -68,7 +68,7 @@ bool copyFolder(const QString &from, const QString &to)
 }
 
 /// Returns a path in a folder that is not taken.
-QString placeIn(const QString &folder, const QString &name)
+QString unusedPathIn(const QString &folder, const QString &name)
 {
     QString place = QDir(folder).filePath(name);
     for (int number = 2; QFileInfo::exists(place); ++number)
@@ -76,23 +76,24 @@ QString placeIn(const QString &folder, const QString &name)
     return place;
 }
 
-bool moveByRename(const QString &run, const QString &to)
+bool moveRunByRename(const QString &runFolder, const QString &to)
 {
-    if (Locks locks; !lockRun(run, locks))
+    if (LockFileList locks; !lockRun(runFolder, locks))
         return false;
-    return QDir().rename(run, placeIn(to, QFileInfo(run).fileName())); // fails between volumes
+    return QDir().rename(
+        runFolder, unusedPathIn(to, QFileInfo(runFolder).fileName())); // fails between volumes
 }
 
 } // namespace
 
-bool moveRunByCopy(const QString &run, const QString &to)
+bool moveRunByCopy(const QString &runFolder, const QString &to)
 {
-    const QString name = QFileInfo(run).fileName();
-    const QString copy = QDir(incomplete(to)).filePath(name);
-    const QString place = placeIn(to, name);
+    const QString name = QFileInfo(runFolder).fileName();
+    const QString copy = QDir(incompleteCopiesFolder(to)).filePath(name);
+    const QString place = unusedPathIn(to, name);
     {
-        Locks locks;
-        if (!lockRun(run, locks) || !copyFolder(run, copy) || !QDir().mkpath(to)
+        LockFileList locks;
+        if (!lockRun(runFolder, locks) || !copyFolder(runFolder, copy) || !QDir().mkpath(to)
             || !renamePath(copy, place)) {
             QDir(copy).removeRecursively();
             return false;
@@ -101,8 +102,8 @@ bool moveRunByCopy(const QString &run, const QString &to)
     syncPath(to);
     syncPath(QFileInfo(to).path());
     // The original is renamed first, so that what a power failure leaves of it is not taken for a run.
-    const QString old = moved(QFileInfo(run).path());
-    const bool isMoved = QDir().mkpath(old) && QDir().rename(run, QDir(old).filePath(name));
+    const QString old = movedOriginalsFolder(QFileInfo(runFolder).path());
+    const bool isMoved = QDir().mkpath(old) && QDir().rename(runFolder, QDir(old).filePath(name));
     QDir(isMoved ? old : place).removeRecursively();
     return isMoved;
 }
@@ -111,23 +112,23 @@ void moveRuns(const QString &from, const QString &to, QDeadlineTimer deadline)
 {
     if (QDir(from) == QDir(to) || !QFileInfo(from).isDir() || !QDir().mkpath(to))
         return;
-    const auto onlyOne = lock(to + QStringLiteral(".lock"));
+    const auto onlyOne = tryLockFile(to + QStringLiteral(".lock"));
     if (!onlyOne)
         return; // another window moves them
     // An interrupted move left them.
-    QDir(incomplete(to)).removeRecursively();
-    QDir(moved(from)).removeRecursively();
+    QDir(incompleteCopiesFolder(to)).removeRecursively();
+    QDir(movedOriginalsFolder(from)).removeRecursively();
     const QStringList names =
         QDir(from).entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name | QDir::Reversed);
     for (const QString &name : names) {
-        const QString run = QDir(from).filePath(name);
-        if (const RunDirectory directory(run);
+        const QString runFolder = QDir(from).filePath(name);
+        if (const RunDirectory directory(runFolder);
             !directory.lastPlayed().isValid() && !directory.describe())
             continue; // a user's own folder
-        if (!moveByRename(run, to) && !deadline.hasExpired())
-            moveRunByCopy(run, to);
+        if (!moveRunByRename(runFolder, to) && !deadline.hasExpired())
+            moveRunByCopy(runFolder, to);
     }
-    QDir(incomplete(to)).removeRecursively();
+    QDir(incompleteCopiesFolder(to)).removeRecursively();
     QDir().rmdir(from); // if it is empty
 }
 

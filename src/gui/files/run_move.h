@@ -14,6 +14,6 @@ void moveRuns(const QString &from, const QString &to, QDeadlineTimer deadline);
 
 /// Moves one run by copying it, which also works between volumes. It appears in the folder `to` when the
 /// copy is complete. Returns false if it stays where it is.
-bool moveRunByCopy(const QString &run, const QString &to);
+bool moveRunByCopy(const QString &runFolder, const QString &to);
 
 } // namespace flotilla

@@ -17,7 +17,7 @@ struct SavedRunWords {
 
 QByteArray bytesToSave(const SavedRunFile &saved)
 {
-    QByteArray bytes = saved.record.toUtf8();
+    QByteArray bytes = saved.scenarioText.toUtf8();
     if (!saved.title.isEmpty()) // the heading stays the first line
         bytes.insert(
             bytes.indexOf('\n') + 1,
@@ -34,7 +34,7 @@ bool hasFailedAtOpening(const Statement &statement, const PlayedLines *played)
 }
 
 /// True if the file `name` has lines that Save run would not write.
-bool hasOwnLines(const QString &name, const SavedRunFile &saved)
+bool hasUserEdits(const QString &name, const SavedRunFile &saved)
 {
     if (const QFileInfo file(name); !file.isFile() || file.size() == 0)
         return false;
@@ -50,7 +50,7 @@ bool hasOwnLines(const QString &name, const SavedRunFile &saved)
 }
 
 /// Copies `talk.flotilla` to `talk.earlier-N.flotilla`, with the first N that is free.
-Result<QString> copyBeside(const QString &name)
+Result<QString> makeBackupCopy(const QString &name)
 {
     const QString suffix = QFileInfo(name).suffix();
     const QString ending = suffix.isEmpty() ? QString() : u'.' + suffix;
@@ -79,9 +79,10 @@ Result<QString> copyBeside(const QString &name)
 
 } // namespace
 
-Result<QString> SavedRunFile::save(const QString &name, bool keepsCopy) const
+Result<QString> SavedRunFile::save(const QString &name, bool backsUpEditedFile) const
 {
-    Result<QString> copy = keepsCopy && hasOwnLines(name, *this) ? copyBeside(name) : QString();
+    Result<QString> copy =
+        backsUpEditedFile && hasUserEdits(name, *this) ? makeBackupCopy(name) : QString();
     if (!copy)
         return copy;
     if (const auto saved = saveFile(name, bytesToSave(*this)); !saved) {

@@ -10,15 +10,15 @@ struct PlayedLines;
 
 /// The content of a file that Save run writes.
 struct SavedRunFile {
-    QString record; ///< The run, as recordingOf() has written it.
-    QString title;  ///< The text of the `title` line; "" for a file without that line.
+    QString scenarioText; ///< The run, as recordingOf() has written it.
+    QString title;        ///< The text of the `title` line; "" for a file without that line.
     /// The outcome of the lines of the file that the run was opened from; null if there was none.
     const PlayedLines *playedLines = nullptr;
 
-    /// Writes the file, whole or not at all. With `keepsCopy`, an existing file that has lines of
+    /// Writes the file, whole or not at all. With `backsUpEditedFile`, an existing file that has lines of
     /// the user's own is first copied to a new name beside it. Returns that name, or "" without a
     /// copy. An error is a whole message, and leaves the existing file as it is.
-    [[nodiscard]] Result<QString> save(const QString &name, bool keepsCopy) const;
+    [[nodiscard]] Result<QString> save(const QString &name, bool backsUpEditedFile) const;
 };
 
 } // namespace flotilla

@@ -28,25 +28,26 @@ QString plainLine(const std::string &text)
 } // namespace
 
 TestList::TestList(QWidget *window)
-    : QDialog(window), m_window(window), m_summary(new QLabel(this)), m_tests(new QTreeWidget(this))
+    : QDialog(window), m_window(window), m_summaryLabel(new QLabel(this)),
+      m_testTree(new QTreeWidget(this))
 {
     setObjectName(QStringLiteral("testList"));
-    m_summary->setTextFormat(Qt::PlainText);
-    m_summary->setWordWrap(true);
-    m_tests->setObjectName(QStringLiteral("recordedTests"));
-    m_tests->setAccessibleName(tr("Recorded tests"));
-    m_tests->setHeaderLabels(
+    m_summaryLabel->setTextFormat(Qt::PlainText);
+    m_summaryLabel->setWordWrap(true);
+    m_testTree->setObjectName(QStringLiteral("recordedTests"));
+    m_testTree->setAccessibleName(tr("Recorded tests"));
+    m_testTree->setHeaderLabels(
         {tr("Test"), tr("Result"), tr("Source"), tr("Cause, or worst finding")});
-    m_tests->setRootIsDecorated(false);
-    m_tests->setUniformRowHeights(true);
-    m_tests->setAllColumnsShowFocus(true);
+    m_testTree->setRootIsDecorated(false);
+    m_testTree->setUniformRowHeights(true);
+    m_testTree->setAllColumnsShowFocus(true);
     auto *column = new QVBoxLayout(this);
-    column->addWidget(m_summary);
-    column->addWidget(m_tests, 1);
-    connect(m_tests, &QTreeWidget::itemActivated, this, [this](const QTreeWidgetItem *item) {
+    column->addWidget(m_summaryLabel);
+    column->addWidget(m_testTree, 1);
+    connect(m_testTree, &QTreeWidget::itemActivated, this, [this](const QTreeWidgetItem *item) {
         Q_EMIT chosen(item->data(0, kFileRole).toString());
     });
-    connect(m_tests, &QTreeWidget::itemClicked, m_tests, &QTreeWidget::itemActivated);
+    connect(m_testTree, &QTreeWidget::itemClicked, m_testTree, &QTreeWidget::itemActivated);
     resize(820, 300);
 }
 
@@ -71,18 +72,18 @@ void TestList::openFolder(const QString &folder)
                                  "your own Raft” shows how to make some.")
                                   .arg(QDir::toNativeSeparators(folder)));
             else
-                show(folder, *tests);
+                showResults(folder, *tests);
         });
 }
 
-void TestList::show(const QString &folder, const QList<RecordedTest> &tests)
+void TestList::showResults(const QString &folder, const QList<RecordedTest> &tests)
 {
     setWindowTitle(tr("Tests in %1").arg(QDir(folder).dirName()));
-    m_tests->clear();
+    m_testTree->clear();
     int broken = 0;
     int failed = 0;
     for (const RecordedTest &test : tests) {
-        auto *item = new QTreeWidgetItem(m_tests);
+        auto *item = new QTreeWidgetItem(m_testTree);
         item->setText(0, plainLine(test.name.toStdString()));
         item->setData(0, kFileRole, test.file);
         item->setToolTip(0, plainTip(QDir::toNativeSeparators(test.file)));
@@ -113,9 +114,9 @@ void TestList::show(const QString &folder, const QList<RecordedTest> &tests)
                     : tr("%1 tests were recorded. %2 broke a rule.").arg(tests.size()).arg(broken);
     if (failed > 0)
         summary += u' ' + tr("%1 failed.").arg(failed);
-    m_summary->setText(summary);
-    m_tests->header()->resizeSections(QHeaderView::ResizeToContents);
-    m_tests->setCurrentItem(m_tests->topLevelItem(0));
+    m_summaryLabel->setText(summary);
+    m_testTree->header()->resizeSections(QHeaderView::ResizeToContents);
+    m_testTree->setCurrentItem(m_testTree->topLevelItem(0));
     QDialog::show();
     Q_EMIT chosen(tests.front().file);
 }

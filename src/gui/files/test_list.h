@@ -28,11 +28,11 @@ Q_SIGNALS:
     void failed(const QString &why);
 
 private:
-    void show(const QString &folder, const QList<RecordedTest> &tests);
+    void showResults(const QString &folder, const QList<RecordedTest> &tests);
 
     QWidget *m_window;
-    QLabel *m_summary;
-    QTreeWidget *m_tests;
+    QLabel *m_summaryLabel;
+    QTreeWidget *m_testTree;
 };
 
 } // namespace flotilla

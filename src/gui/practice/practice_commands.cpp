@@ -144,7 +144,7 @@ std::unique_ptr<Exercise> PracticeCommands::makeLogsPane(const std::optional<QSt
     auto pane = std::make_unique<SituationPane>(text, m_opener->page(), room().canvas());
     connect(pane.get(), &SituationPane::playRequested, this,
             [this](const QString &scenario, const QString &title) {
-                auto run = loadWritten(scenario, title);
+                auto run = loadGeneratedScenario(scenario, title);
                 if (run)
                     run->notice = {MessageBar::Tone::Note,
                                    tr("The no-op is turned off in this run: a new leader appends "
@@ -280,7 +280,7 @@ void PracticeCommands::showHome(LearnHome::Section section)
 
 void PracticeCommands::watch(const QString &scenario)
 {
-    if (!m_opener->open(loadDemonstration(scenario)))
+    if (!m_opener->open(loadPracticeDemonstration(scenario)))
         return;
     m_side->lessons()->setWayBack(tr("Go back"));
     m_turner->start();
