@@ -31,7 +31,8 @@ Presentation::Presentation(Commands *commands, Appearance *appearance, SidePanel
     connect((*commands)[CommandId::Present], &QAction::toggled, this,
             [this](bool on) { on ? begin() : end(); });
     connect(this, &Presentation::activeChanged, commands->keys(), &KeyRouter::setPresenting);
-    connect(commands->keys(), &KeyRouter::remotePressed, this, &Presentation::handleRemoteKey);
+    connect(commands->keys(), &KeyRouter::presenterKeyPressed, this,
+            &Presentation::handleRemoteKey);
 }
 
 void Presentation::begin()

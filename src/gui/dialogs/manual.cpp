@@ -128,7 +128,7 @@ public:
             return scaledToViewport(picture);
         }
         return type == QTextDocument::MarkdownResource
-                   ? withKeysInMarkdown(QString::fromUtf8(loaded.toByteArray()))
+                   ? withShortcutsInManualPage(QString::fromUtf8(loaded.toByteArray()))
                    : loaded;
     }
 
@@ -251,7 +251,7 @@ void Manual::fillPageList()
     names.removeDuplicates();
     for (const QString &name : names) {
         const QString content =
-            withKeysInMarkdown(QString::fromUtf8(bytesOfFile(kManualFolder + name)));
+            withShortcutsInManualPage(QString::fromUtf8(bytesOfFile(kManualFolder + name)));
         if (content.isEmpty())
             continue;
         auto *item = new QListWidgetItem(content.section(u'\n', 0, 0).remove(QStringLiteral("# ")));

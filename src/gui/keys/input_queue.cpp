@@ -16,35 +16,35 @@ namespace flotilla {
 
 namespace {
 
-constexpr int kPartsOfStep = 2;
+constexpr int kMostStepEndRequests = 2;
 
 } // namespace
 
 InputQueue::InputQueue(SessionLink *session, const KeyRouter *keys, QWidget *window)
-    : QObject(session), m_session(session), m_keys(keys), m_window(window)
+    : QObject(session), m_session(session), m_keyRouter(keys), m_window(window)
 {
-    connect(&m_next, &QTimer::timeout, this, &InputQueue::deliverNext);
-    connect(session, &SessionLink::caughtUp, &m_next, qOverload<>(&QTimer::start));
+    connect(&m_deliveryTimer, &QTimer::timeout, this, &InputQueue::deliverNext);
+    connect(session, &SessionLink::caughtUp, &m_deliveryTimer, qOverload<>(&QTimer::start));
     QCoreApplication::instance()->installEventFilter(this);
 }
 
 /// Events are taken at the QWindow, before Qt looks for a command or a widget for them.
 bool InputQueue::eventFilter(QObject *watched, QEvent *event)
 {
-    if (m_delivered != nullptr)
-        return m_delivered->precedesDoubleClick && event->type() == QEvent::MouseButtonPress
+    if (m_beingDelivered != nullptr)
+        return m_beingDelivered->precedesDoubleClick && event->type() == QEvent::MouseButtonPress
                && watched->isWidgetType();
-    if (m_held.empty() && !m_session->isBehind())
+    if (m_queue.empty() && !m_session->isBehind())
         return false;
     // Keys for a dialog or a menu wait only for earlier ones, which may have opened it.
     const auto takesKeys = [&] {
         return watched == m_window->windowHandle()
-               || (!m_held.empty() && watched == keyReceiver()->window()->windowHandle());
+               || (!m_queue.empty() && watched == keyReceiver()->window()->windowHandle());
     };
     switch (event->type()) {
     case QEvent::InputMethod:
         return (watched == m_window->focusWidget() || watched == keyReceiver())
-               && hold(*static_cast<QInputMethodEvent *>(event));
+               && enqueue(*static_cast<QInputMethodEvent *>(event));
     case QEvent::ShortcutOverride: // accepted, it is followed by a KeyPress
         if (!takesKeys())
             return false;
@@ -52,12 +52,12 @@ bool InputQueue::eventFilter(QObject *watched, QEvent *event)
         return true;
     case QEvent::KeyPress:
     case QEvent::KeyRelease:
-        return takesKeys() && hold(*static_cast<QKeyEvent *>(event));
+        return takesKeys() && enqueue(*static_cast<QKeyEvent *>(event));
     case QEvent::MouseButtonPress:
     case QEvent::MouseButtonRelease:
     case QEvent::MouseButtonDblClick:
     case QEvent::MouseMove:
-        return watched == m_window->windowHandle() && hold(*static_cast<QMouseEvent *>(event));
+        return watched == m_window->windowHandle() && enqueue(*static_cast<QMouseEvent *>(event));
     default:
         return false;
     }
@@ -65,53 +65,53 @@ bool InputQueue::eventFilter(QObject *watched, QEvent *event)
 
 /// Qt looks for a command again when a program sends a KeyPress to a widget. It lacks the keyboard's
 /// layout then, and would take ">" for Shift and ">".
-bool InputQueue::hold(QKeyEvent &key)
+bool InputQueue::enqueue(QKeyEvent &key)
 {
-    if (key.isAutoRepeat() && (!m_held.empty() || key.type() == QEvent::KeyRelease))
+    if (key.isAutoRepeat() && (!m_queue.empty() || key.type() == QEvent::KeyRelease))
         return true; // a held key must not go on after its release
     Qt::KeyboardModifiers modifiers = key.modifiers();
     const QKeyCombination unshifted(modifiers & ~Qt::ShiftModifier, Qt::Key(key.key()));
     const bool isSign = key.key() > Qt::Key_Space && key.key() < Qt::Key_Escape
                         && !QChar::isLetter(static_cast<char32_t>(key.key()));
-    if (isSign && m_keys->commandWith(key.keyCombination()) == nullptr
-        && m_keys->commandWith(unshifted) != nullptr)
+    if (isSign && m_keyRouter->commandForKey(key.keyCombination()) == nullptr
+        && m_keyRouter->commandForKey(unshifted) != nullptr)
         modifiers = unshifted.keyboardModifiers();
-    m_held.push_back({[this, modifiers, type = key.type(), code = key.key(), text = key.text(),
-                       repeats = key.isAutoRepeat()] {
-                          QKeyEvent again(type, code, modifiers, text, repeats);
-                          QCoreApplication::sendEvent(keyReceiver(), &again);
-                      },
-                      key.type() == QEvent::KeyPress ? kPartsOfStep : 0});
+    m_queue.push_back({[this, modifiers, type = key.type(), code = key.key(), text = key.text(),
+                        repeats = key.isAutoRepeat()] {
+                           QKeyEvent again(type, code, modifiers, text, repeats);
+                           QCoreApplication::sendEvent(keyReceiver(), &again);
+                       },
+                       key.type() == QEvent::KeyPress ? kMostStepEndRequests : 0});
     return true;
 }
 
-bool InputQueue::hold(const QMouseEvent &mouse)
+bool InputQueue::enqueue(const QMouseEvent &mouse)
 {
     const QEvent::Type type = mouse.type();
-    if (m_held.empty() && type == QEvent::MouseMove)
+    if (m_queue.empty() && type == QEvent::MouseMove)
         return false;
-    if (type == QEvent::MouseButtonDblClick && !m_held.empty())
-        m_held.back().precedesDoubleClick = true;
-    m_held.push_back({[this, type, at = mouse.position(), onScreen = mouse.globalPosition(),
-                       button = mouse.button(), buttons = mouse.buttons(),
-                       modifiers = mouse.modifiers(), device = QPointer(mouse.pointingDevice())] {
-                          QMouseEvent again(type, at, at, onScreen, button, buttons, modifiers,
-                                            device.isNull()
-                                                ? QPointingDevice::primaryPointingDevice()
-                                                : device.data());
-                          QCoreApplication::sendEvent(m_window->windowHandle(), &again);
-                      },
-                      type == QEvent::MouseButtonPress ? kPartsOfStep : 0});
+    if (type == QEvent::MouseButtonDblClick && !m_queue.empty())
+        m_queue.back().precedesDoubleClick = true;
+    m_queue.push_back({[this, type, at = mouse.position(), onScreen = mouse.globalPosition(),
+                        button = mouse.button(), buttons = mouse.buttons(),
+                        modifiers = mouse.modifiers(), device = QPointer(mouse.pointingDevice())] {
+                           QMouseEvent again(type, at, at, onScreen, button, buttons, modifiers,
+                                             device.isNull()
+                                                 ? QPointingDevice::primaryPointingDevice()
+                                                 : device.data());
+                           QCoreApplication::sendEvent(m_window->windowHandle(), &again);
+                       },
+                       type == QEvent::MouseButtonPress ? kMostStepEndRequests : 0});
     return true;
 }
 
-bool InputQueue::hold(const QInputMethodEvent &input)
+bool InputQueue::enqueue(const QInputMethodEvent &input)
 {
-    if (m_held.empty())
+    if (m_queue.empty())
         return false;
-    m_held.push_back({[this, composed = input.preeditString(), attributes = input.attributes(),
-                       text = input.commitString(), from = input.replacementStart(),
-                       length = input.replacementLength()] {
+    m_queue.push_back({[this, composed = input.preeditString(), attributes = input.attributes(),
+                        text = input.commitString(), from = input.replacementStart(),
+                        length = input.replacementLength()] {
         QInputMethodEvent again(composed, attributes);
         again.setCommitString(text, from, length);
         QCoreApplication::sendEvent(keyReceiver(), &again);
@@ -132,13 +132,13 @@ QWidget *InputQueue::keyReceiver() const
 
 void InputQueue::deliverNext()
 {
-    if (m_held.empty() || m_session->isBehind())
-        return m_next.stop();
-    if (m_session->shown().isStepping && m_held.front().stepsToEnd-- > 0)
+    if (m_queue.empty() || m_session->isBehind())
+        return m_deliveryTimer.stop();
+    if (m_session->shown().isStepping && m_queue.front().finishStepRequestsLeft-- > 0)
         return Q_EMIT stepEndRequested();
-    const Held next = std::move(m_held.front());
-    m_held.pop_front();
-    const QScopedValueRollback delivering(m_delivered, &next);
+    const QueuedInput next = std::move(m_queue.front());
+    m_queue.pop_front();
+    const QScopedValueRollback delivering(m_beingDelivered, &next);
     next.deliver();
 }
 

@@ -25,7 +25,7 @@ public:
     /// Make it after the other filters of the application's events, so that it comes first.
     InputQueue(SessionLink *session, const KeyRouter *keys, QWidget *window);
 
-    [[nodiscard]] bool isEmpty() const { return m_held.empty(); }
+    [[nodiscard]] bool isEmpty() const { return m_queue.empty(); }
 
 Q_SIGNALS:
     /// Emitted before a press that came too early to be aimed at the step that is playing.
@@ -35,26 +35,27 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    struct Held {
+    struct QueuedInput {
         std::function<void()> deliver;
         /// A step may have a part in the history and a live one. Each needs its request to end.
-        int stepsToEnd = 0;
+        int finishStepRequestsLeft = 0;
         /// A QWindow needs the second press of a double click, but no widget may get it.
         bool precedesDoubleClick = false;
     };
 
-    bool hold(QKeyEvent &key);
-    bool hold(const QMouseEvent &mouse);
-    bool hold(const QInputMethodEvent &input);
+    bool enqueue(QKeyEvent &key);
+    bool enqueue(const QMouseEvent &mouse);
+    bool enqueue(const QInputMethodEvent &input);
     void deliverNext();
     [[nodiscard]] QWidget *keyReceiver() const;
 
     SessionLink *m_session;
-    const KeyRouter *m_keys;
+    const KeyRouter *m_keyRouter;
     QWidget *m_window;
-    std::deque<Held> m_held;
-    QTimer m_next; ///< one event per round of the event loop, which lays out and paints in between
-    const Held *m_delivered = nullptr; ///< while it is being delivered
+    std::deque<QueuedInput> m_queue;
+    QTimer
+        m_deliveryTimer; ///< one event per round of the event loop, which lays out and paints in between
+    const QueuedInput *m_beingDelivered = nullptr; ///< while it is being delivered
 };
 
 } // namespace flotilla

@@ -13,7 +13,7 @@ namespace flotilla {
 namespace {
 
 /// Where a system differs from the table of commands.
-struct KeysOfSystem {
+struct PlatformKeyOverride {
     Keyboard system;
     CommandId command;
     const char *keys;
@@ -21,7 +21,7 @@ struct KeysOfSystem {
 
 // On a Mac, "Ctrl" is the Command key and "Meta" the Control key. Its function keys need fn, but
 // a presenter's remote sends F5.
-constexpr std::array<KeysOfSystem, 10> kKeysOfSystems{{
+constexpr std::array<PlatformKeyOverride, 10> kPlatformKeyOverrides{{
     {Keyboard::Windows, CommandId::RedoAct, "Ctrl+Y; Ctrl+Shift+Z"},
     {Keyboard::Mac, CommandId::DropMessage, "Backspace; Del"},
     {Keyboard::Mac, CommandId::RenameBranch, "Ctrl+R; F2"},
@@ -36,15 +36,15 @@ constexpr std::array<KeysOfSystem, 10> kKeysOfSystems{{
 
 const QString kShortcutsGroup = QStringLiteral("shortcuts");
 
-QString shortcutSetting(CommandId command)
+QString shortcutSettingsKey(CommandId command)
 {
     return kShortcutsGroup + u'/'
            + QLatin1StringView(commandTable()[static_cast<std::size_t>(command)].name);
 }
 
-KeyNotifier &keyNotifier()
+KeyBindingsNotifier &keyNotifier()
 {
-    static KeyNotifier notifier;
+    static KeyBindingsNotifier notifier;
     return notifier;
 }
 
@@ -56,28 +56,28 @@ KeyBindings::KeyBindings()
     settings.beginGroup(kShortcutsGroup);
     for (const QString &name : settings.childKeys())
         if (const CommandSpec *spec = commandNamed(name))
-            m_changed[spec->command] =
+            m_userShortcuts[spec->command] =
                 QKeySequence(settings.value(name).toString(), QKeySequence::PortableText);
 }
 
 QList<QKeySequence> KeyBindings::of(CommandId command) const
 {
-    if (const auto own = m_changed.find(command); own != m_changed.end())
+    if (const auto own = m_userShortcuts.find(command); own != m_userShortcuts.end())
         return {own->second};
     QList<QKeySequence> keys = usual(command);
-    keys.removeIf([this](const QKeySequence &key) { return isOfUser(key); });
+    keys.removeIf([this](const QKeySequence &key) { return isAssignedByUser(key); });
     return keys;
 }
 
-bool KeyBindings::isOfUser(const QKeySequence &key) const
+bool KeyBindings::isAssignedByUser(const QKeySequence &key) const
 {
-    return std::ranges::any_of(m_changed, [&](const auto &one) { return one.second == key; });
+    return std::ranges::any_of(m_userShortcuts, [&](const auto &one) { return one.second == key; });
 }
 
 QList<QKeySequence> KeyBindings::usual(CommandId command)
 {
     const char *keys = commandTable()[static_cast<std::size_t>(command)].keys;
-    for (const KeysOfSystem &other : kKeysOfSystems)
+    for (const PlatformKeyOverride &other : kPlatformKeyOverrides)
         if (other.system == keyboard() && other.command == command)
             keys = other.keys;
     return QKeySequence::listFromString(QLatin1StringView(keys));
@@ -86,16 +86,17 @@ QList<QKeySequence> KeyBindings::usual(CommandId command)
 void KeyBindings::change(CommandId command, const QKeySequence &key)
 {
     if (key == usual(command).value(0))
-        QSettings().remove(shortcutSetting(command));
+        QSettings().remove(shortcutSettingsKey(command));
     else
-        QSettings().setValue(shortcutSetting(command), key.toString(QKeySequence::PortableText));
+        QSettings().setValue(shortcutSettingsKey(command),
+                             key.toString(QKeySequence::PortableText));
     Q_EMIT keyNotifier().changed();
 }
 
-void KeyBindings::follow(QObject *context, const std::function<void()> &show)
+void KeyBindings::follow(QObject *context, const std::function<void()> &callback)
 {
-    QObject::connect(&keyNotifier(), &KeyNotifier::changed, context, show);
-    show();
+    QObject::connect(&keyNotifier(), &KeyBindingsNotifier::changed, context, callback);
+    callback();
 }
 
 } // namespace flotilla

@@ -20,21 +20,21 @@ public:
     /// command is no other command's, whatever it usually does.
     [[nodiscard]] QList<QKeySequence> of(CommandId command) const;
     /// True if the user has given this key to a command.
-    [[nodiscard]] bool isOfUser(const QKeySequence &key) const;
+    [[nodiscard]] bool isAssignedByUser(const QKeySequence &key) const;
     /// Returns the keys that a command has at the first start.
     [[nodiscard]] static QList<QKeySequence> usual(CommandId command);
 
     /// Gives a command another key, or none, and keeps that in the settings.
     static void change(CommandId command, const QKeySequence &key);
     /// Calls `show` now and after each change, as long as `context` exists.
-    static void follow(QObject *context, const std::function<void()> &show);
+    static void follow(QObject *context, const std::function<void()> &callback);
 
 private:
-    std::map<CommandId, QKeySequence> m_changed;
+    std::map<CommandId, QKeySequence> m_userShortcuts;
 };
 
 /// Reports changes to the callers of KeyBindings::follow().
-class KeyNotifier : public QObject {
+class KeyBindingsNotifier : public QObject {
     Q_OBJECT
 
 Q_SIGNALS:

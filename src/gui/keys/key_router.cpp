@@ -31,12 +31,12 @@ namespace flotilla {
 namespace {
 
 template <typename... Widgets>
-bool isWidgetOf(const QWidget *widget)
+bool isInstanceOfAny(const QWidget *widget)
 {
     return ((qobject_cast<const Widgets *>(widget) != nullptr) || ...);
 }
 
-bool isSideways(int key)
+bool isLeftOrRight(int key)
 {
     return key == Qt::Key_Left || key == Qt::Key_Right;
 }
@@ -51,14 +51,14 @@ bool isPageKey(int key)
     return key == Qt::Key_PageUp || key == Qt::Key_PageDown;
 }
 
-bool movesTime(int key)
+bool isTimeControlKey(int key)
 {
     return key == Qt::Key_Space || key == Qt::Key_Period || key == Qt::Key_Comma
-           || key == Qt::Key_F5 || key == Qt::Key_Shift || isPageKey(key) || isSideways(key);
+           || key == Qt::Key_F5 || key == Qt::Key_Shift || isPageKey(key) || isLeftOrRight(key);
 }
 
 /// True for a printable character; also with AltGr, which is Ctrl and Alt on Windows and Alt on macOS.
-bool writesCharacter(const QKeyEvent &key)
+bool producesCharacter(const QKeyEvent &key)
 {
     const Qt::KeyboardModifiers held =
         key.modifiers() & ~(Qt::ShiftModifier | Qt::KeypadModifier | Qt::GroupSwitchModifier);
@@ -72,10 +72,10 @@ bool writesCharacter(const QKeyEvent &key)
 }
 
 /// True for a button, a question, and a switch in a list.
-bool takesSpace(const QWidget *widget)
+bool usesSpaceKey(const QWidget *widget)
 {
     const auto *view = qobject_cast<const QAbstractItemView *>(widget);
-    return isWidgetOf<QAbstractButton, PredictionBox>(widget)
+    return isInstanceOfAny<QAbstractButton, PredictionBox>(widget)
            || (view != nullptr && view->currentIndex().data(Qt::CheckStateRole).isValid());
 }
 
@@ -87,18 +87,19 @@ bool ignoresEnter(const QWidget *widget)
     return stage != nullptr
                ? !stage->isNavigated()
                : widget->isWindow()
-                     || isWidgetOf<TapeView, QScrollArea, QLabel, PredictionBox>(widget);
+                     || isInstanceOfAny<TapeView, QScrollArea, QLabel, PredictionBox>(widget);
 }
 
 bool isListOfEvents(const QWidget *widget)
 {
-    return isWidgetOf<QTableView>(widget) && isWidgetOf<FeedPanel>(widget->parentWidget());
+    return isInstanceOfAny<QTableView>(widget)
+           && isInstanceOfAny<FeedPanel>(widget->parentWidget());
 }
 
 template <typename Panel>
 bool isInPanel(const QWidget *widget)
 {
-    while (widget != nullptr && !isWidgetOf<Panel>(widget))
+    while (widget != nullptr && !isInstanceOfAny<Panel>(widget))
         widget = widget->parentWidget();
     return widget != nullptr;
 }
@@ -111,7 +112,7 @@ bool isTypedIn(const QWidget *widget)
         return !edit->isReadOnly();
     if (const auto *choice = qobject_cast<const QComboBox *>(widget))
         return choice->isEditable();
-    return isWidgetOf<QAbstractSpinBox>(widget);
+    return isInstanceOfAny<QAbstractSpinBox>(widget);
 }
 
 KeyRouter::KeyRouter(QWidget *window) : QObject(window), m_window(window)
@@ -122,130 +123,136 @@ KeyRouter::KeyRouter(QWidget *window) : QObject(window), m_window(window)
 KeyRouter::Route KeyRouter::routeOf(const QKeyEvent &key, const QWidget *focus) const
 {
     const bool isPlain = (key.modifiers() & ~Qt::KeypadModifier) == Qt::NoModifier;
-    if (m_isPresenting && isPlain && isOfRemote(key.key(), focus))
-        return Route::Remote;
+    if (m_isPresenting && isPlain && isPresenterRemoteKey(key.key(), focus))
+        return Route::PresenterRemote;
     if (key.matches(QKeySequence::Paste)) {
-        if ((!passesTextOn(focus) && !isField(focus))
-            || KeyBindings().isOfUser(key.keyCombination()))
-            return Route::Usual;
-        const Pasted pasted = kindOfPasted(QGuiApplication::clipboard()->text());
-        return pasted == Pasted::Commands || (pasted == Pasted::Logs && isField(focus))
-                   ? Route::Field
-                   : Route::Usual;
+        if ((!forwardsTextToCommandField(focus) && !isCommandField(focus))
+            || KeyBindings().isAssignedByUser(key.keyCombination()))
+            return Route::Default;
+        const PastedKind pasted = kindOfPasted(QGuiApplication::clipboard()->text());
+        return pasted == PastedKind::Commands
+                       || (pasted == PastedKind::TableOfLogs && isCommandField(focus))
+                   ? Route::CommandField
+                   : Route::Default;
     }
     if (key.keyCombination() == QKeyCombination(Qt::ControlModifier, Qt::Key_Backspace))
         return routeOfWordDeletion(key, focus);
-    if (writesCharacter(key) && key.key() != Qt::Key_Space)
+    if (producesCharacter(key) && key.key() != Qt::Key_Space)
         return routeOfCharacter(key, focus);
-    if (isSideways(key.key()) && (key.modifiers() & ~Qt::KeypadModifier) == Qt::ShiftModifier) {
-        if (isField(focus))
+    if (isLeftOrRight(key.key()) && (key.modifiers() & ~Qt::KeypadModifier) == Qt::ShiftModifier) {
+        if (isCommandField(focus))
             return routeOfPlainKey(key.key(), focus);
-        return isWidgetOf<QLineEdit, QTextEdit, QPlainTextEdit>(focus) ? Route::Focus
-                                                                       : Route::Usual;
+        return isInstanceOfAny<QLineEdit, QTextEdit, QPlainTextEdit>(focus) ? Route::FocusWidget
+                                                                            : Route::Default;
     }
-    return isPlain ? routeOfPlainKey(key.key(), focus) : Route::Usual;
+    return isPlain ? routeOfPlainKey(key.key(), focus) : Route::Default;
 }
 
 KeyRouter::Route KeyRouter::routeOfCharacter(const QKeyEvent &key, const QWidget *focus) const
 {
     const bool isLetter = key.text().front().isLetter();
-    const bool beginsNoNumber =
-        isLetter && !m_hasTyped && hasField() && isWidgetOf<QAbstractSpinBox>(focus);
-    const bool isOfCommand = commandWith(key.keyCombination()) != nullptr
-                             || (!isLetter && commandWith(key.key()) != nullptr); // ">" needs Shift
-    if ((passesTextOn(focus) || beginsNoNumber) && !isOfCommand)
-        return Route::Field;
-    return isTypedIn(focus) ? Route::Focus : Route::Usual;
+    const bool beginsNoNumber = isLetter && !m_hasTypedSinceFocus && hasCommandField()
+                                && isInstanceOfAny<QAbstractSpinBox>(focus);
+    const bool isOfCommand =
+        commandForKey(key.keyCombination()) != nullptr
+        || (!isLetter && commandForKey(key.key()) != nullptr); // ">" needs Shift
+    if ((forwardsTextToCommandField(focus) || beginsNoNumber) && !isOfCommand)
+        return Route::CommandField;
+    return isTypedIn(focus) ? Route::FocusWidget : Route::Default;
 }
 
 KeyRouter::Route KeyRouter::routeOfPlainKey(int key, const QWidget *focus) const
 {
     const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter;
-    const bool hasText = hasField() && !m_field->edit()->text().isEmpty();
-    if (isField(focus) && !hasText
-        && (key == Qt::Key_Space || key == Qt::Key_End || isSideways(key)))
+    const bool hasText = hasCommandField() && !m_commandField->lineEdit()->text().isEmpty();
+    if (isCommandField(focus) && !hasText
+        && (key == Qt::Key_Space || key == Qt::Key_End || isLeftOrRight(key)))
         return Route::Command;
-    if (isField(focus))
-        return isUpOrDown(key) ? Route::Field : Route::Usual;
+    if (isCommandField(focus))
+        return isUpOrDown(key) ? Route::CommandField : Route::Default;
     if (key == Qt::Key_Space)
-        return focus == m_byKeyboard && takesSpace(focus) ? Route::Focus : Route::Usual;
-    if ((isEnter || key == Qt::Key_Escape) && isWidgetOf<QAbstractSpinBox, CutTool>(focus))
-        return isWidgetOf<CutTool>(focus) ? Route::Focus : Route::NumberEnd;
-    if (key == Qt::Key_Escape && isWidgetOf<QLineEdit>(focus) && isInPanel<FeedPanel>(focus))
-        return Route::NumberEnd; // it is left as a number field is
-    if ((key == Qt::Key_End || isSideways(key)) && isListOfEvents(focus) && focus != m_byKeyboard)
+        return focus == m_focusedByKeyboard && usesSpaceKey(focus) ? Route::FocusWidget
+                                                                   : Route::Default;
+    if ((isEnter || key == Qt::Key_Escape) && isInstanceOfAny<QAbstractSpinBox, CutTool>(focus))
+        return isInstanceOfAny<CutTool>(focus) ? Route::FocusWidget : Route::LeaveField;
+    if (key == Qt::Key_Escape && isInstanceOfAny<QLineEdit>(focus) && isInPanel<FeedPanel>(focus))
+        return Route::LeaveField; // it is left as a number field is
+    if ((key == Qt::Key_End || isLeftOrRight(key)) && isListOfEvents(focus)
+        && focus != m_focusedByKeyboard)
         return Route::Command;
-    if (movesWithin(key, focus))
-        return Route::Focus;
-    if (!passesTextOn(focus) || commandWith(key) != nullptr)
-        return Route::Usual;
+    if (navigatesInWidget(key, focus))
+        return Route::FocusWidget;
+    if (!forwardsTextToCommandField(focus) || commandForKey(key) != nullptr)
+        return Route::Default;
     const bool isForText = key == Qt::Key_Backspace || (isEnter && ignoresEnter(focus));
-    return isUpOrDown(key) || (hasText && isForText) ? Route::Field : Route::Usual;
+    return isUpOrDown(key) || (hasText && isForText) ? Route::CommandField : Route::Default;
 }
 
 /// A key that is held down until the field is empty must not go on to switch the branch.
 KeyRouter::Route KeyRouter::routeOfWordDeletion(const QKeyEvent &key, const QWidget *focus) const
 {
-    if (!isTypedIn(focus) || KeyBindings().isOfUser(key.keyCombination()))
-        return Route::Usual;
+    if (!isTypedIn(focus) || KeyBindings().isAssignedByUser(key.keyCombination()))
+        return Route::Default;
     const auto *edit = qobject_cast<const QLineEdit *>(focus);
     const bool isEmpty = edit != nullptr && edit->text().isEmpty();
-    return isEmpty && !key.isAutoRepeat() ? Route::Command : Route::Focus;
+    return isEmpty && !key.isAutoRepeat() ? Route::Command : Route::FocusWidget;
 }
 
 /// Some remotes send Right and Left in place of the page keys.
-bool KeyRouter::isOfRemote(int key, const QWidget *focus) const
+bool KeyRouter::isPresenterRemoteKey(int key, const QWidget *focus) const
 {
     if (key == Qt::Key_Escape)
-        return !isTypedIn(focus) && !isWidgetOf<CutTool>(focus);
-    if (!isSideways(key))
+        return !isTypedIn(focus) && !isInstanceOfAny<CutTool>(focus);
+    if (!isLeftOrRight(key))
         return isPageKey(key);
-    if (KeyBindings().isOfUser(key) || isInPanel<PracticeRoom>(focus))
+    if (KeyBindings().isAssignedByUser(key) || isInPanel<PracticeRoom>(focus))
         return false;
     const Route usual = routeOfPlainKey(key, focus);
-    return usual == Route::Command || (usual == Route::Usual && !isTypedIn(focus))
-           || isWidgetOf<PredictionBox>(focus);
+    return usual == Route::Command || (usual == Route::Default && !isTypedIn(focus))
+           || isInstanceOfAny<PredictionBox>(focus);
 }
 
 /// True if an arrow, a page key, Home or End moves something in the widget.
-bool KeyRouter::movesWithin(int key, const QWidget *focus) const
+bool KeyRouter::navigatesInWidget(int key, const QWidget *focus) const
 {
-    if (isSideways(key) || isUpOrDown(key)) {
+    if (isLeftOrRight(key) || isUpOrDown(key)) {
         if (const auto *stage = qobject_cast<const ClusterCanvas *>(focus))
-            return (stage->isNavigated() || (stage->diagram() != nullptr && isSideways(key)))
-                   && !KeyBindings().isOfUser(key);
+            return (stage->isNavigated() || (stage->diagram() != nullptr && isLeftOrRight(key)))
+                   && !KeyBindings().isAssignedByUser(key);
         if (const auto *button = qobject_cast<const QAbstractButton *>(focus)) // answers and tabs
-            return focus == m_byKeyboard && button->isCheckable();
+            return focus == m_focusedByKeyboard && button->isCheckable();
         if (const auto *area = qobject_cast<const QScrollArea *>(focus))
-            return (isSideways(key) ? area->horizontalScrollBar() : area->verticalScrollBar())
+            return (isLeftOrRight(key) ? area->horizontalScrollBar() : area->verticalScrollBar())
                 ->isVisible();
-        if (isWidgetOf<CutTool, QMenuBar, PredictionBox>(focus)
-            || (isWidgetOf<TapeView>(focus) && focus == m_byKeyboard))
+        if (isInstanceOfAny<CutTool, QMenuBar, PredictionBox>(focus)
+            || (isInstanceOfAny<TapeView>(focus) && focus == m_focusedByKeyboard))
             return true;
     }
     return key >= Qt::Key_Home && key <= Qt::Key_PageDown
-           && isWidgetOf<QAbstractScrollArea, QAbstractSlider, QAbstractSpinBox, QComboBox>(focus);
+           && isInstanceOfAny<QAbstractScrollArea, QAbstractSlider, QAbstractSpinBox, QComboBox>(
+               focus);
 }
 
-bool KeyRouter::hasField() const
+bool KeyRouter::hasCommandField() const
 {
-    return m_field != nullptr && m_field->edit()->isVisible() && m_field->edit()->isEnabled();
+    return m_commandField != nullptr && m_commandField->lineEdit()->isVisible()
+           && m_commandField->lineEdit()->isEnabled();
 }
 
-bool KeyRouter::isField(const QWidget *widget) const
+bool KeyRouter::isCommandField(const QWidget *widget) const
 {
-    return hasField() && widget == m_field->edit();
+    return hasCommandField() && widget == m_commandField->lineEdit();
 }
 
-bool KeyRouter::passesTextOn(const QWidget *focus) const
+bool KeyRouter::forwardsTextToCommandField(const QWidget *focus) const
 {
-    if (!hasField() || isTypedIn(focus) || isWidgetOf<QMenuBar>(focus))
+    if (!hasCommandField() || isTypedIn(focus) || isInstanceOfAny<QMenuBar>(focus))
         return false;
-    return isWidgetOf<QComboBox>(focus) ? focus != m_byKeyboard
-                                        : !focus->testAttribute(Qt::WA_InputMethodEnabled);
+    return isInstanceOfAny<QComboBox>(focus) ? focus != m_focusedByKeyboard
+                                             : !focus->testAttribute(Qt::WA_InputMethodEnabled);
 }
 
-QAction *KeyRouter::commandWith(const QKeySequence &key) const
+QAction *KeyRouter::commandForKey(const QKeySequence &key) const
 {
     for (QAction *command : m_window->actions())
         if (command->shortcuts().contains(key))
@@ -265,24 +272,24 @@ bool KeyRouter::eventFilter(QObject *watched, QEvent *event)
         QWidget *receiver = widget();
         const QWidget *focus = m_window->focusWidget();
         return receiver != nullptr && (receiver == focus || !receiver->isAncestorOf(focus))
-               && takeKey(*static_cast<QKeyEvent *>(event), receiver);
+               && handleKeyEvent(*static_cast<QKeyEvent *>(event), receiver);
     }
     case QEvent::MouseButtonPress:
         m_isKeyboardInUse = false;
-        if (isListOfEvents(m_byKeyboard) && watched->parent() == m_byKeyboard)
-            m_byKeyboard = nullptr;
+        if (isListOfEvents(m_focusedByKeyboard) && watched->parent() == m_focusedByKeyboard)
+            m_focusedByKeyboard = nullptr;
         return false;
     case QEvent::FocusIn:
         if (widget() != nullptr)
-            noteFocus(widget(), static_cast<QFocusEvent *>(event)->reason());
+            recordFocusChange(widget(), static_cast<QFocusEvent *>(event)->reason());
         return false;
     case QEvent::Polish:
         if (widget() != nullptr && widget()->focusPolicy() == Qt::WheelFocus)
             widget()->setFocusPolicy(Qt::StrongFocus);
         return false;
     case QEvent::Wheel:
-        if (!isWidgetOf<QComboBox>(widget())
-            && (!isWidgetOf<QAbstractSpinBox>(widget()) || widget()->hasFocus()))
+        if (!isInstanceOfAny<QComboBox>(widget())
+            && (!isInstanceOfAny<QAbstractSpinBox>(widget()) || widget()->hasFocus()))
             return false;
         event->ignore(); // so the panel scrolls
         return true;
@@ -291,39 +298,39 @@ bool KeyRouter::eventFilter(QObject *watched, QEvent *event)
     }
 }
 
-void KeyRouter::noteFocus(QWidget *focus, Qt::FocusReason reason)
+void KeyRouter::recordFocusChange(QWidget *focus, Qt::FocusReason reason)
 {
     if (reason == Qt::ActiveWindowFocusReason || reason == Qt::PopupFocusReason)
         return;
-    m_byKeyboard = reason == Qt::MouseFocusReason ? nullptr : focus;
-    m_hasTyped = false;
+    m_focusedByKeyboard = reason == Qt::MouseFocusReason ? nullptr : focus;
+    m_hasTypedSinceFocus = false;
 }
 
 /// Qt looks for a command unless the ShortcutOverride is accepted. A KeyPress follows if it finds none.
-bool KeyRouter::takeKey(QKeyEvent &key, QWidget *focus)
+bool KeyRouter::handleKeyEvent(QKeyEvent &key, QWidget *focus)
 {
-    m_isKeyboardInUse = m_isKeyboardInUse || !movesTime(key.key());
+    m_isKeyboardInUse = m_isKeyboardInUse || !isTimeControlKey(key.key());
     const Route route = routeOf(key, focus);
-    if (route == Route::Usual)
+    if (route == Route::Default)
         return false;
     if (key.type() == QEvent::KeyPress)
-        return press(route, key, focus);
+        return routeKeyPress(route, key, focus);
     key.setAccepted(route != Route::Command);
     return true;
 }
 
-bool KeyRouter::press(Route route, QKeyEvent &key, QWidget *focus)
+bool KeyRouter::routeKeyPress(Route route, QKeyEvent &key, QWidget *focus)
 {
     switch (route) {
-    case Route::Usual:
+    case Route::Default:
     case Route::Command:
-    case Route::Focus:
-        m_hasTyped = m_hasTyped || writesCharacter(key);
+    case Route::FocusWidget:
+        m_hasTypedSinceFocus = m_hasTypedSinceFocus || producesCharacter(key);
         return false;
-    case Route::Field:
-        m_field->take(key);
+    case Route::CommandField:
+        m_commandField->handleKey(key);
         break;
-    case Route::NumberEnd:
+    case Route::LeaveField:
         if (auto *find = qobject_cast<QLineEdit *>(focus))
             find->clear();
         else if (key.key() == Qt::Key_Escape) // drops what was typed
@@ -331,8 +338,8 @@ bool KeyRouter::press(Route route, QKeyEvent &key, QWidget *focus)
         focus->clearFocus(); // which applies the number
         Q_EMIT numberLeft();
         break;
-    case Route::Remote:
-        Q_EMIT remotePressed(key.key());
+    case Route::PresenterRemote:
+        Q_EMIT presenterKeyPressed(key.key());
         break;
     }
     key.accept();

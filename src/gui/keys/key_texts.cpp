@@ -25,7 +25,7 @@ QString replaceMatches(const QString &text, const QRegularExpression &pattern,
     return result + text.sliced(done);
 }
 
-QString keyOrName(const CommandSpec &spec, const KeyBindings &bindings)
+QString keyTextOrCommandName(const CommandSpec &spec, const KeyBindings &bindings)
 {
     QString key = keyText(bindings.of(spec.command).value(0));
     if (!key.isEmpty())
@@ -55,11 +55,11 @@ QString withKeys(const QString &text)
             return key[0].key() == Qt::Key_unknown ? match.captured() : keyText(key);
         }
         const CommandSpec *spec = commandNamedOrReplacement(name);
-        return spec != nullptr ? keyOrName(*spec, KeyBindings()) : match.captured();
+        return spec != nullptr ? keyTextOrCommandName(*spec, KeyBindings()) : match.captured();
     });
 }
 
-QString withKeysInMarkdown(const QString &page)
+QString withShortcutsInManualPage(const QString &page)
 {
     static const QRegularExpression place(QStringLiteral("<kbd>([^<]+)</kbd>"));
     static const QRegularExpression markup(QStringLiteral(R"([\\`*_<>\[\]|&#])"));
@@ -69,7 +69,7 @@ QString withKeysInMarkdown(const QString &page)
         QString text = keyText(key);
         for (const CommandSpec &spec : commandTable())
             if (QKeySequence::listFromString(QLatin1StringView(spec.keys)).value(0) == key)
-                text = keyOrName(spec, bindings);
+                text = keyTextOrCommandName(spec, bindings);
         return replaceMatches(text, markup, [](const QRegularExpressionMatch &sign) {
             return u'\\' + sign.captured();
         });

@@ -11,6 +11,6 @@ namespace flotilla {
 
 /// Does the same for a page of the manual, which is also read outside the program. There,
 /// `<kbd>Ctrl+Z</kbd>` stands for the command that has this key on Linux, or else for the key.
-[[nodiscard]] QString withKeysInMarkdown(const QString &page);
+[[nodiscard]] QString withShortcutsInManualPage(const QString &page);
 
 } // namespace flotilla

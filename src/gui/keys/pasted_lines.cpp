@@ -10,16 +10,16 @@
 
 namespace flotilla {
 
-Pasted kindOfPasted(const QString &text)
+PastedKind kindOfPasted(const QString &text)
 {
-    const QStringList lines = filledLinesOf(text);
+    const QStringList lines = nonBlankLinesOf(text);
     if (lines.isEmpty())
-        return Pasted::Nothing;
+        return PastedKind::Nothing;
     // Any other address is a message.
     static const QRegularExpression own(
         QStringLiteral(R"(^\s*flotilla://|#(.*&)?(lesson|scenario|run|logs)=)"));
     if (isLink(text) && text.contains(own))
-        return Pasted::Link;
+        return PastedKind::Link;
     const auto isCall = [](const QString &line) {
         const std::string typed = line.trimmed().toStdString();
         const auto call = callIn(typed) ? callIn(typed) : callMeantBy(typed);
@@ -27,11 +27,12 @@ Pasted kindOfPasted(const QString &text)
         return call && !QString::fromStdString(call->value).contains(log);
     };
     const bool areCalls = std::ranges::count_if(lines, isCall) * 2 > lines.size();
-    return lines.size() > 1 && !areCalls && situation::isSurelyLogTable(text) ? Pasted::Logs
-                                                                              : Pasted::Commands;
+    return lines.size() > 1 && !areCalls && situation::isSurelyLogTable(text)
+               ? PastedKind::TableOfLogs
+               : PastedKind::Commands;
 }
 
-QStringList filledLinesOf(const QString &text)
+QStringList nonBlankLinesOf(const QString &text)
 {
     static const QRegularExpression lineEnd(QStringLiteral(R"([\r\n\x{2028}\x{2029}]+)"));
     QStringList lines = text.split(lineEnd);

@@ -5,10 +5,10 @@
 namespace flotilla {
 
 /// What a text in the clipboard is meant as.
-enum class Pasted { Nothing, Link, Logs, Commands };
+enum class PastedKind { Nothing, Link, TableOfLogs, Commands };
 
-[[nodiscard]] Pasted kindOfPasted(const QString &text);
+[[nodiscard]] PastedKind kindOfPasted(const QString &text);
 /// Returns the lines of a text that are not blank.
-[[nodiscard]] QStringList filledLinesOf(const QString &text);
+[[nodiscard]] QStringList nonBlankLinesOf(const QString &text);
 
 } // namespace flotilla

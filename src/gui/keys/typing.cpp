@@ -29,24 +29,25 @@ constexpr bool kOffersInputMethod = true;
 #endif
 
 /// Stands between two pasted lines.
-constexpr QStringView kLineEnd = u" ↵ ";
+constexpr QStringView kPastedLineSeparator = u" ↵ ";
 
 /// Input methods for Chinese and Japanese turn the keys for Play and Step into wide signs.
-QAction *commandOfSign(const QString &sign, const KeyRouter &keys)
+QAction *commandForPunctuation(const QString &sign, const KeyRouter &keys)
 {
     constexpr QStringView kSigns = u" .,<>\u3000。，、《》＜＞";
     constexpr QStringView kKeys = u" .,<> .,,<><>";
     static_assert(kSigns.size() == kKeys.size());
     const qsizetype place = sign.size() == 1 ? kSigns.indexOf(sign.front()) : -1;
-    return place < 0 ? nullptr : keys.commandWith(kKeys[place].unicode());
+    return place < 0 ? nullptr : keys.commandForKey(kKeys[place].unicode());
 }
 
 } // namespace
 
-Typing::Typing(QLineEdit *field, KeyRouter *keys) : QObject(field), m_field(field), m_keys(keys)
+Typing::Typing(QLineEdit *field, KeyRouter *keys)
+    : QObject(field), m_field(field), m_keyRouter(keys)
 {
-    keys->setField(this);
-    connect(field, &QLineEdit::textEdited, this, &Typing::markLineEnds);
+    keys->setCommandField(this);
+    connect(field, &QLineEdit::textEdited, this, &Typing::showLineBreaksAsSymbols);
     QCoreApplication::instance()->installEventFilter(this);
 }
 
@@ -54,22 +55,22 @@ QStringList Typing::commands() const
 {
     static const QRegularExpression lineEnd(QStringLiteral(" ?↵ ?"));
     QString text = m_field->text();
-    if (m_hasLines && m_line == 0)
-        return filledLinesOf(text.replace(lineEnd, QStringLiteral("\n")));
+    if (m_hasMultipleLines && m_historyIndex == 0)
+        return nonBlankLinesOf(text.replace(lineEnd, QStringLiteral("\n")));
     return text.isEmpty() ? QStringList() : QStringList{text};
 }
 
-void Typing::markLineEnds()
+void Typing::showLineBreaksAsSymbols()
 {
     const QString text = m_field->text();
     if (!text.contains(u'\n') && !text.contains(u'\r'))
         return;
-    const QStringList lines = filledLinesOf(text);
-    m_field->setText(lines.join(kLineEnd));
+    const QStringList lines = nonBlankLinesOf(text);
+    m_field->setText(lines.join(kPastedLineSeparator));
     if (lines.size() < 2)
         return;
-    m_hasLines = true;
-    m_line = 0;
+    m_hasMultipleLines = true;
+    m_historyIndex = 0;
     const QString offer =
         withKeys(QCoreApplication::translate("flotilla::TransportBar",
                                              "%1 commands: {key:Return} sends them in order."))
@@ -79,23 +80,23 @@ void Typing::markLineEnds()
     announce(m_field, offer);
 }
 
-void Typing::take(const QKeyEvent &key)
+void Typing::handleKey(const QKeyEvent &key)
 {
     if (key.matches(QKeySequence::Paste)) {
-        write(filledLinesOf(QGuiApplication::clipboard()->text()).join(u'\n'));
+        insertText(nonBlankLinesOf(QGuiApplication::clipboard()->text()).join(u'\n'));
     } else if (key.key() == Qt::Key_Up || key.key() == Qt::Key_Down) {
-        recall(key.key() == Qt::Key_Up ? 1 : -1);
+        moveInCommandHistory(key.key() == Qt::Key_Up ? 1 : -1);
     } else if (key.key() == Qt::Key_Return || key.key() == Qt::Key_Enter) {
         Q_EMIT m_field->returnPressed();
     } else if (key.key() == Qt::Key_Backspace) {
-        write({});
+        insertText({});
         m_field->backspace();
     } else {
-        write(key.text());
+        insertText(key.text());
     }
 }
 
-void Typing::write(const QString &text)
+void Typing::insertText(const QString &text)
 {
     if (m_field->window()->focusWidget() != m_field) {
         m_field->setFocus(Qt::OtherFocusReason);
@@ -104,26 +105,26 @@ void Typing::write(const QString &text)
     m_field->insert(text);
 }
 
-void Typing::recall(int by)
+void Typing::moveInCommandHistory(int offset)
 {
-    if (m_line + by < 0 || m_line + by >= m_lines.size())
+    if (m_historyIndex + offset < 0 || m_historyIndex + offset >= m_commandHistory.size())
         return;
-    if (m_line == 0)
-        m_lines.front() = m_field->text();
-    m_line += by;
+    if (m_historyIndex == 0)
+        m_commandHistory.front() = m_field->text();
+    m_historyIndex += offset;
     m_field->setFocus(Qt::OtherFocusReason);
-    m_field->setText(m_lines[m_line]);
+    m_field->setText(m_commandHistory[m_historyIndex]);
 }
 
 void Typing::finish(const QStringList &sent)
 {
     constexpr qsizetype kMostLines = 500;
     for (const QString &command : sent)
-        if (command != m_lines.value(1))
-            m_lines.insert(1, command);
-    m_lines.resize(std::min(m_lines.size(), kMostLines));
-    m_hasLines = false;
-    m_line = 0;
+        if (command != m_commandHistory.value(1))
+            m_commandHistory.insert(1, command);
+    m_commandHistory.resize(std::min(m_commandHistory.size(), kMostLines));
+    m_hasMultipleLines = false;
+    m_historyIndex = 0;
     m_field->setText({}); // after clear(), Ctrl+Z would seem to take the command back
 }
 
@@ -132,24 +133,25 @@ bool Typing::eventFilter(QObject *watched, QEvent *event)
     switch (event->type()) {
     case QEvent::ShortcutOverride:
     case QEvent::KeyPress:
-        setTouched(false);
+        setTouchInUse(false);
         return false;
     case QEvent::InputMethod:
-        return standsIn(watched) && takeComposed(*static_cast<QInputMethodEvent *>(event));
+        return receivesTextForField(watched)
+               && handleInputMethodEvent(*static_cast<QInputMethodEvent *>(event));
     case QEvent::InputMethodQuery:
-        return kOffersInputMethod && !m_isTouched && standsIn(watched)
-               && answer(*static_cast<QInputMethodQueryEvent *>(event),
-                         *static_cast<QWidget *>(watched));
+        return kOffersInputMethod && !m_isTouchInUse && receivesTextForField(watched)
+               && answerInputMethodQuery(*static_cast<QInputMethodQueryEvent *>(event),
+                                         *static_cast<QWidget *>(watched));
     case QEvent::FocusAboutToChange: // Qt does this only for its own fields
-        if (m_isComposing && standsIn(watched)) {
+        if (m_isComposing && receivesTextForField(watched)) {
             QGuiApplication::inputMethod()->reset();
             QInputMethodEvent nothing;
-            takeComposed(nothing);
+            handleInputMethodEvent(nothing);
         }
         return false;
     case QEvent::TouchBegin:
-        setTouched(static_cast<QTouchEvent *>(event)->deviceType()
-                   == QInputDevice::DeviceType::TouchScreen);
+        setTouchInUse(static_cast<QTouchEvent *>(event)->deviceType()
+                      == QInputDevice::DeviceType::TouchScreen);
         return false;
     case QEvent::EnabledChange:
         if (watched == m_field)
@@ -160,19 +162,19 @@ bool Typing::eventFilter(QObject *watched, QEvent *event)
     }
 }
 
-bool Typing::standsIn(const QObject *receiver) const
+bool Typing::receivesTextForField(const QObject *receiver) const
 {
     const QWidget *focus = m_field->window()->focusWidget();
     if (focus == nullptr)
         focus = m_field->window();
-    return receiver == focus && m_keys->passesTextOn(focus);
+    return receiver == focus && m_keyRouter->forwardsTextToCommandField(focus);
 }
 
 /// The focus follows when the word is complete, because moving it would end the composition.
-bool Typing::takeComposed(QInputMethodEvent &input)
+bool Typing::handleInputMethodEvent(QInputMethodEvent &input)
 {
     const bool wasComposing = std::exchange(m_isComposing, !input.preeditString().isEmpty());
-    if (QAction *command = commandOfSign(input.commitString(), *m_keys);
+    if (QAction *command = commandForPunctuation(input.commitString(), *m_keyRouter);
         command != nullptr && !wasComposing) {
         command->trigger();
         return true;
@@ -185,7 +187,7 @@ bool Typing::takeComposed(QInputMethodEvent &input)
     return true;
 }
 
-bool Typing::answer(QInputMethodQueryEvent &query, const QWidget &focus)
+bool Typing::answerInputMethodQuery(QInputMethodQueryEvent &query, const QWidget &focus)
 {
     QCoreApplication::sendEvent(m_field, &query);
     const QPoint offset = m_field->mapToGlobal(QPoint()) - focus.mapToGlobal(QPoint());
@@ -197,9 +199,9 @@ bool Typing::answer(QInputMethodQueryEvent &query, const QWidget &focus)
 }
 
 /// On a touch screen, an input method would cover the stage with its keyboard.
-void Typing::setTouched(bool isTouched)
+void Typing::setTouchInUse(bool isInUse)
 {
-    if (std::exchange(m_isTouched, isTouched) != isTouched)
+    if (std::exchange(m_isTouchInUse, isInUse) != isInUse)
         QGuiApplication::inputMethod()->update(Qt::ImEnabled);
 }
 
