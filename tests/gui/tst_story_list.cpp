@@ -60,7 +60,7 @@ private Q_SLOTS:
             QCOMPARE(clockWords(m_user->view().now), clockWords(model().at(row).at));
             QCOMPARE(captions(), all);
         }
-        QVERIFY(model().isAhead(6) && !model().isAhead(5));
+        QVERIFY(model().isInFuture(6) && !model().isInFuture(5));
     }
 
     void aStepUnfoldsIntoItsEvents()

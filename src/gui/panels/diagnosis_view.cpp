@@ -16,7 +16,7 @@ namespace flotilla {
 namespace {
 
 /// Returns what a program has written as text, never as markup.
-QString recordedHtml(const std::string &text)
+QString recordedTextAsHtml(const std::string &text)
 {
     return QString::fromStdString(plainText(text)).toHtmlEscaped();
 }
@@ -27,20 +27,20 @@ QString diagnosisParagraph(const char *style, const QString &html)
                           : QStringLiteral("<p class='%1'>%2</p>").arg(QLatin1String(style), html);
 }
 
-QString timeLink(Instant at, std::uint64_t seq)
+QString timeLinkHtml(Instant at, std::uint64_t seq)
 {
     return QStringLiteral("<a href='#%1,%2'>%3</a>")
         .arg(QString::number(at.micros), QString::number(seq),
-             recordedHtml(recordedTimeWords(at.micros)).replace(u' ', QChar::Nbsp));
+             recordedTextAsHtml(recordedTimeWords(at.micros)).replace(u' ', QChar::Nbsp));
 }
 
-QString timedRows(const std::vector<FindingDetail> &rows)
+QString timedRowsHtml(const std::vector<FindingDetail> &rows)
 {
     QString html;
     for (const FindingDetail &row : rows)
         html += QStringLiteral(
                     "<tr><td class='time' align='right'>%1</td><td class='event'>%2</td></tr>")
-                    .arg(timeLink(row.at, row.seq), recordedHtml(row.text));
+                    .arg(timeLinkHtml(row.at, row.seq), recordedTextAsHtml(row.text));
     return html.isEmpty() ? html : QStringLiteral("<table cellspacing='0'>%1</table>").arg(html);
 }
 
@@ -63,17 +63,17 @@ void DiagnosisView::setDiagnosis(std::shared_ptr<const Diagnosis> diagnosis)
     if (diagnosis == m_diagnosis)
         return;
     m_diagnosis = std::move(diagnosis);
-    fill();
+    rebuildHtml();
 }
 
 void DiagnosisView::setTheme(const Theme &theme)
 {
     m_theme = theme;
     setFont(theme.font(theme.readingSize()));
-    fill();
+    rebuildHtml();
 }
 
-QString DiagnosisView::resultHtml() const
+QString DiagnosisView::testResultHtml() const
 {
     const Diagnosis &diagnosis = *m_diagnosis;
     QStringList words;
@@ -88,13 +88,14 @@ QString DiagnosisView::resultHtml() const
 /// Returns the chain from the test's complaint back to its cause, and the cause.
 QString DiagnosisView::failureHtml(const FailureChain &failure) const
 {
-    QString html = diagnosisParagraph("text", recordedHtml(failure.complaint))
-                   + timedRows(failure.links)
-                   + diagnosisParagraph("part", recordedHtml(verdictWords(failure)));
+    QString html = diagnosisParagraph("text", recordedTextAsHtml(failure.complaint))
+                   + timedRowsHtml(failure.links)
+                   + diagnosisParagraph("part", recordedTextAsHtml(verdictWords(failure)));
     if (!m_diagnosis->isUnexplained())
         html += findingHtml(m_diagnosis->findings.front());
     if (!failure.exchanges.empty())
-        html += diagnosisParagraph("hint", tr("The last exchanges")) + timedRows(failure.exchanges);
+        html +=
+            diagnosisParagraph("hint", tr("The last exchanges")) + timedRowsHtml(failure.exchanges);
     return html;
 }
 
@@ -106,12 +107,12 @@ QString DiagnosisView::findingHtml(const RecordedFinding &finding) const
                          : finding.kind == Kind::Progress ? QStringLiteral("▲")
                          : finding.kind == Kind::Setup    ? QStringLiteral("◆")
                                                           : QStringLiteral("?");
-    QString kind = recordedHtml(findingKindWords(finding.kind));
+    QString kind = recordedTextAsHtml(findingKindWords(finding.kind));
     kind = kind.left(1).toUpper() + kind.mid(1);
     QStringList facts;
     if (finding.kind != Kind::Setup)
-        facts << timeLink(finding.at, finding.seq)
-              << recordedHtml(
+        facts << timeLinkHtml(finding.at, finding.seq)
+              << recordedTextAsHtml(
                      joinedWords({finding.rule, paperSectionWords(finding.section).toStdString()}));
     if (finding.count > 1)
         facts << tr("%1 times").arg(finding.count);
@@ -123,17 +124,17 @@ QString DiagnosisView::findingHtml(const RecordedFinding &finding) const
                               : finding.isFault()          ? "progress"
                                                            : "hint",
                               sign + u' ' + kind)
-           + diagnosisParagraph("text", recordedHtml(finding.text))
-           + diagnosisParagraph("place", recordedHtml(placeWords(finding.place)))
-           + diagnosisParagraph("aside", recordedHtml(callersWords(finding.place)))
+           + diagnosisParagraph("text", recordedTextAsHtml(finding.text))
+           + diagnosisParagraph("place", recordedTextAsHtml(placeWords(finding.place)))
+           + diagnosisParagraph("aside", recordedTextAsHtml(callersWords(finding.place)))
            + diagnosisParagraph("aside", facts.join(QStringLiteral(" · ")))
-           + timedRows(finding.details)
-           + diagnosisParagraph("text", recordedHtml(adviceWords(finding)))
+           + timedRowsHtml(finding.details)
+           + diagnosisParagraph("text", recordedTextAsHtml(adviceWords(finding)))
            + diagnosisParagraph("aside", events.empty() ? QString() : tr("Events before it"))
-           + timedRows(events);
+           + timedRowsHtml(events);
 }
 
-void DiagnosisView::fill()
+void DiagnosisView::rebuildHtml()
 {
     if (!m_diagnosis)
         return clear();
@@ -152,7 +153,7 @@ void DiagnosisView::fill()
                        ".safety, .progress { color: %4; } .hint { color: %3; }")
             .arg(m_theme.ink.name(), m_theme.accent.name(), m_theme.quiet.name(),
                  m_theme.alarm.name(), QString::number(qRound(em * 0.92))));
-    QString html = resultHtml();
+    QString html = testResultHtml();
     std::span<const RecordedFinding> others = m_diagnosis->findings;
     if (const auto &failure = m_diagnosis->failure) {
         others = others.subspan(m_diagnosis->isUnexplained() ? 0 : 1);
@@ -165,12 +166,12 @@ void DiagnosisView::fill()
         if (!text.isEmpty())
             html += diagnosisParagraph("hint", heading) + diagnosisParagraph("aside", text);
     };
-    add(tr("How it ended"), recordedHtml(m_diagnosis->ending));
-    add(tr("Not checked, or only in part"), recordedHtml(leftOutWords(*m_diagnosis)));
+    add(tr("How it ended"), recordedTextAsHtml(m_diagnosis->ending));
+    add(tr("Not checked, or only in part"), recordedTextAsHtml(leftOutWords(*m_diagnosis)));
     QStringList output;
     for (const QString &line :
          QString::fromStdString(m_diagnosis->output).split(u'\n', Qt::SkipEmptyParts))
-        output << recordedHtml(line.simplified().toStdString());
+        output << recordedTextAsHtml(line.simplified().toStdString());
     add(tr("Output of the test"), output.join(QStringLiteral("<br>")));
     setHtml(html);
 }

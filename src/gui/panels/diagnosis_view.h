@@ -32,8 +32,8 @@ Q_SIGNALS:
     void lookRequested(flotilla::Instant at, std::uint64_t seq);
 
 private:
-    void fill();
-    [[nodiscard]] QString resultHtml() const;
+    void rebuildHtml();
+    [[nodiscard]] QString testResultHtml() const;
     [[nodiscard]] QString failureHtml(const FailureChain &failure) const;
     [[nodiscard]] QString findingHtml(const RecordedFinding &finding) const;
 

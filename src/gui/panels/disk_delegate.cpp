@@ -29,18 +29,20 @@ int DiskDelegate::margin() const
     return m_view->fontMetrics().averageCharWidth();
 }
 
-std::shared_ptr<const DiskDelegate::Lines> DiskDelegate::linesOf(const QModelIndex &command) const
+std::shared_ptr<const DiskDelegate::WrappedText>
+DiskDelegate::wrappedTextOf(const QModelIndex &command) const
 {
     const bool isWhole = command.row() == m_view->currentIndex().row()
                          && m_view->selectionModel()->isSelected(command);
     const QString text =
         command.data(isWhole ? int{DiskTable::WholeRole} : Qt::DisplayRole).toString();
     const int width = std::max(m_view->columnWidth(command.column()) - 2 * margin(), margin());
-    if (isWhole && m_whole && m_whole->width == width && m_whole->layout.text() == text
-        && m_whole->layout.font() == m_view->font())
-        return m_whole;
+    if (isWhole && m_fullCommandLayoutCache && m_fullCommandLayoutCache->width == width
+        && m_fullCommandLayoutCache->layout.text() == text
+        && m_fullCommandLayoutCache->layout.font() == m_view->font())
+        return m_fullCommandLayoutCache;
 
-    auto lines = std::make_shared<Lines>();
+    auto lines = std::make_shared<WrappedText>();
     lines->width = width;
     QTextLayout &layout = lines->layout;
     QTextOption option;
@@ -57,14 +59,14 @@ std::shared_ptr<const DiskDelegate::Lines> DiskDelegate::linesOf(const QModelInd
     }
     layout.endLayout();
     if (isWhole)
-        m_whole = lines;
+        m_fullCommandLayoutCache = lines;
     return lines;
 }
 
 int DiskDelegate::heightOf(const QModelIndex &command) const
 {
     const int usual = m_view->verticalHeader()->defaultSectionSize();
-    return std::max(usual, qCeil(linesOf(command)->height) + margin());
+    return std::max(usual, qCeil(wrappedTextOf(command)->height) + margin());
 }
 
 int DiskDelegate::widthOf(const QModelIndex &command) const
@@ -93,7 +95,7 @@ void DiskDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     if (const QVariant term = index.data(DiskTable::TermRole); term.isValid()) {
         paintTermChip(*painter, cell.rect, Term{term.toULongLong()}, m_theme);
     } else if (isCommandCell(index)) {
-        const auto lines = linesOf(index);
+        const auto lines = wrappedTextOf(index);
         const QPointF corner(option.rect.left() + margin(),
                              option.rect.top() + (option.rect.height() - lines->height) / 2);
         lines->layout.draw(painter, corner, {}, option.rect & m_view->viewport()->rect());

@@ -29,18 +29,20 @@ protected:
     void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override;
 
 private:
-    struct Lines {
+    struct WrappedText {
         int width = 0;
         qreal height = 0;
         QTextLayout layout;
     };
 
-    [[nodiscard]] std::shared_ptr<const Lines> linesOf(const QModelIndex &command) const;
+    [[nodiscard]] std::shared_ptr<const WrappedText>
+    wrappedTextOf(const QModelIndex &command) const;
     [[nodiscard]] int margin() const;
 
     QTableView *m_view;
     Theme m_theme;
-    mutable std::shared_ptr<const Lines> m_whole; ///< of the current row; it may have 64 KiB
+    mutable std::shared_ptr<const WrappedText>
+        m_fullCommandLayoutCache; ///< of the current row; it may have 64 KiB
 };
 
 } // namespace flotilla

@@ -23,158 +23,163 @@ LuckView::LuckView(SessionLink *session, QWidget *parent) : QWidget(parent), m_s
 {
     setMouseTracking(true);
     setAccessibleName(tr("Histograms of the other runs"));
-    connect(session, &SessionLink::rerunsPrepared, this, &LuckView::begin);
-    connect(session, &SessionLink::textsChanged, this, &LuckView::followSettings);
+    connect(session, &SessionLink::rerunsPrepared, this, &LuckView::handleRerunsPrepared);
+    connect(session, &SessionLink::textsChanged, this, &LuckView::addSeriesForShownSettings);
     connect(session, &SessionLink::aboutToSwitch, this, [this](const Snapshot &, bool isOtherRun) {
         if (isOtherRun)
             forget();
     });
-    connect(&m_batch, &QFutureWatcher<Trial>::finished, this, &LuckView::takeBatch);
+    connect(&m_batchWatcher, &QFutureWatcher<RerunSeries>::finished, this,
+            &LuckView::handleBatchFinished);
     hide();
 }
 
 LuckView::~LuckView()
 {
-    m_batch.cancel();
+    m_batchWatcher.cancel();
 }
 
 void LuckView::ask(const Wait &wait)
 {
-    if (m_wait
-        && std::tie(m_wait->client, m_wait->cause, m_wait->from, m_wait->end)
+    if (m_examinedWait
+        && std::tie(m_examinedWait->client, m_examinedWait->cause, m_examinedWait->from,
+                    m_examinedWait->end)
                == std::tie(wait.client, wait.cause, wait.from, wait.end))
         return;
     forget();
-    m_wait = wait;
+    m_examinedWait = wait;
     const Timeline &timeline = m_session->shown().timeline;
-    m_reason = QString::fromStdString(waitLengthExplanationWords(timeline, wait));
+    m_waitLengthExplanation = QString::fromStdString(waitLengthExplanationWords(timeline, wait));
     const auto survivor = survivingLeaderOf(timeline, wait);
-    m_survivor = survivor ? QString::fromStdString(timeline.names().of(*survivor)) : QString();
+    m_survivingLeaderName =
+        survivor ? QString::fromStdString(timeline.names().of(*survivor)) : QString();
     show();
     Q_EMIT m_session->rerunsRequested(wait);
 }
 
 void LuckView::forget()
 {
-    stopBatch();
-    m_wait.reset();
-    m_reruns = {};
-    m_trials.clear();
-    m_hasLateChange = false;
-    lay();
+    cancelRerunBatch();
+    m_examinedWait.reset();
+    m_rerunInput = {};
+    m_rerunSeries.clear();
+    m_hasUncomparedSettings = false;
+    rebuildHistograms();
     hide();
     Q_EMIT forgotten();
 }
 
 void LuckView::forgetUnlessIn(const Snapshot &live)
 {
-    if (m_wait && live.branches && live.branches->find(live.branches->current)->own == 0
-        && !hasWait(live.timeline, *m_wait))
+    if (m_examinedWait && live.branches && live.branches->find(live.branches->current)->own == 0
+        && !hasWait(live.timeline, *m_examinedWait))
         forget();
 }
 
-void LuckView::begin(const SessionReruns &reruns)
+void LuckView::handleRerunsPrepared(const SessionReruns &reruns)
 {
-    if (m_wait != reruns.reruns.wait || m_reruns.from)
+    if (m_examinedWait != reruns.reruns.wait || m_rerunInput.from)
         return;
-    m_reruns = reruns;
-    const RerunSettings &own = m_reruns.reruns.settings;
-    addTrial(own);
+    m_rerunInput = reruns;
+    const RerunSettings &own = m_rerunInput.reruns.settings;
+    addSeries(own);
     const Snapshot &shown = m_session->shown();
     shown.timeline.forEachMarked(reruns.reruns.wait.cause, shown.moment() + 1, Mark::Act,
                                  [&](const Moment &act) {
-                                     addTrial({shown.timeline.options(act.number), own.links});
+                                     addSeries({shown.timeline.options(act.number), own.links});
                                  });
-    followSettings(shown);
-    startBatch();
+    addSeriesForShownSettings(shown);
+    startRerunBatch();
 }
 
-void LuckView::followSettings(const Snapshot &shown)
+void LuckView::addSeriesForShownSettings(const Snapshot &shown)
 {
-    if (!m_reruns.from || !shown.view || shown.view->now < m_reruns.reruns.wait.from)
+    if (!m_rerunInput.from || !shown.view || shown.view->now < m_rerunInput.reruns.wait.from)
         return;
-    addTrial({shown.timeline.options(shown.moment()), shown.view->links.commonTraits()});
-    startBatch();
+    addSeries({shown.timeline.options(shown.moment()), shown.view->links.commonTraits()});
+    startRerunBatch();
 }
 
 /// Keeps the settings of the wait itself, and the two newest others.
-void LuckView::addTrial(RerunSettings settings)
+void LuckView::addSeries(RerunSettings settings)
 {
-    if (std::ranges::any_of(m_trials, [&](const Trial &trial) {
-            return trial.settings.changesTo(settings).empty();
+    if (std::ranges::any_of(m_rerunSeries, [&](const RerunSeries &series) {
+            return series.settings.changesTo(settings).empty();
         }))
         return;
-    if (!m_trials.empty() && !m_survivor.isEmpty()) {
-        if (!std::exchange(m_hasLateChange, true))
-            lay();
+    if (!m_rerunSeries.empty() && !m_survivingLeaderName.isEmpty()) {
+        if (!std::exchange(m_hasUncomparedSettings, true))
+            rebuildHistograms();
         return;
     }
-    if (m_trials.size() == 3)
-        m_trials.erase(m_trials.begin() + 1);
-    m_trials.push_back({std::move(settings), {}});
-    m_pointed.reset();
-    lay(); // a click must not meet the bars of a trial that is gone
+    if (m_rerunSeries.size() == 3)
+        m_rerunSeries.erase(m_rerunSeries.begin() + 1);
+    m_rerunSeries.push_back({std::move(settings), {}});
+    m_hoveredBar.reset();
+    rebuildHistograms(); // a click must not meet the bars of a trial that is gone
 }
 
 /// The runs come in batches, so that the first bars appear at once.
-void LuckView::startBatch()
+void LuckView::startRerunBatch()
 {
     const auto next = std::ranges::min_element(
-        m_trials, {}, [](const Trial &trial) { return trial.samples.size(); });
-    if (!isVisible() || m_isWorking || next == m_trials.end() || next->samples.size() == kRuns)
+        m_rerunSeries, {}, [](const RerunSeries &series) { return series.samples.size(); });
+    if (!isVisible() || m_isBatchPending || next == m_rerunSeries.end()
+        || next->samples.size() == kRunsPerHistogram)
         return;
-    m_isWorking = true;
-    m_batch.setFuture(inBackground<Trial>([reruns = m_reruns.reruns, trial = *next](auto &promise) {
-        const std::size_t done = trial.samples.size();
-        const std::size_t count =
-            std::min(std::clamp(done, kFirstLuckBatch, kLargestLuckBatch), kRuns - done);
-        const Samples more =
-            reruns.play(trial.settings, done, count, [&promise] { return promise.isCanceled(); });
-        Trial longer = trial;
-        longer.samples.insert(longer.samples.end(), more.begin(), more.end());
-        return longer;
-    }));
+    m_isBatchPending = true;
+    m_batchWatcher.setFuture(
+        inBackground<RerunSeries>([reruns = m_rerunInput.reruns, series = *next](auto &promise) {
+            const std::size_t done = series.samples.size();
+            const std::size_t count = std::min(std::clamp(done, kFirstLuckBatch, kLargestLuckBatch),
+                                               kRunsPerHistogram - done);
+            const Samples more = reruns.play(series.settings, done, count,
+                                             [&promise] { return promise.isCanceled(); });
+            RerunSeries longer = series;
+            longer.samples.insert(longer.samples.end(), more.begin(), more.end());
+            return longer;
+        }));
 }
 
-void LuckView::stopBatch()
+void LuckView::cancelRerunBatch()
 {
-    m_batch.cancel();
-    m_batch.setFuture({});
-    m_isWorking = false;
+    m_batchWatcher.cancel();
+    m_batchWatcher.setFuture({});
+    m_isBatchPending = false;
 }
 
-void LuckView::takeBatch()
+void LuckView::handleBatchFinished()
 {
-    if (!m_batch.isFinished() || m_batch.future().resultCount() == 0)
+    if (!m_batchWatcher.isFinished() || m_batchWatcher.future().resultCount() == 0)
         return;
-    m_isWorking = false;
-    const Trial longer = m_batch.result();
-    for (Trial &trial : m_trials)
-        if (trial.settings == longer.settings)
-            trial = longer;
-    lay();
-    startBatch();
+    m_isBatchPending = false;
+    const RerunSeries longer = m_batchWatcher.result();
+    for (RerunSeries &series : m_rerunSeries)
+        if (series.settings == longer.settings)
+            series = longer;
+    rebuildHistograms();
+    startRerunBatch();
 }
 
-Histograms::Row LuckView::rowOf(const Trial &trial) const
+Histograms::Row LuckView::histogramRowOf(const RerunSeries &series) const
 {
-    const Reruns &reruns = m_reruns.reruns;
-    const bool isOwn = &trial == &m_trials.front();
+    const Reruns &reruns = m_rerunInput.reruns;
+    const bool isOwn = &series == &m_rerunSeries.front();
     QStringList changes;
-    for (const Action &change : reruns.settings.changesTo(trial.settings))
-        changes << actionWords(QString::fromStdString(actionText(change, m_reruns.names)));
+    for (const Action &change : reruns.settings.changesTo(series.settings))
+        changes << actionWords(QString::fromStdString(actionText(change, m_rerunInput.names)));
     Histograms::Row row{isOwn ? tr("With the settings of that time")
                               : tr("If you %1").arg(changes.join(tr(", then "))),
-                        Distribution(trial.samples)};
+                        Distribution(series.samples)};
     // Timeouts are named if all servers have the same, and nothing else has changed.
-    const RaftOptions &first = trial.settings.servers.front();
+    const RaftOptions &first = series.settings.servers.front();
     RerunSettings onlyTimeouts = reruns.settings;
     for (RaftOptions &server : onlyTimeouts.servers) {
         server.electionTimeoutMin = first.electionTimeoutMin;
         server.electionTimeoutMax = first.electionTimeoutMax;
     }
     if (!reruns.wait.client.isClient() && !first.isOff(Rule::RandomTimeouts)
-        && onlyTimeouts.changesTo(trial.settings).empty())
+        && onlyTimeouts.changesTo(series.settings).empty())
         row.title = first.electionTimeoutMin == first.electionTimeoutMax
                         ? tr("Timeouts of exactly %1").arg(lengthWords(first.electionTimeoutMin))
                         : tr("Timeouts of %1 to %2")
@@ -182,12 +187,13 @@ Histograms::Row LuckView::rowOf(const Trial &trial) const
                                    lengthWords(first.electionTimeoutMax));
     if (!isOwn)
         row.title = tr("%1, from %2 on").arg(row.title, clockText(reruns.wait.from));
-    if (trial.samples.size() < kRuns)
-        row.title = tr("%1 (%2 runs so far)").arg(row.title, QString::number(trial.samples.size()));
+    if (series.samples.size() < kRunsPerHistogram)
+        row.title =
+            tr("%1 (%2 runs so far)").arg(row.title, QString::number(series.samples.size()));
     row.notReached = tr("%1 of %2 did not end within %3")
                          .arg(QString::number(row.distribution.notReached()),
                               QString::number(row.distribution.runs()),
-                              lengthWords(reruns.patience(trial.settings)));
+                              lengthWords(reruns.patience(series.settings)));
     if (!isOwn)
         return row;
     if (reruns.wait.end && reruns.areComparable())
@@ -195,26 +201,27 @@ Histograms::Row LuckView::rowOf(const Trial &trial) const
     const QString verdict =
         reruns.areComparable()
             ? QString::fromStdString(
-                luckVerdictWords(reruns.wait, row.distribution, reruns.patience(trial.settings)))
+                luckVerdictWords(reruns.wait, row.distribution, reruns.patience(series.settings)))
             : tr("Your run is not compared, since its settings or timers were changed.");
     if (m_showsVerdict && !verdict.isEmpty())
-        row.title.prepend((verdict + u' ' + m_reason).trimmed() + QStringLiteral("\n\n"));
-    if (m_hasLateChange)
+        row.title.prepend((verdict + u' ' + m_waitLengthExplanation).trimmed()
+                          + QStringLiteral("\n\n"));
+    if (m_hasUncomparedSettings)
         row.title.prepend(
             tr("Your change is not compared here. The old leader %1 had not crashed, so an earlier "
                "change might prevent this wait. To find out, go back to before your first fault, "
                "make the change there, and press “Repeat my later actions”.")
-                .arg(m_survivor)
+                .arg(m_survivingLeaderName)
             + QStringLiteral("\n\n"));
     return row;
 }
 
-void LuckView::lay()
+void LuckView::rebuildHistograms()
 {
     std::vector<Histograms::Row> rows;
-    rows.reserve(m_trials.size());
-    for (const Trial &trial : m_trials)
-        rows.push_back(rowOf(trial));
+    rows.reserve(m_rerunSeries.size());
+    for (const RerunSeries &series : m_rerunSeries)
+        rows.push_back(histogramRowOf(series));
     const qreal barHeight = rows.size() > 2 ? 3.5 : rows.size() > 1 ? 6 : 10;
     m_histograms = {std::move(rows), static_cast<qreal>(width()), barHeight, m_theme};
     setFixedHeight(static_cast<int>(std::ceil(m_histograms.height())));
@@ -224,54 +231,54 @@ void LuckView::lay()
 
 void LuckView::playLongest()
 {
-    if (m_trials.empty() || m_trials.back().samples.empty())
+    if (m_rerunSeries.empty() || m_rerunSeries.back().samples.empty())
         return;
-    const Distribution all(m_trials.back().samples);
-    play(m_trials.back(),
-         all.notReached() > 0 ? std::nullopt : std::optional(all.reached().back().run));
+    const Distribution all(m_rerunSeries.back().samples);
+    playRunAsBranch(m_rerunSeries.back(),
+                    all.notReached() > 0 ? std::nullopt : std::optional(all.reached().back().run));
 }
 
 /// run: nothing for the first one that never ended.
-void LuckView::play(const Trial &trial, std::optional<std::size_t> run)
+void LuckView::playRunAsBranch(const RerunSeries &series, std::optional<std::size_t> run)
 {
     const auto endless =
-        std::ranges::find_if(trial.samples, [](const auto &took) { return !took; });
+        std::ranges::find_if(series.samples, [](const auto &took) { return !took; });
     const std::size_t number =
-        run.value_or(static_cast<std::size_t>(endless - trial.samples.begin()));
-    const std::optional<Duration> took = trial.samples[number];
+        run.value_or(static_cast<std::size_t>(endless - series.samples.begin()));
+    const std::optional<Duration> took = series.samples[number];
     Q_EMIT m_session->playBranchRequested(
-        m_reruns.branch(trial.settings, number,
-                        took ? tr("another run, with %1").arg(lengthWords(*took))
-                             : tr("another run, without an end")));
+        m_rerunInput.branch(series.settings, number,
+                            took ? tr("another run, with %1").arg(lengthWords(*took))
+                                 : tr("another run, without an end")));
     Q_EMIT m_session->playRequested();
 }
 
 void LuckView::setTheme(const Theme &theme)
 {
     m_theme = theme;
-    lay();
+    rebuildHistograms();
 }
 
 void LuckView::paintEvent(QPaintEvent * /*event*/)
 {
     QPainter painter(this);
-    m_histograms.paint(painter, m_pointed);
+    m_histograms.paint(painter, m_hoveredBar);
 }
 
 void LuckView::resizeEvent(QResizeEvent *event)
 {
     if (event->size().width() != event->oldSize().width())
-        lay();
+        rebuildHistograms();
 }
 
 void LuckView::showEvent(QShowEvent * /*event*/)
 {
-    startBatch();
+    startRerunBatch();
 }
 
 void LuckView::hideEvent(QHideEvent * /*event*/)
 {
-    stopBatch();
+    cancelRerunBatch();
 }
 
 bool LuckView::event(QEvent *event)
@@ -281,14 +288,14 @@ bool LuckView::event(QEvent *event)
     if (mouse == nullptr && type != QEvent::Leave)
         return QWidget::event(event);
     const auto bar = mouse != nullptr ? m_histograms.barAt(mouse->position()) : std::nullopt;
-    if (std::exchange(m_pointed, bar) != bar) {
+    if (std::exchange(m_hoveredBar, bar) != bar) {
         setCursor(bar ? Qt::PointingHandCursor : Qt::ArrowCursor);
         QToolTip::showText(QCursor::pos(), bar ? plainTip(m_histograms.wordsOf(*bar)) : QString(),
                            this);
         update();
     }
     if (bar && type == QEvent::MouseButtonPress && mouse->button() == Qt::LeftButton)
-        play(m_trials[bar->row], m_histograms.runOf(*bar));
+        playRunAsBranch(m_rerunSeries[bar->row], m_histograms.runOf(*bar));
     return true;
 }
 

@@ -18,7 +18,7 @@ class LuckView : public QWidget {
     Q_OBJECT
 
 public:
-    static constexpr std::size_t kRuns = 1000;
+    static constexpr std::size_t kRunsPerHistogram = 1000;
 
     LuckView(SessionLink *session, QWidget *parent);
     ~LuckView() override;
@@ -48,34 +48,35 @@ protected:
     bool event(QEvent *event) override;
 
 private:
-    struct Trial {
+    struct RerunSeries {
         RerunSettings settings;
         Samples samples;
     };
 
-    void begin(const SessionReruns &reruns);
-    void followSettings(const Snapshot &shown);
-    void addTrial(RerunSettings settings);
-    void startBatch();
-    void stopBatch();
-    void takeBatch();
-    [[nodiscard]] Histograms::Row rowOf(const Trial &trial) const;
-    void lay();
-    void play(const Trial &trial, std::optional<std::size_t> run);
+    void handleRerunsPrepared(const SessionReruns &reruns);
+    void addSeriesForShownSettings(const Snapshot &shown);
+    void addSeries(RerunSettings settings);
+    void startRerunBatch();
+    void cancelRerunBatch();
+    void handleBatchFinished();
+    [[nodiscard]] Histograms::Row histogramRowOf(const RerunSeries &series) const;
+    void rebuildHistograms();
+    void playRunAsBranch(const RerunSeries &series, std::optional<std::size_t> run);
 
     SessionLink *m_session;
     Theme m_theme = Theme::light();
-    std::optional<Wait> m_wait;
-    QString m_reason;       ///< for its length; empty if the story has none
-    QString m_survivor;     ///< the name of survivingLeaderOf() the wait; empty if there is none
-    SessionReruns m_reruns; ///< its checkpoint is null until the session has answered
-    std::vector<Trial> m_trials; ///< the first has the settings of the wait itself
-    QFutureWatcher<Trial> m_batch;
-    bool m_hasLateChange = false; ///< a change of the settings got no histogram
+    std::optional<Wait> m_examinedWait;
+    QString m_waitLengthExplanation; ///< for its length; empty if the story has none
+    QString
+        m_survivingLeaderName; ///< the name of survivingLeaderOf() the wait; empty if there is none
+    SessionReruns m_rerunInput; ///< its checkpoint is null until the session has answered
+    std::vector<RerunSeries> m_rerunSeries; ///< the first has the settings of the wait itself
+    QFutureWatcher<RerunSeries> m_batchWatcher;
+    bool m_hasUncomparedSettings = false; ///< a change of the settings got no histogram
     bool m_showsVerdict = true;
-    bool m_isWorking = false; ///< the result of m_batch is still to be taken
+    bool m_isBatchPending = false; ///< the result of m_batchWatcher is still to be taken
     Histograms m_histograms{{}, 0, 0, m_theme};
-    std::optional<Histograms::Bar> m_pointed;
+    std::optional<Histograms::Bar> m_hoveredBar;
 };
 
 } // namespace flotilla

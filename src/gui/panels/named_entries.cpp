@@ -12,9 +12,9 @@ namespace flotilla {
 namespace {
 
 /// Only so many of the newest entries of a log are compared with the text.
-constexpr std::uint32_t kMostCompared = 64;
+constexpr std::uint32_t kMostEntriesCompared = 64;
 
-bool namesCommand(const QString &text, std::string_view command)
+bool textMentionsCommand(const QString &text, std::string_view command)
 {
     const QString label = QString::fromStdString(commandLabel(command));
     if (label.isEmpty())
@@ -46,8 +46,9 @@ std::vector<Index> entriesNamedBy(const QString &text, const QStringList &looks,
     for (const ServerView &server : view.servers) {
         const Log &log = server.log;
         for (Index at = log.lastIndex();
-             log.has(at) && log.lastIndex().value - at.value < kMostCompared; at = at.previous())
-            if (!named.contains(at) && namesCommand(text, log.at(at).value()))
+             log.has(at) && log.lastIndex().value - at.value < kMostEntriesCompared;
+             at = at.previous())
+            if (!named.contains(at) && textMentionsCommand(text, log.at(at).value()))
                 named.insert(at);
     }
     return {named.begin(), named.end()};

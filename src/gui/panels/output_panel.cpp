@@ -17,52 +17,54 @@ namespace flotilla {
 
 namespace {
 
-constexpr std::size_t kMostShownOutput = 300;
+constexpr std::size_t kMostShownOutputLines = 300;
 
 } // namespace
 
 OutputPanel::OutputPanel(SessionLink *link, Selection *selection, Commands *commands,
                          QWidget *parent)
-    : Panel(link, selection, commands, parent), m_who(new QComboBox(this)),
-      m_words(new QLineEdit(this)), m_warnings(new QCheckBox(tr("Warnings only"), this)),
-      m_raw(new QCheckBox(tr("As written"), this)), m_text(new QTextEdit(this))
+    : Panel(link, selection, commands, parent), m_memberFilter(new QComboBox(this)),
+      m_textFilter(new QLineEdit(this)),
+      m_warningsOnlyBox(new QCheckBox(tr("Warnings only"), this)),
+      m_rawLinesCheckBox(new QCheckBox(tr("As written"), this)), m_outputView(new QTextEdit(this))
 {
-    m_who->setObjectName(QStringLiteral("outputWho"));
-    m_who->setAccessibleName(tr("Member"));
-    m_who->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_who->addItem(tr("All"));
-    m_words->setAccessibleName(tr("Filter"));
-    m_words->setPlaceholderText(tr("Filter"));
-    m_words->setClearButtonEnabled(true);
-    m_raw->setToolTip(tr("Show the lines as etcd writes them, with the ids of members"));
-    m_text->setObjectName(QStringLiteral("outputText"));
-    m_text->setAccessibleName(tr("Log output of the members"));
-    m_text->setPlaceholderText(tr("No line up to this time."));
-    m_text->setReadOnly(true);
-    m_text->setUndoRedoEnabled(false);
-    m_text->setTabChangesFocus(true);
-    m_text->setFrameShape(QFrame::NoFrame);
-    m_text->document()->setMaximumBlockCount(static_cast<int>(kMostShownOutput));
-    m_text->viewport()->installEventFilter(this);
+    m_memberFilter->setObjectName(QStringLiteral("outputWho"));
+    m_memberFilter->setAccessibleName(tr("Member"));
+    m_memberFilter->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_memberFilter->addItem(tr("All"));
+    m_textFilter->setAccessibleName(tr("Filter"));
+    m_textFilter->setPlaceholderText(tr("Filter"));
+    m_textFilter->setClearButtonEnabled(true);
+    m_rawLinesCheckBox->setToolTip(
+        tr("Show the lines as etcd writes them, with the ids of members"));
+    m_outputView->setObjectName(QStringLiteral("outputText"));
+    m_outputView->setAccessibleName(tr("Log output of the members"));
+    m_outputView->setPlaceholderText(tr("No line up to this time."));
+    m_outputView->setReadOnly(true);
+    m_outputView->setUndoRedoEnabled(false);
+    m_outputView->setTabChangesFocus(true);
+    m_outputView->setFrameShape(QFrame::NoFrame);
+    m_outputView->document()->setMaximumBlockCount(static_cast<int>(kMostShownOutputLines));
+    m_outputView->viewport()->installEventFilter(this);
     auto *grid = new QGridLayout(this);
-    grid->addWidget(m_words, 0, 0, 1, 2);
-    grid->addWidget(m_who, 0, 2);
-    grid->addWidget(m_warnings, 1, 0);
-    grid->addWidget(m_raw, 1, 1, 1, 2);
-    grid->addWidget(m_text, 2, 0, 1, 3);
+    grid->addWidget(m_textFilter, 0, 0, 1, 2);
+    grid->addWidget(m_memberFilter, 0, 2);
+    grid->addWidget(m_warningsOnlyBox, 1, 0);
+    grid->addWidget(m_rawLinesCheckBox, 1, 1, 1, 2);
+    grid->addWidget(m_outputView, 2, 0, 1, 3);
     grid->setColumnStretch(1, 1);
     // The text is laid out later, and in parts.
-    QScrollBar *bar = m_text->verticalScrollBar();
+    QScrollBar *bar = m_outputView->verticalScrollBar();
     connect(bar, &QScrollBar::actionTriggered, this,
-            [this, bar] { m_follows = bar->sliderPosition() == bar->maximum(); });
+            [this, bar] { m_followsLastLine = bar->sliderPosition() == bar->maximum(); });
     connect(bar, &QScrollBar::rangeChanged, this, [this, bar](int, int most) {
-        if (m_follows)
+        if (m_followsLastLine)
             bar->setValue(most);
     });
-    connect(m_who, &QComboBox::currentIndexChanged, this, &OutputPanel::showAgain);
-    connect(m_words, &QLineEdit::textChanged, this, &OutputPanel::showAgain);
-    for (QCheckBox *box : {m_warnings, m_raw})
-        connect(box, &QCheckBox::toggled, this, &OutputPanel::showAgain);
+    connect(m_memberFilter, &QComboBox::currentIndexChanged, this, &OutputPanel::rebuildText);
+    connect(m_textFilter, &QLineEdit::textChanged, this, &OutputPanel::rebuildText);
+    for (QCheckBox *box : {m_warningsOnlyBox, m_rawLinesCheckBox})
+        connect(box, &QCheckBox::toggled, this, &OutputPanel::rebuildText);
 }
 
 void OutputPanel::showSnapshot(const Snapshot &snapshot)
@@ -72,33 +74,35 @@ void OutputPanel::showSnapshot(const Snapshot &snapshot)
     const auto &servers = snapshot.view->servers;
     for (std::size_t i = 0; i < servers.size(); ++i) {
         const int row = static_cast<int>(i) + 1;
-        if (row == m_who->count())
-            m_who->addItem({});
-        m_who->setItemText(row, QString::fromStdString(servers[i].name));
+        if (row == m_memberFilter->count())
+            m_memberFilter->addItem({});
+        m_memberFilter->setItemText(row, QString::fromStdString(servers[i].name));
     }
-    while (!snapshot.past && m_who->count() > std::ssize(servers) + 1)
-        m_who->removeItem(m_who->count() - 1);
+    while (!snapshot.past && m_memberFilter->count() > std::ssize(servers) + 1)
+        m_memberFilter->removeItem(m_memberFilter->count() - 1);
     const Lines &all = *snapshot.output;
     const std::ptrdiff_t count =
         snapshot.past
             ? std::ranges::upper_bound(all, snapshot.view->now, {}, &OutputLine::at) - all.begin()
             : std::ssize(all);
-    if (m_all == snapshot.output && m_count == count)
+    if (m_allLines == snapshot.output && m_lineCountAtShownTime == count)
         return;
-    m_all = snapshot.output;
-    m_count = count;
-    showLines();
+    m_allLines = snapshot.output;
+    m_lineCountAtShownTime = count;
+    updateText();
 }
 
-OutputPanel::Lines OutputPanel::wantedLines() const
+OutputPanel::Lines OutputPanel::filteredLines() const
 {
     Lines lines;
-    const QString words = m_words->text().trimmed();
-    for (std::ptrdiff_t i = m_count; i > 0 && lines.size() < kMostShownOutput; --i) {
-        const auto &line = (*m_all)[static_cast<std::size_t>(i - 1)];
-        const std::string &text = m_raw->isChecked() ? line->raw : line->text;
-        if ((m_who->currentIndex() <= 0 || line->who.value == m_who->currentIndex() - 1)
-            && (!m_warnings->isChecked() || line->level != OutputLine::Level::Info)
+    const QString words = m_textFilter->text().trimmed();
+    for (std::ptrdiff_t i = m_lineCountAtShownTime; i > 0 && lines.size() < kMostShownOutputLines;
+         --i) {
+        const auto &line = (*m_allLines)[static_cast<std::size_t>(i - 1)];
+        const std::string &text = m_rawLinesCheckBox->isChecked() ? line->raw : line->text;
+        if ((m_memberFilter->currentIndex() <= 0
+             || line->who.value == m_memberFilter->currentIndex() - 1)
+            && (!m_warningsOnlyBox->isChecked() || line->level != OutputLine::Level::Info)
             && (words.isEmpty()
                 || QString::fromStdString(text).contains(words, Qt::CaseInsensitive)))
             lines.push_back(line);
@@ -108,37 +112,38 @@ OutputPanel::Lines OutputPanel::wantedLines() const
 }
 
 /// New lines are appended, so that a selection and the place of a reader stay.
-void OutputPanel::showLines()
+void OutputPanel::updateText()
 {
-    Lines lines = wantedLines();
-    auto next = m_shown.empty() ? lines.end() : std::ranges::find(lines, m_shown.back());
+    Lines lines = filteredLines();
+    auto next = m_shownLines.empty() ? lines.end() : std::ranges::find(lines, m_shownLines.back());
     const auto kept = next - lines.begin() + 1;
-    const bool continues = next != lines.end() && kept <= std::ssize(m_shown)
-                           && std::equal(lines.begin(), next + 1, m_shown.end() - kept)
-                           && (kept == std::ssize(m_shown) || lines.size() == kMostShownOutput);
+    const bool continues =
+        next != lines.end() && kept <= std::ssize(m_shownLines)
+        && std::equal(lines.begin(), next + 1, m_shownLines.end() - kept)
+        && (kept == std::ssize(m_shownLines) || lines.size() == kMostShownOutputLines);
     if (!continues) {
-        m_text->clear();
-        m_follows = true;
+        m_outputView->clear();
+        m_followsLastLine = true;
     }
-    QTextCursor edit(m_text->document());
+    QTextCursor edit(m_outputView->document());
     edit.beginEditBlock();
     for (next = continues ? next + 1 : lines.begin(); next != lines.end(); ++next)
-        append(**next);
+        appendLine(**next);
     edit.endEditBlock();
-    m_shown = std::move(lines);
+    m_shownLines = std::move(lines);
 }
 
-void OutputPanel::showAgain()
+void OutputPanel::rebuildText()
 {
-    m_shown.clear();
-    showLines();
+    m_shownLines.clear();
+    updateText();
 }
 
-void OutputPanel::append(const OutputLine &line)
+void OutputPanel::appendLine(const OutputLine &line)
 {
-    QTextCursor end(m_text->document());
+    QTextCursor end(m_outputView->document());
     end.movePosition(QTextCursor::End);
-    if (!m_text->document()->isEmpty())
+    if (!m_outputView->document()->isEmpty())
         end.insertBlock();
     QTextBlockFormat hanging;
     hanging.setTopMargin(m_theme.readingSize() / 3);
@@ -153,10 +158,12 @@ void OutputPanel::append(const OutputLine &line)
     };
     const bool isInfo = line.level == OutputLine::Level::Info;
     const QString text =
-        QString::fromStdString(m_raw->isChecked() ? line.raw : line.text).replace(u'\n', u' ');
+        QString::fromStdString(m_rawLinesCheckBox->isChecked() ? line.raw : line.text)
+            .replace(u'\n', u' ');
     const QString message = text.section(QStringLiteral("  "), 0, 0);
     write(clockWords(line.at) + QStringLiteral("  "), m_theme.quiet, false);
-    write(m_who->itemText(line.who.value + 1) + QStringLiteral("  "), m_theme.accent, true);
+    write(m_memberFilter->itemText(line.who.value + 1) + QStringLiteral("  "), m_theme.accent,
+          true);
     if (!isInfo)
         write(line.level == OutputLine::Level::Warning ? QStringLiteral("warn  ")
                                                        : QStringLiteral("error  "),
@@ -170,16 +177,16 @@ bool OutputPanel::eventFilter(QObject *watched, QEvent *event)
     if (event->type() != QEvent::MouseButtonDblClick)
         return Panel::eventFilter(watched, event);
     const QPoint at = dynamic_cast<QMouseEvent &>(*event).pos();
-    const auto row = static_cast<std::size_t>(m_text->cursorForPosition(at).blockNumber());
-    if (row < m_shown.size())
-        Q_EMIT session().instantRequested(m_shown[row]->at);
+    const auto row = static_cast<std::size_t>(m_outputView->cursorForPosition(at).blockNumber());
+    if (row < m_shownLines.size())
+        Q_EMIT session().instantRequested(m_shownLines[row]->at);
     return true;
 }
 
 void OutputPanel::setTheme(const Theme &theme)
 {
     m_theme = theme;
-    showAgain();
+    rebuildText();
 }
 
 } // namespace flotilla

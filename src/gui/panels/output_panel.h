@@ -30,21 +30,21 @@ protected:
 private:
     using Lines = std::vector<std::shared_ptr<const OutputLine>>;
 
-    [[nodiscard]] Lines wantedLines() const;
-    void showLines();
-    void showAgain();
-    void append(const OutputLine &line);
+    [[nodiscard]] Lines filteredLines() const;
+    void updateText();
+    void rebuildText();
+    void appendLine(const OutputLine &line);
 
-    QComboBox *m_who;
-    QLineEdit *m_words;
-    QCheckBox *m_warnings;
-    QCheckBox *m_raw;
-    QTextEdit *m_text;
+    QComboBox *m_memberFilter;
+    QLineEdit *m_textFilter;
+    QCheckBox *m_warningsOnlyBox;
+    QCheckBox *m_rawLinesCheckBox;
+    QTextEdit *m_outputView;
     Theme m_theme;
-    bool m_follows = true; ///< the reader has not scrolled away from the last line
-    std::shared_ptr<const Lines> m_all;
-    std::ptrdiff_t m_count = 0; ///< of these, up to the time that is shown
-    Lines m_shown;              ///< one for each block of the text
+    bool m_followsLastLine = true; ///< the reader has not scrolled away from the last line
+    std::shared_ptr<const Lines> m_allLines;
+    std::ptrdiff_t m_lineCountAtShownTime = 0; ///< of these, up to the time that is shown
+    Lines m_shownLines;                        ///< one for each block of the text
 };
 
 } // namespace flotilla

@@ -38,51 +38,51 @@ QScrollArea *scrollAreaAround(QWidget *part)
 } // namespace
 
 PredictionBox::PredictionBox(QWidget *parent)
-    : QFrame(parent), m_page(scrollAreaAround(parent)), m_hint(new QLabel(this)),
-      m_grid(new QGridLayout)
+    : QFrame(parent), m_scrollArea(scrollAreaAround(parent)), m_answersBelowHint(new QLabel(this)),
+      m_answerGrid(new QGridLayout)
 {
     setObjectName(QStringLiteral("questionBox"));
     setAccessibleName(tr("Your prediction"));
     setFocusPolicy(Qt::TabFocus);
     auto *column = columnIn(this, {12, 8, 12, 12}, 4);
     addWrappedLabel(column, "questionCaption")->setText(accessibleName());
-    m_question = addWrappedLabel(column, "questionLabel");
-    m_grid->setContentsMargins(0, 4, 0, 0);
-    m_grid->setSpacing(5);
-    column->addLayout(m_grid);
-    setUpPlainLabel(m_hint, "answersHint");
-    m_hint->setAlignment(Qt::AlignTop | Qt::AlignLeading);
-    m_hint->setProperty("quiet", true);
-    m_hint->setText(tr("The answers follow below."));
-    m_hint->hide();
-    connect(m_page->verticalScrollBar(), &QScrollBar::valueChanged, this,
-            &PredictionBox::fitAnswers);
-    connect(m_page->verticalScrollBar(), &QScrollBar::rangeChanged, this,
-            &PredictionBox::fitAnswers);
-    connect(m_page->verticalScrollBar(), &QScrollBar::actionTriggered, this,
-            &PredictionBox::scrollOnToAnswers);
+    m_questionLabel = addWrappedLabel(column, "questionLabel");
+    m_answerGrid->setContentsMargins(0, 4, 0, 0);
+    m_answerGrid->setSpacing(5);
+    column->addLayout(m_answerGrid);
+    setUpPlainLabel(m_answersBelowHint, "answersHint");
+    m_answersBelowHint->setAlignment(Qt::AlignTop | Qt::AlignLeading);
+    m_answersBelowHint->setProperty("quiet", true);
+    m_answersBelowHint->setText(tr("The answers follow below."));
+    m_answersBelowHint->hide();
+    connect(m_scrollArea->verticalScrollBar(), &QScrollBar::valueChanged, this,
+            &PredictionBox::updateAnswerMasks);
+    connect(m_scrollArea->verticalScrollBar(), &QScrollBar::rangeChanged, this,
+            &PredictionBox::updateAnswerMasks);
+    connect(m_scrollArea->verticalScrollBar(), &QScrollBar::actionTriggered, this,
+            &PredictionBox::extendScrollToAnswers);
 }
 
 /// A wheel would otherwise reveal only more of the empty room below the hint.
-void PredictionBox::scrollOnToAnswers()
+void PredictionBox::extendScrollToAnswers()
 {
-    QScrollBar *bar = m_page->verticalScrollBar();
-    const int room = m_page->viewport()->height();
+    QScrollBar *bar = m_scrollArea->verticalScrollBar();
+    const int room = m_scrollArea->viewport()->height();
     const int wanted = bar->sliderPosition();
     if (withholdsAnswers() && !bar->isSliderDown() && wanted > bar->value()
-        && y() + m_hint->y() < bar->value() + room)
+        && y() + m_answersBelowHint->y() < bar->value() + room)
         bar->setSliderPosition(std::max(wanted, y() + height() - room));
 }
 
 void PredictionBox::setAllOrNone(bool isOn)
 {
-    m_isAllOrNone = isOn;
-    fitAnswers();
+    m_hidesClippedAnswers = isOn;
+    updateAnswerMasks();
 }
 
 bool PredictionBox::withholdsAnswers() const
 {
-    return !isHidden() && !m_hint->isHidden();
+    return !isHidden() && !m_answersBelowHint->isHidden();
 }
 
 bool PredictionBox::event(QEvent *event)
@@ -90,58 +90,61 @@ bool PredictionBox::event(QEvent *event)
     const QEvent::Type type = event->type();
     if (type == QEvent::Move || type == QEvent::Resize || type == QEvent::Show
         || type == QEvent::LayoutRequest)
-        fitAnswers();
+        updateAnswerMasks();
     return QFrame::event(event);
 }
 
 bool PredictionBox::eventFilter(QObject *answer, QEvent *event)
 {
     if (event->type() == QEvent::FocusIn && withholdsAnswers())
-        m_page->ensureWidgetVisible(m_buttons.last());
+        m_scrollArea->ensureWidgetVisible(m_answerButtons.last());
     return QFrame::eventFilter(answer, event);
 }
 
 /// A masked answer keeps its room, its tab stop and its words for a screen reader.
-void PredictionBox::fitAnswers()
+void PredictionBox::updateAnswerMasks()
 {
-    const QRect answers = m_grid->geometry();
-    const int room = m_page->viewport()->height();
-    const int beyond = y() + answers.bottom() - m_page->verticalScrollBar()->value() - room;
+    const QRect answers = m_answerGrid->geometry();
+    const int room = m_scrollArea->viewport()->height();
+    const int beyond = y() + answers.bottom() - m_scrollArea->verticalScrollBar()->value() - room;
     constexpr int kPadding = 3; // of a button
-    const bool withholds = m_isAllOrNone && beyond > kPadding && height() - answers.top() <= room;
-    for (QAbstractButton *button : std::as_const(m_buttons))
+    const bool withholds =
+        m_hidesClippedAnswers && beyond > kPadding && height() - answers.top() <= room;
+    for (QAbstractButton *button : std::as_const(m_answerButtons))
         button->setMask(withholds ? QRegion(-1, -1, 1, 1) : QRegion());
-    m_hint->setGeometry(answers);
-    m_hint->setVisible(withholds);
+    m_answersBelowHint->setGeometry(answers);
+    m_answersBelowHint->setVisible(withholds);
 }
 
-void PredictionBox::ask(const QString &question, const QStringList &options, bool areShort)
+void PredictionBox::setQuestion(const QString &question, const QStringList &options,
+                                bool areOptionsShort)
 {
-    if (question == m_question->text() && options == m_options)
+    if (question == m_questionLabel->text() && options == m_answerTexts)
         return;
-    m_question->setText(question);
-    m_options = options;
-    qDeleteAll(m_buttons);
-    m_buttons.clear();
-    const int perRow = areShort ? kShortAnswersPerRow : 1;
+    m_questionLabel->setText(question);
+    m_answerTexts = options;
+    qDeleteAll(m_answerButtons);
+    m_answerButtons.clear();
+    const int perRow = areOptionsShort ? kShortAnswersPerRow : 1;
     QWidget *before = this;
     for (const QString &option : options) {
-        const auto place = static_cast<int>(m_buttons.size());
-        auto *button = new AnswerButton(option, areShort, this);
+        const auto place = static_cast<int>(m_answerButtons.size());
+        auto *button = new AnswerButton(option, areOptionsShort, this);
         button->setAccessibleDescription(question);
         connect(button, &QAbstractButton::clicked, this,
                 [this, place] { Q_EMIT answered(static_cast<std::size_t>(place)); });
         button->installEventFilter(this);
-        m_grid->addWidget(button, place / perRow, place % perRow);
-        m_buttons.append(button);
+        m_answerGrid->addWidget(button, place / perRow, place % perRow);
+        m_answerButtons.append(button);
         setTabOrder(before, button);
         before = button;
     }
 }
 
-QString PredictionBox::words() const
+QString PredictionBox::screenReaderText() const
 {
-    return isHidden() ? QString() : spokenTogether(QStringList{m_question->text()} + m_options);
+    return isHidden() ? QString()
+                      : spokenTogether(QStringList{m_questionLabel->text()} + m_answerTexts);
 }
 
 void PredictionBox::keyPressEvent(QKeyEvent *event)
@@ -155,10 +158,10 @@ void PredictionBox::keyPressEvent(QKeyEvent *event)
         QFrame::keyPressEvent(event);
 }
 
-void PredictionBox::showAnswer(std::optional<std::size_t> option, bool mayChange)
+void PredictionBox::setChosenOption(std::optional<std::size_t> option, bool mayChange)
 {
     std::size_t place = 0;
-    for (QAbstractButton *button : std::as_const(m_buttons)) {
+    for (QAbstractButton *button : std::as_const(m_answerButtons)) {
         button->setChecked(option == place++);
         button->setEnabled(mayChange);
     }
@@ -166,57 +169,57 @@ void PredictionBox::showAnswer(std::optional<std::size_t> option, bool mayChange
 
 void PredictionBox::focusNextAnswer()
 {
-    if (m_buttons.isEmpty())
+    if (m_answerButtons.isEmpty())
         return;
     const qsizetype now =
-        m_buttons.indexOf(qobject_cast<QAbstractButton *>(window()->focusWidget()));
-    QAbstractButton *next = m_buttons[(now + 1) % m_buttons.size()];
+        m_answerButtons.indexOf(qobject_cast<QAbstractButton *>(window()->focusWidget()));
+    QAbstractButton *next = m_answerButtons[(now + 1) % m_answerButtons.size()];
     next->setFocus(Qt::TabFocusReason);
-    m_page->ensureWidgetVisible(next);
+    m_scrollArea->ensureWidgetVisible(next);
 }
 
 PredictionVerdict::PredictionVerdict(QWidget *parent) : QFrame(parent)
 {
     setObjectName(QStringLiteral("predictionVerdict"));
     auto *column = columnIn(this, {12, 8, 12, 8}, 3);
-    m_asked = addWrappedLabel(column, "predictionAsked");
-    m_asked->hide();
-    m_caption = addWrappedLabel(column, "predictionCaption");
-    m_reason = addWrappedLabel(column, "predictionReason");
-    makeTabStop(m_caption);
+    m_questionLabel = addWrappedLabel(column, "predictionAsked");
+    m_questionLabel->hide();
+    m_verdictLabel = addWrappedLabel(column, "predictionCaption");
+    m_reasonLabel = addWrappedLabel(column, "predictionReason");
+    makeTabStop(m_verdictLabel);
 }
 
-QWidget *PredictionVerdict::label() const
+QWidget *PredictionVerdict::tabStopWidget() const
 {
-    return m_caption;
+    return m_verdictLabel;
 }
 
-QString PredictionVerdict::words() const
+QString PredictionVerdict::screenReaderText() const
 {
-    return isHidden() ? QString() : m_caption->accessibleName();
+    return isHidden() ? QString() : m_verdictLabel->accessibleName();
 }
 
 void PredictionVerdict::setQuestion(const QString &question)
 {
-    m_asked->setText(question);
-    m_asked->setVisible(!question.isEmpty());
+    m_questionLabel->setText(question);
+    m_questionLabel->setVisible(!question.isEmpty());
 }
 
-void PredictionVerdict::tell(Tone tone, const QString &caption, const QString &reason)
+void PredictionVerdict::showResult(Tone tone, const QString &caption, const QString &reason)
 {
-    if (!isHidden() && caption == m_caption->text() && reason == m_reason->text())
+    if (!isHidden() && caption == m_verdictLabel->text() && reason == m_reasonLabel->text())
         return;
-    m_caption->setText(caption);
-    m_reason->setText(reason);
-    m_reason->setVisible(!reason.isEmpty());
-    for (QWidget *part : {static_cast<QWidget *>(this), static_cast<QWidget *>(m_caption)}) {
+    m_verdictLabel->setText(caption);
+    m_reasonLabel->setText(reason);
+    m_reasonLabel->setVisible(!reason.isEmpty());
+    for (QWidget *part : {static_cast<QWidget *>(this), static_cast<QWidget *>(m_verdictLabel)}) {
         part->setProperty("tone", tone == Tone::Right   ? QStringLiteral("right")
                                   : tone == Tone::Wrong ? QStringLiteral("wrong")
                                                         : QString());
         style()->polish(part);
     }
     show();
-    m_caption->setAccessibleName(spokenTogether({m_asked->text(), caption, reason}));
+    m_verdictLabel->setAccessibleName(spokenTogether({m_questionLabel->text(), caption, reason}));
 }
 
 } // namespace flotilla

@@ -23,10 +23,10 @@ public:
     /// parent: within a QScrollArea.
     explicit PredictionBox(QWidget *parent);
 
-    /// Sets the question. areShort: the options are single words, which share a row.
-    void ask(const QString &question, const QStringList &options, bool areShort);
+    /// Sets the question. areOptionsShort: the options are single words, which share a row.
+    void setQuestion(const QString &question, const QStringList &options, bool areOptionsShort);
     /// Marks the reader's answer. mayChange: the buttons can be pressed.
-    void showAnswer(std::optional<std::size_t> option, bool mayChange);
+    void setChosenOption(std::optional<std::size_t> option, bool mayChange);
     /// Moves the focus to the first answer, or from one answer to the next.
     void focusNextAnswer();
     /// While this is on, a hint replaces answers that the lower edge of the page would cut, since
@@ -35,7 +35,7 @@ public:
     /// True while that hint is shown.
     [[nodiscard]] bool withholdsAnswers() const;
     /// Returns the question and its options for a screen reader; "" while the box is hidden.
-    [[nodiscard]] QString words() const;
+    [[nodiscard]] QString screenReaderText() const;
 
 Q_SIGNALS:
     void answered(std::size_t option);
@@ -46,16 +46,16 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void fitAnswers();
-    void scrollOnToAnswers();
+    void updateAnswerMasks();
+    void extendScrollToAnswers();
 
-    QScrollArea *m_page;
-    QLabel *m_question;
-    QLabel *m_hint;
-    QGridLayout *m_grid;
-    QStringList m_options;
-    QList<QAbstractButton *> m_buttons;
-    bool m_isAllOrNone = false;
+    QScrollArea *m_scrollArea;
+    QLabel *m_questionLabel;
+    QLabel *m_answersBelowHint;
+    QGridLayout *m_answerGrid;
+    QStringList m_answerTexts;
+    QList<QAbstractButton *> m_answerButtons;
+    bool m_hidesClippedAnswers = false;
 };
 
 /// Says whether a prediction was right, what the answer is, and why.
@@ -70,16 +70,16 @@ public:
     /// Names the question above the verdict; "" for none.
     void setQuestion(const QString &question);
     /// Shows the card.
-    void tell(Tone tone, const QString &caption, const QString &reason);
+    void showResult(Tone tone, const QString &caption, const QString &reason);
     /// Returns the whole card for a screen reader; "" while it is hidden.
-    [[nodiscard]] QString words() const;
+    [[nodiscard]] QString screenReaderText() const;
     /// Returns the tab stop at which a screen reader says words().
-    [[nodiscard]] QWidget *label() const;
+    [[nodiscard]] QWidget *tabStopWidget() const;
 
 private:
-    QLabel *m_caption;
-    QLabel *m_reason;
-    QLabel *m_asked;
+    QLabel *m_verdictLabel;
+    QLabel *m_reasonLabel;
+    QLabel *m_questionLabel;
 };
 
 } // namespace flotilla

@@ -25,49 +25,49 @@ QStringList optionWordsOf(const LessonState::Question &question)
 } // namespace
 
 Predictions::Predictions(QBoxLayout *page)
-    : QObject(page), m_verdictBefore(new PredictionVerdict(page->parentWidget())),
-      m_box(new PredictionBox(page->parentWidget())),
-      m_lastVerdict(new PredictionVerdict(page->parentWidget()))
+    : QObject(page), m_previousPageVerdict(new PredictionVerdict(page->parentWidget())),
+      m_questionBox(new PredictionBox(page->parentWidget())),
+      m_lastPageVerdict(new PredictionVerdict(page->parentWidget()))
 {
-    page->insertWidget(1, m_verdictBefore);
-    page->addWidget(m_box);
-    page->addWidget(m_lastVerdict);
-    connect(m_box, &PredictionBox::answered, this, &Predictions::answer);
+    page->insertWidget(1, m_previousPageVerdict);
+    page->addWidget(m_questionBox);
+    page->addWidget(m_lastPageVerdict);
+    connect(m_questionBox, &PredictionBox::answered, this, &Predictions::answer);
     forget();
 }
 
 void Predictions::forget()
 {
     m_answers.clear();
-    m_asked.clear();
+    m_askedPages.clear();
     show(nullptr, 0, false);
 }
 
 void Predictions::show(const LessonStatePtr &lesson, std::size_t page, bool mayAnswer)
 {
     m_lesson = lesson;
-    m_page = page;
+    m_pageIndex = page;
     m_mayAnswer = mayAnswer;
     if (open() != nullptr)
-        m_asked.insert(page);
-    if (lesson && page > 0 && m_asked.contains(page - 1))
+        m_askedPages.insert(page);
+    if (lesson && page > 0 && m_askedPages.contains(page - 1))
         m_answers.try_emplace(page - 1);
     const bool isLast = lesson && page + 1 == lesson->pageCount;
-    showVerdict(m_verdictBefore, page > 0 ? std::optional(page - 1) : std::nullopt);
-    showVerdict(m_lastVerdict, isLast ? std::optional(page) : std::nullopt);
+    updateVerdictCard(m_previousPageVerdict, page > 0 ? std::optional(page - 1) : std::nullopt);
+    updateVerdictCard(m_lastPageVerdict, isLast ? std::optional(page) : std::nullopt);
     const bool asks = lesson && lesson->pages[page].question;
-    m_box->setVisible(asks);
+    m_questionBox->setVisible(asks);
     if (!asks)
         return;
     const LessonState::Question &question = *lesson->pages[page].question;
     const auto given = m_answers.find(page);
-    m_box->ask(lessonText(question.text), optionWordsOf(question),
-               question.isOfServers || question.options.isEmpty());
-    m_box->showAnswer(given != m_answers.end() ? given->second.option : std::nullopt,
-                      open() != nullptr);
+    m_questionBox->setQuestion(lessonText(question.text), optionWordsOf(question),
+                               question.isOfServers || question.options.isEmpty());
+    m_questionBox->setChosenOption(given != m_answers.end() ? given->second.option : std::nullopt,
+                                   open() != nullptr);
 }
 
-void Predictions::showVerdict(PredictionVerdict *card, std::optional<std::size_t> page)
+void Predictions::updateVerdictCard(PredictionVerdict *card, std::optional<std::size_t> page)
 {
     const auto given = page ? m_answers.find(*page) : m_answers.end();
     if (given == m_answers.end() || !m_lesson || !m_lesson->pages[*page].question
@@ -83,27 +83,27 @@ void Predictions::showVerdict(PredictionVerdict *card, std::optional<std::size_t
     const QString reason = lessonText(question.reason);
     const bool isRight = option && std::ranges::count(*question.right, *option) > 0;
     // Above a new question, "The answer: No" would read as the answer to that.
-    const bool isAboveNext = *page != m_page && m_lesson->pages[m_page].question;
+    const bool isAboveNext = *page != m_pageIndex && m_lesson->pages[m_pageIndex].question;
     const bool fitsNext =
-        isAboveNext && optionWordsOf(*m_lesson->pages[m_page].question).contains(answer);
+        isAboveNext && optionWordsOf(*m_lesson->pages[m_pageIndex].question).contains(answer);
     const QString asked = lessonText(question.text);
     card->setQuestion(isAboveNext ? tr("On the page before: %1").arg(asked) : QString());
     using Tone = PredictionVerdict::Tone;
     const QString recap = tr("%1. %2").arg(answer, reason);
     if (fitsNext && !option)
-        card->tell(Tone::Neutral, tr("The previous answer"), recap);
+        card->showResult(Tone::Neutral, tr("The previous answer"), recap);
     else if (fitsNext && isRight)
-        card->tell(Tone::Right, tr("✓ Your last answer was right"), recap);
+        card->showResult(Tone::Right, tr("✓ Your last answer was right"), recap);
     else if (fitsNext)
-        card->tell(Tone::Wrong, tr("✗ Your last answer was wrong"), recap);
+        card->showResult(Tone::Wrong, tr("✗ Your last answer was wrong"), recap);
     else if (right.isEmpty())
-        card->tell(Tone::Neutral, tr("The answer: no server"), reason);
+        card->showResult(Tone::Neutral, tr("The answer: no server"), reason);
     else if (!option)
-        card->tell(Tone::Neutral, tr("The answer: %1").arg(answer), reason);
+        card->showResult(Tone::Neutral, tr("The answer: %1").arg(answer), reason);
     else if (isRight)
-        card->tell(Tone::Right, tr("✓ You were right: %1").arg(answer), reason);
+        card->showResult(Tone::Right, tr("✓ You were right: %1").arg(answer), reason);
     else
-        card->tell(Tone::Wrong, tr("✗ Not quite. The answer: %1").arg(answer), reason);
+        card->showResult(Tone::Wrong, tr("✗ Not quite. The answer: %1").arg(answer), reason);
     if (std::exchange(given->second.isJudged, true))
         return;
     Q_EMIT revealed(question.number, option);
@@ -113,16 +113,16 @@ void Predictions::showVerdict(PredictionVerdict *card, std::optional<std::size_t
 
 const LessonState::Question *Predictions::open() const
 {
-    const auto given = m_answers.find(m_page);
+    const auto given = m_answers.find(m_pageIndex);
     if (!m_lesson || !m_mayAnswer || (given != m_answers.end() && given->second.isJudged))
         return nullptr;
-    const auto &question = m_lesson->pages[m_page].question;
+    const auto &question = m_lesson->pages[m_pageIndex].question;
     return question ? &*question : nullptr;
 }
 
 bool Predictions::isWaiting() const
 {
-    return open() != nullptr && !m_answers.contains(m_page);
+    return open() != nullptr && !m_answers.contains(m_pageIndex);
 }
 
 std::optional<CanvasTask> Predictions::stageTask() const
@@ -130,7 +130,7 @@ std::optional<CanvasTask> Predictions::stageTask() const
     const LessonState::Question *question = open();
     // The page's own task may need the click.
     if (!question || !question->isOfServers
-        || (!isWaiting() && !m_lesson->pages[m_page].task.isEmpty()))
+        || (!isWaiting() && !m_lesson->pages[m_pageIndex].task.isEmpty()))
         return std::nullopt;
     CanvasTask task;
     task.prompt = tr("Click the server that you predict");
@@ -138,7 +138,8 @@ std::optional<CanvasTask> Predictions::stageTask() const
         const auto *id = std::get_if<NodeId>(&what);
         return id && id->value < names.size() ? tr("predict %1").arg(names[id->value]) : QString();
     };
-    if (const auto given = m_answers.find(m_page); given != m_answers.end() && given->second.option)
+    if (const auto given = m_answers.find(m_pageIndex);
+        given != m_answers.end() && given->second.option)
         task.picked.emplace_back(
             NodeId{static_cast<decltype(NodeId::value)>(*given->second.option)});
     return task;
@@ -148,28 +149,30 @@ void Predictions::answer(std::optional<std::size_t> option)
 {
     if (!open())
         return;
-    m_answers[m_page].option = option;
+    m_answers[m_pageIndex].option = option;
     Q_EMIT answered();
 }
 
 PredictionBox *Predictions::box() const
 {
-    return m_box;
+    return m_questionBox;
 }
 
 QList<QWidget *> Predictions::tabStopsAround(QWidget *text) const
 {
-    return {m_verdictBefore->label(), text, m_box, m_lastVerdict->label()};
+    return {m_previousPageVerdict->tabStopWidget(), text, m_questionBox,
+            m_lastPageVerdict->tabStopWidget()};
 }
 
 QStringList Predictions::wordsAround(const QString &text) const
 {
-    return {m_verdictBefore->words(), text, m_box->words(), m_lastVerdict->words()};
+    return {m_previousPageVerdict->screenReaderText(), text, m_questionBox->screenReaderText(),
+            m_lastPageVerdict->screenReaderText()};
 }
 
 void Predictions::focusNextAnswer()
 {
-    m_box->focusNextAnswer();
+    m_questionBox->focusNextAnswer();
 }
 
 } // namespace flotilla

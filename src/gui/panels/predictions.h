@@ -65,15 +65,15 @@ private:
         bool isJudged = false;
     };
 
-    void showVerdict(PredictionVerdict *card, std::optional<std::size_t> page);
+    void updateVerdictCard(PredictionVerdict *card, std::optional<std::size_t> page);
 
-    PredictionVerdict *m_verdictBefore; ///< of the page before
-    PredictionBox *m_box;
-    PredictionVerdict *m_lastVerdict;        ///< of the last page, which no other follows
+    PredictionVerdict *m_previousPageVerdict; ///< of the page before
+    PredictionBox *m_questionBox;
+    PredictionVerdict *m_lastPageVerdict;    ///< of the last page, which no other follows
     std::map<std::size_t, Answer> m_answers; ///< by page
-    std::set<std::size_t> m_asked;           ///< the pages whose question has been open
+    std::set<std::size_t> m_askedPages;      ///< the pages whose question has been open
     LessonStatePtr m_lesson;
-    std::size_t m_page = 0;
+    std::size_t m_pageIndex = 0;
     bool m_mayAnswer = false;
 };
 

@@ -18,14 +18,14 @@ namespace {
 // In sizes of the reading type.
 constexpr qreal kStoryMargin = 0.5;  ///< beside the ground of the current step
 constexpr qreal kStoryPadding = 0.5; ///< inside it
-constexpr qreal kStoryBar = 0.25;
-constexpr qreal kStoryArrow = 2.1;
+constexpr qreal kStoryTermBarWidth = 0.25;
+constexpr qreal kStoryArrowWidth = 2.1;
 
-constexpr qreal kAheadOpacity = 0.45;
+constexpr qreal kFutureRowOpacity = 0.45;
 
 /// Returns the height of a text that is broken into lines. painter: null to measure only.
-qreal writeWrapped(QPainter *painter, const QString &text, const QFont &font, const QColor &ink,
-                   const QRectF &room)
+qreal drawWrappedStoryText(QPainter *painter, const QString &text, const QFont &font,
+                           const QColor &ink, const QRectF &room)
 {
     if (text.isEmpty())
         return 0;
@@ -50,13 +50,13 @@ qreal writeWrapped(QPainter *painter, const QString &text, const QFont &font, co
     return height;
 }
 
-bool hasOwnTime(const StoryRow &row)
+bool showsTimestamp(const StoryRow &row)
 {
     return row.isStep() || row.kind == StoryRow::Kind::Bookmark;
 }
 
 /// As on the timeline. pole: where a step has the colour of its term.
-void paintStoryFlag(QPainter &painter, const QRectF &pole, const Theme &theme)
+void paintStoryBookmarkFlag(QPainter &painter, const QRectF &pole, const Theme &theme)
 {
     const qreal em = theme.readingSize();
     painter.fillRect(QRectF(pole.topLeft(), QSizeF(em * 0.12, pole.height())), theme.ink);
@@ -79,12 +79,12 @@ QFont StoryDelegate::smallFont() const
     return m_theme.font(m_theme.readingSize() * 0.92);
 }
 
-int StoryDelegate::arrowWidth() const
+int StoryDelegate::unfoldClickAreaWidth() const
 {
-    return qRound(m_theme.readingSize() * kStoryArrow);
+    return qRound(m_theme.readingSize() * kStoryArrowWidth);
 }
 
-qreal StoryDelegate::barLeft(const StoryRow &row) const
+qreal StoryDelegate::termBarLeft(const StoryRow &row) const
 {
     return m_theme.readingSize() * (kStoryMargin + kStoryPadding + 0.45)
            + std::ceil(QFontMetricsF(smallFont()).horizontalAdvance(u'0')
@@ -93,37 +93,38 @@ qreal StoryDelegate::barLeft(const StoryRow &row) const
 
 int StoryDelegate::heightOf(int row, int width) const
 {
-    return qRound(write(nullptr, m_model->at(row), QRectF(0, 0, width, 0)));
+    return qRound(drawRowTexts(nullptr, m_model->at(row), QRectF(0, 0, width, 0)));
 }
 
-qreal StoryDelegate::write(QPainter *painter, const StoryRow &row, const QRectF &rect) const
+qreal StoryDelegate::drawRowTexts(QPainter *painter, const StoryRow &row, const QRectF &rect) const
 {
     const qreal em = m_theme.readingSize();
-    const qreal above = hasOwnTime(row) ? std::round(em * kStoryPadding) : 0;
-    QRectF room = rect.adjusted(barLeft(row) + em * (kStoryBar + 0.6), above, -arrowWidth(), 0);
-    if (!hasOwnTime(row))
-        return writeWrapped(painter, row.title, smallFont(), m_theme.quiet,
-                            room.adjusted(em * 0.6, 0, em, 0))
+    const qreal above = showsTimestamp(row) ? std::round(em * kStoryPadding) : 0;
+    QRectF room = rect.adjusted(termBarLeft(row) + em * (kStoryTermBarWidth + 0.6), above,
+                                -unfoldClickAreaWidth(), 0);
+    if (!showsTimestamp(row))
+        return drawWrappedStoryText(painter, row.title, smallFont(), m_theme.quiet,
+                                    room.adjusted(em * 0.6, 0, em, 0))
                + em * 0.35;
     const bool isStrong = row.kind != StoryRow::Kind::Step
-                          || (!m_model->isAhead(row.step) && m_model->isAhead(row.step + 1));
-    qreal height =
-        writeWrapped(painter, row.title, m_theme.font(em * 1.08, isStrong),
-                     row.kind == StoryRow::Kind::Violation ? m_theme.alarm : m_theme.ink, room);
+                          || (!m_model->isInFuture(row.step) && m_model->isInFuture(row.step + 1));
+    qreal height = drawWrappedStoryText(
+        painter, row.title, m_theme.font(em * 1.08, isStrong),
+        row.kind == StoryRow::Kind::Violation ? m_theme.alarm : m_theme.ink, room);
     room.adjust(0, height + 1, em * 1.2, 0); // below the arrow
-    height += writeWrapped(painter, row.reason, smallFont(), m_theme.quiet, room);
+    height += drawWrappedStoryText(painter, row.reason, smallFont(), m_theme.quiet, room);
     return height + 2 * above + 1;
 }
 
 /// The current step and its events share one ground.
-void StoryDelegate::paintGround(QPainter &painter, const QRectF &rect,
-                                const QModelIndex &index) const
+void StoryDelegate::paintCurrentStepBackground(QPainter &painter, const QRectF &rect,
+                                               const QModelIndex &index) const
 {
     const int first = m_model->currentRow();
     if (first < 0)
         return;
     const StoryRow current = m_model->at(first);
-    const int last = first + (current.isStep() ? m_model->rowsBelow(current.step) : 0);
+    const int last = first + (current.isStep() ? m_model->unfoldedRowCount(current.step) : 0);
     if (index.row() < first || index.row() > last)
         return;
     const qreal margin = m_theme.readingSize() * kStoryMargin;
@@ -134,7 +135,7 @@ void StoryDelegate::paintGround(QPainter &painter, const QRectF &rect,
                             margin, margin);
 }
 
-void StoryDelegate::paintArrow(QPainter &painter, QPointF centre, bool isUnfolded) const
+void StoryDelegate::paintUnfoldArrow(QPainter &painter, QPointF centre, bool isUnfolded) const
 {
     const qreal size = m_theme.readingSize() * 0.27;
     const QPointF along = isUnfolded ? QPointF(0, size) : QPointF(size, 0);
@@ -162,17 +163,17 @@ void StoryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         if (selected.size() > 1 || selected.front().height() > 1)
             painter->fillRect(rect, translucent(m_theme.quiet, 0.18F));
     }
-    paintGround(*painter, rect, index);
-    if (m_showsFocus && option.state.testFlag(QStyle::State_HasFocus)) {
+    paintCurrentStepBackground(*painter, rect, index);
+    if (m_showsFocusOutline && option.state.testFlag(QStyle::State_HasFocus)) {
         const qreal margin = em * kStoryMargin;
         painter->setPen(QPen(m_theme.accent, 1.5));
         painter->setBrush(Qt::NoBrush);
         painter->drawRoundedRect(rect.adjusted(margin, 1, -margin, -1), margin, margin);
     }
-    if (m_model->isAhead(row))
-        painter->setOpacity(kAheadOpacity);
-    write(painter, row, rect);
-    if (hasOwnTime(row)) {
+    if (m_model->isInFuture(row))
+        painter->setOpacity(kFutureRowOpacity);
+    drawRowTexts(painter, row, rect);
+    if (showsTimestamp(row)) {
         const qreal padding = std::round(em * kStoryPadding);
         const QFontMetricsF title(m_theme.font(em * 1.08));
         painter->setFont(smallFont());
@@ -180,16 +181,17 @@ void StoryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         painter->drawText(QPointF(rect.left() + em * (kStoryMargin + kStoryPadding),
                                   rect.top() + padding + title.ascent()),
                           clockWords(row.at));
-        const QRectF bar(std::round(rect.left() + barLeft(row)), rect.top() + padding,
-                         std::round(em * kStoryBar), rect.height() - 2 * padding - 1);
+        const QRectF bar(std::round(rect.left() + termBarLeft(row)), rect.top() + padding,
+                         std::round(em * kStoryTermBarWidth), rect.height() - 2 * padding - 1);
         if (row.isStep()) {
             painter->fillRect(bar,
                               row.term == Term{} ? m_theme.thin : m_theme.termColour(row.term));
-            paintArrow(*painter,
-                       {rect.right() - arrowWidth() * 0.62, bar.top() + title.height() / 2},
-                       m_model->rowsBelow(row.step) > 0);
+            paintUnfoldArrow(
+                *painter,
+                {rect.right() - unfoldClickAreaWidth() * 0.62, bar.top() + title.height() / 2},
+                m_model->unfoldedRowCount(row.step) > 0);
         } else {
-            paintStoryFlag(*painter, bar, m_theme);
+            paintStoryBookmarkFlag(*painter, bar, m_theme);
         }
     }
     painter->restore();

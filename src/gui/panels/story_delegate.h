@@ -17,11 +17,11 @@ public:
 
     void setTheme(const Theme &theme) { m_theme = theme; }
     /// Outlines the row that has the focus, for a user of the keyboard.
-    void setShowsFocus(bool shows) { m_showsFocus = shows; }
+    void setShowsFocusOutline(bool shows) { m_showsFocusOutline = shows; }
     /// Returns the height of a row that is so many pixels wide.
     [[nodiscard]] int heightOf(int row, int width) const;
     /// Returns the width at the end of a step's row in which a click unfolds it, in pixels.
-    [[nodiscard]] int arrowWidth() const;
+    [[nodiscard]] int unfoldClickAreaWidth() const;
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
                const QModelIndex &index) const override;
@@ -29,15 +29,16 @@ public:
 private:
     [[nodiscard]] QFont smallFont() const;
     /// Returns the left edge of the bar.
-    [[nodiscard]] qreal barLeft(const StoryRow &row) const;
+    [[nodiscard]] qreal termBarLeft(const StoryRow &row) const;
     /// Returns the height of a row's texts, with the space around them. painter: null to measure only.
-    qreal write(QPainter *painter, const StoryRow &row, const QRectF &rect) const;
-    void paintGround(QPainter &painter, const QRectF &rect, const QModelIndex &index) const;
-    void paintArrow(QPainter &painter, QPointF centre, bool isUnfolded) const;
+    qreal drawRowTexts(QPainter *painter, const StoryRow &row, const QRectF &rect) const;
+    void paintCurrentStepBackground(QPainter &painter, const QRectF &rect,
+                                    const QModelIndex &index) const;
+    void paintUnfoldArrow(QPainter &painter, QPointF centre, bool isUnfolded) const;
 
     const StoryModel *m_model;
     Theme m_theme;
-    bool m_showsFocus = false;
+    bool m_showsFocusOutline = false;
 };
 
 } // namespace flotilla

@@ -36,7 +36,8 @@ Term termOfStep(const StoryStep &step, const Timeline &timeline)
 
 /// Returns the first and the last moment of a step. A result begins with the replies that led to it,
 /// and rounds that change nothing last until the next step.
-std::pair<std::uint64_t, std::uint64_t> momentsOfStep(const Timeline &timeline, std::size_t number)
+std::pair<std::uint64_t, std::uint64_t> momentRangeOfStep(const Timeline &timeline,
+                                                          std::size_t number)
 {
     const RunStory &story = timeline.story();
     const StoryStep step = story.step(number);
@@ -63,85 +64,88 @@ void forEachStepFrom(const RunStory &story, std::size_t first, const Visit &visi
     const auto finish = [&] { // only the story knows the count of rounds
         return visit(step.first().as<fact::Stalled>() ? story.step(step.number) : step);
     };
-    bool goesOn = true;
+    bool continues = true;
     story.forEachFrom(moment, [&](const StoryFact &one) {
         begun += one.part == StoryFact::Part::Opens ? 1 : 0;
         if (begun > step.number + 1) {
-            goesOn = finish();
+            continues = finish();
             step = {{}, step.number + 1};
         }
         if (begun > first && one.isTold())
             step.facts.push_back(one);
-        return goesOn;
+        return continues;
     });
-    if (goesOn)
+    if (continues)
         finish();
 }
 
 } // namespace
 
 StoryModel::StoryModel(const FeedModel *events, QObject *parent)
-    : QAbstractListModel(parent), m_events(events)
+    : QAbstractListModel(parent), m_feedModel(events)
 {
-    m_nextSearch.setSingleShot(true);
-    connect(&m_nextSearch, &QTimer::timeout, this, &StoryModel::search);
+    m_searchTimer.setSingleShot(true);
+    connect(&m_searchTimer, &QTimer::timeout, this, &StoryModel::continueSearch);
 }
 
 int StoryModel::rowCount(const QModelIndex &parent) const
 {
-    std::size_t rows = listed() + static_cast<std::size_t>(m_bookmarks.size());
-    for (const auto &[step, events] : m_unfolded)
+    std::size_t rows = listed() + static_cast<std::size_t>(m_listedBookmarks.size());
+    for (const auto &[step, events] : m_eventRowsByStep)
         rows += events.size();
     return parent.isValid() ? 0 : static_cast<int>(rows);
 }
 
 int StoryModel::rowOf(std::size_t step) const
 {
-    if (step >= m_told || (hasText() && !std::ranges::binary_search(m_matches, step)))
+    if (step >= m_stepCount || (hasText() && !std::ranges::binary_search(m_matchingSteps, step)))
         return -1;
     const auto isAbove = [step](const ShownBookmark &one) { return one.place->steps <= step; };
     return rowsOfStepsBefore(step)
-           + static_cast<int>(std::count_if(m_bookmarks.begin(), m_bookmarks.end(), isAbove));
+           + static_cast<int>(
+               std::count_if(m_listedBookmarks.begin(), m_listedBookmarks.end(), isAbove));
 }
 
 int StoryModel::rowOfBookmark(qsizetype number) const
 {
-    return rowsOfStepsBefore(m_bookmarks[number].place->steps) + static_cast<int>(number);
+    return rowsOfStepsBefore(m_listedBookmarks[number].place->steps) + static_cast<int>(number);
 }
 
 int StoryModel::currentRow() const
 {
-    for (qsizetype i = 0; i < m_bookmarks.size(); ++i)
-        if (m_bookmarks[i].isAt(m_point) && m_bookmarks[i].place->steps == m_seen)
+    for (qsizetype i = 0; i < m_listedBookmarks.size(); ++i)
+        if (m_listedBookmarks[i].isAt(m_shownPoint)
+            && m_listedBookmarks[i].place->steps == m_stepCountThroughCurrent)
             return rowOfBookmark(i);
-    return m_seen > 0 ? rowOf(m_seen - 1) : -1;
+    return m_stepCountThroughCurrent > 0 ? rowOf(m_stepCountThroughCurrent - 1) : -1;
 }
 
-bool StoryModel::isAhead(const StoryRow &row) const
+bool StoryModel::isInFuture(const StoryRow &row) const
 {
-    return row.kind == StoryRow::Kind::Bookmark ? isClearlyBefore(m_point, {row.moment, row.at})
-                                                : isAhead(row.step);
+    return row.kind == StoryRow::Kind::Bookmark
+               ? isClearlyBefore(m_shownPoint, {row.moment, row.at})
+               : isInFuture(row.step);
 }
 
-bool StoryModel::listBookmarks()
+bool StoryModel::updateBookmarkRows()
 {
     ShownBookmarks wanted = m_allBookmarks;
     wanted.removeIf([this](const ShownBookmark &one) {
-        return !one.place || one.place->steps > m_told
-               || !bookmarkWords(one.mark.caption).contains(m_text, Qt::CaseInsensitive);
+        return !one.place || one.place->steps > m_stepCount
+               || !bookmarkWords(one.mark.caption).contains(m_searchText, Qt::CaseInsensitive);
     });
-    if (wanted == m_bookmarks)
+    if (wanted == m_listedBookmarks)
         return false;
-    while (m_bookmarks != wanted.mid(0, m_bookmarks.size())) {
-        const int row = rowOfBookmark(m_bookmarks.size() - 1);
+    while (m_listedBookmarks != wanted.mid(0, m_listedBookmarks.size())) {
+        const int row = rowOfBookmark(m_listedBookmarks.size() - 1);
         beginRemoveRows({}, row, row);
-        m_bookmarks.removeLast();
+        m_listedBookmarks.removeLast();
         endRemoveRows();
     }
-    for (qsizetype i = m_bookmarks.size(); i < wanted.size(); ++i) {
+    for (qsizetype i = m_listedBookmarks.size(); i < wanted.size(); ++i) {
         const int row = rowsOfStepsBefore(wanted[i].place->steps) + static_cast<int>(i);
         beginInsertRows({}, row, row);
-        m_bookmarks.append(wanted[i]);
+        m_listedBookmarks.append(wanted[i]);
         endInsertRows();
     }
     return true;
@@ -149,9 +153,9 @@ bool StoryModel::listBookmarks()
 
 int StoryModel::rowsOfStepsBefore(std::size_t step) const
 {
-    const auto match = std::ranges::lower_bound(m_matches, step);
-    std::size_t row = hasText() ? static_cast<std::size_t>(match - m_matches.begin()) : step;
-    for (const auto &[above, events] : m_unfolded)
+    const auto match = std::ranges::lower_bound(m_matchingSteps, step);
+    std::size_t row = hasText() ? static_cast<std::size_t>(match - m_matchingSteps.begin()) : step;
+    for (const auto &[above, events] : m_eventRowsByStep)
         row += above < step ? events.size() : 0;
     return static_cast<int>(row);
 }
@@ -159,14 +163,14 @@ int StoryModel::rowsOfStepsBefore(std::size_t step) const
 StoryRow StoryModel::at(int row) const
 {
     int place = row;
-    for (qsizetype i = 0; i < m_bookmarks.size() && rowOfBookmark(i) <= row; ++i, --place)
-        if (const auto &[mark, where] = m_bookmarks[i]; rowOfBookmark(i) == row)
+    for (qsizetype i = 0; i < m_listedBookmarks.size() && rowOfBookmark(i) <= row; ++i, --place)
+        if (const auto &[mark, where] = m_listedBookmarks[i]; rowOfBookmark(i) == row)
             return {.kind = StoryRow::Kind::Bookmark,
                     .step = where->steps,
                     .at = where->at,
                     .title = bookmarkWords(mark.caption),
                     .moment = where->moment};
-    for (const auto &[step, events] : m_unfolded) {
+    for (const auto &[step, events] : m_eventRowsByStep) {
         const int below = row - rowOf(step);
         if (below <= 0)
             break;
@@ -175,13 +179,13 @@ StoryRow StoryModel::at(int row) const
         place -= static_cast<int>(events.size());
     }
     const auto number = static_cast<std::size_t>(place);
-    return captionOf(hasText() ? m_matches[number] : number);
+    return captionRowOf(hasText() ? m_matchingSteps[number] : number);
 }
 
 QVariant StoryModel::data(const QModelIndex &index, int role) const
 {
     if (role == RowCopier::kWholeRole && index.isValid() && index.row() < rowCount())
-        return copyOf(at(index.row()));
+        return clipboardTextOf(at(index.row()));
     if (!index.isValid() || index.row() >= rowCount()
         || (role != Qt::DisplayRole && role != Qt::AccessibleTextRole
             && role != Qt::AccessibleDescriptionRole))
@@ -196,104 +200,109 @@ QVariant StoryModel::data(const QModelIndex &index, int role) const
     if (!row.isStep())
         return {};
     QStringList state;
-    if (row.step + 1 == m_seen)
+    if (row.step + 1 == m_stepCountThroughCurrent)
         state << tr("current step");
     if (row.term != Term{})
         state << tr("term %1").arg(row.term.value);
-    state << (rowsBelow(row.step) > 0 ? tr("unfolded") : tr("folded"));
+    state << (unfoldedRowCount(row.step) > 0 ? tr("unfolded") : tr("folded"));
     return state.join(QStringLiteral(", "));
 }
 
-StoryStep StoryModel::shownStep(std::size_t number) const
+StoryStep StoryModel::stepAsShown(std::size_t number) const
 {
     StoryStep step = m_timeline.story().step(number);
-    if (m_stillAt && number + 1 == m_seen)
-        return stepAsKnownAt(m_timeline, std::move(step), *m_stillAt);
+    if (m_pausedAtMoment && number + 1 == m_stepCountThroughCurrent)
+        return stepAsKnownAt(m_timeline, std::move(step), *m_pausedAtMoment);
     return step;
 }
 
 /// The headline may know more of its step than the run has recorded yet.
 News StoryModel::newsOfStep(const StoryStep &step) const
 {
-    const bool isHeadline = m_news.isStep && m_news.steps == step.number + 1 && !m_hidesReasons;
-    News news = isHeadline ? m_news : newsOf(step, m_timeline, m_how);
+    const bool isHeadline =
+        m_headlineNews.isStep && m_headlineNews.steps == step.number + 1 && !m_hidesReasons;
+    News news = isHeadline ? m_headlineNews : newsOf(step, m_timeline, m_captionOptions);
     if (m_hidesReasons)
         news.detail.clear();
     return news;
 }
 
 /// The result is valid until the next call.
-const StoryRow &StoryModel::captionOf(std::size_t step) const
+const StoryRow &StoryModel::captionRowOf(std::size_t step) const
 {
-    if (!m_captions.contains(step)) {
-        const StoryStep facts = shownStep(step);
+    if (!m_captionCache.contains(step)) {
+        const StoryStep facts = stepAsShown(step);
         const News news = newsOfStep(facts);
         if (facts.first().as<fact::Stalled>() && facts.rounds == 0)
-            m_uncounted.insert(step);
+            m_stepsAwaitingRetryCount.insert(step);
         const auto kind = facts.lead().as<fact::Violated>()  ? StoryRow::Kind::Violation
                           : facts.lead().as<fact::Elected>() ? StoryRow::Kind::Election
                                                              : StoryRow::Kind::Step;
         auto row = std::make_unique<StoryRow>(
             StoryRow{kind, step, facts.last().at, termOfStep(facts, m_timeline),
                      QString::fromStdString(news.title), QString::fromStdString(news.detail)});
-        m_captions.insert(step, row.release());
+        m_captionCache.insert(step, row.release());
     }
-    return *m_captions.object(step);
+    return *m_captionCache.object(step);
 }
 
-void StoryModel::show(const Snapshot &snapshot, std::size_t told)
+void StoryModel::show(const Snapshot &snapshot, std::size_t stepsToList)
 {
-    told = std::min(told, snapshot.timeline.isEmpty() ? 0 : snapshot.timeline.story().stepCount());
+    stepsToList = std::min(stepsToList,
+                           snapshot.timeline.isEmpty() ? 0 : snapshot.timeline.story().stepCount());
     const Telling how = snapshot.telling();
-    if (told < m_told)
+    if (stepsToList < m_stepCount)
         clear();
-    if (std::exchange(m_how, how) != how)
-        m_captions.clear();
+    if (std::exchange(m_captionOptions, how) != how)
+        m_captionCache.clear();
     m_timeline = snapshot.timeline;
-    m_news = snapshot.news;
-    m_stillAt = snapshot.isStill() ? std::optional(snapshot.moment()) : std::nullopt;
-    const std::size_t seen = std::exchange(m_seen, std::min(m_news.steps, told));
-    bool hasChanged = seen != m_seen || told > m_told;
-    for (const std::size_t step : std::exchange(m_uncounted, {}))
+    m_headlineNews = snapshot.news;
+    m_pausedAtMoment = snapshot.isStill() ? std::optional(snapshot.moment()) : std::nullopt;
+    const std::size_t seen =
+        std::exchange(m_stepCountThroughCurrent, std::min(m_headlineNews.steps, stepsToList));
+    bool hasChanged = seen != m_stepCountThroughCurrent || stepsToList > m_stepCount;
+    for (const std::size_t step : std::exchange(m_stepsAwaitingRetryCount, {}))
         if (const RetryCount *count = m_timeline.story().retryCountOf(step);
             count && count->isFinal)
-            hasChanged = renew(step) || hasChanged;
+            hasChanged = refreshStep(step) || hasChanged;
         else if (count != nullptr)
-            m_uncounted.insert(step);
+            m_stepsAwaitingRetryCount.insert(step);
     // The last steps can grow.
-    for (const std::size_t count : {m_told - 1, m_told, seen, m_seen})
-        if (count > 0 && count <= m_told)
-            hasChanged = renew(count - 1) || hasChanged;
+    for (const std::size_t count : {m_stepCount - 1, m_stepCount, seen, m_stepCountThroughCurrent})
+        if (count > 0 && count <= m_stepCount)
+            hasChanged = refreshStep(count - 1) || hasChanged;
     if (hasText()) {
-        m_told = told;
-        search();
-    } else if (told > m_told) {
-        beginInsertRows({}, rowCount(), rowCount() + static_cast<int>(told - m_told) - 1);
-        m_told = told;
+        m_stepCount = stepsToList;
+        continueSearch();
+    } else if (stepsToList > m_stepCount) {
+        beginInsertRows({}, rowCount(),
+                        rowCount() + static_cast<int>(stepsToList - m_stepCount) - 1);
+        m_stepCount = stepsToList;
         endInsertRows();
     }
     m_allBookmarks = snapshot.bookmarks;
-    hasChanged = listBookmarks() || hasChanged;
+    hasChanged = updateBookmarkRows() || hasChanged;
     if (snapshot.view) {
-        const BranchPoint before = std::exchange(m_point, {snapshot.moment(), snapshot.view->now});
-        for (const ShownBookmark &one : std::as_const(m_bookmarks))
-            hasChanged = hasChanged || one.isAt(before) != one.isAt(m_point)
-                         || (before < one.place->point()) != (m_point < one.place->point());
+        const BranchPoint before =
+            std::exchange(m_shownPoint, {snapshot.moment(), snapshot.view->now});
+        for (const ShownBookmark &one : std::as_const(m_listedBookmarks))
+            hasChanged = hasChanged || one.isAt(before) != one.isAt(m_shownPoint)
+                         || (before < one.place->point()) != (m_shownPoint < one.place->point());
     }
     if (hasChanged)
         Q_EMIT changed();
 }
 
 /// Returns true if a step has another caption by now.
-bool StoryModel::renew(std::size_t step)
+bool StoryModel::refreshStep(std::size_t step)
 {
-    if (rowsBelow(step) > 0)
-        setEvents(step, eventsOf(step));
-    const std::unique_ptr<StoryRow> before(m_captions.take(step));
+    if (unfoldedRowCount(step) > 0)
+        setEventRows(step, eventRowsOf(step));
+    const std::unique_ptr<StoryRow> before(m_captionCache.take(step));
     const int row = rowOf(step);
-    if (hasText() && row < 0 && step + 1 == m_told) // it may have the text by now
-        m_searched = std::min(m_searched, step);
-    if (!before || *before == captionOf(step) || row < 0)
+    if (hasText() && row < 0 && step + 1 == m_stepCount) // it may have the text by now
+        m_searchedStepCount = std::min(m_searchedStepCount, step);
+    if (!before || *before == captionRowOf(step) || row < 0)
         return false;
     Q_EMIT dataChanged(index(row), index(row));
     return true;
@@ -303,13 +312,13 @@ void StoryModel::clear()
 {
     beginResetModel();
     m_timeline = {};
-    m_told = m_seen = m_searched = 0;
+    m_stepCount = m_stepCountThroughCurrent = m_searchedStepCount = 0;
     m_allBookmarks.clear();
-    m_bookmarks.clear();
-    m_captions.clear();
-    m_uncounted.clear();
-    m_unfolded.clear();
-    m_matches.clear();
+    m_listedBookmarks.clear();
+    m_captionCache.clear();
+    m_stepsAwaitingRetryCount.clear();
+    m_eventRowsByStep.clear();
+    m_matchingSteps.clear();
     endResetModel();
     Q_EMIT changed();
 }
@@ -318,35 +327,35 @@ void StoryModel::setHidesReasons(bool hides)
 {
     if (std::exchange(m_hidesReasons, hides) == hides)
         return;
-    m_captions.clear();
+    m_captionCache.clear();
     if (hasText())
-        searchFor(m_text);
+        restartSearch(m_searchText);
     else if (rowCount() > 0)
         Q_EMIT dataChanged(index(0), index(rowCount() - 1));
     Q_EMIT changed();
 }
 
-int StoryModel::rowsBelow(std::size_t step) const
+int StoryModel::unfoldedRowCount(std::size_t step) const
 {
-    const auto found = m_unfolded.find(step);
-    return found == m_unfolded.end() ? 0 : static_cast<int>(found->second.size());
+    const auto found = m_eventRowsByStep.find(step);
+    return found == m_eventRowsByStep.end() ? 0 : static_cast<int>(found->second.size());
 }
 
 void StoryModel::setUnfolded(std::size_t step, bool isUnfolded)
 {
     if (const int row = rowOf(step); row >= 0) {
-        setEvents(step, isUnfolded ? eventsOf(step) : std::vector<StoryRow>());
+        setEventRows(step, isUnfolded ? eventRowsOf(step) : std::vector<StoryRow>());
         Q_EMIT dataChanged(index(row), index(row));
     }
 }
 
-void StoryModel::setEvents(std::size_t step, std::vector<StoryRow> events)
+void StoryModel::setEventRows(std::size_t step, std::vector<StoryRow> events)
 {
-    std::vector<StoryRow> &rows = m_unfolded[step];
+    std::vector<StoryRow> &rows = m_eventRowsByStep[step];
     const auto same = std::ranges::mismatch(rows, events).in1 - rows.begin();
     const int first = rowOf(step) + 1;
     if (same < std::ssize(rows)) {
-        beginRemoveRows({}, first + static_cast<int>(same), first + rowsBelow(step) - 1);
+        beginRemoveRows({}, first + static_cast<int>(same), first + unfoldedRowCount(step) - 1);
         rows.erase(rows.begin() + same, rows.end());
         endRemoveRows();
     }
@@ -357,19 +366,19 @@ void StoryModel::setEvents(std::size_t step, std::vector<StoryRow> events)
         endInsertRows();
     }
     if (rows.empty())
-        m_unfolded.erase(step);
+        m_eventRowsByStep.erase(step);
 }
 
 /// Returns at least one row. Heartbeats are left out, unless the step has nothing else.
-std::vector<StoryRow> StoryModel::eventsOf(std::size_t step) const
+std::vector<StoryRow> StoryModel::eventRowsOf(std::size_t step) const
 {
     const auto note = [step](const QString &words) {
         return StoryRow{StoryRow::Kind::Note, step, {}, {}, words};
     };
-    const auto [first, last] = momentsOfStep(m_timeline, step);
+    const auto [first, last] = momentRangeOfStep(m_timeline, step);
     const bool isRecorded = first > m_timeline.first() || m_timeline.first() == 0;
     const std::uint64_t from = isRecorded && first > 0 ? m_timeline.moment(first - 1).seq + 1 : 0;
-    auto lines = isRecorded ? m_events->between(from, m_timeline.moment(last).seq)
+    auto lines = isRecorded ? m_feedModel->between(from, m_timeline.moment(last).seq)
                             : std::vector<const FeedLine *>();
     const auto isRoutine = [](const FeedLine *line) { return line->kind == FeedKind::Heartbeat; };
     if (!std::ranges::all_of(lines, isRoutine))
@@ -385,7 +394,7 @@ std::vector<StoryRow> StoryModel::eventsOf(std::size_t step) const
                         line->who, line->seq,
                         QString::fromStdString(line->subject + ' ' + line->wholeText())});
     }
-    if (!isRecorded || !m_events->hasAllFrom(from))
+    if (!isRecorded || !m_feedModel->hasAllFrom(from))
         rows.push_back(note(rows.empty() ? tr("Its events are no longer in memory.")
                                          : tr("Some of its events are no longer in memory.")));
     else if (rows.empty())
@@ -395,66 +404,66 @@ std::vector<StoryRow> StoryModel::eventsOf(std::size_t step) const
 
 void StoryModel::setText(const QString &text)
 {
-    if (text.trimmed() != m_text)
-        searchFor(text.trimmed());
+    if (text.trimmed() != m_searchText)
+        restartSearch(text.trimmed());
 }
 
-void StoryModel::searchFor(const QString &text)
+void StoryModel::restartSearch(const QString &text)
 {
     beginResetModel();
-    m_text = text;
-    m_unfolded.clear();
-    m_matches.clear();
-    m_searched = 0;
-    m_bookmarks.clear();
+    m_searchText = text;
+    m_eventRowsByStep.clear();
+    m_matchingSteps.clear();
+    m_searchedStepCount = 0;
+    m_listedBookmarks.clear();
     endResetModel();
-    search();
-    listBookmarks();
+    continueSearch();
+    updateBookmarkRows();
     Q_EMIT changed();
 }
 
-QString StoryModel::wholeCaptionOf(const StoryStep &step) const
+QString StoryModel::fullCaptionOf(const StoryStep &step) const
 {
     const SentenceRoom room(SentenceRoom::kWhole);
     News news = newsOfStep(step);
     if (!m_hidesReasons && hasEllipsis(news.title + news.detail)) // it may be the headline's
-        news = newsOf(step, m_timeline, m_how);
+        news = newsOf(step, m_timeline, m_captionOptions);
     return QString::fromStdString(news.title + ' ' + news.detail).trimmed();
 }
 
 /// Returns nothing for a row that is copied as it is shown.
-QVariant StoryModel::copyOf(const StoryRow &row) const
+QVariant StoryModel::clipboardTextOf(const StoryRow &row) const
 {
-    const QString text = row.isStep() ? wholeCaptionOf(shownStep(row.step)) : row.whole;
+    const QString text = row.isStep() ? fullCaptionOf(stepAsShown(row.step)) : row.fullTitle;
     return text.isEmpty() ? QVariant()
                           : QStringLiteral("%1  %2").arg(clockWords(row.at), text).trimmed();
 }
 
-bool StoryModel::matches(const StoryStep &step) const
+bool StoryModel::matchesSearch(const StoryStep &step) const
 {
-    return wholeCaptionOf(step).contains(m_text, Qt::CaseInsensitive);
+    return fullCaptionOf(step).contains(m_searchText, Qt::CaseInsensitive);
 }
 
-void StoryModel::search()
+void StoryModel::continueSearch()
 {
     if (!isSearching())
         return;
     QElapsedTimer slice;
     slice.start();
     std::vector<std::size_t> found;
-    forEachStepFrom(m_timeline.story(), m_searched, [&](const StoryStep &step) {
-        if (matches(step))
+    forEachStepFrom(m_timeline.story(), m_searchedStepCount, [&](const StoryStep &step) {
+        if (matchesSearch(step))
             found.push_back(step.number);
-        m_searched = step.number + 1;
-        return m_searched < m_told && !slice.hasExpired(kSearchSliceMillis);
+        m_searchedStepCount = step.number + 1;
+        return m_searchedStepCount < m_stepCount && !slice.hasExpired(kSearchSliceMillis);
     });
     if (!found.empty()) {
         beginInsertRows({}, rowCount(), rowCount() + static_cast<int>(found.size()) - 1);
-        m_matches.insert(m_matches.end(), found.begin(), found.end());
+        m_matchingSteps.insert(m_matchingSteps.end(), found.begin(), found.end());
         endInsertRows();
     }
     if (isSearching())
-        m_nextSearch.start();
+        m_searchTimer.start();
     Q_EMIT changed();
 }
 

@@ -37,17 +37,17 @@ StoryView::StoryView(StoryModel *model, QWidget *parent)
     QTableView::setModel(model);
     setItemDelegate(m_delegate);
     new RowCopier(this);
-    connect(model, &StoryModel::changed, this, &StoryView::follow);
-    connect(model, &QAbstractItemModel::modelReset, this, [this] { m_follows = true; });
-    connect(verticalScrollBar(), &QScrollBar::valueChanged, this, &StoryView::noteScrolling);
+    connect(model, &StoryModel::changed, this, &StoryView::followCurrentStep);
+    connect(model, &QAbstractItemModel::modelReset, this, [this] { m_followsCurrentStep = true; });
+    connect(verticalScrollBar(), &QScrollBar::valueChanged, this, &StoryView::handleScrolled);
     connect(this, &QTableView::clicked, this, [this](const QModelIndex &index) {
         if (selectionModel()->selectedRows().size() > 1)
             return; // they are selected to be copied
         const StoryRow row = m_model->at(index.row());
-        if (m_isArrowPressed && row.isStep())
-            unfold(index, m_model->rowsBelow(row.step) == 0);
+        if (m_isUnfoldArrowPressed && row.isStep())
+            setRowUnfolded(index, m_model->unfoldedRowCount(row.step) == 0);
         else
-            choose(index);
+            activateRow(index);
     });
 }
 
@@ -55,13 +55,13 @@ void StoryView::setTheme(const Theme &theme)
 {
     m_delegate->setTheme(theme);
     {
-        const QScopedValueRollback itself(m_scrollsItself, true);
+        const QScopedValueRollback itself(m_isAutoScrolling, true);
         verticalHeader()->setDefaultSectionSize(qRound(theme.readingSize() * 3.7));
     }
-    follow();
+    followCurrentStep();
 }
 
-int StoryView::measure(int row)
+int StoryView::updateRowHeight(int row)
 {
     const int height = m_delegate->heightOf(row, viewport()->width());
     setRowHeight(row, height);
@@ -72,48 +72,48 @@ void StoryView::paintEvent(QPaintEvent *event)
 {
     if (int row = rowAt(0); row >= 0)
         for (int y = rowViewportPosition(row); y < height() && row < m_model->rowCount(); ++row)
-            y += measure(row);
+            y += updateRowHeight(row);
     QTableView::paintEvent(event);
 }
 
 void StoryView::resizeEvent(QResizeEvent *event)
 {
     {
-        const QScopedValueRollback itself(m_scrollsItself, true);
+        const QScopedValueRollback itself(m_isAutoScrolling, true);
         QTableView::resizeEvent(event);
     }
-    follow();
+    followCurrentStep();
 }
 
 /// What Find lists stays where it is.
-void StoryView::follow()
+void StoryView::followCurrentStep()
 {
     viewport()->update();
-    if (m_follows && !m_model->hasText() && m_model->rowCount() > 0)
-        reveal(std::max(m_model->currentRow(), 0));
+    if (m_followsCurrentStep && !m_model->hasText() && m_model->rowCount() > 0)
+        scrollToRow(std::max(m_model->currentRow(), 0));
 }
 
 /// The rows above it are measured first, so that they do not push it out of sight later.
-void StoryView::reveal(int row)
+void StoryView::scrollToRow(int row)
 {
-    const QScopedValueRollback itself(m_scrollsItself, true);
+    const QScopedValueRollback itself(m_isAutoScrolling, true);
     // A scroll bar that appears meanwhile changes the heights.
     for (int width = -1, tries = 2; tries > 0 && width != viewport()->width(); --tries) {
         width = viewport()->width();
         for (int above = row, room = viewport()->height(); above >= 0 && room > 0; --above)
-            room -= measure(above);
+            room -= updateRowHeight(above);
         updateGeometries();
         scrollTo(m_model->index(row));
     }
 }
 
-void StoryView::noteScrolling()
+void StoryView::handleScrolled()
 {
-    if (m_scrollsItself || m_model->rowCount() == 0)
+    if (m_isAutoScrolling || m_model->rowCount() == 0)
         return;
     const int row = std::max(m_model->currentRow(), 0);
     const int top = rowViewportPosition(row);
-    m_follows = top + rowHeight(row) > 0 && top < viewport()->height();
+    m_followsCurrentStep = top + rowHeight(row) > 0 && top < viewport()->height();
 }
 
 /// The keys begin at the current step.
@@ -121,23 +121,23 @@ void StoryView::focusInEvent(QFocusEvent *event)
 {
     const bool isByKey =
         event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason;
-    if (m_follows && m_model->currentRow() >= 0 && event->reason() != Qt::MouseFocusReason
-        && (isByKey || !currentIndex().isValid()))
+    if (m_followsCurrentStep && m_model->currentRow() >= 0
+        && event->reason() != Qt::MouseFocusReason && (isByKey || !currentIndex().isValid()))
         setCurrentIndex(m_model->index(m_model->currentRow()));
     if (isByKey)
-        m_delegate->setShowsFocus(true);
+        m_delegate->setShowsFocusOutline(true);
     QTableView::focusInEvent(event);
 }
 
 void StoryView::keyPressEvent(QKeyEvent *event)
 {
-    m_delegate->setShowsFocus(true);
+    m_delegate->setShowsFocusOutline(true);
     const QModelIndex index = currentIndex();
     const int key = index.isValid() ? event->key() : 0;
     if (key == Qt::Key_Return || key == Qt::Key_Enter)
-        choose(index);
+        activateRow(index);
     else if (key == Qt::Key_Right || key == Qt::Key_Left)
-        unfold(index, key == Qt::Key_Right);
+        setRowUnfolded(index, key == Qt::Key_Right);
     else if (key == Qt::Key_Home || key == Qt::Key_End) // a table would stay in its row
         setCurrentIndex(m_model->index(key == Qt::Key_Home ? 0 : m_model->rowCount() - 1));
     else
@@ -146,21 +146,22 @@ void StoryView::keyPressEvent(QKeyEvent *event)
 
 void StoryView::mousePressEvent(QMouseEvent *event)
 {
-    m_isArrowPressed = event->position().x() >= viewport()->width() - m_delegate->arrowWidth();
-    m_delegate->setShowsFocus(false);
+    m_isUnfoldArrowPressed =
+        event->position().x() >= viewport()->width() - m_delegate->unfoldClickAreaWidth();
+    m_delegate->setShowsFocusOutline(false);
     QTableView::mousePressEvent(event);
 }
 
-void StoryView::choose(const QModelIndex &index)
+void StoryView::activateRow(const QModelIndex &index)
 {
     const StoryRow row = m_model->at(index.row());
     if (row.kind == StoryRow::Kind::Note)
         return;
-    m_follows = true;
+    m_followsCurrentStep = true;
     Q_EMIT chosen(row);
 }
 
-void StoryView::unfold(const QModelIndex &index, bool isUnfolded)
+void StoryView::setRowUnfolded(const QModelIndex &index, bool isUnfolded)
 {
     if (m_model->at(index.row()).kind == StoryRow::Kind::Bookmark)
         return;
@@ -168,10 +169,10 @@ void StoryView::unfold(const QModelIndex &index, bool isUnfolded)
     const int row = m_model->rowOf(step);
     setCurrentIndex(m_model->index(row));
     m_model->setUnfolded(step, isUnfolded);
-    m_follows = false; // a scroll bar may appear
-    reveal(row + m_model->rowsBelow(step));
-    reveal(row);
-    noteScrolling();
+    m_followsCurrentStep = false; // a scroll bar may appear
+    scrollToRow(row + m_model->unfoldedRowCount(step));
+    scrollToRow(row);
+    handleScrolled();
 }
 
 } // namespace flotilla

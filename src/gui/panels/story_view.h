@@ -34,18 +34,18 @@ protected:
     void mousePressEvent(QMouseEvent *event) override;
 
 private:
-    void follow();
-    void reveal(int row);
-    int measure(int row);
-    void noteScrolling();
-    void choose(const QModelIndex &index);
-    void unfold(const QModelIndex &index, bool isUnfolded);
+    void followCurrentStep();
+    void scrollToRow(int row);
+    int updateRowHeight(int row);
+    void handleScrolled();
+    void activateRow(const QModelIndex &index);
+    void setRowUnfolded(const QModelIndex &index, bool isUnfolded);
 
     StoryModel *m_model;
     StoryDelegate *m_delegate;
-    bool m_follows = true;
-    bool m_scrollsItself = false;
-    bool m_isArrowPressed = false;
+    bool m_followsCurrentStep = true;
+    bool m_isAutoScrolling = false;
+    bool m_isUnfoldArrowPressed = false;
 };
 
 } // namespace flotilla

@@ -16,14 +16,14 @@ namespace flotilla {
 namespace {
 
 constexpr int kMostOutputLines = 2000;
-constexpr qsizetype kMostPrinted = 20'000; ///< characters at once
+constexpr qsizetype kMostPrintedCharacters = 20'000; ///< characters at once
 
 } // namespace
 
 TerminalPanel::TerminalPanel(SessionLink *link, Selection *selection, Commands *commands,
                              QWidget *parent)
     : Panel(link, selection, commands, parent), m_output(new QPlainTextEdit(this)),
-      m_input(new QLineEdit(this)), m_back(new QToolButton(this))
+      m_input(new QLineEdit(this)), m_restartFromMarkButton(new QToolButton(this))
 {
     m_output->setObjectName(QStringLiteral("terminalOutput"));
     m_output->setAccessibleName(tr("Replies of etcd"));
@@ -38,30 +38,31 @@ TerminalPanel::TerminalPanel(SessionLink *link, Selection *selection, Commands *
     m_input->setPlaceholderText(tr("put, get, del, watch or lease"));
     auto *keep = new QToolButton(this);
     keep->setDefaultAction((*commands)[CommandId::KeepMark]);
-    m_back->setText(tr("Go back to"));
-    m_back->setToolTip(tr("Restart all members with their data of a mark, in a new branch"));
-    m_back->setPopupMode(QToolButton::InstantPopup);
-    m_back->setMenu(new QMenu(m_back));
+    m_restartFromMarkButton->setText(tr("Go back to"));
+    m_restartFromMarkButton->setToolTip(
+        tr("Restart all members with their data of a mark, in a new branch"));
+    m_restartFromMarkButton->setPopupMode(QToolButton::InstantPopup);
+    m_restartFromMarkButton->setMenu(new QMenu(m_restartFromMarkButton));
     auto *copy = new QToolButton(this);
     copy->setObjectName(QStringLiteral("copyClientCommand"));
     copy->setText(tr("Copy the etcdctl command"));
     copy->setToolTip(tr("Copy a command line with the addresses of the members"));
-    for (QToolButton *button : {keep, m_back, copy}) {
+    for (QToolButton *button : {keep, m_restartFromMarkButton, copy}) {
         button->setAccessibleName(button->text());
         button->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     }
-    setTabOrder(keep, m_back);
+    setTabOrder(keep, m_restartFromMarkButton);
     auto *grid = new QGridLayout(this);
     grid->addWidget(m_output, 0, 0, 1, 2);
     grid->addWidget(m_input, 1, 0, 1, 2);
     grid->addWidget(keep, 2, 0);
-    grid->addWidget(m_back, 2, 1);
+    grid->addWidget(m_restartFromMarkButton, 2, 1);
     grid->addWidget(copy, 3, 0, 1, 2);
     connect(link, &SessionLink::printed, this, &TerminalPanel::print);
-    connect(m_input, &QLineEdit::returnPressed, this, &TerminalPanel::send);
+    connect(m_input, &QLineEdit::returnPressed, this, &TerminalPanel::sendCommand);
     connect(copy, &QToolButton::clicked, this,
             [this] { QGuiApplication::clipboard()->setText(m_clientCommand); });
-    showMarks();
+    updateMarksMenu();
 }
 
 /// Text that is typed in the output goes to the input, as in any terminal.
@@ -84,29 +85,30 @@ bool TerminalPanel::eventFilter(QObject *watched, QEvent *event)
 
 void TerminalPanel::showSnapshot(const Snapshot &snapshot)
 {
-    if (std::exchange(m_folder, snapshot.dataFolder) != snapshot.dataFolder) { // another cluster
+    if (std::exchange(m_dataFolder, snapshot.dataFolder)
+        != snapshot.dataFolder) { // another cluster
         m_output->clear();
-        m_setting = m_clientCommand = QString();
+        m_backendDescription = m_clientCommand = QString();
     }
     if (snapshot.can.terminal
-        && std::exchange(m_setting, snapshot.engineWords) != snapshot.engineWords)
-        print(m_setting + u'\n');
+        && std::exchange(m_backendDescription, snapshot.engineWords) != snapshot.engineWords)
+        print(m_backendDescription + u'\n');
     if (std::exchange(m_clientCommand, snapshot.clientCommand) != snapshot.clientCommand)
         print(tr("Other clients connect with:") + u'\n' + m_clientCommand + u'\n');
-    if (std::exchange(m_marks, snapshot.marks) != snapshot.marks)
-        showMarks();
+    if (std::exchange(m_markTimes, snapshot.marks) != snapshot.marks)
+        updateMarksMenu();
 }
 
-void TerminalPanel::showMarks()
+void TerminalPanel::updateMarksMenu()
 {
-    m_back->menu()->clear();
-    m_back->setEnabled(!m_marks.empty());
+    m_restartFromMarkButton->menu()->clear();
+    m_restartFromMarkButton->setEnabled(!m_markTimes.empty());
     QString words;
     int place = 0;
-    for (const Instant at : m_marks) {
+    for (const Instant at : m_markTimes) {
         words = tr("Mark %1 at %2").arg(place + 1).arg(clockText(at));
-        m_back->menu()->addAction(words, this,
-                                  [this, place] { Q_EMIT session().goBackToMarkRequested(place); });
+        m_restartFromMarkButton->menu()->addAction(
+            words, this, [this, place] { Q_EMIT session().goBackToMarkRequested(place); });
         ++place;
     }
     if (!words.isEmpty())
@@ -115,10 +117,11 @@ void TerminalPanel::showMarks()
 
 void TerminalPanel::print(const QString &text)
 {
-    m_output->appendPlainText(text.size() > kMostPrinted ? text.left(kMostPrinted) + u'…' : text);
+    m_output->appendPlainText(
+        text.size() > kMostPrintedCharacters ? text.left(kMostPrintedCharacters) + u'…' : text);
 }
 
-void TerminalPanel::send()
+void TerminalPanel::sendCommand()
 {
     const QString line = m_input->text();
     m_input->clear();

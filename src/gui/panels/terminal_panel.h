@@ -25,16 +25,16 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void send();
-    void showMarks();
+    void sendCommand();
+    void updateMarksMenu();
 
     QPlainTextEdit *m_output;
     QLineEdit *m_input;
-    QToolButton *m_back;
-    QString m_folder;
-    QString m_setting;
+    QToolButton *m_restartFromMarkButton;
+    QString m_dataFolder;
+    QString m_backendDescription;
     QString m_clientCommand;
-    std::vector<Instant> m_marks;
+    std::vector<Instant> m_markTimes;
 };
 
 } // namespace flotilla

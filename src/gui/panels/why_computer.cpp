@@ -24,7 +24,7 @@ QString savedRowsWords(Index first, Index last, const QString &file)
                                .arg(file);
 }
 
-QStringList observedWords(const Observation &seen, const Snapshot &snapshot)
+QStringList observationLines(const Observation &seen, const Snapshot &snapshot)
 {
     const Names &names = snapshot.timeline.names();
     const QString name = QString::fromStdString(names.of(seen.who));
@@ -62,7 +62,7 @@ QList<WhyLine> linesOnThisComputer(const Snapshot &snapshot, std::uint64_t momen
     QStringList facts;
     for (const Observation &seen : snapshot.observations.between(before.seq, now.seq)) {
         if (who == NodeId{} || seen.who == who)
-            facts += observedWords(seen, snapshot);
+            facts += observationLines(seen, snapshot);
         if (!now.marks.contains(Mark::Act))
             break; // later ones are of events without a line in the trace
     }

@@ -11,7 +11,7 @@ namespace flotilla {
 
 namespace {
 
-constexpr qsizetype kMostRecordedSteps = 12;
+constexpr qsizetype kMostRecordedEventsListed = 12;
 
 /// Answers with the last steps of the server concerned, up to the moment that is asked about.
 class RecordedAnswer {
@@ -26,7 +26,7 @@ public:
     }
 
     void answer(std::monostate /*nothing*/) {}
-    void answer(NodeId who) { addSteps(who, m_past.moment(m_moment).seq); }
+    void answer(NodeId who) { addRecentEventsOf(who, m_past.moment(m_moment).seq); }
     void answer(const MessageHit &hit)
     {
         const MessageView *flying = m_past.view(m_moment).message(hit.id);
@@ -37,8 +37,8 @@ public:
                              .arg(name(message.from), name(message.to),
                                   QString::fromStdString(m_diagnosis->messages[hit.id]));
         m_answer.lit.messages = {hit.id};
-        addSteps(message.from,
-                 m_past.moment(m_past.sentIn(m_moment, hit.id).value_or(m_moment)).seq);
+        addRecentEventsOf(message.from,
+                          m_past.moment(m_past.sentIn(m_moment, hit.id).value_or(m_moment)).seq);
     }
     /// Goes back to where the entry was committed; or stored, if it is not committed.
     void answer(const EntryHit &entry)
@@ -57,13 +57,13 @@ public:
         m_answer.title = (isCommitted ? tr("How did %2 come to commit entry %1?")
                                       : tr("How did %2 get entry %1?"))
                              .arg(QString::number(entry.index.value), name(entry.server));
-        addSteps(entry.server, m_past.moment(since).seq);
+        addRecentEventsOf(entry.server, m_past.moment(since).seq);
     }
     void answer(const EventHit &event)
     {
         const auto &news = m_diagnosis->news;
         const auto line = std::ranges::find(news, event.seq, &FeedLine::seq);
-        addSteps(line == news.end() ? event.server : line->who, event.seq);
+        addRecentEventsOf(line == news.end() ? event.server : line->who, event.seq);
     }
     [[nodiscard]] WhyAnswer finish() { return std::move(m_answer); }
 
@@ -73,7 +73,7 @@ private:
         return QString::fromStdString(m_past.names().of(id));
     }
 
-    void addSteps(NodeId who, std::uint64_t seq)
+    void addRecentEventsOf(NodeId who, std::uint64_t seq)
     {
         if (!who.isServer())
             return;
@@ -82,7 +82,7 @@ private:
         QList<WhyLine> &lines = m_answer.lines;
         const auto &news = m_diagnosis->news;
         for (auto end = std::ranges::upper_bound(news, seq, {}, &FeedLine::seq);
-             end != news.begin() && lines.size() < kMostRecordedSteps;)
+             end != news.begin() && lines.size() < kMostRecordedEventsListed;)
             if (const FeedLine &line = *--end; line.who == who)
                 lines.append({WhyLine::Kind::Step,
                               QString::fromStdString(line.subject + ' '
