@@ -269,9 +269,9 @@ void MainWindow::makePractice()
     dress(m_practice);
     connect(m_ui->pages, &QStackedWidget::currentChanged, m_commands,
             [commands = m_commands](int page) { commands->setRunHidden(page > 0); });
-    connect(m_practice, &PracticeCommands::entered, this, &MainWindow::pauseServers);
+    connect(m_practice, &PracticeCommands::practiceEntered, this, &MainWindow::pauseServers);
     m_commands->when(CommandId::EditLogs, this,
-                     [this] { m_practice->editLogs(shown().view.get()); });
+                     [this] { m_practice->openEditorWithShownLogs(shown().view.get()); });
     const auto showProblem = [this](MessageBar::Tone tone) {
         if (tone == MessageBar::Tone::Problem) // notices are beside the run
             m_practice->leave();
@@ -281,9 +281,10 @@ void MainWindow::makePractice()
     connect(m_files, &FileCommands::assignmentRead, m_practice,
             [this](const practice::Assignment &read) { m_practice->openAssignment(read); });
     auto *progress = new ProgressCommands(m_commands, this);
-    connect(progress, &ProgressCommands::told, m_files, &FileCommands::told);
+    connect(progress, &ProgressCommands::noticeRequested, m_files, &FileCommands::told);
     auto *home = m_side->lessons()->home();
-    connect(progress, &ProgressCommands::imported, home, [home] { home->turnTo(home->section()); });
+    connect(progress, &ProgressCommands::progressImported, home,
+            [home] { home->turnTo(home->section()); });
 }
 
 } // namespace flotilla

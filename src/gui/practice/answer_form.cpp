@@ -16,7 +16,7 @@ namespace flotilla {
 
 namespace {
 
-using PartWay = practice::Part::Way;
+using PartInputKind = practice::Part::Way;
 
 QLabel *addPartLabel(QWidget *form, const char *name)
 {
@@ -43,23 +43,24 @@ AnswerForm::AnswerForm(practice::Question question, QWidget *parent)
 {
     columnIn(this, {}, 6);
     for (std::size_t part = 0; part < m_question.parts.size(); ++part)
-        addPart(part);
-    showAnswer();
+        addWidgetsForPart(part);
+    updateWidgets();
 }
 
-void AnswerForm::addPart(std::size_t part)
+void AnswerForm::addWidgetsForPart(std::size_t part)
 {
     const practice::Part &asked = m_question.parts[part];
     addPartLabel(this, "partPrompt")->setText(asked.prompt);
-    m_chosen.push_back(asked.way == PartWay::Option ? nullptr : addPartLabel(this, "partChosen"));
-    m_nones.push_back(asked.takesMany() ? new AnswerButton(tr("None"), true, this) : nullptr);
-    if (QAbstractButton *none = m_nones.back()) {
+    m_pickSummaryLabels.push_back(
+        asked.way == PartInputKind::Option ? nullptr : addPartLabel(this, "partChosen"));
+    m_noneButtons.push_back(asked.takesMany() ? new AnswerButton(tr("None"), true, this) : nullptr);
+    if (QAbstractButton *none = m_noneButtons.back()) {
         none->setObjectName(QStringLiteral("noneButton"));
         none->setAccessibleDescription(asked.prompt);
         connect(none, &QAbstractButton::clicked, this, [this, part] { chooseNone(part); });
         layout()->addWidget(none);
     }
-    if (asked.way != PartWay::Option)
+    if (asked.way != PartInputKind::Option)
         return;
     auto *grid = new QGridLayout;
     grid->setSpacing(5);
@@ -69,11 +70,11 @@ void AnswerForm::addPart(std::size_t part)
     for (const practice::Part::Option &option : asked.options) {
         auto *button = new AnswerButton(option.label, perRow > 1, this);
         button->setAccessibleDescription(asked.prompt);
-        const Choice choice{part, static_cast<unsigned>(place)};
+        const PickInPart choice{part, static_cast<unsigned>(place)};
         connect(button, &QAbstractButton::clicked, this, [this, choice] { choose(choice); });
         grid->addWidget(button, place / perRow, place % perRow);
         grid->setColumnStretch(place % perRow, 1);
-        m_buttons.push_back({choice, button});
+        m_optionButtons.push_back({choice, button});
         ++place;
     }
 }
@@ -81,36 +82,38 @@ void AnswerForm::addPart(std::size_t part)
 QList<QWidget *> AnswerForm::buttons() const
 {
     QList<QWidget *> all;
-    for (const Button &button : m_buttons)
+    for (const OptionButton &button : m_optionButtons)
         all << button.widget;
-    for (QAbstractButton *none : m_nones)
+    for (QAbstractButton *none : m_noneButtons)
         if (none != nullptr)
             all << none;
     return all;
 }
 
 /// A server can also be chosen by its row, which is the larger target.
-std::optional<AnswerForm::Choice> AnswerForm::choiceOf(const Hit &what) const
+std::optional<AnswerForm::PickInPart> AnswerForm::choiceAt(const Hit &what) const
 {
     const auto *entry = std::get_if<EntryHit>(&what);
     const NodeId *server = entry != nullptr ? &entry->server : std::get_if<NodeId>(&what);
-    std::optional<Choice> found;
-    for (std::size_t i = 0; i < m_question.parts.size() && server != nullptr && !m_isFixed; ++i) {
+    std::optional<PickInPart> found;
+    for (std::size_t i = 0; i < m_question.parts.size() && server != nullptr && !m_isReadOnly;
+         ++i) {
         const practice::Part &part = m_question.parts[i];
         const bool isServer = part.takesServers();
-        if (part.way == PartWay::Option || (!isServer && (entry == nullptr || *server != part.row)))
+        if (part.way == PartInputKind::Option
+            || (!isServer && (entry == nullptr || *server != part.row)))
             continue;
         const unsigned pick = isServer ? server->value : entry->index.value;
         const std::vector<unsigned> possible = practice::possiblePicks(m_question, i);
         if (std::count(possible.begin(), possible.end(), pick) > 0 && (!found || !isServer))
-            found = Choice{i, pick};
+            found = PickInPart{i, pick};
     }
     return found;
 }
 
-QString AnswerForm::pressWords(const Hit &what) const
+QString AnswerForm::clickEffectWords(const Hit &what) const
 {
-    const auto choice = choiceOf(what);
+    const auto choice = choiceAt(what);
     if (!choice)
         return {};
     const bool releases = m_question.parts[choice->part].takesMany()
@@ -119,103 +122,104 @@ QString AnswerForm::pressWords(const Hit &what) const
         .arg(practice::pickWords(m_question, choice->part, {choice->pick}));
 }
 
-void AnswerForm::press(const Hit &what)
+void AnswerForm::handleStageClick(const Hit &what)
 {
-    if (const auto choice = choiceOf(what))
+    if (const auto choice = choiceAt(what))
         choose(*choice);
 }
 
-void AnswerForm::pressNumber(int number)
+void AnswerForm::handleDigitKey(int number)
 {
-    const auto named = std::ranges::find_if(m_buttons, [&](const Button &button) {
+    const auto named = std::ranges::find_if(m_optionButtons, [&](const OptionButton &button) {
         return button.widget->accessibleName() == QString::number(number);
     });
     const auto place = static_cast<std::size_t>(number - 1);
-    if (m_buttons.empty() && m_question.parts.front().takesServers())
-        press(Names::serverId(place));
-    else if (m_buttons.empty())
-        press(EntryHit{m_question.parts.front().row, Index{static_cast<std::uint32_t>(number)}});
-    else if (named != m_buttons.end())
+    if (m_optionButtons.empty() && m_question.parts.front().takesServers())
+        handleStageClick(Names::serverId(place));
+    else if (m_optionButtons.empty())
+        handleStageClick(
+            EntryHit{m_question.parts.front().row, Index{static_cast<std::uint32_t>(number)}});
+    else if (named != m_optionButtons.end())
         choose(named->choice);
-    else if (place < m_buttons.size())
-        choose(m_buttons[place].choice);
+    else if (place < m_optionButtons.size())
+        choose(m_optionButtons[place].choice);
 }
 
-void AnswerForm::choose(Choice choice)
+void AnswerForm::choose(PickInPart choice)
 {
     const bool isChanged =
-        !m_isFixed && practice::pick(m_question, m_answer, choice.part, choice.pick);
+        !m_isReadOnly && practice::pick(m_question, m_answer, choice.part, choice.pick);
     if (isChanged)
-        m_emptyParts.erase(choice.part);
-    showAnswer();
+        m_partsAnsweredNone.erase(choice.part);
+    updateWidgets();
     if (!isChanged)
         return;
-    if (const QLabel *chosen = m_chosen[choice.part]) // the focus is on the stage
+    if (const QLabel *chosen = m_pickSummaryLabels[choice.part]) // the focus is on the stage
         announce(this, chosen->text());
-    Q_EMIT changed();
+    Q_EMIT answerChanged();
 }
 
 void AnswerForm::chooseNone(std::size_t part)
 {
-    if (m_isFixed)
-        return showAnswer();
+    if (m_isReadOnly)
+        return updateWidgets();
     m_answer.parts[part].clear();
-    m_emptyParts.insert(part);
-    showAnswer();
-    Q_EMIT changed();
+    m_partsAnsweredNone.insert(part);
+    updateWidgets();
+    Q_EMIT answerChanged();
 }
 
-bool AnswerForm::isAnswered() const
+bool AnswerForm::isEveryPartAnswered() const
 {
     for (std::size_t part = 0; part < m_answer.parts.size(); ++part)
-        if (m_answer.parts[part].empty() && !m_emptyParts.contains(part))
+        if (m_answer.parts[part].empty() && !m_partsAnsweredNone.contains(part))
             return false;
     return true;
 }
 
-void AnswerForm::fix(const practice::Answer &answer)
+void AnswerForm::showFinalAnswer(const practice::Answer &answer)
 {
     m_answer = answer;
-    m_isFixed = true;
-    showAnswer();
+    m_isReadOnly = true;
+    updateWidgets();
 }
 
-void AnswerForm::showAnswer()
+void AnswerForm::updateWidgets()
 {
-    for (const Button &button : m_buttons)
+    for (const OptionButton &button : m_optionButtons)
         button.widget->setChecked(m_answer.parts[button.choice.part].contains(button.choice.pick));
-    for (std::size_t part = 0; part < m_chosen.size(); ++part) {
+    for (std::size_t part = 0; part < m_pickSummaryLabels.size(); ++part) {
         const practice::Picks &picks = m_answer.parts[part];
-        if (m_chosen[part] == nullptr)
+        if (m_pickSummaryLabels[part] == nullptr)
             continue;
-        const bool isNone = picks.empty() && (m_isFixed || m_emptyParts.contains(part));
-        if (m_nones[part] != nullptr) {
-            m_nones[part]->setChecked(isNone);
-            m_nones[part]->setHidden(m_isFixed && !isNone);
+        const bool isNone = picks.empty() && (m_isReadOnly || m_partsAnsweredNone.contains(part));
+        if (m_noneButtons[part] != nullptr) {
+            m_noneButtons[part]->setChecked(isNone);
+            m_noneButtons[part]->setHidden(m_isReadOnly && !isNone);
         }
         if (picks.empty() && !m_question.parts[part].takesMany())
-            m_chosen[part]->setText(tr("Click it in the picture."));
+            m_pickSummaryLabels[part]->setText(tr("Click it in the picture."));
         else if (picks.empty() && !isNone)
-            m_chosen[part]->setText(tr("Click them in the picture, or choose “None”."));
+            m_pickSummaryLabels[part]->setText(tr("Click them in the picture, or choose “None”."));
         else
-            m_chosen[part]->setText(
+            m_pickSummaryLabels[part]->setText(
                 tr("Chosen: %1").arg(practice::pickWords(m_question, part, picks)));
     }
 }
 
-CanvasTask AnswerForm::task() const
+CanvasTask AnswerForm::canvasTask() const
 {
-    CanvasTask task = pictureOf(m_question, m_answer);
+    CanvasTask task = canvasTaskFor(m_question, m_answer);
     task.pressWords = [form = QPointer(this)](const Hit &what) {
-        return form ? form->pressWords(what) : QString();
+        return form ? form->clickEffectWords(what) : QString();
     };
     for (const practice::Part &part : m_question.parts)
-        if (part.way != PartWay::Option && !m_isFixed)
+        if (part.way != PartInputKind::Option && !m_isReadOnly)
             task.prompt = part.prompt;
     return task;
 }
 
-CanvasTask pictureOf(const practice::Question &question, const practice::Answer &answer)
+CanvasTask canvasTaskFor(const practice::Question &question, const practice::Answer &answer)
 {
     CanvasTask task;
     task.hidesCommits = !question.shown.commits;
@@ -227,7 +231,7 @@ CanvasTask pictureOf(const practice::Question &question, const practice::Answer 
                                               : Hit(EntryHit{marked->server, marked->index});
     for (std::size_t i = 0; i < question.parts.size(); ++i) {
         const practice::Part &part = question.parts[i];
-        if (part.way == PartWay::Option)
+        if (part.way == PartInputKind::Option)
             continue;
         for (const unsigned pick : answer.parts[i])
             task.picked.push_back(part.takesServers() ? Hit(Names::serverId(pick))

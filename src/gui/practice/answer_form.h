@@ -23,49 +23,49 @@ public:
     [[nodiscard]] const practice::Question &question() const { return m_question; }
     [[nodiscard]] const practice::Answer &answer() const { return m_answer; }
     /// True if every part has a pick, or the user has said that it has none.
-    [[nodiscard]] bool isAnswered() const;
+    [[nodiscard]] bool isEveryPartAnswered() const;
     /// Shows an answer that cannot be changed any more.
-    void fix(const practice::Answer &answer);
+    void showFinalAnswer(const practice::Answer &answer);
     /// Chooses or releases a server or entry.
-    void press(const Hit &what);
+    void handleStageClick(const Hit &what);
     /// Presses the button with this number, from 1. If the labels are numbers, it is the label.
-    void pressNumber(int number);
+    void handleDigitKey(int number);
     /// Returns what the stage shows and offers for this answer.
-    [[nodiscard]] CanvasTask task() const;
+    [[nodiscard]] CanvasTask canvasTask() const;
     /// Returns the buttons in the order of the Tab key.
     [[nodiscard]] QList<QWidget *> buttons() const;
 
 Q_SIGNALS:
-    void changed();
+    void answerChanged();
 
 private:
-    struct Choice {
+    struct PickInPart {
         std::size_t part = 0;
         unsigned pick = 0;
     };
-    struct Button {
-        Choice choice;
+    struct OptionButton {
+        PickInPart choice;
         QAbstractButton *widget = nullptr;
     };
 
-    void addPart(std::size_t part);
-    [[nodiscard]] std::optional<Choice> choiceOf(const Hit &what) const;
-    [[nodiscard]] QString pressWords(const Hit &what) const;
-    void choose(Choice choice);
+    void addWidgetsForPart(std::size_t part);
+    [[nodiscard]] std::optional<PickInPart> choiceAt(const Hit &what) const;
+    [[nodiscard]] QString clickEffectWords(const Hit &what) const;
+    void choose(PickInPart choice);
     void chooseNone(std::size_t part);
-    void showAnswer();
+    void updateWidgets();
 
     practice::Question m_question;
     practice::Answer m_answer;
-    bool m_isFixed = false;
-    std::vector<Button> m_buttons;
-    std::vector<QLabel *> m_chosen;         ///< by part; nullptr if it has buttons
-    std::vector<QAbstractButton *> m_nones; ///< by part; nullptr if it takes one pick
-    std::set<std::size_t> m_emptyParts;     ///< for which the user has chosen "None"
+    bool m_isReadOnly = false;
+    std::vector<OptionButton> m_optionButtons;
+    std::vector<QLabel *> m_pickSummaryLabels;    ///< by part; nullptr if it has buttons
+    std::vector<QAbstractButton *> m_noneButtons; ///< by part; nullptr if it takes one pick
+    std::set<std::size_t> m_partsAnsweredNone;    ///< for which the user has chosen "None"
 };
 
 /// Returns what the stage shows of a question, with an answer marked on it.
-[[nodiscard]] CanvasTask pictureOf(const practice::Question &question,
-                                   const practice::Answer &answer);
+[[nodiscard]] CanvasTask canvasTaskFor(const practice::Question &question,
+                                       const practice::Answer &answer);
 
 } // namespace flotilla

@@ -20,25 +20,27 @@ constexpr QLatin1StringView kStudentSetting("student");
 } // namespace
 
 AssignmentPane::AssignmentPane(practice::Assignment assignment,
-                               std::shared_ptr<practice::Coursework> work, ClusterCanvas *canvas)
+                               std::shared_ptr<practice::Coursework> coursework,
+                               ClusterCanvas *canvas)
     : Exercise(canvas), m_ui(std::make_unique<Ui::AssignmentPane>()),
-      m_assignment(std::move(assignment)), m_work(std::move(work)),
-      m_chooser(FileChooser::make(this))
+      m_assignment(std::move(assignment)), m_coursework(std::move(coursework)),
+      m_fileChooser(FileChooser::make(this))
 {
     m_ui->setupUi(this);
     m_ui->exerciseTitle->setText(m_assignment.title);
     m_ui->nameEdit->setText(QSettings().value(kStudentSetting).toString());
-    connect(m_ui->nameEdit, &QLineEdit::returnPressed, this, &AssignmentPane::takeName,
+    connect(m_ui->nameEdit, &QLineEdit::returnPressed, this, &AssignmentPane::submitName,
             Qt::QueuedConnection); // or the key would also press what gets the focus
-    connect(m_ui->leadButton, &QPushButton::clicked, this, &AssignmentPane::lead);
-    connect(m_ui->taskList, &QListWidget::itemActivated, this, &AssignmentPane::lead);
+    connect(m_ui->leadButton, &QPushButton::clicked, this, &AssignmentPane::handleMainButton);
+    connect(m_ui->taskList, &QListWidget::itemActivated, this, &AssignmentPane::handleMainButton);
     connect(m_ui->handInButton, &QPushButton::clicked, this, [this] {
-        m_chooser->chooseToSave({tr("Save the hand-in"),
-                                 {tr("Hand-in (*.txt)")},
-                                 0,
-                                 {},
-                                 m_work->handIn().fileName(m_assignment.title)},
-                                [this](const QString &file, int /*filter*/) { save(file); });
+        m_fileChooser->chooseToSave(
+            {tr("Save the hand-in"),
+             {tr("Hand-in (*.txt)")},
+             0,
+             {},
+             m_coursework->handIn().fileName(m_assignment.title)},
+            [this](const QString &file, int /*filter*/) { saveHandIn(file); });
     });
 }
 
@@ -46,8 +48,8 @@ AssignmentPane::~AssignmentPane() = default;
 
 void AssignmentPane::begin()
 {
-    Q_EMIT trailChanged(tr("Assignment"));
-    const bool isNamed = m_work != nullptr;
+    Q_EMIT breadcrumbChanged(tr("Assignment"));
+    const bool isNamed = m_coursework != nullptr;
     m_ui->nameEdit->setVisible(!isNamed);
     m_ui->taskList->setVisible(isNamed);
     m_ui->handInButton->setVisible(isNamed);
@@ -61,27 +63,27 @@ void AssignmentPane::begin()
                                    "it, and your answers are kept under it."));
 }
 
-void AssignmentPane::takeName()
+void AssignmentPane::submitName()
 {
     const QString name = m_ui->nameEdit->text().simplified();
     if (const QString why = practice::whyNotStudent(name); !why.isEmpty())
-        return m_ui->verdictCard->tell({VerdictCard::Tone::Wrong, why});
+        return m_ui->verdictCard->showVerdict({VerdictCard::Tone::Wrong, why});
     QSettings().setValue(kStudentSetting, name);
-    m_work = std::make_shared<practice::Coursework>(m_assignment, name);
+    m_coursework = std::make_shared<practice::Coursework>(m_assignment, name);
     begin();
 }
 
 void AssignmentPane::showEvent(QShowEvent *event)
 {
     Exercise::showEvent(event);
-    if (m_work != nullptr && !event->spontaneous()) // a lesson may have been read meanwhile
+    if (m_coursework != nullptr && !event->spontaneous()) // a lesson may have been read meanwhile
         listTasks();
 }
 
-QString AssignmentPane::rowOf(std::size_t place) const
+QString AssignmentPane::taskRowText(std::size_t index) const
 {
-    const practice::Task &task = m_work->tasks()[place];
-    const practice::TaskMark &mark = m_work->marks()[place];
+    const practice::Task &task = m_coursework->tasks()[index];
+    const practice::TaskMark &mark = m_coursework->marks()[index];
     QStringList words;
     if (mark.isAnswered)
         words << (!mark.isRight     ? tr("wrong")
@@ -94,7 +96,7 @@ QString AssignmentPane::rowOf(std::size_t place) const
                       ? tr("points: %1 of %2").arg(mark.points).arg(task.points)
                       : tr("points: %1").arg(pointsFor(m_assignment, task, mark.hints)));
     const QString dot = QStringLiteral(" · ");
-    const QString title = QStringLiteral("%1  ").arg(place + 1) + task.title();
+    const QString title = QStringLiteral("%1  ").arg(index + 1) + task.title();
     if (words.size() > 1)
         return title + QStringLiteral("\n    ") + words.join(dot);
     return (QStringList{title} + words).join(dot);
@@ -102,18 +104,18 @@ QString AssignmentPane::rowOf(std::size_t place) const
 
 void AssignmentPane::listTasks()
 {
-    m_work->refresh();
-    const std::vector<practice::TaskMark> &marks = m_work->marks();
+    m_coursework->refresh();
+    const std::vector<practice::TaskMark> &marks = m_coursework->marks();
     m_ui->taskList->clear();
-    for (std::size_t place = 0; place < marks.size(); ++place)
-        m_ui->taskList->addItem(rowOf(place));
+    for (std::size_t index = 0; index < marks.size(); ++index)
+        m_ui->taskList->addItem(taskRowText(index));
     const auto isOpen = [](const practice::TaskMark &mark) { return !mark.isAnswered; };
     const auto open = std::count_if(marks.begin(), marks.end(), isOpen);
     const auto first = std::find_if(marks.begin(), marks.end(), isOpen) - marks.begin();
     m_ui->taskList->setCurrentRow(open > 0 ? static_cast<int>(first) : 0);
     QStringList lines{
         tr("%1 · points: %2 of %3")
-            .arg(m_work->handIn().student, QString::number(pointsOf(marks)),
+            .arg(m_coursework->handIn().student, QString::number(pointsOf(marks)),
                  QString::number(m_assignment.points())),
         open > 0 ? tr("Open tasks: %1. Your first answer to each question counts.").arg(open)
                  : tr("All tasks are done. Save the hand-in, and send it to your teacher.")};
@@ -128,23 +130,25 @@ void AssignmentPane::listTasks()
     m_ui->exerciseText->setText(lines.join(u'\n'));
 }
 
-void AssignmentPane::lead()
+void AssignmentPane::handleMainButton()
 {
-    if (m_work == nullptr)
-        return takeName();
-    m_work->refresh();
-    Q_EMIT taskChosen(m_work, static_cast<std::size_t>(m_ui->taskList->currentRow()));
+    if (m_coursework == nullptr)
+        return submitName();
+    m_coursework->refresh();
+    Q_EMIT taskChosen(m_coursework, static_cast<std::size_t>(m_ui->taskList->currentRow()));
 }
 
-void AssignmentPane::save(const QString &file)
+void AssignmentPane::saveHandIn(const QString &file)
 {
     listTasks(); // with the answers of other windows
-    if (const auto saved = m_chooser->save(file, m_work->handIn().write(m_assignment.title));
+    if (const auto saved =
+            m_fileChooser->save(file, m_coursework->handIn().write(m_assignment.title));
         !saved)
-        return m_ui->verdictCard->tell(
+        return m_ui->verdictCard->showVerdict(
             {VerdictCard::Tone::Wrong, QString::fromStdString(saved.error().message)});
-    m_ui->verdictCard->tell({VerdictCard::Tone::Right, tr("The hand-in is saved."),
-                             tr("Send %1 to your teacher.").arg(QFileInfo(file).fileName())});
+    m_ui->verdictCard->showVerdict(
+        {VerdictCard::Tone::Right, tr("The hand-in is saved."),
+         tr("Send %1 to your teacher.").arg(QFileInfo(file).fileName())});
 }
 
 } // namespace flotilla

@@ -19,31 +19,32 @@ class AssignmentPane : public Exercise {
 
 public:
     /// work: null until the student has given a name.
-    AssignmentPane(practice::Assignment assignment, std::shared_ptr<practice::Coursework> work,
-                   ClusterCanvas *canvas);
+    AssignmentPane(practice::Assignment assignment,
+                   std::shared_ptr<practice::Coursework> coursework, ClusterCanvas *canvas);
     ~AssignmentPane() override;
 
     void begin() override;
-    [[nodiscard]] bool usesStage() const override { return false; }
-    [[nodiscard]] QString wayBack() const override { return tr("Back to the assignment"); }
+    [[nodiscard]] bool usesSharedCanvas() const override { return false; }
+    [[nodiscard]] QString backButtonText() const override { return tr("Back to the assignment"); }
 
 Q_SIGNALS:
-    void taskChosen(const std::shared_ptr<flotilla::practice::Coursework> &work, std::size_t task);
+    void taskChosen(const std::shared_ptr<flotilla::practice::Coursework> &coursework,
+                    std::size_t task);
 
 protected:
     void showEvent(QShowEvent *event) override;
 
 private:
-    void takeName();
-    [[nodiscard]] QString rowOf(std::size_t place) const;
+    void submitName();
+    [[nodiscard]] QString taskRowText(std::size_t index) const;
     void listTasks();
-    void lead();
-    void save(const QString &file);
+    void handleMainButton();
+    void saveHandIn(const QString &file);
 
     std::unique_ptr<Ui::AssignmentPane> m_ui;
     practice::Assignment m_assignment;
-    std::shared_ptr<practice::Coursework> m_work;
-    std::unique_ptr<FileChooser> m_chooser;
+    std::shared_ptr<practice::Coursework> m_coursework;
+    std::unique_ptr<FileChooser> m_fileChooser;
 };
 
 } // namespace flotilla

@@ -17,9 +17,9 @@ namespace flotilla {
 
 namespace {
 
-constexpr QLatin1StringView kRoleRow("role");
+constexpr QLatin1StringView kRoleQuizRowId("role");
 constexpr QLatin1StringView kGradeSetting("questionGrade");
-constexpr int kRightForTick = 5;
+constexpr int kRightAnswersForDone = 5;
 
 } // namespace
 
@@ -34,7 +34,7 @@ LearnHome::LearnHome(QWidget *parent) : QWidget(parent), m_ui(std::make_unique<U
     m_ui->gradeBox->setCurrentIndex(
         std::max(0, m_ui->gradeBox->findData(QSettings().value(kGradeSetting).toString())));
     connect(m_ui->gradeBox, &QComboBox::currentIndexChanged, this, [this] {
-        QSettings().setValue(kGradeSetting, practice::gradeId(grade()));
+        QSettings().setValue(kGradeSetting, practice::gradeId(selectedDifficulty()));
         turnTo(m_section);
     });
     connect(m_ui->lessonsTab, &QToolButton::clicked, this, [this] { turnTo(Section::Lessons); });
@@ -44,7 +44,7 @@ LearnHome::LearnHome(QWidget *parent) : QWidget(parent), m_ui(std::make_unique<U
     connect(m_ui->lessonsView, &QListWidget::itemActivated, this,
             [this](const QListWidgetItem *item) {
                 if (item->flags() != Qt::NoItemFlags)
-                    open(item->data(Qt::UserRole).toString());
+                    emitChosenSignal(item->data(Qt::UserRole).toString());
             });
 }
 
@@ -55,7 +55,7 @@ QMenu *LearnHome::menu() const
     return m_ui->homeMenuButton->menu();
 }
 
-practice::Grade LearnHome::grade() const
+practice::Grade LearnHome::selectedDifficulty() const
 {
     return practice::gradeNamed(m_ui->gradeBox->currentData().toString())
         .value_or(practice::Grade::Easy);
@@ -65,7 +65,7 @@ void LearnHome::turnTo(Section section)
 {
     QListWidget *list = m_ui->lessonsView;
     m_section = section;
-    m_heading.clear();
+    m_lastHeading.clear();
     list->clear();
     QToolButton *tab = m_ui->lessonsTab;
     if (section == Section::Lessons) {
@@ -91,12 +91,12 @@ void LearnHome::listLessons()
     for (const ShelfLesson &lesson : shelfLessons()) {
         const int right = progress::predictionsOf(QFileInfo(lesson.file).completeBaseName());
         addHeading(lesson.group);
-        add({lesson.file,
-             lesson.title,
-             right > 0 ? tr("%1 right").arg(right) : QString(),
-             isLessonDone(lesson.file),
-             {},
-             lesson.number});
+        addRow({lesson.file,
+                lesson.title,
+                right > 0 ? tr("%1 right").arg(right) : QString(),
+                isLessonDone(lesson.file),
+                {},
+                lesson.number});
     }
 }
 
@@ -105,21 +105,21 @@ void LearnHome::listQuestions()
     m_ui->shelfHint->setText(tr("New cases every time."));
     const auto counted = [](Row row, const QString &key) {
         const int right = progress::of(key);
-        row.state = right > 0 ? tr("%1 right").arg(right) : QString();
-        row.isDone = right >= kRightForTick;
+        row.progressText = right > 0 ? tr("%1 right").arg(right) : QString();
+        row.isDone = right >= kRightAnswersForDone;
         return row;
     };
     for (const practice::Kind &kind : practice::questionKinds()) {
         addHeading(kind.topic);
-        add(counted({.id = kind.id, .title = kind.title, .about = kind.about},
-                    progress::questionsKey(kind.id, practice::gradeId(grade()))));
+        addRow(counted({.id = kind.id, .title = kind.title, .description = kind.about},
+                       progress::questionsKey(kind.id, practice::gradeId(selectedDifficulty()))));
     }
     addHeading(tr("All together"));
-    add(counted({.id = kRoleRow,
-                 .title = tr("You are S2"),
-                 .about = tr("Decide one server's votes, replies, deletions and commits")},
-                progress::roleKey()));
-    add({.id = {}, .title = tr("One question of each kind")});
+    addRow(counted({.id = kRoleQuizRowId,
+                    .title = tr("You are S2"),
+                    .description = tr("Decide one server's votes, replies, deletions and commits")},
+                   progress::roleKey()));
+    addRow({.id = {}, .title = tr("One question of each kind")});
 }
 
 void LearnHome::listPuzzles()
@@ -130,17 +130,18 @@ void LearnHome::listPuzzles()
     for (const practice::PuzzleLevel &level : practice::puzzleLevels()) {
         const int moves = progress::of(progress::puzzleKey(level.id));
         const bool isHinted = progress::of(progress::hintedPuzzleKey(level.id)) > 0;
-        const QString state = moves == 0           ? (isHinted ? tr("with hints") : QString())
-                              : moves <= level.par ? tr("at par")
-                                                   : tr("%1 over par").arg(moves - level.par);
+        const QString progressText = moves == 0 ? (isHinted ? tr("with hints") : QString())
+                                     : moves <= level.par
+                                         ? tr("at par")
+                                         : tr("%1 over par").arg(moves - level.par);
         addHeading(level.group);
-        add({level.id, level.title, state, moves > 0, level.text, ++number});
+        addRow({level.id, level.title, progressText, moves > 0, level.text, ++number});
     }
 }
 
 void LearnHome::addHeading(const QString &heading)
 {
-    if (std::exchange(m_heading, heading) == heading)
+    if (std::exchange(m_lastHeading, heading) == heading)
         return;
     auto *item = new QListWidgetItem(heading, m_ui->lessonsView);
     item->setFlags(Qt::NoItemFlags);
@@ -149,36 +150,37 @@ void LearnHome::addHeading(const QString &heading)
     item->setFont(bold);
 }
 
-void LearnHome::add(const Row &row)
+void LearnHome::addRow(const Row &row)
 {
     const QString gap(2, QChar(QChar::Nbsp));
     QString text = row.title;
     if (row.number > 0)
         text = QString::number(row.number).rightJustified(2, u'\u2007') + gap + text;
-    if (!row.state.isEmpty())
-        text += QStringLiteral(" · ") + QString(row.state).replace(u' ', QChar::Nbsp);
+    if (!row.progressText.isEmpty())
+        text += QStringLiteral(" · ") + QString(row.progressText).replace(u' ', QChar::Nbsp);
     if (row.isDone)
         text += gap + QStringLiteral("✓");
     auto *item = new QListWidgetItem(text, m_ui->lessonsView);
     item->setData(Qt::UserRole, row.id);
-    item->setToolTip(row.about.isEmpty() ? QString() : plainTip(row.about));
-    const QString said =
-        row.state.isEmpty() ? row.title : row.title + QStringLiteral(", ") + row.state;
+    item->setToolTip(row.description.isEmpty() ? QString() : plainTip(row.description));
+    const QString said = row.progressText.isEmpty()
+                             ? row.title
+                             : row.title + QStringLiteral(", ") + row.progressText;
     item->setData(Qt::AccessibleTextRole, row.isDone ? tr("%1, done").arg(said) : said);
     if (!row.isDone && m_ui->lessonsView->currentItem() == nullptr)
         m_ui->lessonsView->setCurrentItem(item);
 }
 
-void LearnHome::open(const QString &id)
+void LearnHome::emitChosenSignal(const QString &id)
 {
     if (m_section == Section::Lessons)
         Q_EMIT lessonChosen(id);
     else if (m_section == Section::Puzzles)
         Q_EMIT puzzleChosen(id);
-    else if (id == kRoleRow)
-        Q_EMIT roleChosen();
+    else if (id == kRoleQuizRowId)
+        Q_EMIT rolePlayQuizChosen();
     else
-        Q_EMIT questionsChosen(id, grade());
+        Q_EMIT questionRoundChosen(id, selectedDifficulty());
 }
 
 } // namespace flotilla

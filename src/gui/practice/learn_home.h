@@ -33,32 +33,32 @@ public:
 Q_SIGNALS:
     void lessonChosen(const QString &file);
     /// kind: "" for all kinds.
-    void questionsChosen(const QString &kind, flotilla::practice::Grade grade);
-    void roleChosen();
+    void questionRoundChosen(const QString &kind, flotilla::practice::Grade grade);
+    void rolePlayQuizChosen();
     void puzzleChosen(const QString &id);
 
 private:
     struct Row {
         QString id;
         QString title;
-        QString state = {}; ///< "3 right"
+        QString progressText = {}; ///< "3 right"
         bool isDone = false;
-        QString about = {};
+        QString description = {};
         int number = 0; ///< 0: the row has none
     };
 
-    [[nodiscard]] practice::Grade grade() const;
+    [[nodiscard]] practice::Grade selectedDifficulty() const;
     void listLessons();
     void listQuestions();
     void listPuzzles();
     /// Adds a heading, unless it is that of the rows before.
     void addHeading(const QString &heading);
-    void add(const Row &row);
-    void open(const QString &id);
+    void addRow(const Row &row);
+    void emitChosenSignal(const QString &id);
 
     std::unique_ptr<Ui::LearnHome> m_ui;
     Section m_section = Section::Lessons;
-    QString m_heading;
+    QString m_lastHeading;
 };
 
 } // namespace flotilla

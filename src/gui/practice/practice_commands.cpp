@@ -6,7 +6,7 @@
 #include "gui/files/run_opener.h"
 #include "gui/panels/lesson_panel.h"
 #include "gui/practice/assignment_pane.h"
-#include "gui/practice/page_turner.h"
+#include "gui/practice/demo_auto_player.h"
 #include "gui/practice/practice_room.h"
 #include "gui/practice/puzzle_pane.h"
 #include "gui/practice/quiz_pane.h"
@@ -47,9 +47,9 @@ bool worksInPractice(const CommandSpec &spec)
 
 PracticeCommands::PracticeCommands(SessionLink *session, Commands *commands, SidePanel *side,
                                    RunOpener *opener, QStackedWidget *pages, WindowFrame *frame)
-    : QObject(side), m_commands(commands), m_side(side), m_opener(opener), m_pages(pages),
-      m_frame(frame), m_home(side->lessons()->home()),
-      m_turner(new PageTurner(session, opener, this))
+    : QObject(side), m_commands(commands), m_sidePanel(side), m_runOpener(opener),
+      m_runAndPracticeStack(pages), m_windowFrame(frame), m_learnHome(side->lessons()->home()),
+      m_demoPlayer(new DemoAutoPlayer(session, opener, this))
 {
     using enum CommandId;
     for (const CommandSpec &spec : commandTable())
@@ -61,25 +61,25 @@ PracticeCommands::PracticeCommands(SessionLink *session, Commands *commands, Sid
     connect(session, &SessionLink::openRequested, this, &PracticeCommands::leave);
     auto *lesson = side->lessons();
     connect(opener, &RunOpener::ended, lesson, [lesson] { lesson->setWayBack({}); });
-    connect(lesson, &LessonPanel::wayBackRequested, this, &PracticeCommands::enter,
+    connect(lesson, &LessonPanel::wayBackRequested, this, &PracticeCommands::enterPractice,
             Qt::QueuedConnection); // the command that turns the page also calls leave()
-    commands->when(Questions, this, [this] { showHome(LearnHome::Section::Questions); });
-    commands->when(Puzzles, this, [this] { showHome(LearnHome::Section::Puzzles); });
-    commands->fill(m_home->menu(), {OwnLogs, OpenAssignment, ExportProgress, ImportProgress});
-    connect(m_home, &LearnHome::questionsChosen, this,
+    commands->when(Questions, this, [this] { showLearnHome(LearnHome::Section::Questions); });
+    commands->when(Puzzles, this, [this] { showLearnHome(LearnHome::Section::Puzzles); });
+    commands->fill(m_learnHome->menu(), {OwnLogs, OpenAssignment, ExportProgress, ImportProgress});
+    connect(m_learnHome, &LearnHome::questionRoundChosen, this,
             [this](const QString &kind, practice::Grade grade) {
                 openQuiz(practice::makeRound(kind, grade, freshPracticeSeed()));
             });
-    connect(m_home, &LearnHome::roleChosen, this,
+    connect(m_learnHome, &LearnHome::rolePlayQuizChosen, this,
             [this] { openQuiz(practice::makeRoleQuiz(freshPracticeSeed())); });
-    connect(m_home, &LearnHome::puzzleChosen, this,
+    connect(m_learnHome, &LearnHome::puzzleChosen, this,
             [this](const QString &id) { openPuzzle(*practice::builtInPuzzle(id)); });
     connect(opener, &RunOpener::puzzleLoaded, this, &PracticeCommands::openPuzzle);
-    connect(opener, &RunOpener::logsLoaded, this, &PracticeCommands::openLogs);
-    commands->when(OwnLogs, this, [this] { openLogs(); });
-    connect(m_home, &LearnHome::lessonChosen, this, [this] {
-        if (m_wayBack != nullptr)
-            m_wayBack->hide();
+    connect(opener, &RunOpener::logsLoaded, this, &PracticeCommands::openLogEditor);
+    commands->when(OwnLogs, this, [this] { openLogEditor(); });
+    connect(m_learnHome, &LearnHome::lessonChosen, this, [this] {
+        if (m_backToExerciseBar != nullptr)
+            m_backToExerciseBar->hide();
     });
 }
 
@@ -94,24 +94,26 @@ PracticeRoom &PracticeCommands::room()
 {
     if (m_room != nullptr)
         return *m_room;
-    m_room = new PracticeRoom(m_pages);
-    m_pages->addWidget(m_room);
+    m_room = new PracticeRoom(m_runAndPracticeStack);
+    m_runAndPracticeStack->addWidget(m_room);
     m_room->setTheme(m_theme);
-    connect(m_room, &PracticeRoom::homeRequested, this, &PracticeCommands::goUp);
-    connect(m_room, &PracticeRoom::watchRequested, this, &PracticeCommands::watch);
-    m_wayBack = new MessageBar(m_frame);
-    m_wayBack->setObjectName(QStringLiteral("wayBackToPractice"));
-    m_frame->addNotice(m_wayBack);
+    connect(m_room, &PracticeRoom::exerciseListRequested, this,
+            &PracticeCommands::returnToExerciseList);
+    connect(m_room, &PracticeRoom::watchRequested, this, &PracticeCommands::playDemonstration);
+    m_backToExerciseBar = new MessageBar(m_windowFrame);
+    m_backToExerciseBar->setObjectName(QStringLiteral("wayBackToPractice"));
+    m_windowFrame->addNotice(m_backToExerciseBar);
     return *m_room;
 }
 
 void PracticeCommands::openQuiz(std::unique_ptr<practice::Quiz> quiz)
 {
-    m_section = LearnHome::Section::Questions;
+    m_homeSectionOfExercise = LearnHome::Section::Questions;
     auto pane = std::make_unique<QuizPane>(std::move(quiz), room().canvas());
-    pane->offerLogs();
-    connect(pane.get(), &QuizPane::logsRequested, this, [this] { editLogs(nullptr); });
-    start(std::move(pane));
+    pane->enableLogEditorButton();
+    connect(pane.get(), &QuizPane::logEditorRequested, this,
+            [this] { openEditorWithShownLogs(nullptr); });
+    startExercise(std::move(pane));
 }
 
 void PracticeCommands::openPuzzle(const practice::Puzzle &puzzle)
@@ -121,27 +123,28 @@ void PracticeCommands::openPuzzle(const practice::Puzzle &puzzle)
     const QString next = std::distance(level, levels.end()) > 1 ? std::next(level)->id : QString();
     auto pane = std::make_unique<PuzzlePane>(
         puzzle, next.isEmpty() ? tr("All puzzles") : tr("Next puzzle"), room().canvas());
-    pane->setPage(m_opener->page());
-    m_section = LearnHome::Section::Puzzles;
-    start(std::move(pane), [this, next] {
+    pane->setLinkBaseUrl(m_runOpener->page());
+    m_homeSectionOfExercise = LearnHome::Section::Puzzles;
+    startExercise(std::move(pane), [this, next] {
         if (next.isEmpty())
-            showHome(LearnHome::Section::Puzzles);
+            showLearnHome(LearnHome::Section::Puzzles);
         else
             openPuzzle(*practice::builtInPuzzle(next));
     });
 }
 
 void PracticeCommands::openAssignment(const practice::Assignment &assignment,
-                                      std::shared_ptr<practice::Coursework> work)
+                                      std::shared_ptr<practice::Coursework> coursework)
 {
-    auto pane = std::make_unique<AssignmentPane>(assignment, std::move(work), room().canvas());
-    connect(pane.get(), &AssignmentPane::taskChosen, this, &PracticeCommands::openTask);
-    start(std::move(pane));
+    auto pane =
+        std::make_unique<AssignmentPane>(assignment, std::move(coursework), room().canvas());
+    connect(pane.get(), &AssignmentPane::taskChosen, this, &PracticeCommands::openAssignmentTask);
+    startExercise(std::move(pane));
 }
 
-std::unique_ptr<Exercise> PracticeCommands::makeLogsPane(const std::optional<QString> &text)
+std::unique_ptr<Exercise> PracticeCommands::makeLogEditor(const std::optional<QString> &text)
 {
-    auto pane = std::make_unique<SituationPane>(text, m_opener->page(), room().canvas());
+    auto pane = std::make_unique<SituationPane>(text, m_runOpener->page(), room().canvas());
     connect(pane.get(), &SituationPane::playRequested, this,
             [this](const QString &scenario, const QString &title) {
                 auto run = loadGeneratedScenario(scenario, title);
@@ -149,141 +152,146 @@ std::unique_ptr<Exercise> PracticeCommands::makeLogsPane(const std::optional<QSt
                     run->notice = {MessageBar::Tone::Note,
                                    tr("The no-op is turned off in this run: a new leader appends "
                                       "no entry of its own.")};
-                m_opener->open(run);
+                m_runOpener->open(run);
             });
     pane->takeFileCommands(*m_commands);
     m_commands->divert(CommandId::PreviousRun, pane.get(), [this] { leave(); });
     return pane;
 }
 
-void PracticeCommands::openLogs(const std::optional<QString> &text)
+void PracticeCommands::openLogEditor(const std::optional<QString> &text)
 {
-    m_section = LearnHome::Section::Questions;
-    start(makeLogsPane(text));
+    m_homeSectionOfExercise = LearnHome::Section::Questions;
+    startExercise(makeLogEditor(text));
 }
 
-void PracticeCommands::editLogs(const ClusterView *run)
+void PracticeCommands::openEditorWithShownLogs(const ClusterView *run)
 {
-    const bool isInRoom = m_room != nullptr && m_pages->currentWidget() == m_room;
-    if (isInRoom && (m_work || !m_room->exercise()->usesStage()))
+    const bool isInRoom = m_room != nullptr && m_runAndPracticeStack->currentWidget() == m_room;
+    if (isInRoom && (m_coursework || !m_room->exercise()->usesSharedCanvas()))
         return; // an assignment is to be solved without it
     const ClusterView *view = isInRoom ? m_room->canvas()->view().get() : run;
     if (view == nullptr)
         return;
     const QString text = situation::textOf(situation::situationOf(*view));
     if (!isInRoom)
-        return openLogs(text);
-    m_room->startAside(makeLogsPane(text));
-    enter();
+        return openLogEditor(text);
+    m_room->startOnTopOfCurrent(makeLogEditor(text));
+    enterPractice();
 }
 
-void PracticeCommands::openTask(const std::shared_ptr<practice::Coursework> &work, std::size_t task)
+void PracticeCommands::openAssignmentTask(const std::shared_ptr<practice::Coursework> &coursework,
+                                          std::size_t task)
 {
-    const auto &what = work->tasks()[task].what;
+    const auto &what = coursework->tasks()[task].what;
     if (const auto *prediction = std::get_if<practice::PredictionTask>(&what))
-        return openLesson(work, *prediction);
+        return openLesson(coursework, *prediction);
     const auto *puzzle = std::get_if<practice::PuzzleTask>(&what);
     if (puzzle == nullptr)
-        return start(
-            std::make_unique<QuizPane>(practice::makeTaskQuiz(work, task), room().canvas()), {},
-            work);
+        return startExercise(
+            std::make_unique<QuizPane>(practice::makeTaskQuiz(coursework, task), room().canvas()),
+            {}, coursework);
     auto pane = std::make_unique<PuzzlePane>(*puzzle->puzzle, tr("Finish"), room().canvas());
-    pane->setPage(m_opener->page());
-    pane->setHints(work->assignment().hints, work->marks()[task].hints);
-    connect(pane.get(), &PuzzlePane::hinted, this, [work, task] { work->countHint(task); });
+    pane->setLinkBaseUrl(m_runOpener->page());
+    pane->setAssignmentHintPolicy(coursework->assignment().hints, coursework->marks()[task].hints);
+    connect(pane.get(), &PuzzlePane::hintTaken, this,
+            [coursework, task] { coursework->countHint(task); });
     connect(pane.get(), &PuzzlePane::solved, this,
-            [work, task](const std::vector<search::Move> &moves) { work->solve(task, moves); });
-    start(std::move(pane), {}, work);
+            [coursework, task](const std::vector<search::Move> &moves) {
+                coursework->solve(task, moves);
+            });
+    startExercise(std::move(pane), {}, coursework);
 }
 
 /// The lesson begins behind the prediction before, and all of its predictions count.
-void PracticeCommands::openLesson(const std::shared_ptr<practice::Coursework> &work,
+void PracticeCommands::openLesson(const std::shared_ptr<practice::Coursework> &coursework,
                                   const practice::PredictionTask &task)
 {
     const Script &script = task.lesson->script;
     const std::size_t page =
         task.place == 0 ? 1 : task.lesson->predictions[task.place - 1].page + 1;
-    LessonPanel *panel = m_side->lessons();
+    LessonPanel *panel = m_sidePanel->lessons();
     disconnect(panel, &LessonPanel::predictionRevealed, this, nullptr);
     connect(panel, &LessonPanel::predictionRevealed, this,
-            [work](const QString &file, int number, std::optional<std::size_t> option) {
-                work->predict(file, number, option);
+            [coursework](const QString &file, int number, std::optional<std::size_t> option) {
+                coursework->predict(file, number, option);
             });
-    if (m_opener->open(LoadedRun{RunSource::of(script, page), script.setup,
-                                 LoadedRun::Storage::AsGiven, task.lesson->title}))
+    if (m_runOpener->open(LoadedRun{RunSource::of(script, page), script.setup,
+                                    LoadedRun::Storage::AsGiven, task.lesson->title}))
         panel->setWayBack(tr("Go back"));
 }
 
 /// Shows the list that the exercise was chosen from.
-void PracticeCommands::goUp()
+void PracticeCommands::returnToExerciseList()
 {
-    if (const std::shared_ptr<practice::Coursework> work = m_work)
-        openAssignment(work->assignment(), work);
+    if (const std::shared_ptr<practice::Coursework> coursework = m_coursework)
+        openAssignment(coursework->assignment(), coursework);
     else
-        showHome(m_section);
+        showLearnHome(m_homeSectionOfExercise);
 }
 
-/// then: called when the exercise has ended; goUp() by default.
-void PracticeCommands::start(std::unique_ptr<Exercise> exercise, std::function<void()> then,
-                             std::shared_ptr<practice::Coursework> work)
+/// then: called when the exercise has ended; showParentList() by default.
+void PracticeCommands::startExercise(std::unique_ptr<Exercise> exercise,
+                                     std::function<void()> onFinished,
+                                     std::shared_ptr<practice::Coursework> coursework)
 {
-    if (!then)
-        then = [this] { goUp(); };
-    m_work = std::move(work);
-    room().setInAssignment(m_work != nullptr);
-    connect(exercise.get(), &Exercise::finished, this, std::move(then));
-    m_pages->setCurrentWidget(&room());
-    room().start(std::move(exercise));
-    enter();
+    if (!onFinished)
+        onFinished = [this] { returnToExerciseList(); };
+    m_coursework = std::move(coursework);
+    room().setBackLeadsToAssignment(m_coursework != nullptr);
+    connect(exercise.get(), &Exercise::finished, this, std::move(onFinished));
+    m_runAndPracticeStack->setCurrentWidget(&room());
+    room().startExercise(std::move(exercise));
+    enterPractice();
 }
 
-void PracticeCommands::enter()
+void PracticeCommands::enterPractice()
 {
-    m_pages->setCurrentWidget(&room());
-    m_turner->stop();
-    m_wayBack->hide();
+    m_runAndPracticeStack->setCurrentWidget(&room());
+    m_demoPlayer->stop();
+    m_backToExerciseBar->hide();
     m_room->setFocus(Qt::OtherFocusReason);
-    offerWayBack();
-    Q_EMIT entered();
+    updatePreviousRunAction();
+    Q_EMIT practiceEntered();
 }
 
 /// In the editor of logs, the way back leads to the run behind it.
-void PracticeCommands::offerWayBack()
+void PracticeCommands::updatePreviousRunAction()
 {
     const bool isInEditor = m_commands->isDiverted(CommandId::PreviousRun);
     QAction *back = (*m_commands)[CommandId::PreviousRun];
-    back->setEnabled(isInEditor || m_opener->canGoBack());
-    back->setText(isInEditor ? RunOpener::tr("Back to your run") : m_opener->wayBack());
+    back->setEnabled(isInEditor || m_runOpener->canGoBack());
+    back->setText(isInEditor ? RunOpener::tr("Back to your run") : m_runOpener->wayBack());
 }
 
 void PracticeCommands::leave()
 {
-    if (m_room == nullptr || m_pages->currentWidget() != m_room)
+    if (m_room == nullptr || m_runAndPracticeStack->currentWidget() != m_room)
         return;
     m_room->exercise()->endAnimation();
-    m_pages->setCurrentIndex(0);
-    m_pages->currentWidget()->setFocus(Qt::OtherFocusReason);
-    offerWayBack();
-    m_wayBack->tell(MessageBar::Tone::Note, tr("Your exercise is kept."),
-                    m_room->exercise()->wayBack(), [this] { enter(); });
+    m_runAndPracticeStack->setCurrentIndex(0);
+    m_runAndPracticeStack->currentWidget()->setFocus(Qt::OtherFocusReason);
+    updatePreviousRunAction();
+    m_backToExerciseBar->tell(MessageBar::Tone::Note, tr("Your exercise is kept."),
+                              m_room->exercise()->backButtonText(), [this] { enterPractice(); });
 }
 
-void PracticeCommands::showHome(LearnHome::Section section)
+void PracticeCommands::showLearnHome(LearnHome::Section section)
 {
     leave();
-    if (m_wayBack != nullptr)
-        m_wayBack->hide();
-    m_side->choose(CommandId::ShowLessons);
-    m_side->lessons()->choose();
-    m_home->turnTo(section);
+    if (m_backToExerciseBar != nullptr)
+        m_backToExerciseBar->hide();
+    m_sidePanel->choose(CommandId::ShowLessons);
+    m_sidePanel->lessons()->choose();
+    m_learnHome->turnTo(section);
 }
 
-void PracticeCommands::watch(const QString &scenario)
+void PracticeCommands::playDemonstration(const QString &scenario)
 {
-    if (!m_opener->open(loadPracticeDemonstration(scenario)))
+    if (!m_runOpener->open(loadPracticeDemonstration(scenario)))
         return;
-    m_side->lessons()->setWayBack(tr("Go back"));
-    m_turner->start();
+    m_sidePanel->lessons()->setWayBack(tr("Go back"));
+    m_demoPlayer->start();
 }
 
 } // namespace flotilla

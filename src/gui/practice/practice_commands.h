@@ -17,7 +17,7 @@ namespace flotilla {
 class Commands;
 class Exercise;
 class MessageBar;
-class PageTurner;
+class DemoAutoPlayer;
 class PracticeRoom;
 class RunOpener;
 class SessionLink;
@@ -46,44 +46,45 @@ public:
     void openPuzzle(const practice::Puzzle &puzzle);
     /// work: null if the student has still to give a name.
     void openAssignment(const practice::Assignment &assignment,
-                        std::shared_ptr<practice::Coursework> work = {});
+                        std::shared_ptr<practice::Coursework> coursework = {});
     /// Opens the editor of logs with a text; without one, with the text that it had last.
-    void openLogs(const std::optional<QString> &text = {});
+    void openLogEditor(const std::optional<QString> &text = {});
     /// Opens it with the logs of the exercise that is shown, or else with those of the run.
-    void editLogs(const ClusterView *run);
+    void openEditorWithShownLogs(const ClusterView *run);
     /// Shows the run. An exercise is kept, and a notice leads back to it.
     void leave();
-    void offerWayBack();
+    void updatePreviousRunAction();
 
 Q_SIGNALS:
     /// Emitted when an exercise takes the place of the run.
-    void entered();
+    void practiceEntered();
 
 private:
     [[nodiscard]] PracticeRoom &room();
-    [[nodiscard]] std::unique_ptr<Exercise> makeLogsPane(const std::optional<QString> &text);
-    void openTask(const std::shared_ptr<practice::Coursework> &work, std::size_t task);
-    void start(std::unique_ptr<Exercise> exercise, std::function<void()> then = {},
-               std::shared_ptr<practice::Coursework> work = {});
-    void openLesson(const std::shared_ptr<practice::Coursework> &work,
+    [[nodiscard]] std::unique_ptr<Exercise> makeLogEditor(const std::optional<QString> &text);
+    void openAssignmentTask(const std::shared_ptr<practice::Coursework> &coursework,
+                            std::size_t task);
+    void startExercise(std::unique_ptr<Exercise> exercise, std::function<void()> onFinished = {},
+                       std::shared_ptr<practice::Coursework> coursework = {});
+    void openLesson(const std::shared_ptr<practice::Coursework> &coursework,
                     const practice::PredictionTask &task);
-    void goUp();
-    void enter();
-    void showHome(LearnHome::Section section);
-    void watch(const QString &scenario);
+    void returnToExerciseList();
+    void enterPractice();
+    void showLearnHome(LearnHome::Section section);
+    void playDemonstration(const QString &scenario);
 
     Commands *m_commands;
-    SidePanel *m_side;
-    RunOpener *m_opener;
-    QStackedWidget *m_pages;
-    WindowFrame *m_frame;
-    LearnHome *m_home;
-    PageTurner *m_turner;
-    LearnHome::Section m_section = LearnHome::Section::Questions; ///< of the exercise
-    std::shared_ptr<practice::Coursework> m_work; ///< if the exercise is one of its tasks
+    SidePanel *m_sidePanel;
+    RunOpener *m_runOpener;
+    QStackedWidget *m_runAndPracticeStack;
+    WindowFrame *m_windowFrame;
+    LearnHome *m_learnHome;
+    DemoAutoPlayer *m_demoPlayer;
+    LearnHome::Section m_homeSectionOfExercise = LearnHome::Section::Questions; ///< of the exercise
+    std::shared_ptr<practice::Coursework> m_coursework; ///< if the exercise is one of its tasks
     Theme m_theme;
     PracticeRoom *m_room = nullptr; ///< made when it is first needed
-    MessageBar *m_wayBack = nullptr;
+    MessageBar *m_backToExerciseBar = nullptr;
 };
 
 } // namespace flotilla

@@ -15,12 +15,12 @@ namespace flotilla {
 namespace {
 
 // In sizes of type.
-constexpr int kExerciseLeastWidth = 23;
-constexpr int kExerciseUsualWidth = 31;
-constexpr int kExerciseAlone = 46;
-constexpr int kExerciseLeastBeside = 66; ///< in an upright window that is narrower, it is below
+constexpr int kExerciseLeastWidthEm = 23;
+constexpr int kExerciseMostWidthEm = 31;
+constexpr int kExerciseAloneWidthEm = 46;
+constexpr int kSideBySideLeastWidthEm = 66; ///< in an upright window that is narrower, it is below
 
-constexpr int kExercisePercentBelow = 42;
+constexpr int kExerciseHeightPercent = 42;
 
 bool isUndoKey(const QKeyEvent &key)
 {
@@ -51,7 +51,7 @@ PracticeRoom::PracticeRoom(QWidget *parent)
     m_ui->exerciseFrame->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     connect(m_ui->homeButton, &QPushButton::clicked, this, &PracticeRoom::goBack);
     connect(canvas(), &ClusterCanvas::activated, this,
-            [this](const Hit &what) { m_exercise->press(what); });
+            [this](const Hit &what) { m_exercise->handleStageClick(what); });
 }
 
 PracticeRoom::~PracticeRoom() = default;
@@ -61,61 +61,61 @@ ClusterCanvas *PracticeRoom::canvas() const
     return m_ui->practiceCanvas;
 }
 
-void PracticeRoom::start(std::unique_ptr<Exercise> exercise)
+void PracticeRoom::startExercise(std::unique_ptr<Exercise> exercise)
 {
-    endExercise();
-    m_exercise = std::exchange(m_kept, nullptr);
-    endExercise();
+    discardExercise();
+    m_exercise = std::exchange(m_suspendedExercise, nullptr);
+    discardExercise();
     canvas()->setTask({}); // it calls the exercise
     canvas()->setLogsShown(true);
     canvas()->chooseNothing();
     canvas()->zoomToFit();
-    begin(std::move(exercise));
+    installExercise(std::move(exercise));
 }
 
-void PracticeRoom::startAside(std::unique_ptr<Exercise> exercise)
+void PracticeRoom::startOnTopOfCurrent(std::unique_ptr<Exercise> exercise)
 {
-    m_kept = m_exercise;
-    m_kept->endAnimation();
-    m_kept->hide();
-    m_keptTrail = m_ui->trailLabel->text();
-    m_ui->homeButton->setText(QStringLiteral("‹ ") + m_kept->wayBack());
+    m_suspendedExercise = m_exercise;
+    m_suspendedExercise->endAnimation();
+    m_suspendedExercise->hide();
+    m_suspendedBreadcrumb = m_ui->trailLabel->text();
+    m_ui->homeButton->setText(QStringLiteral("‹ ") + m_suspendedExercise->backButtonText());
     m_ui->homeButton->setToolTip({});
-    begin(std::move(exercise));
+    installExercise(std::move(exercise));
 }
 
 void PracticeRoom::goBack()
 {
-    if (m_kept == nullptr)
-        return Q_EMIT homeRequested();
-    endExercise();
-    m_exercise = std::exchange(m_kept, nullptr);
-    m_ui->trailLabel->setText(m_keptTrail);
-    setInAssignment(false);
+    if (m_suspendedExercise == nullptr)
+        return Q_EMIT exerciseListRequested();
+    discardExercise();
+    m_exercise = std::exchange(m_suspendedExercise, nullptr);
+    m_ui->trailLabel->setText(m_suspendedBreadcrumb);
+    setBackLeadsToAssignment(false);
     showExercise();
     setFocus(Qt::OtherFocusReason);
 }
 
 /// The exercise may be the caller.
-void PracticeRoom::endExercise()
+void PracticeRoom::discardExercise()
 {
     if (m_exercise == nullptr)
         return;
     m_exercise->endAnimation();
     m_exercise->blockSignals(true);
-    if (QWidget *stage = m_exercise->ownStage())
+    if (QWidget *stage = m_exercise->ownStageWidget())
         stage->setParent(nullptr);
     m_exercise->setParent(nullptr);
     m_exercise->deleteLater();
 }
 
-void PracticeRoom::begin(std::unique_ptr<Exercise> exercise)
+void PracticeRoom::installExercise(std::unique_ptr<Exercise> exercise)
 {
     m_exercise = exercise.release();
     m_ui->exerciseColumn->addWidget(m_exercise);
-    connect(m_exercise, &Exercise::trailChanged, m_ui->trailLabel, &QLabel::setText);
+    connect(m_exercise, &Exercise::breadcrumbChanged, m_ui->trailLabel, &QLabel::setText);
     connect(m_exercise, &Exercise::watchRequested, this, &PracticeRoom::watchRequested);
-    if (QWidget *stage = m_exercise->ownStage())
+    if (QWidget *stage = m_exercise->ownStageWidget())
         m_ui->roomBody->insertWidget(0, stage);
     showExercise();
     m_exercise->begin();
@@ -123,14 +123,14 @@ void PracticeRoom::begin(std::unique_ptr<Exercise> exercise)
 
 void PracticeRoom::showExercise()
 {
-    canvas()->setVisible(m_exercise->usesStage());
-    setFocusProxy(m_exercise->usesStage() ? static_cast<QWidget *>(canvas()) : m_exercise);
+    canvas()->setVisible(m_exercise->usesSharedCanvas());
+    setFocusProxy(m_exercise->usesSharedCanvas() ? static_cast<QWidget *>(canvas()) : m_exercise);
     m_exercise->setTheme(m_theme);
-    arrange();
+    updateLayout();
     m_exercise->show();
 }
 
-void PracticeRoom::setInAssignment(bool isInAssignment)
+void PracticeRoom::setBackLeadsToAssignment(bool isInAssignment)
 {
     m_ui->homeButton->setText(isInAssignment ? tr("‹ Assignment") : tr("‹ All practice"));
     m_ui->homeButton->setToolTip(isInAssignment
@@ -144,30 +144,31 @@ void PracticeRoom::setTheme(const Theme &theme)
     canvas()->setTheme(theme);
     if (m_exercise != nullptr)
         m_exercise->setTheme(theme);
-    arrange();
+    updateLayout();
 }
 
-void PracticeRoom::arrange()
+void PracticeRoom::updateLayout()
 {
     const int em = fontInfo().pixelSize();
-    const bool isBelow = width() < height() && width() < em * kExerciseLeastBeside;
-    const int beside =
-        std::min(std::clamp(width() * 3 / 10, em * kExerciseLeastWidth, em * kExerciseUsualWidth),
-                 width() / 2);
-    const bool hasOwnStage = m_exercise != nullptr && m_exercise->ownStage() != nullptr;
-    const int margin =
-        canvas()->isHidden() && !hasOwnStage ? std::max(0, width() - em * kExerciseAlone) / 2 : 0;
+    const bool isBelow = width() < height() && width() < em * kSideBySideLeastWidthEm;
+    const int beside = std::min(
+        std::clamp(width() * 3 / 10, em * kExerciseLeastWidthEm, em * kExerciseMostWidthEm),
+        width() / 2);
+    const bool hasOwnStage = m_exercise != nullptr && m_exercise->ownStageWidget() != nullptr;
+    const int margin = canvas()->isHidden() && !hasOwnStage
+                           ? std::max(0, width() - em * kExerciseAloneWidthEm) / 2
+                           : 0;
     m_ui->exerciseColumn->setContentsMargins(margin, 0, margin, 0);
     m_ui->roomBody->setDirection(isBelow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
-    m_ui->roomBody->setStretch(0, isBelow ? 100 - kExercisePercentBelow : width() - beside);
+    m_ui->roomBody->setStretch(0, isBelow ? 100 - kExerciseHeightPercent : width() - beside);
     m_ui->roomBody->setStretch(m_ui->roomBody->count() - 1,
-                               isBelow ? kExercisePercentBelow : beside);
+                               isBelow ? kExerciseHeightPercent : beside);
 }
 
 bool PracticeRoom::event(QEvent *event)
 {
     if (event->type() == QEvent::Resize)
-        arrange();
+        updateLayout();
     if (event->type() == QEvent::ShortcutOverride
         && isKeyOfExercise(*static_cast<QKeyEvent *>(event))) {
         event->accept();
@@ -183,7 +184,7 @@ void PracticeRoom::keyPressEvent(QKeyEvent *event)
     if (isUndoKey(*event))
         m_exercise->undo();
     else if (key >= Qt::Key_1 && key <= Qt::Key_9)
-        m_exercise->pressNumber(key - Qt::Key_0);
+        m_exercise->handleDigitKey(key - Qt::Key_0);
     else if ((key == Qt::Key_Return || key == Qt::Key_Enter) && button != nullptr)
         button->click();
     else

@@ -29,16 +29,16 @@ public:
     /// Returns nullptr before the first one.
     [[nodiscard]] Exercise *exercise() const { return m_exercise; }
     /// Replaces the exercise, and begins it.
-    void start(std::unique_ptr<Exercise> exercise);
+    void startExercise(std::unique_ptr<Exercise> exercise);
     /// Shows an exercise that has its own stage, and keeps the present one. The button at the top
     /// returns to that.
-    void startAside(std::unique_ptr<Exercise> exercise);
+    void startOnTopOfCurrent(std::unique_ptr<Exercise> exercise);
     /// True if the button at the top returns to an assignment.
-    void setInAssignment(bool isInAssignment);
+    void setBackLeadsToAssignment(bool isInAssignment);
     void setTheme(const Theme &theme);
 
 Q_SIGNALS:
-    void homeRequested();
+    void exerciseListRequested();
     void watchRequested(const QString &scenario);
 
 protected:
@@ -46,16 +46,16 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void endExercise();
-    void begin(std::unique_ptr<Exercise> exercise);
+    void discardExercise();
+    void installExercise(std::unique_ptr<Exercise> exercise);
     void showExercise();
     void goBack();
-    void arrange();
+    void updateLayout();
 
     std::unique_ptr<Ui::PracticeRoom> m_ui;
     Exercise *m_exercise = nullptr;
-    Exercise *m_kept = nullptr; ///< by startAside()
-    QString m_keptTrail;
+    Exercise *m_suspendedExercise = nullptr; ///< by suspendAndStart()
+    QString m_suspendedBreadcrumb;
     Theme m_theme;
 };
 

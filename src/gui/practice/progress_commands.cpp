@@ -20,36 +20,37 @@ constexpr qint64 kLargestProgressFile = qint64{1} << 20;
 } // namespace
 
 ProgressCommands::ProgressCommands(const Commands *commands, QWidget *window)
-    : QObject(window), m_window(window), m_chooser(FileChooser::make(window))
+    : QObject(window), m_window(window), m_fileChooser(FileChooser::make(window))
 {
     const QStringList filters{tr("Progress (*.json)")};
     commands->when(CommandId::ExportProgress, this, [this, filters] {
-        m_chooser->chooseToSave(
+        m_fileChooser->chooseToSave(
             {tr("Export progress"), filters, 0, {}, QStringLiteral("flotilla-progress.json")},
-            [this](const QString &file, int /*filter*/) { exportTo(file); });
+            [this](const QString &file, int /*filter*/) { exportProgressTo(file); });
     });
     commands->when(CommandId::ImportProgress, this, [this, filters] {
-        m_chooser->chooseToRead(
+        m_fileChooser->chooseToRead(
             {tr("Import progress"), filters + QStringList{tr("All files (*)")}, 0, {}, {}},
-            [this](const QString &file) { importFrom(file); });
+            [this](const QString &file) { importProgressFrom(file); });
     });
     window->installEventFilter(this);
-    connect(&KeptWork::instance(), &KeptWork::troubled, this, &ProgressCommands::tellTrouble,
-            Qt::QueuedConnection);
-    QTimer::singleShot(0, this, &ProgressCommands::tellTrouble); // from before there was a window
+    connect(&KeptWork::instance(), &KeptWork::troubled, this,
+            &ProgressCommands::reportStorageProblems, Qt::QueuedConnection);
+    QTimer::singleShot(0, this,
+                       &ProgressCommands::reportStorageProblems); // from before there was a window
 }
 
 bool ProgressCommands::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() != QEvent::Close || KeptWork::instance().store() || m_discards)
+    if (event->type() != QEvent::Close || KeptWork::instance().store() || m_mayCloseUnsaved)
         return QObject::eventFilter(watched, event);
-    askToStore(true);
+    askToRetrySaving(true);
     event->ignore();
     return true;
 }
 
 /// It uses dialogs, because an exercise hides the notices.
-void ProgressCommands::tellTrouble()
+void ProgressCommands::reportStorageProblems()
 {
     if (const QStringList files = KeptWork::instance().takeDamaged(); !files.isEmpty()) {
         auto *box = new QMessageBox(
@@ -61,14 +62,14 @@ void ProgressCommands::tellTrouble()
         box->setAttribute(Qt::WA_DeleteOnClose);
         box->open();
     }
-    if (!KeptWork::instance().whyUnstored().isEmpty() && m_question == nullptr)
-        askToStore(false);
+    if (!KeptWork::instance().whyUnstored().isEmpty() && m_retrySavingDialog == nullptr)
+        askToRetrySaving(false);
 }
 
-void ProgressCommands::askToStore(bool isClosing)
+void ProgressCommands::askToRetrySaving(bool isClosing)
 {
-    if (m_question != nullptr)
-        m_question->close();
+    if (m_retrySavingDialog != nullptr)
+        m_retrySavingDialog->close();
     auto *box = new QMessageBox(
         QMessageBox::Warning, tr("Your work is not stored"),
         tr("Your latest answers, progress or logs are only in memory, because %1 cannot be "
@@ -83,41 +84,41 @@ void ProgressCommands::askToStore(bool isClosing)
     box->setDefaultButton(QMessageBox::Retry);
     box->setEscapeButton(isClosing ? QMessageBox::Cancel : QMessageBox::Ok);
     connect(box, &QDialog::finished, this, [this, isClosing](int choice) {
-        m_question = nullptr;
-        m_discards = choice == QMessageBox::Discard;
+        m_retrySavingDialog = nullptr;
+        m_mayCloseUnsaved = choice == QMessageBox::Discard;
         if (choice == QMessageBox::Retry && !KeptWork::instance().store())
-            askToStore(isClosing);
-        else if (isClosing && (m_discards || choice == QMessageBox::Retry))
+            askToRetrySaving(isClosing);
+        else if (isClosing && (m_mayCloseUnsaved || choice == QMessageBox::Retry))
             QTimer::singleShot(0, m_window, &QWidget::close);
     });
-    m_question = box;
+    m_retrySavingDialog = box;
     box->open();
 }
 
-void ProgressCommands::exportTo(const QString &file)
+void ProgressCommands::exportProgressTo(const QString &file)
 {
-    if (const auto saved = m_chooser->save(file, progress::exported()); !saved)
-        return Q_EMIT told(MessageBar::Tone::Problem,
-                           QString::fromStdString(saved.error().message));
-    Q_EMIT told(MessageBar::Tone::Note,
-                tr("Your progress is saved as %1.").arg(QFileInfo(file).fileName()));
+    if (const auto saved = m_fileChooser->save(file, progress::exported()); !saved)
+        return Q_EMIT noticeRequested(MessageBar::Tone::Problem,
+                                      QString::fromStdString(saved.error().message));
+    Q_EMIT noticeRequested(MessageBar::Tone::Note,
+                           tr("Your progress is saved as %1.").arg(QFileInfo(file).fileName()));
 }
 
-void ProgressCommands::importFrom(const QString &file)
+void ProgressCommands::importProgressFrom(const QString &file)
 {
     const QString name = QDir::toNativeSeparators(file);
     QFile source(file);
     if (!source.open(QIODevice::ReadOnly))
-        return Q_EMIT told(MessageBar::Tone::Problem,
-                           tr("%1 cannot be read: %2").arg(name, source.errorString()));
+        return Q_EMIT noticeRequested(MessageBar::Tone::Problem,
+                                      tr("%1 cannot be read: %2").arg(name, source.errorString()));
     const auto improved = progress::merge(name, source.read(kLargestProgressFile));
     if (!improved)
-        return Q_EMIT told(MessageBar::Tone::Problem,
-                           QString::fromStdString(improved.error().message));
-    Q_EMIT imported();
-    Q_EMIT told(MessageBar::Tone::Note, *improved > 0
-                                            ? tr("The file's progress is added to yours.")
-                                            : tr("Your progress already includes the file's."));
+        return Q_EMIT noticeRequested(MessageBar::Tone::Problem,
+                                      QString::fromStdString(improved.error().message));
+    Q_EMIT progressImported();
+    Q_EMIT noticeRequested(MessageBar::Tone::Note,
+                           *improved > 0 ? tr("The file's progress is added to yours.")
+                                         : tr("Your progress already includes the file's."));
 }
 
 } // namespace flotilla

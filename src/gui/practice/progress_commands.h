@@ -23,22 +23,22 @@ public:
     ProgressCommands(const Commands *commands, QWidget *window);
 
 Q_SIGNALS:
-    void told(flotilla::MessageBar::Tone tone, const QString &text);
-    void imported();
+    void noticeRequested(flotilla::MessageBar::Tone tone, const QString &text);
+    void progressImported();
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void tellTrouble();
-    void askToStore(bool isClosing);
-    void exportTo(const QString &file);
-    void importFrom(const QString &file);
+    void reportStorageProblems();
+    void askToRetrySaving(bool isClosing);
+    void exportProgressTo(const QString &file);
+    void importProgressFrom(const QString &file);
 
     QWidget *m_window;
-    std::unique_ptr<FileChooser> m_chooser;
-    QPointer<QMessageBox> m_question; ///< of askToStore(), while it is open
-    bool m_discards = false;          ///< the user has chosen to close without the work
+    std::unique_ptr<FileChooser> m_fileChooser;
+    QPointer<QMessageBox> m_retrySavingDialog; ///< of askToRetrySaving(), while it is open
+    bool m_mayCloseUnsaved = false;            ///< the user has chosen to close without the work
 };
 
 } // namespace flotilla

@@ -10,12 +10,12 @@
 
 namespace flotilla {
 
-void ProgressDots::setDots(std::vector<Dot> dots, std::size_t current)
+void ProgressDots::setDots(std::vector<FirstTryResult> dots, std::size_t current)
 {
     m_dots = std::move(dots);
-    m_current = current;
+    m_currentQuestionIndex = current;
     setAccessibleName(QCoreApplication::translate("flotilla::QuizPane", "%1 of %2 right")
-                          .arg(std::count(m_dots.begin(), m_dots.end(), Dot::Right))
+                          .arg(std::count(m_dots.begin(), m_dots.end(), FirstTryResult::Right))
                           .arg(m_dots.size()));
     update();
 }
@@ -36,14 +36,14 @@ void ProgressDots::paintEvent(QPaintEvent * /*event*/)
     const QColor quiet = palette().color(QPalette::Dark);
     for (std::size_t i = 0; i < m_dots.size(); ++i) {
         const QPointF centre(radius + 1 + pitch * static_cast<qreal>(i), height() / 2.0);
-        const bool isRight = m_dots[i] == Dot::Right;
-        painter.setPen(
-            QPen(isRight || i == m_current ? accent : palette().color(QPalette::Mid), 2));
+        const bool isRight = m_dots[i] == FirstTryResult::Right;
+        painter.setPen(QPen(
+            isRight || i == m_currentQuestionIndex ? accent : palette().color(QPalette::Mid), 2));
         painter.setBrush(isRight ? QBrush(accent) : QBrush());
         painter.drawEllipse(centre, radius, radius);
         if (isRight)
             drawTick(painter, centre, radius * 0.62, palette().color(QPalette::HighlightedText));
-        else if (m_dots[i] == Dot::Wrong)
+        else if (m_dots[i] == FirstTryResult::Wrong)
             drawCross(painter, centre, radius * 0.5, quiet);
     }
 }

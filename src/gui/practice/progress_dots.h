@@ -11,19 +11,19 @@ namespace flotilla {
 class ProgressDots : public QWidget {
 public:
     /// By the first try.
-    enum class Dot { Open, Right, Wrong };
+    enum class FirstTryResult { Unanswered, Right, Wrong };
 
     using QWidget::QWidget;
 
-    void setDots(std::vector<Dot> dots, std::size_t current);
+    void setDots(std::vector<FirstTryResult> dots, std::size_t current);
     [[nodiscard]] QSize sizeHint() const override;
 
 protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    std::vector<Dot> m_dots;
-    std::size_t m_current = 0;
+    std::vector<FirstTryResult> m_dots;
+    std::size_t m_currentQuestionIndex = 0;
 };
 
 } // namespace flotilla

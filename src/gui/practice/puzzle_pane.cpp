@@ -27,11 +27,12 @@ namespace flotilla {
 namespace {
 
 constexpr int kPuzzleMoveMillis = 900;
-constexpr std::uint32_t kMostFreeColumns = 6;
+constexpr std::uint32_t kMostReservedLogColumns = 6;
 
 } // namespace
 
-PuzzlePane::PuzzlePane(practice::Puzzle puzzle, const QString &onward, ClusterCanvas *canvas)
+PuzzlePane::PuzzlePane(practice::Puzzle puzzle, const QString &finishButtonText,
+                       ClusterCanvas *canvas)
     : Exercise(canvas), m_ui(std::make_unique<Ui::PuzzlePane>()), m_game(std::move(puzzle))
 {
     m_ui->setupUi(this);
@@ -43,52 +44,53 @@ PuzzlePane::PuzzlePane(practice::Puzzle puzzle, const QString &onward, ClusterCa
     m_ui->exerciseText->setText(m_game.puzzle().text);
     m_ui->limitsLabel->setText(practice::limitWords(m_game.puzzle()));
     m_ui->limitsLabel->setHidden(m_ui->limitsLabel->text().isEmpty());
-    m_ui->leadButton->setText(onward);
+    m_ui->leadButton->setText(finishButtonText);
     auto *menu = new QMenu(this);
     menu->addAction(tr("Start again"), this, [this] {
         endAnimation();
         m_game.restart();
-        showPosition();
+        showGameState();
     });
     menu->addAction(tr("Watch these moves as a run"), this,
                     [this] { Q_EMIT watchRequested(m_game.lesson()); });
-    menu->addAction(tr("Copy a link to this puzzle"), this, &PuzzlePane::copyLink);
+    menu->addAction(tr("Copy a link to this puzzle"), this, &PuzzlePane::copyPuzzleLink);
     m_ui->puzzleMenuButton->setMenu(menu);
     connect(m_ui->undoButton, &QPushButton::clicked, this, &PuzzlePane::undo);
-    connect(m_ui->hintButton, &QPushButton::clicked, this, &PuzzlePane::askForHint);
+    connect(m_ui->hintButton, &QPushButton::clicked, this, &PuzzlePane::startHintSearch);
     connect(m_ui->leadButton, &QPushButton::clicked, this, &Exercise::finished);
     connect(m_ui->verdictCard, &VerdictCard::buttonClicked, this, [this] {
-        const std::function<void()> action = m_cardAction; // it may replace itself
+        const std::function<void()> action = m_onVerdictButtonClicked; // it may replace itself
         action();
     });
-    connect(&m_hint, &QFutureWatcherBase::finished, this, &PuzzlePane::showHint);
+    connect(&m_hintSearchWatcher, &QFutureWatcherBase::finished, this, &PuzzlePane::showHint);
 }
 
 PuzzlePane::~PuzzlePane()
 {
-    cancelHint();
+    cancelHintSearch();
 }
 
-void PuzzlePane::setHints(practice::Hints hints, int taken)
+void PuzzlePane::setAssignmentHintPolicy(practice::Hints hints, int takenEarlier)
 {
-    m_isTask = true;
+    m_isAssignmentTask = true;
     m_offersHints = hints != practice::Hints::Off;
     if (hints == practice::Hints::Cost)
         m_ui->hintButton->setText(tr("Hint (−1 point)"));
-    while (m_game.hintsTaken() < taken)
+    while (m_game.hintsTaken() < takenEarlier)
         m_game.countHint();
 }
 
 void PuzzlePane::begin()
 {
-    Q_EMIT trailChanged(tr("Puzzle"));
+    Q_EMIT breadcrumbChanged(tr("Puzzle"));
     announce(this, spokenTogether(
                        {m_game.puzzle().title, m_game.puzzle().text, m_ui->limitsLabel->text()}));
-    showPosition(); // the task asks for the view
+    showGameState(); // the task asks for the view
     CanvasTask task;
     task.prompt = tr("Click a server or a waiting message to make a move");
     task.pressWords = [pane = QPointer(this)](const Hit &what) {
-        const auto moves = pane ? pane->movesOf(what) : std::vector<practice::PuzzleMove>();
+        const auto moves =
+            pane ? pane->movesForClickedItem(what) : std::vector<practice::PuzzleMove>();
         return moves.empty()       ? QString()
                : moves.size() == 1 ? moves.front().label
                                    : tr("choose a move");
@@ -98,11 +100,11 @@ void PuzzlePane::begin()
     canvas().setTask(task);
     const std::uint32_t columns = practice::longestLogOf(m_game.puzzle());
     canvas().setLogsShown(columns > 0);
-    canvas().setTermColumns(std::min(columns, kMostFreeColumns));
+    canvas().setTermColumns(std::min(columns, kMostReservedLogColumns));
     canvas().setFocus(Qt::OtherFocusReason);
 }
 
-std::vector<practice::PuzzleMove> PuzzlePane::movesOf(const Hit &what) const
+std::vector<practice::PuzzleMove> PuzzlePane::movesForClickedItem(const Hit &what) const
 {
     std::optional<NodeId> server;
     std::optional<NodeId> peer;
@@ -123,10 +125,10 @@ std::vector<practice::PuzzleMove> PuzzlePane::movesOf(const Hit &what) const
     return moves;
 }
 
-void PuzzlePane::press(const Hit &what)
+void PuzzlePane::handleStageClick(const Hit &what)
 {
     endAnimation();
-    const std::vector<practice::PuzzleMove> moves = movesOf(what);
+    const std::vector<practice::PuzzleMove> moves = movesForClickedItem(what);
     if (moves.size() == 1)
         return play(moves.front().move);
     if (moves.empty())
@@ -141,9 +143,9 @@ void PuzzlePane::press(const Hit &what)
     menu->popup(canvas().mapToGlobal(canvas().rectOf(what).center().toPoint()));
 }
 
-void PuzzlePane::pressNumber(int number)
+void PuzzlePane::handleDigitKey(int number)
 {
-    press(Names::serverId(static_cast<std::size_t>(number - 1)));
+    handleStageClick(Names::serverId(static_cast<std::size_t>(number - 1)));
 }
 
 void PuzzlePane::play(search::Move move)
@@ -151,7 +153,7 @@ void PuzzlePane::play(search::Move move)
     endAnimation();
     if (!m_game.play(move))
         return;
-    showPosition();
+    showGameState();
     animate([this](double share) { return m_game.viewDuringLastMove(share); }, kPuzzleMoveMillis,
             [this] { showOnStage(m_game.view()); });
     if (!m_game.isSolved())
@@ -167,24 +169,24 @@ void PuzzlePane::undo()
 {
     endAnimation();
     if (m_game.undo())
-        showPosition();
+        showGameState();
 }
 
-void PuzzlePane::showPosition()
+void PuzzlePane::showGameState()
 {
-    cancelHint();
+    cancelHintSearch();
     const auto &played = m_game.playedMoves();
     showOnStage(m_game.view());
     showGoal();
     showScore();
-    listPlayed();
+    listPlayedMoves();
     if (isAncestorOf(window()->focusWidget()) && !m_ui->undoButton->hasFocus())
         canvas().setFocus(Qt::OtherFocusReason);
     m_ui->undoButton->setEnabled(!played.empty());
     m_ui->hintButton->setVisible(m_offersHints && !m_game.isSolved());
     m_ui->leadButton->setVisible(m_game.isSolved());
     m_ui->verdictCard->hide();
-    listMoves();
+    listPossibleMoves();
     if (m_game.isSolved())
         showSolved();
 }
@@ -216,7 +218,7 @@ void PuzzlePane::showScore()
 }
 
 /// The latest moves stay in view, in at most a quarter of the panel.
-void PuzzlePane::listPlayed()
+void PuzzlePane::listPlayedMoves()
 {
     QListWidget *list = m_ui->playedList;
     list->clear();
@@ -238,18 +240,18 @@ void PuzzlePane::listPlayed()
 void PuzzlePane::resizeEvent(QResizeEvent *event)
 {
     Exercise::resizeEvent(event);
-    listPlayed();
+    listPlayedMoves();
 }
 
-void PuzzlePane::listMoves()
+void PuzzlePane::listPossibleMoves()
 {
-    for (QWidget *button : std::exchange(m_buttons, {})) { // one of them may be the caller
+    for (QWidget *button : std::exchange(m_moveButtons, {})) { // one of them may be the caller
         button->hide();
         m_ui->movesColumn->removeWidget(button);
         button->deleteLater();
     }
     QWidget *before = m_ui->verdictCard->button();
-    chainTabStops({&canvas(), m_ui->exerciseText, m_ui->verdictCard->label(), before});
+    chainTabStops({&canvas(), m_ui->exerciseText, m_ui->verdictCard->titleLabel(), before});
     for (const practice::PuzzleMove &one : m_game.possibleMoves()) {
         auto *button = new AnswerButton(one.label, false, this);
         button->setCheckable(false);
@@ -258,91 +260,91 @@ void PuzzlePane::listMoves()
         connect(button, &QPushButton::clicked, this, [this, move = one.move] { play(move); });
         m_ui->movesColumn->addWidget(button);
         button->show();
-        m_buttons << button;
+        m_moveButtons << button;
     }
-    for (QWidget *next : m_buttons
+    for (QWidget *next : m_moveButtons
                              + QList<QWidget *>{m_ui->undoButton, m_ui->hintButton,
                                                 m_ui->puzzleMenuButton, m_ui->leadButton})
         setTabOrder(std::exchange(before, next), next);
     m_ui->movesCaption->setVisible(!m_game.isSolved());
-    m_ui->movesCaption->setText(m_buttons.isEmpty() ? tr("No move is left. Undo one.")
-                                                    : tr("Your move"));
+    m_ui->movesCaption->setText(m_moveButtons.isEmpty() ? tr("No move is left. Undo one.")
+                                                        : tr("Your move"));
 }
 
 void PuzzlePane::showSolved()
 {
     const auto moves = static_cast<int>(m_game.moves().size());
     const bool isBest = m_game.puzzle().par && moves <= *m_game.puzzle().par;
-    m_cardAction = [this] { Q_EMIT watchRequested(m_game.lesson()); };
-    VerdictCard::Words words{VerdictCard::Tone::Right,
-                             isBest ? tr("Solved at par.") : tr("Solved."), m_game.puzzle().lesson,
-                             tr("Watch it as a run")};
+    m_onVerdictButtonClicked = [this] { Q_EMIT watchRequested(m_game.lesson()); };
+    VerdictCard::Content content{VerdictCard::Tone::Right,
+                                 isBest ? tr("Solved at par.") : tr("Solved."),
+                                 m_game.puzzle().lesson, tr("Watch it as a run")};
     if (m_game.hintsTaken() > 0) {
-        words.title = tr("Solved with hints.");
-        if (!m_isTask)
-            words.nudge = tr("Open the puzzle again to solve it on your own.");
+        content.title = tr("Solved with hints.");
+        if (!m_isAssignmentTask)
+            content.footnote = tr("Open the puzzle again to solve it on your own.");
     } else if (!isBest && m_game.puzzle().par) {
-        words.nudge = tr("There is a shorter solution.");
+        content.footnote = tr("There is a shorter solution.");
     }
-    m_ui->verdictCard->tell(words);
+    m_ui->verdictCard->showVerdict(content);
     m_ui->leadButton->setFocus(Qt::OtherFocusReason);
 }
 
-void PuzzlePane::askForHint()
+void PuzzlePane::startHintSearch()
 {
-    cancelHint();
-    m_isHintCancelled = std::make_shared<std::atomic<bool>>(false);
-    m_hint.setFuture(inBackground<practice::PuzzleHint>(
-        [isCancelled = m_isHintCancelled, puzzle = m_game.puzzle(), moves = m_game.moves()](
+    cancelHintSearch();
+    m_hintSearchCancelFlag = std::make_shared<std::atomic<bool>>(false);
+    m_hintSearchWatcher.setFuture(inBackground<practice::PuzzleHint>(
+        [isCancelled = m_hintSearchCancelFlag, puzzle = m_game.puzzle(), moves = m_game.moves()](
             auto &) { return practice::findHint(puzzle, moves, *isCancelled); }));
-    m_cardAction = [this] { showPosition(); };
-    m_ui->verdictCard->tell(
+    m_onVerdictButtonClicked = [this] { showGameState(); };
+    m_ui->verdictCard->showVerdict(
         {VerdictCard::Tone::Note, tr("Searching all moves…"), {}, tr("Stop searching")});
 }
 
-void PuzzlePane::cancelHint()
+void PuzzlePane::cancelHintSearch()
 {
-    if (const auto isCancelled = std::exchange(m_isHintCancelled, nullptr))
+    if (const auto isCancelled = std::exchange(m_hintSearchCancelFlag, nullptr))
         *isCancelled = true;
 }
 
 void PuzzlePane::showHint()
 {
     using Kind = practice::PuzzleHint::Kind;
-    if (!std::exchange(m_isHintCancelled, nullptr))
+    if (!std::exchange(m_hintSearchCancelFlag, nullptr))
         return;
-    const practice::PuzzleHint hint = m_hint.result();
-    VerdictCard::Words words;
-    m_cardAction = [this] { undo(); };
+    const practice::PuzzleHint hint = m_hintSearchWatcher.result();
+    VerdictCard::Content content;
+    m_onVerdictButtonClicked = [this] { undo(); };
     if (hint.kind == Kind::Move || hint.kind == Kind::NoSolution) {
         m_game.countHint();
-        Q_EMIT hinted();
+        Q_EMIT hintTaken();
     }
     showScore();
     if (hint.kind == Kind::Move) {
-        words = {VerdictCard::Tone::Note, hint.move.label, hint.move.sentence, tr("Play this move"),
-                 tr("Moves to the goal from here: %1").arg(hint.movesLeft)};
-        m_cardAction = [this, move = hint.move.move] { play(move); };
+        content = {VerdictCard::Tone::Note, hint.move.label, hint.move.sentence,
+                   tr("Play this move"), tr("Moves to the goal from here: %1").arg(hint.movesLeft)};
+        m_onVerdictButtonClicked = [this, move = hint.move.move] { play(move); };
     } else if (hint.kind == Kind::NoSolution) {
-        words.title = tr("No allowed moves lead from here to the goal.");
+        content.title = tr("No allowed moves lead from here to the goal.");
     } else {
-        words.title = tr("The search has found no way within its memory.");
-        words.reason = tr("No solution from here ends by move %1.").arg(hint.movesLeft);
+        content.title = tr("The search has found no way within its memory.");
+        content.reason = tr("No solution from here ends by move %1.").arg(hint.movesLeft);
     }
     if (hint.kind != Kind::Move && !m_game.moves().empty())
-        words.button = tr("Undo the last move");
-    m_ui->verdictCard->tell(words);
-    if (m_ui->hintButton->hasFocus() && !words.button.isEmpty())
+        content.buttonText = tr("Undo the last move");
+    m_ui->verdictCard->showVerdict(content);
+    if (m_ui->hintButton->hasFocus() && !content.buttonText.isEmpty())
         m_ui->verdictCard->button()->setFocus(Qt::OtherFocusReason);
 }
 
-void PuzzlePane::copyLink()
+void PuzzlePane::copyPuzzleLink()
 {
-    const auto link = linkTo(LinkedRun{m_game.puzzle().source, {}}, m_page);
+    const auto link = linkTo(LinkedRun{m_game.puzzle().source, {}}, m_linkBaseUrl);
     if (link)
         QGuiApplication::clipboard()->setText(*link);
-    cancelHint();
-    m_ui->verdictCard->tell(
+    cancelHintSearch();
+    m_ui->verdictCard->showVerdict(
         {VerdictCard::Tone::Note, link ? tr("The link to this puzzle is copied.")
                                        : QString::fromStdString(link.error().message)});
 }

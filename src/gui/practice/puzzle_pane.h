@@ -23,51 +23,51 @@ class PuzzlePane : public Exercise {
 
 public:
     /// onward: the text of the button that emits finished() once the puzzle is solved.
-    PuzzlePane(practice::Puzzle puzzle, const QString &onward, ClusterCanvas *canvas);
+    PuzzlePane(practice::Puzzle puzzle, const QString &finishButtonText, ClusterCanvas *canvas);
     ~PuzzlePane() override;
 
     void begin() override;
     /// Plays the move of a message, or opens a menu with the moves of a server.
-    void press(const Hit &what) override;
-    void pressNumber(int number) override;
+    void handleStageClick(const Hit &what) override;
+    void handleDigitKey(int number) override;
     void undo() override;
-    [[nodiscard]] QString wayBack() const override { return tr("Back to the puzzle"); }
+    [[nodiscard]] QString backButtonText() const override { return tr("Back to the puzzle"); }
 
     /// Sets the address of the web page that copied links lead to.
-    void setPage(const QString &page) { m_page = page; }
+    void setLinkBaseUrl(const QString &url) { m_linkBaseUrl = url; }
     /// Makes the puzzle a task of an assignment. taken: the hints of earlier attempts.
-    void setHints(practice::Hints hints, int taken);
+    void setAssignmentHintPolicy(practice::Hints hints, int takenEarlier);
 
 Q_SIGNALS:
     void solved(const std::vector<flotilla::search::Move> &moves);
-    void hinted();
+    void hintTaken();
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    [[nodiscard]] std::vector<practice::PuzzleMove> movesOf(const Hit &what) const;
+    [[nodiscard]] std::vector<practice::PuzzleMove> movesForClickedItem(const Hit &what) const;
     void play(search::Move move);
-    void showPosition();
+    void showGameState();
     void showGoal();
     void showScore();
-    void listPlayed();
-    void listMoves();
+    void listPlayedMoves();
+    void listPossibleMoves();
     void showSolved();
-    void askForHint();
+    void startHintSearch();
     void showHint();
-    void cancelHint();
-    void copyLink();
+    void cancelHintSearch();
+    void copyPuzzleLink();
 
     std::unique_ptr<Ui::PuzzlePane> m_ui;
     practice::PuzzleGame m_game;
-    QString m_page;
-    bool m_isTask = false;
+    QString m_linkBaseUrl;
+    bool m_isAssignmentTask = false;
     bool m_offersHints = true;
-    QList<QWidget *> m_buttons;
-    std::function<void()> m_cardAction;
-    QFutureWatcher<practice::PuzzleHint> m_hint;
-    std::shared_ptr<std::atomic<bool>> m_isHintCancelled; ///< null while no hint is searched
+    QList<QWidget *> m_moveButtons;
+    std::function<void()> m_onVerdictButtonClicked;
+    QFutureWatcher<practice::PuzzleHint> m_hintSearchWatcher;
+    std::shared_ptr<std::atomic<bool>> m_hintSearchCancelFlag; ///< null while no hint is searched
 };
 
 } // namespace flotilla

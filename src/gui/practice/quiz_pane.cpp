@@ -52,22 +52,22 @@ QuizPane::QuizPane(std::unique_ptr<practice::Quiz> quiz, ClusterCanvas *canvas)
 {
     m_ui->setupUi(this);
     makeTabStop(m_ui->exerciseText);
-    connect(m_ui->leadButton, &QPushButton::clicked, this, &QuizPane::lead);
-    connect(m_ui->skipButton, &QPushButton::clicked, this, &QuizPane::skip);
+    connect(m_ui->leadButton, &QPushButton::clicked, this, &QuizPane::handleMainButton);
+    connect(m_ui->skipButton, &QPushButton::clicked, this, &QuizPane::handleSkipButton);
     connect(new QShortcut(QKeySequence(Qt::CTRL | Qt::Key_Return), this), &QShortcut::activated,
             m_ui->leadButton, &QPushButton::click);
     connect(m_ui->verdictCard, &VerdictCard::buttonClicked, this,
-            [this] { watch(m_form->answer()); });
-    connect(m_ui->logsButton, &QToolButton::clicked, this, &QuizPane::logsRequested);
+            [this] { requestDemonstration(m_answerForm->answer()); });
+    connect(m_ui->logsButton, &QToolButton::clicked, this, &QuizPane::logEditorRequested);
 }
 
 QuizPane::~QuizPane() = default;
 
 void QuizPane::begin()
 {
-    m_dots.assign(m_quiz->size(), ProgressDots::Dot::Open);
-    m_tries.clear();
-    turnTo(0);
+    m_progressDots.assign(m_quiz->size(), ProgressDots::FirstTryResult::Unanswered);
+    m_firstTries.clear();
+    goToQuestion(0);
 }
 
 void QuizPane::beginRound(std::unique_ptr<practice::Quiz> quiz)
@@ -78,28 +78,29 @@ void QuizPane::beginRound(std::unique_ptr<practice::Quiz> quiz)
     begin();
 }
 
-void QuizPane::watch(const practice::Answer &answer)
+void QuizPane::requestDemonstration(const practice::Answer &answer)
 {
     Q_EMIT watchRequested(m_feedback.scenario.isEmpty() ? m_quiz->slowScenario(answer)
                                                         : m_feedback.scenario);
 }
 
-void QuizPane::turnTo(std::size_t place)
+void QuizPane::goToQuestion(std::size_t index)
 {
-    m_place = place;
-    delete std::exchange(m_form, nullptr);
-    delete std::exchange(m_review, nullptr);
+    m_questionIndex = index;
+    delete std::exchange(m_answerForm, nullptr);
+    delete std::exchange(m_roundReview, nullptr);
     m_ui->verdictCard->hide();
     m_ui->exerciseText->setAccessibleName({});
     m_ui->quizArea->verticalScrollBar()->setValue(0);
-    if (place == m_quiz->size())
-        return showReview();
-    Q_EMIT trailChanged(m_quiz->size() == 1 ? m_quiz->title()
-                                            : tr("%1 · %2 of %3")
-                                                  .arg(m_quiz->title(), QString::number(place + 1),
-                                                       QString::number(m_quiz->size())));
-    const practice::Question question = m_quiz->turnTo(place);
-    m_tries.push_back({question});
+    if (index == m_quiz->size())
+        return showRoundReview();
+    Q_EMIT breadcrumbChanged(m_quiz->size() == 1
+                                 ? m_quiz->title()
+                                 : tr("%1 · %2 of %3")
+                                       .arg(m_quiz->title(), QString::number(index + 1),
+                                            QString::number(m_quiz->size())));
+    const practice::Question question = m_quiz->turnTo(index);
+    m_firstTries.push_back({question});
     m_ui->exerciseTitle->setText(question.title);
     if (m_quiz->leadIn() == Duration{})
         return ask(question);
@@ -111,7 +112,7 @@ void QuizPane::turnTo(std::size_t place)
     task.hasLongTitle = true;
     canvas().setTask(task);
     canvas().setTermColumns(termColumnsOf(question));
-    enter(Phase::Running);
+    setPhase(Phase::AnimatingLeadIn);
     const std::int64_t millis = m_quiz->leadIn().micros * kLeadInSlowdown / 1000;
     animate([this](double share) { return m_quiz->leadInAt(share); },
             static_cast<int>(std::clamp(millis, kLeadInLeastMillis, kLeadInMostMillis)),
@@ -133,180 +134,187 @@ void QuizPane::ask(practice::Question question)
         QStringList{question.text, factLines(question)}.join(u'\n').trimmed());
     m_ui->exerciseText->setAccessibleName(spokenQuestion(question));
     announce(this, m_ui->exerciseText->accessibleName());
-    m_form = new AnswerForm(std::move(question), this);
-    m_ui->partsColumn->addWidget(m_form);
-    m_form->show();
-    connect(m_form, &AnswerForm::changed, this, [this] { enter(Phase::Asking); });
+    m_answerForm = new AnswerForm(std::move(question), this);
+    m_ui->partsColumn->addWidget(m_answerForm);
+    m_answerForm->show();
+    connect(m_answerForm, &AnswerForm::answerChanged, this, [this] { setPhase(Phase::Asking); });
     chainTabStops(QList<QWidget *>{&canvas(), m_ui->exerciseText}
-                  << m_form->buttons() << m_ui->verdictCard->label() << m_ui->verdictCard->button()
-                  << m_ui->leadButton << m_ui->skipButton << m_ui->logsButton);
+                  << m_answerForm->buttons() << m_ui->verdictCard->titleLabel()
+                  << m_ui->verdictCard->button() << m_ui->leadButton << m_ui->skipButton
+                  << m_ui->logsButton);
     canvas().chooseNothing();
     canvas().setFocus(Qt::OtherFocusReason);
-    enter(Phase::Asking);
+    setPhase(Phase::Asking);
 }
 
-void QuizPane::press(const Hit &what)
+void QuizPane::handleStageClick(const Hit &what)
 {
-    if (m_form != nullptr)
-        m_form->press(what);
+    if (m_answerForm != nullptr)
+        m_answerForm->handleStageClick(what);
 }
 
-void QuizPane::pressNumber(int number)
+void QuizPane::handleDigitKey(int number)
 {
-    if (m_form == nullptr)
+    if (m_answerForm == nullptr)
         return;
-    m_form->pressNumber(number);
+    m_answerForm->handleDigitKey(number);
     if (m_ui->leadButton->isEnabled())
         m_ui->leadButton->setFocus(Qt::OtherFocusReason);
 }
 
-void QuizPane::check()
+void QuizPane::checkAnswer()
 {
-    const practice::Feedback feedback = m_quiz->judge(m_form->question(), m_form->answer());
-    if (m_dots[m_place] == ProgressDots::Dot::Open) {
-        m_dots[m_place] = feedback.isRight ? ProgressDots::Dot::Right : ProgressDots::Dot::Wrong;
-        m_tries[m_place].answer = m_form->answer();
-        m_tries[m_place].isRight = feedback.isRight;
-        m_quiz->keep(m_form->question(), m_form->answer(), feedback.isRight);
+    const practice::Feedback feedback =
+        m_quiz->judge(m_answerForm->question(), m_answerForm->answer());
+    if (m_progressDots[m_questionIndex] == ProgressDots::FirstTryResult::Unanswered) {
+        m_progressDots[m_questionIndex] = feedback.isRight ? ProgressDots::FirstTryResult::Right
+                                                           : ProgressDots::FirstTryResult::Wrong;
+        m_firstTries[m_questionIndex].answer = m_answerForm->answer();
+        m_firstTries[m_questionIndex].isRight = feedback.isRight;
+        m_quiz->keep(m_answerForm->question(), m_answerForm->answer(), feedback.isRight);
     }
     if (feedback.isRight)
-        m_form->fix(m_form->answer());
-    tell(feedback, feedback.isRight ? Phase::Settled : Phase::Wrong);
+        m_answerForm->showFinalAnswer(m_answerForm->answer());
+    showFeedback(feedback, feedback.isRight ? Phase::AnswerRevealed : Phase::Wrong);
 }
 
 void QuizPane::showSolution()
 {
-    practice::Feedback feedback = m_quiz->solution(m_form->question());
+    practice::Feedback feedback = m_quiz->solution(m_answerForm->question());
     feedback.isRight = false; // the user's answer was not
-    m_form->fix(m_form->question().right);
-    tell(feedback, Phase::Settled);
+    m_answerForm->showFinalAnswer(m_answerForm->question().right);
+    showFeedback(feedback, Phase::AnswerRevealed);
 }
 
-void QuizPane::tell(const practice::Feedback &feedback, Phase phase)
+void QuizPane::showFeedback(const practice::Feedback &feedback, Phase phase)
 {
     using Tone = VerdictCard::Tone;
     m_feedback = feedback;
-    enter(phase);
+    setPhase(phase);
     const Tone tone = phase == Phase::Wrong ? Tone::Wrong
                       : feedback.isRight    ? Tone::Right
                                             : Tone::Note;
-    m_ui->verdictCard->tell({tone, feedback.verdict, feedback.reason, feedback.watchLabel,
-                             phase == Phase::Wrong ? feedback.nudge : QString()});
+    m_ui->verdictCard->showVerdict({tone, feedback.verdict, feedback.reason, feedback.watchLabel,
+                                    phase == Phase::Wrong ? feedback.nudge : QString()});
     m_ui->leadButton->setFocus(Qt::OtherFocusReason);
 }
 
-std::vector<std::size_t> QuizPane::mistakes() const
+std::vector<std::size_t> QuizPane::wrongOrSkippedIndexes() const
 {
     std::vector<std::size_t> places;
-    for (std::size_t place = 0; place < m_tries.size(); ++place)
-        if (!m_tries[place].isRight)
-            places.push_back(place);
+    for (std::size_t index = 0; index < m_firstTries.size(); ++index)
+        if (!m_firstTries[index].isRight)
+            places.push_back(index);
     return places;
 }
 
-void QuizPane::showReview()
+void QuizPane::showRoundReview()
 {
     if (m_quiz->size() == 1)
         return Q_EMIT finished();
-    m_another = m_quiz->another();
-    const std::vector<std::size_t> missed = mistakes();
-    Q_EMIT trailChanged(tr("%1 · Review").arg(m_quiz->title()));
+    m_nextRound = m_quiz->another();
+    const std::vector<std::size_t> missed = wrongOrSkippedIndexes();
+    Q_EMIT breadcrumbChanged(tr("%1 · Review").arg(m_quiz->title()));
     m_ui->exerciseTitle->setText(tr("%1 of %2 right at the first try")
-                                     .arg(m_tries.size() - missed.size())
-                                     .arg(m_tries.size()));
+                                     .arg(m_firstTries.size() - missed.size())
+                                     .arg(m_firstTries.size()));
     m_ui->exerciseText->setText(tr("Choose a question to see it again, with its answer."));
     announce(this, spokenTogether({m_ui->exerciseTitle->text(), m_ui->exerciseText->text()}));
-    m_review = new RoundReview(m_tries, this);
-    m_ui->partsColumn->addWidget(m_review);
-    m_review->show();
-    connect(m_review, &RoundReview::chosen, this, &QuizPane::review);
-    connect(m_review, &RoundReview::watchRequested, this, [this] {
-        const FirstTry &shown = m_tries[m_place];
-        watch(shown.answer.value_or(shown.question.right));
+    m_roundReview = new RoundReview(m_firstTries, this);
+    m_ui->partsColumn->addWidget(m_roundReview);
+    m_roundReview->show();
+    connect(m_roundReview, &RoundReview::questionChosen, this, &QuizPane::reviewQuestion);
+    connect(m_roundReview, &RoundReview::watchRequested, this, [this] {
+        const FirstTry &shown = m_firstTries[m_questionIndex];
+        requestDemonstration(shown.answer.value_or(shown.question.right));
     });
-    review(missed.empty() ? 0 : missed.front());
+    reviewQuestion(missed.empty() ? 0 : missed.front());
     m_ui->leadButton->setFocus(Qt::OtherFocusReason);
 }
 
 /// A skipped question of an assignment can still be answered, so its answer is not shown.
-void QuizPane::review(std::size_t place)
+void QuizPane::reviewQuestion(std::size_t index)
 {
-    m_place = place;
-    const practice::Question question = m_quiz->turnTo(place);
-    const FirstTry &first = m_tries[place];
-    const bool reveals = first.answer || m_another != nullptr;
+    m_questionIndex = index;
+    const practice::Question question = m_quiz->turnTo(index);
+    const FirstTry &first = m_firstTries[index];
+    const bool reveals = first.answer || m_nextRound != nullptr;
     showQuestion(question);
-    canvas().setTask(pictureOf(question, reveals ? question.right : emptyAnswer(question)));
-    enter(Phase::Over);
+    canvas().setTask(canvasTaskFor(question, reveals ? question.right : emptyAnswer(question)));
+    setPhase(Phase::Reviewing);
     if (!reveals)
-        return m_review->open(place,
-                              {VerdictCard::Tone::Note, tr("You have not answered it yet.")});
+        return m_roundReview->expandRow(
+            index, {VerdictCard::Tone::Note, tr("You have not answered it yet.")});
     const practice::Feedback solution = m_quiz->solution(question);
     m_feedback = first.answer && !first.isRight ? m_quiz->judge(question, *first.answer) : solution;
-    m_review->open(place, {VerdictCard::Tone::Note, solution.verdict, m_feedback.reason,
-                           m_feedback.watchLabel, factLines(question)});
+    m_roundReview->expandRow(index, {VerdictCard::Tone::Note, solution.verdict, m_feedback.reason,
+                                     m_feedback.watchLabel, factLines(question)});
 }
 
-void QuizPane::enter(Phase phase)
+void QuizPane::setPhase(Phase phase)
 {
     m_phase = phase;
-    const bool isLast = m_place + 1 == m_quiz->size();
+    const bool isLast = m_questionIndex + 1 == m_quiz->size();
     QString lead = isLast ? tr("Finish") : tr("Next question");
     QString skip;
-    if (phase == Phase::Running) {
+    if (phase == Phase::AnimatingLeadIn) {
         lead = tr("Skip ahead");
     } else if (phase == Phase::Asking) {
         lead = tr("Check");
-        skip = m_dots[m_place] == ProgressDots::Dot::Open ? tr("Skip") : tr("Show the answer");
+        skip = m_progressDots[m_questionIndex] == ProgressDots::FirstTryResult::Unanswered
+                   ? tr("Skip")
+                   : tr("Show the answer");
         m_ui->verdictCard->hide();
     } else if (phase == Phase::Wrong) {
         lead = tr("Try again");
         skip = tr("Show the answer");
-    } else if (phase == Phase::Over) {
-        const bool practises = m_another != nullptr && !mistakes().empty();
-        lead = practises   ? tr("Practise my mistakes")
-               : m_another ? tr("Another round")
-                           : tr("Finish");
+    } else if (phase == Phase::Reviewing) {
+        const bool practises = m_nextRound != nullptr && !wrongOrSkippedIndexes().empty();
+        lead = practises     ? tr("Practise my mistakes")
+               : m_nextRound ? tr("Another round")
+                             : tr("Finish");
         skip = practises ? tr("Another round") : QString();
     }
     m_ui->leadButton->setText(lead);
     m_ui->leadButton->setToolTip(QStringLiteral("%1 (%2)").arg(
         lead, keyText(QKeyCombination(Qt::ControlModifier, Qt::Key_Return))));
-    m_ui->leadButton->setEnabled(phase != Phase::Asking || m_form->isAnswered());
-    m_ui->logsButton->setVisible(m_offersLogs
-                                 && (phase == Phase::Over || m_tries[m_place].answer.has_value()));
+    m_ui->leadButton->setEnabled(phase != Phase::Asking || m_answerForm->isEveryPartAnswered());
+    m_ui->logsButton->setVisible(
+        m_hasLogEditorButton
+        && (phase == Phase::Reviewing || m_firstTries[m_questionIndex].answer.has_value()));
     m_ui->skipButton->setText(skip);
     m_ui->skipButton->setVisible(!skip.isEmpty());
-    m_ui->progressDots->setDots(m_dots, m_place);
-    m_ui->progressDots->setVisible(m_dots.size() > 1);
-    if (m_form != nullptr)
-        canvas().setTask(m_form->task());
+    m_ui->progressDots->setDots(m_progressDots, m_questionIndex);
+    m_ui->progressDots->setVisible(m_progressDots.size() > 1);
+    if (m_answerForm != nullptr)
+        canvas().setTask(m_answerForm->canvasTask());
 }
 
-void QuizPane::lead()
+void QuizPane::handleMainButton()
 {
     switch (m_phase) {
-    case Phase::Running:
+    case Phase::AnimatingLeadIn:
         return endAnimation();
     case Phase::Asking:
-        return check();
+        return checkAnswer();
     case Phase::Wrong:
         canvas().setFocus(Qt::OtherFocusReason);
-        return enter(Phase::Asking);
-    case Phase::Settled:
-        return turnTo(m_place + 1);
-    case Phase::Over:
-        return beginRound(m_another && !mistakes().empty() ? m_quiz->withTrapsOf(mistakes())
-                                                           : std::move(m_another));
+        return setPhase(Phase::Asking);
+    case Phase::AnswerRevealed:
+        return goToQuestion(m_questionIndex + 1);
+    case Phase::Reviewing:
+        return beginRound(m_nextRound && !wrongOrSkippedIndexes().empty()
+                              ? m_quiz->withTrapsOf(wrongOrSkippedIndexes())
+                              : std::move(m_nextRound));
     }
 }
 
-void QuizPane::skip()
+void QuizPane::handleSkipButton()
 {
-    if (m_phase == Phase::Over)
-        beginRound(std::move(m_another));
-    else if (m_dots[m_place] == ProgressDots::Dot::Open)
-        turnTo(m_place + 1);
+    if (m_phase == Phase::Reviewing)
+        beginRound(std::move(m_nextRound));
+    else if (m_progressDots[m_questionIndex] == ProgressDots::FirstTryResult::Unanswered)
+        goToQuestion(m_questionIndex + 1);
     else
         showSolution();
 }

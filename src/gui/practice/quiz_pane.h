@@ -24,50 +24,50 @@ public:
     ~QuizPane() override;
 
     void begin() override;
-    void press(const Hit &what) override;
-    void pressNumber(int number) override;
-    [[nodiscard]] QString wayBack() const override { return tr("Back to the question"); }
-    /// Shows a button for logsRequested() once a question has been answered.
-    void offerLogs() { m_offersLogs = true; }
+    void handleStageClick(const Hit &what) override;
+    void handleDigitKey(int number) override;
+    [[nodiscard]] QString backButtonText() const override { return tr("Back to the question"); }
+    /// Shows a button for logEditorRequested() once a question has been answered.
+    void enableLogEditorButton() { m_hasLogEditorButton = true; }
 
 Q_SIGNALS:
     /// Emitted when the user wants to edit the logs on the stage.
-    void logsRequested();
+    void logEditorRequested();
 
 private:
     enum class Phase {
-        Running, ///< the cluster runs up to the question
+        AnimatingLeadIn, ///< the cluster runs up to the question
         Asking,
         Wrong,
-        Settled, ///< the answer was right, or is shown
-        Over,
+        AnswerRevealed, ///< the answer was right, or is shown
+        Reviewing,
     };
 
-    void turnTo(std::size_t place);
+    void goToQuestion(std::size_t index);
     void ask(practice::Question question);
-    void check();
+    void checkAnswer();
     void showSolution();
-    void showReview();
-    void review(std::size_t place);
+    void showRoundReview();
+    void reviewQuestion(std::size_t index);
     void showQuestion(const practice::Question &question);
-    void watch(const practice::Answer &answer);
-    [[nodiscard]] std::vector<std::size_t> mistakes() const;
+    void requestDemonstration(const practice::Answer &answer);
+    [[nodiscard]] std::vector<std::size_t> wrongOrSkippedIndexes() const;
     void beginRound(std::unique_ptr<practice::Quiz> quiz);
-    void tell(const practice::Feedback &feedback, Phase phase);
-    void enter(Phase phase);
-    void lead();
-    void skip();
+    void showFeedback(const practice::Feedback &feedback, Phase phase);
+    void setPhase(Phase phase);
+    void handleMainButton();
+    void handleSkipButton();
 
     std::unique_ptr<Ui::QuizPane> m_ui;
     std::unique_ptr<practice::Quiz> m_quiz;
-    std::size_t m_place = 0;
+    std::size_t m_questionIndex = 0;
     Phase m_phase = Phase::Asking;
-    std::vector<ProgressDots::Dot> m_dots;
-    std::vector<FirstTry> m_tries;
-    std::unique_ptr<practice::Quiz> m_another; ///< during the review; null if there is none
-    bool m_offersLogs = false;
-    AnswerForm *m_form = nullptr;
-    RoundReview *m_review = nullptr;
+    std::vector<ProgressDots::FirstTryResult> m_progressDots;
+    std::vector<FirstTry> m_firstTries;
+    std::unique_ptr<practice::Quiz> m_nextRound; ///< during the review; null if there is none
+    bool m_hasLogEditorButton = false;
+    AnswerForm *m_answerForm = nullptr;
+    RoundReview *m_roundReview = nullptr;
     practice::Feedback m_feedback;
 };
 

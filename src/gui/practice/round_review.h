@@ -27,16 +27,16 @@ class RoundReview : public QWidget {
 public:
     RoundReview(const std::vector<FirstTry> &tries, QWidget *parent);
 
-    void open(std::size_t place, const VerdictCard::Words &words);
+    void expandRow(std::size_t index, const VerdictCard::Content &content);
 
 Q_SIGNALS:
-    void chosen(std::size_t place);
+    void questionChosen(std::size_t index);
     /// Emitted when the button of the card is pressed.
     void watchRequested();
 
 private:
-    std::vector<QAbstractButton *> m_rows;
-    VerdictCard *m_card;
+    std::vector<QAbstractButton *> m_questionRowButtons;
+    VerdictCard *m_verdictCard;
 };
 
 } // namespace flotilla

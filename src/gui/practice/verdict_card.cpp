@@ -28,38 +28,39 @@ QWidget *VerdictCard::button() const
     return m_ui->watchButton;
 }
 
-QWidget *VerdictCard::label() const
+QWidget *VerdictCard::titleLabel() const
 {
     return m_ui->verdictTitle;
 }
 
-void VerdictCard::tell(const Words &words)
+void VerdictCard::showVerdict(const Content &content)
 {
-    const QString tone = words.tone == Tone::Right   ? QStringLiteral("right")
-                         : words.tone == Tone::Wrong ? QStringLiteral("wrong")
-                                                     : QStringLiteral("note");
+    const QString tone = content.tone == Tone::Right   ? QStringLiteral("right")
+                         : content.tone == Tone::Wrong ? QStringLiteral("wrong")
+                                                       : QStringLiteral("note");
     for (QWidget *toned : std::initializer_list<QWidget *>{this, m_ui->verdictTitle}) {
         toned->setProperty("tone", tone);
         style()->unpolish(toned);
         style()->polish(toned);
     }
-    m_ui->verdictTitle->setText(words.title);
-    m_ui->verdictReason->setText(words.reason);
-    m_ui->verdictReason->setVisible(!words.reason.isEmpty());
-    m_ui->watchButton->setText(QString(words.button).replace(u'&', QStringLiteral("&&")));
-    m_ui->watchButton->setVisible(!words.button.isEmpty());
-    m_ui->verdictNudge->setText(words.nudge);
-    m_ui->verdictNudge->setVisible(!words.nudge.isEmpty());
+    m_ui->verdictTitle->setText(content.title);
+    m_ui->verdictReason->setText(content.reason);
+    m_ui->verdictReason->setVisible(!content.reason.isEmpty());
+    m_ui->watchButton->setText(QString(content.buttonText).replace(u'&', QStringLiteral("&&")));
+    m_ui->watchButton->setVisible(!content.buttonText.isEmpty());
+    m_ui->verdictNudge->setText(content.footnote);
+    m_ui->verdictNudge->setVisible(!content.footnote.isEmpty());
     show();
-    m_ui->verdictTitle->setAccessibleName(spokenTogether({words.title, words.reason, words.nudge}));
+    m_ui->verdictTitle->setAccessibleName(
+        spokenTogether({content.title, content.reason, content.footnote}));
     announce(this, m_ui->verdictTitle->accessibleName());
     // The layouts above need a few rounds of events to make room.
     constexpr int kLayoutMillis = 40;
-    QTimer::singleShot(kLayoutMillis, this, &VerdictCard::scrollIntoSight);
+    QTimer::singleShot(kLayoutMillis, this, &VerdictCard::scrollIntoView);
 }
 
 /// If the card is higher than the room, its title is in sight.
-void VerdictCard::scrollIntoSight()
+void VerdictCard::scrollIntoView()
 {
     for (QWidget *above = parentWidget(); above != nullptr && isVisible();
          above = above->parentWidget()) {

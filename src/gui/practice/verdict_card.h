@@ -16,28 +16,28 @@ class VerdictCard : public QFrame {
 
 public:
     enum class Tone { Note, Right, Wrong };
-    struct Words {
+    struct Content {
         Tone tone = Tone::Note;
         QString title;
         QString reason = {};
-        QString button = {}; ///< "": there is none
-        QString nudge = {};
+        QString buttonText = {}; ///< "": there is none
+        QString footnote = {};
     };
 
     explicit VerdictCard(QWidget *parent);
     ~VerdictCard() override;
 
     /// Shows the card, scrolls to it, and announces it to screen readers.
-    void tell(const Words &words);
+    void showVerdict(const Content &content);
     [[nodiscard]] QWidget *button() const;
     /// Returns the tab stop at which a screen reader says the whole card.
-    [[nodiscard]] QWidget *label() const;
+    [[nodiscard]] QWidget *titleLabel() const;
 
 Q_SIGNALS:
     void buttonClicked();
 
 private:
-    void scrollIntoSight();
+    void scrollIntoView();
 
     std::unique_ptr<Ui::VerdictCard> m_ui;
 };

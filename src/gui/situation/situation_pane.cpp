@@ -110,7 +110,7 @@ void SituationPane::connectButtons()
 
 void SituationPane::begin()
 {
-    Q_EMIT trailChanged(tr("Your own logs"));
+    Q_EMIT breadcrumbChanged(tr("Your own logs"));
     m_stage->show();
     setTabOrder(m_stage, m_ui->logsEdit);
     read();
@@ -126,7 +126,7 @@ void SituationPane::undo()
     m_ui->logsEdit->undo();
 }
 
-QWidget *SituationPane::ownStage() const
+QWidget *SituationPane::ownStageWidget() const
 {
     return m_stage;
 }

@@ -37,10 +37,10 @@ public:
     void takeFileCommands(Commands &commands);
     void begin() override;
     void undo() override;
-    [[nodiscard]] bool usesStage() const override { return false; }
-    [[nodiscard]] QWidget *ownStage() const override;
+    [[nodiscard]] bool usesSharedCanvas() const override { return false; }
+    [[nodiscard]] QWidget *ownStageWidget() const override;
     void setTheme(const Theme &theme) override;
-    [[nodiscard]] QString wayBack() const override { return tr("Back to your logs"); }
+    [[nodiscard]] QString backButtonText() const override { return tr("Back to your logs"); }
 
 Q_SIGNALS:
     /// Emitted with a scenario that is to become the user's run.

@@ -11,20 +11,20 @@ struct Snapshot;
 
 /// Plays a demonstration from its first page to its last, with a pause on each for reading. It
 /// stops for good when the user takes over.
-class PageTurner : public QObject {
+class DemoAutoPlayer : public QObject {
 public:
-    PageTurner(SessionLink *session, const RunOpener *opener, QObject *parent);
+    DemoAutoPlayer(SessionLink *session, const RunOpener *opener, QObject *parent);
 
     /// To be called when a demonstration has been requested.
     void start();
     void stop();
 
 private:
-    void follow(const Snapshot &snapshot);
+    void handleSnapshot(const Snapshot &snapshot);
 
     const RunOpener *m_opener;
-    QTimer m_pause;
-    bool m_isOn = false;
+    QTimer m_readingPauseTimer;
+    bool m_isAutoPlaying = false;
 };
 
 } // namespace flotilla

@@ -1,4 +1,4 @@
-#include "gui/practice/page_turner.h"
+#include "gui/practice/demo_auto_player.h"
 
 #include "gui/files/run_opener.h"
 #include "session/session_link.h"
@@ -11,22 +11,22 @@ namespace flotilla {
 namespace {
 
 // A page stays in view while its events play, so a pause need not cover all of its text.
-constexpr int kFirstPauseMillis = 600;
+constexpr int kBasePauseMillis = 600;
 constexpr qsizetype kPauseMillisPerLetter = 18;
-constexpr qsizetype kLongestPauseMillis = 4000;
+constexpr qsizetype kMostExtraPauseMillis = 4000;
 
 } // namespace
 
-PageTurner::PageTurner(SessionLink *session, const RunOpener *opener, QObject *parent)
+DemoAutoPlayer::DemoAutoPlayer(SessionLink *session, const RunOpener *opener, QObject *parent)
     : QObject(parent), m_opener(opener)
 {
-    m_pause.setSingleShot(true);
-    connect(&m_pause, &QTimer::timeout, session, &SessionLink::playRequested);
-    connect(session, &SessionLink::opened, this, &PageTurner::follow);
-    connect(session, &SessionLink::snapshotTaken, this, &PageTurner::follow);
-    connect(opener, &RunOpener::ended, this, &PageTurner::stop);
+    m_readingPauseTimer.setSingleShot(true);
+    connect(&m_readingPauseTimer, &QTimer::timeout, session, &SessionLink::playRequested);
+    connect(session, &SessionLink::opened, this, &DemoAutoPlayer::handleSnapshot);
+    connect(session, &SessionLink::snapshotTaken, this, &DemoAutoPlayer::handleSnapshot);
+    connect(opener, &RunOpener::ended, this, &DemoAutoPlayer::stop);
     const auto stopAt = [&](auto... requests) {
-        (connect(session, requests, this, &PageTurner::stop), ...);
+        (connect(session, requests, this, &DemoAutoPlayer::stop), ...);
     };
     stopAt(&SessionLink::pauseRequested, &SessionLink::stepRequested,
            &SessionLink::storyStepRequested, &SessionLink::runToRequested,
@@ -35,33 +35,33 @@ PageTurner::PageTurner(SessionLink *session, const RunOpener *opener, QObject *p
            &SessionLink::glideRequested, &SessionLink::lookRequested);
 }
 
-void PageTurner::start()
+void DemoAutoPlayer::start()
 {
-    m_isOn = true;
+    m_isAutoPlaying = true;
 }
 
-void PageTurner::stop()
+void DemoAutoPlayer::stop()
 {
-    m_isOn = false;
-    m_pause.stop();
+    m_isAutoPlaying = false;
+    m_readingPauseTimer.stop();
 }
 
-void PageTurner::follow(const Snapshot &snapshot)
+void DemoAutoPlayer::handleSnapshot(const Snapshot &snapshot)
 {
-    if (!m_isOn || m_opener->isOpening() || !isDemonstration(snapshot))
+    if (!m_isAutoPlaying || m_opener->isOpening() || !isDemonstration(snapshot))
         return;
     const LessonState &lesson = *snapshot.lesson;
     if (lesson.isOver || lesson.strayedAt)
         return stop();
     if (snapshot.playing)
-        return m_pause.stop();
+        return m_readingPauseTimer.stop();
     // A violation pauses the run too, in the middle of a page.
     const bool isToBeRead = lesson.waits == LessonState::Waits::Reader && lesson.pages.size() > 1;
     const qsizetype letters = isToBeRead ? lesson.pages.back().text.size() : 0;
-    if (!m_pause.isActive())
-        m_pause.start(
-            kFirstPauseMillis
-            + static_cast<int>(std::min(letters * kPauseMillisPerLetter, kLongestPauseMillis)));
+    if (!m_readingPauseTimer.isActive())
+        m_readingPauseTimer.start(
+            kBasePauseMillis
+            + static_cast<int>(std::min(letters * kPauseMillisPerLetter, kMostExtraPauseMillis)));
 }
 
 } // namespace flotilla
