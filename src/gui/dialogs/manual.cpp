@@ -300,7 +300,7 @@ void Manual::filterPages(const QString &words)
     if (m_sectionSearchIndex.articles().isEmpty())
         m_sectionSearchIndex.add(manualSections());
     for (const ArticleIndex::Match &match : m_sectionSearchIndex.find(words))
-        m_relatedSections.append(m_sectionSearchIndex.articles()[match.article]);
+        m_relatedSections.append(m_sectionSearchIndex.articles()[match.articleIndex]);
     list([this](const QListWidgetItem &page) {
         return std::ranges::any_of(m_relatedSections, [&page](const Article &section) {
             return page.data(Source).toUrl().fileName() == section.file + QStringLiteral(".md");

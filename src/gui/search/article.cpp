@@ -21,7 +21,7 @@ namespace {
 /// The rest of a longer file is not searched.
 constexpr qint64 kMostArticleBytes = 256'000;
 
-QStringList articleLines(const QString &fileName)
+QStringList readArticleLines(const QString &fileName)
 {
     QFile file(fileName);
     if (!file.open(QIODevice::ReadOnly))
@@ -31,7 +31,7 @@ QStringList articleLines(const QString &fileName)
 }
 
 /// Returns the text of a `title` or `say` line; "" if the line is faulty.
-QString spokenText(const QString &line)
+QString titleOrSayText(const QString &line)
 {
     for (const auto split : {splitLine, splitAsMeant}) {
         const auto read = split(line);
@@ -46,14 +46,15 @@ QString spokenText(const QString &line)
 Article scenarioArticle(Article::Kind kind, const QString &file)
 {
     Article article{.kind = kind, .title = QFileInfo(file).completeBaseName(), .file = file};
-    for (const QString &untrimmed : articleLines(file)) {
+    for (const QString &untrimmed : readArticleLines(file)) {
         const QString line = untrimmed.trimmed();
         const QString verb = line.section(u' ', 0, 0).toLower();
         if (line.startsWith(u'#')) {
             article.keywords += line + u'\n';
             continue;
         }
-        const QString written = verb == u"title" || verb == u"say" ? spokenText(line) : QString();
+        const QString written =
+            verb == u"title" || verb == u"say" ? titleOrSayText(line) : QString();
         const QString shown = lessonText(written);
         if (written.isEmpty()) {
             article.hasRun = article.hasRun || (!verb.isEmpty() && verb != u"cluster");
@@ -90,7 +91,7 @@ QList<Article> builtInAnswers()
     return answersIn(QStringLiteral(":/flotilla/answers"));
 }
 
-QList<Article> ownAnswers()
+QList<Article> userAnswers()
 {
     return answersIn(QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation)
                      + QStringLiteral("/answers"));
@@ -113,7 +114,7 @@ QList<Article> manualSections()
     for (const QFileInfo &page : folder.entryInfoList({QStringLiteral("*.md")})) {
         QString pageTitle;
         bool isInCode = false;
-        for (QString line : articleLines(page.filePath())) {
+        for (QString line : readArticleLines(page.filePath())) {
             isInCode = isInCode != line.trimmed().startsWith(u"```");
             line.remove(markup);
             if (!isInCode && line.contains(heading)) {

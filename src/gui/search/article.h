@@ -21,7 +21,7 @@ struct Article {
 /// Returns the answers that come with the program, in the order of their page.
 [[nodiscard]] QList<Article> builtInAnswers();
 /// Returns the answers in the user's folder, as they are now.
-[[nodiscard]] QList<Article> ownAnswers();
+[[nodiscard]] QList<Article> userAnswers();
 [[nodiscard]] QList<Article> lessonArticles();
 [[nodiscard]] QList<Article> manualSections();
 

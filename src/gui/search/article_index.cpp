@@ -18,11 +18,11 @@ constexpr qsizetype kMostMatches = 20;
 /// Matches below this share of the best score are left out.
 constexpr double kLeastShareOfBest = 0.3;
 // What one occurrence of a term counts. In a body of the usual length, it counts 1.
-constexpr double kInTitle = 6;
-constexpr double kInKeywords = 3;
+constexpr double kTitleTermWeight = 6;
+constexpr double kKeywordTermWeight = 3;
 constexpr double kUsualBodyTerms = 60;
 /// Occurrences that count so much give half of a term's score.
-constexpr double kHalfScoreAt = 3;
+constexpr double kHalfScoreTermWeight = 3;
 constexpr double kPairWeight = 0.35;
 constexpr double kHanPairWeight = 0.3;
 /// The score of an article grows by this share if the query is its title or one of its keywords.
@@ -57,7 +57,7 @@ bool looksMistyped(const QString &word, const QString &known)
 }
 
 /// Returns the terms, and each two neighbours in either order as one more.
-QStringList withPairs(const QStringList &terms)
+QStringList withAdjacentPairs(const QStringList &terms)
 {
     QStringList all = terms;
     for (qsizetype at = 1; at < terms.size(); ++at)
@@ -70,15 +70,15 @@ QStringList withPairs(const QStringList &terms)
 ArticleIndex::ArticleIndex() : m_vocabulary(synonymText())
 {
     const QStringList words = Vocabulary::wordsOf(synonymText());
-    learn(words);
+    countWordOccurrences(words);
     for (const QString &word : words)
         m_synonymStems.insert(Vocabulary::stemOf(word));
 }
 
-void ArticleIndex::learn(const QStringList &words)
+void ArticleIndex::countWordOccurrences(const QStringList &words)
 {
     for (const QString &word : words)
-        ++m_spellings[word];
+        ++m_wordOccurrenceCounts[word];
 }
 
 void ArticleIndex::add(const QList<Article> &articles)
@@ -87,39 +87,39 @@ void ArticleIndex::add(const QList<Article> &articles)
     for (const Article &article : articles) {
         const QStringList titleWords = Vocabulary::wordsOf(article.title);
         const QStringList keywords = Vocabulary::wordsOf(article.keywords);
-        learn(titleWords + keywords);
-        const QStringList title = m_vocabulary.termsOf(titleWords);
-        const QStringList body = m_vocabulary.termsOf(Vocabulary::wordsOf(article.body));
+        countWordOccurrences(titleWords + keywords);
+        const QStringList title = m_vocabulary.searchTermsOf(titleWords);
+        const QStringList body = m_vocabulary.searchTermsOf(Vocabulary::wordsOf(article.body));
         QHash<QString, double> counts;
-        for (const QString &term : withPairs(title))
-            counts[term] += kInTitle;
-        for (const QString &term : withPairs(m_vocabulary.termsOf(keywords)))
-            counts[term] += kInKeywords;
+        for (const QString &term : withAdjacentPairs(title))
+            counts[term] += kTitleTermWeight;
+        for (const QString &term : withAdjacentPairs(m_vocabulary.searchTermsOf(keywords)))
+            counts[term] += kKeywordTermWeight;
         for (const QString &term : body)
             counts[term] += 2 / (1 + static_cast<double>(body.size()) / kUsualBodyTerms);
         for (auto count = counts.cbegin(); count != counts.cend(); ++count)
-            m_occurrences[count.key()].append(
-                {m_articles.size(), *count / (*count + kHalfScoreAt)});
-        QList<QStringList> &wordings = m_wordings.emplace_back(1, title);
+            m_occurrencesByTerm[count.key()].append(
+                {m_articles.size(), *count / (*count + kHalfScoreTermWeight)});
+        QList<QStringList> &wordings = m_wordingsByArticle.emplace_back(1, title);
         for (const QString &sentence : article.keywords.split(sentenceEnd, Qt::SkipEmptyParts))
-            wordings.append(m_vocabulary.termsOf(Vocabulary::wordsOf(sentence)));
+            wordings.append(m_vocabulary.searchTermsOf(Vocabulary::wordsOf(sentence)));
         for (QStringList &wording : wordings)
             wording.removeDuplicates();
         m_articles.append(article);
     }
 }
 
-QString ArticleIndex::meant(const QString &word, bool mayGoOn) const
+QString ArticleIndex::correctedWord(const QString &word, bool mayBeIncomplete) const
 {
     const QString stem = Vocabulary::stemOf(word);
-    if (word.size() < 3 || m_occurrences.contains(stem) || m_synonymStems.contains(stem))
+    if (word.size() < 3 || m_occurrencesByTerm.contains(stem) || m_synonymStems.contains(stem))
         return word;
     QString completed;
     int mostUses = 0;
     QStringList similar;
-    for (auto known = m_spellings.lowerBound(word.left(1));
-         known != m_spellings.cend() && known.key().front() == word.front(); ++known) {
-        if (mayGoOn && known.key().startsWith(word) && *known > mostUses) {
+    for (auto known = m_wordOccurrenceCounts.lowerBound(word.left(1));
+         known != m_wordOccurrenceCounts.cend() && known.key().front() == word.front(); ++known) {
+        if (mayBeIncomplete && known.key().startsWith(word) && *known > mostUses) {
             completed = known.key();
             mostUses = *known;
         }
@@ -137,13 +137,13 @@ double ArticleIndex::rarityOf(const QString &term) const
     return share
            * std::log(1
                       + static_cast<double>(m_articles.size())
-                            / static_cast<double>(m_occurrences.value(term).size() + 1));
+                            / static_cast<double>(m_occurrencesByTerm.value(term).size() + 1));
 }
 
-double ArticleIndex::closeness(const QStringList &terms, qsizetype article) const
+double ArticleIndex::wordingSimilarity(const QStringList &terms, qsizetype articleIndex) const
 {
     double best = 0;
-    for (const QStringList &wording : m_wordings[article]) {
+    for (const QStringList &wording : m_wordingsByArticle[articleIndex]) {
         double shared = 0;
         double all = 0;
         for (const QString &term : terms + wording) {
@@ -159,9 +159,9 @@ QList<ArticleIndex::Match> ArticleIndex::find(const QString &query) const
 {
     QStringList words = Vocabulary::wordsOf(query).mid(0, kMostQueryWords);
     for (qsizetype at = 0; at < words.size(); ++at)
-        words[at] = meant(words[at], at + 1 == words.size());
-    QStringList terms = m_vocabulary.termsOf(words);
-    QStringList searched = withPairs(terms);
+        words[at] = correctedWord(words[at], at + 1 == words.size());
+    QStringList terms = m_vocabulary.searchTermsOf(words);
+    QStringList searched = withAdjacentPairs(terms);
     terms.removeDuplicates();
     searched.removeDuplicates();
 
@@ -169,14 +169,14 @@ QList<ArticleIndex::Match> ArticleIndex::find(const QString &query) const
     for (const QString &term : searched) {
         const bool isPair = term.contains(u' ');
         const double rarity = rarityOf(term);
-        for (const Occurrence &each : m_occurrences.value(term))
-            scores[each.article] += rarity * each.strength * (isPair ? kPairWeight : 1);
+        for (const Occurrence &each : m_occurrencesByTerm.value(term))
+            scores[each.articleIndex] += rarity * each.strength * (isPair ? kPairWeight : 1);
     }
     QList<Match> found;
     for (qsizetype at = 0; at < scores.size(); ++at) {
         if (scores[at] == 0)
             continue;
-        const double close = closeness(terms, at);
+        const double close = wordingSimilarity(terms, at);
         found.append(
             {at, scores[at] * weightOfKind(m_articles[at].kind) * (1 + kSameWordingBonus * close)});
     }

@@ -17,7 +17,7 @@ namespace flotilla {
 class ArticleIndex {
 public:
     struct Match {
-        qsizetype article = 0; ///< its place in articles()
+        qsizetype articleIndex = 0; ///< its place in articles()
         double score = 0;
     };
 
@@ -30,22 +30,25 @@ public:
 
 private:
     struct Occurrence {
-        qsizetype article = 0;
+        qsizetype articleIndex = 0;
         double strength = 0;
     };
 
-    void learn(const QStringList &words);
+    void countWordOccurrences(const QStringList &words);
     /// Returns the known word that was probably meant; the word itself if it is known or none is near.
-    [[nodiscard]] QString meant(const QString &word, bool mayGoOn) const;
+    [[nodiscard]] QString correctedWord(const QString &word, bool mayBeIncomplete) const;
     [[nodiscard]] double rarityOf(const QString &term) const;
     /// Returns from 0 to 1 how close some terms are to the title or to one sentence of the keywords.
-    [[nodiscard]] double closeness(const QStringList &terms, qsizetype article) const;
+    [[nodiscard]] double wordingSimilarity(const QStringList &terms, qsizetype articleIndex) const;
 
     Vocabulary m_vocabulary;
     QList<Article> m_articles;
-    QList<QList<QStringList>> m_wordings; ///< by article: the terms of its title and sentences
-    QHash<QString, QList<Occurrence>> m_occurrences; ///< by term, or by two neighbouring terms
-    QMap<QString, int> m_spellings; ///< how often titles, keywords and synonyms have each word
+    QList<QList<QStringList>>
+        m_wordingsByArticle; ///< by article: the terms of its title and sentences
+    QHash<QString, QList<Occurrence>>
+        m_occurrencesByTerm; ///< by term, or by two neighbouring terms
+    QMap<QString, int>
+        m_wordOccurrenceCounts; ///< how often titles, keywords and synonyms have each word
     QSet<QString> m_synonymStems;
 };
 

@@ -30,7 +30,7 @@ Vocabulary::Vocabulary(const QString &synonyms)
         for (const QString &phrase : line.section(u':', 1).split(u',')) {
             const QStringList stems = stemsOf(wordsOf(phrase));
             if (!stems.isEmpty())
-                m_phrases[stems.front()].append({stems, term});
+                m_phrasesByFirstStem[stems.front()].append({stems, term});
         }
     }
 }
@@ -74,12 +74,12 @@ QString Vocabulary::stemOf(QString word)
     return word;
 }
 
-QList<const Vocabulary::Phrase *> Vocabulary::phrasesAt(const QStringList &stems, qsizetype at,
-                                                        qsizetype mostWords) const
+QList<const Vocabulary::Phrase *>
+Vocabulary::longestPhrasesAt(const QStringList &stems, qsizetype at, qsizetype mostWords) const
 {
     QList<const Phrase *> longest;
-    const auto candidates = m_phrases.constFind(stems[at]);
-    if (candidates == m_phrases.cend())
+    const auto candidates = m_phrasesByFirstStem.constFind(stems[at]);
+    if (candidates == m_phrasesByFirstStem.cend())
         return longest;
     qsizetype length = 1;
     for (const Phrase &phrase : *candidates) {
@@ -96,7 +96,7 @@ QList<const Vocabulary::Phrase *> Vocabulary::phrasesAt(const QStringList &stems
 
 /// The words of an English phrase count too. Chinese has no spaces, so characters outside the known
 /// phrases are taken in pairs.
-QStringList Vocabulary::termsOf(const QStringList &words) const
+QStringList Vocabulary::searchTermsOf(const QStringList &words) const
 {
     const QStringList stems = stemsOf(words);
     QStringList terms;
@@ -106,7 +106,7 @@ QStringList Vocabulary::termsOf(const QStringList &words) const
                 terms.append(phrase->term);
     };
     for (qsizetype at = 0; at < stems.size(); ++at) {
-        const auto phrases = phrasesAt(stems, at, stems.size() - at);
+        const auto phrases = longestPhrasesAt(stems, at, stems.size() - at);
         const qsizetype length = phrases.isEmpty() ? 0 : phrases.front()->stems.size();
         take(phrases);
         if (isHan(stems[at].front())) {
@@ -115,7 +115,7 @@ QStringList Vocabulary::termsOf(const QStringList &words) const
             else if (at + 1 < stems.size() && isHan(stems[at + 1].front()))
                 terms.append(stems[at] + stems[at + 1]);
         } else if (length != 1) {
-            const auto single = phrasesAt(stems, at, 1);
+            const auto single = longestPhrasesAt(stems, at, 1);
             if (single.isEmpty())
                 terms.append(stems[at]);
             take(single);

@@ -17,7 +17,7 @@ public:
     [[nodiscard]] static QStringList wordsOf(const QString &text);
     /// Returns a word without its English ending.
     [[nodiscard]] static QString stemOf(QString word);
-    [[nodiscard]] QStringList termsOf(const QStringList &words) const;
+    [[nodiscard]] QStringList searchTermsOf(const QStringList &words) const;
 
 private:
     struct Phrase {
@@ -26,10 +26,10 @@ private:
     };
 
     /// Returns the longest phrases that begin at a word.
-    [[nodiscard]] QList<const Phrase *> phrasesAt(const QStringList &stems, qsizetype at,
-                                                  qsizetype mostWords) const;
+    [[nodiscard]] QList<const Phrase *> longestPhrasesAt(const QStringList &stems, qsizetype at,
+                                                         qsizetype mostWords) const;
 
-    QHash<QString, QList<Phrase>> m_phrases; ///< by their first stem
+    QHash<QString, QList<Phrase>> m_phrasesByFirstStem; ///< by their first stem
 };
 
 } // namespace flotilla

@@ -13,16 +13,16 @@ namespace flotilla {
 namespace {
 
 /// True if each typed word begins a word of the name.
-bool namesCommand(const QStringList &typed, const QString &name)
+bool matchesWordPrefixes(const QStringList &query, const QString &name)
 {
     const QStringList words = Vocabulary::wordsOf(name);
-    return std::ranges::all_of(typed, [&words](const QString &begin) {
+    return std::ranges::all_of(query, [&words](const QString &begin) {
         return std::ranges::any_of(
             words, [&begin](const QString &word) { return word.startsWith(begin); });
     });
 }
 
-SearchRow resultOfCommand(const ListedCommand &command)
+SearchRow searchRowOfCommand(const ListedCommand &command)
 {
     return {{.title = Commands::nameOf(command.action), .body = command.action->statusTip()},
             command,
@@ -31,7 +31,7 @@ SearchRow resultOfCommand(const ListedCommand &command)
 
 /// Does nothing if a section of the manual is a better match than any answer. A switch that was
 /// named gives way only to an answer that has the typed words in one of its questions.
-void putBestAnswerFirst(QList<SearchRow> &rows, const QString &typed)
+void putBestAnswerFirst(QList<SearchRow> &rows, const QString &query)
 {
     const auto best = std::ranges::find_if(
         rows, [](const SearchRow &row) { return row.command.action == nullptr; });
@@ -40,7 +40,7 @@ void putBestAnswerFirst(QList<SearchRow> &rows, const QString &typed)
     const QString questions = best->article.title + best->article.keywords;
     if (!rows.front().isByName
         || (rows.front().command.isSwitch
-            && questions.contains(typed.trimmed(), Qt::CaseInsensitive)))
+            && questions.contains(query.trimmed(), Qt::CaseInsensitive)))
         std::rotate(rows.begin(), best, best + 1);
 }
 
@@ -52,33 +52,33 @@ WindowSearch::WindowSearch()
     sections.removeIf([](const Article &section) { // the answers are articles of their own
         return section.file == u"answers" && section.title.endsWith(u'?');
     });
-    m_builtIn.add(builtInAnswers() + lessonArticles() + sections);
+    m_builtInIndex.add(builtInAnswers() + lessonArticles() + sections);
 }
 
 void WindowSearch::update(const QList<ListedCommand> &commands)
 {
     m_commands = commands;
-    m_index = m_builtIn;
-    m_index.add(ownAnswers());
+    m_fullIndex = m_builtInIndex;
+    m_fullIndex.add(userAnswers());
     for (const ListedCommand &command : commands)
-        m_index.add({resultOfCommand(command).article});
+        m_fullIndex.add({searchRowOfCommand(command).article});
 }
 
 /// A command that cannot be done now comes after those that fit about as well.
-QList<SearchRow> WindowSearch::commandsFitting(const QString &typed) const
+QList<SearchRow> WindowSearch::fuzzyMatchCommands(const QString &query) const
 {
     std::vector<std::pair<int, SearchRow>> fitting;
     for (const ListedCommand &command : m_commands) {
         const QString name = Commands::nameOf(command.action);
-        auto score = fuzzyScore(typed, name);
+        auto score = fuzzyScore(query, name);
         if (!score) {
-            score = fuzzyScore(typed, command.menu + u' ' + name);
+            score = fuzzyScore(query, command.menu + u' ' + name);
             if (score)
                 *score -= 100; // after all that fit by their own name
         }
         if (score)
             fitting.emplace_back(*score - (command.action->isEnabled() ? 0 : 40),
-                                 resultOfCommand(command));
+                                 searchRowOfCommand(command));
     }
     std::ranges::stable_sort(fitting, std::greater(), &std::pair<int, SearchRow>::first);
     QList<SearchRow> found;
@@ -90,12 +90,12 @@ QList<SearchRow> WindowSearch::commandsFitting(const QString &typed) const
 /// Commands that are named come first, then matches by meaning, then commands that only have the
 /// typed letters in their order. The best answer comes before switches, and before commands
 /// that were not named.
-QList<SearchRow> WindowSearch::find(const QString &typed) const
+QList<SearchRow> WindowSearch::find(const QString &query) const
 {
-    const QList<Article> &articles = m_index.articles();
-    const QList<SearchRow> fitting = commandsFitting(typed);
+    const QList<Article> &articles = m_fullIndex.articles();
+    const QList<SearchRow> fitting = fuzzyMatchCommands(query);
     QList<SearchRow> found;
-    if (typed.trimmed().isEmpty()) {
+    if (query.trimmed().isEmpty()) {
         for (const Article &article : articles)
             if (article.kind == Article::Kind::Answer)
                 found.append({article});
@@ -108,12 +108,12 @@ QList<SearchRow> WindowSearch::find(const QString &typed) const
         if (result.command.action == nullptr || std::ranges::none_of(found, isSame))
             found.append(result);
     };
-    const QStringList words = Vocabulary::wordsOf(typed);
+    const QStringList words = Vocabulary::wordsOf(query);
     for (const SearchRow &result : fitting)
-        if (namesCommand(words, result.article.title))
+        if (matchesWordPrefixes(words, result.article.title))
             take(result);
     const qsizetype firstCommand = articles.size() - m_commands.size();
-    for (const auto &[at, score] : m_index.find(typed)) {
+    for (const auto &[at, score] : m_fullIndex.find(query)) {
         const Article &article = articles[at];
         if (at >= firstCommand) {
             take({article, m_commands[at - firstCommand]});
@@ -122,12 +122,12 @@ QList<SearchRow> WindowSearch::find(const QString &typed) const
         } else {
             for (const ListedCommand &command : m_commands)
                 if (command.action->data() == article.file)
-                    take({resultOfCommand(command).article, command});
+                    take({searchRowOfCommand(command).article, command});
         }
     }
     for (const SearchRow &result : fitting)
         take(result);
-    putBestAnswerFirst(found, typed);
+    putBestAnswerFirst(found, query);
     return found;
 }
 

@@ -23,13 +23,13 @@ public:
     /// Takes the commands that the window has now, and reads the user's own answers again.
     void update(const QList<ListedCommand> &commands);
     /// Returns the best first. If nothing is typed, returns all answers and commands.
-    [[nodiscard]] QList<SearchRow> find(const QString &typed) const;
+    [[nodiscard]] QList<SearchRow> find(const QString &query) const;
 
 private:
-    [[nodiscard]] QList<SearchRow> commandsFitting(const QString &typed) const;
+    [[nodiscard]] QList<SearchRow> fuzzyMatchCommands(const QString &query) const;
 
-    ArticleIndex m_builtIn;
-    ArticleIndex m_index; ///< with the commands last, in their order
+    ArticleIndex m_builtInIndex;
+    ArticleIndex m_fullIndex; ///< with the commands last, in their order
     QList<ListedCommand> m_commands;
 };
 
