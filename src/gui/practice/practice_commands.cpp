@@ -154,7 +154,7 @@ std::unique_ptr<Exercise> PracticeCommands::makeLogEditor(const std::optional<QS
                                       "no entry of its own.")};
                 m_runOpener->open(run);
             });
-    pane->takeFileCommands(*m_commands);
+    pane->divertFileCommands(*m_commands);
     m_commands->divert(CommandId::PreviousRun, pane.get(), [this] { leave(); });
     return pane;
 }

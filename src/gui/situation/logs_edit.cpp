@@ -13,22 +13,22 @@ void LogsEdit::setTheme(const Theme &theme)
 {
     m_theme = theme;
     setFixedHeight(qRound(theme.readingSize() * 10.5));
-    colourWords();
+    highlightWords();
 }
 
-void LogsEdit::setWords(const QList<situation::ClassifiedWord> &words)
+void LogsEdit::setClassifiedWords(const QList<situation::ClassifiedWord> &words)
 {
-    m_words = words;
-    colourWords();
+    m_classifiedWords = words;
+    highlightWords();
 }
 
 QString LogsEdit::meaningAt(int position) const
 {
-    const auto word = std::find_if(m_words.rbegin(), m_words.rend(),
+    const auto word = std::find_if(m_classifiedWords.rbegin(), m_classifiedWords.rend(),
                                    [position](const situation::ClassifiedWord &one) {
                                        return one.at <= position && position <= one.at + one.size;
                                    });
-    if (word == m_words.rend())
+    if (word == m_classifiedWords.rend())
         return tr("Not read");
     switch (word->role) {
     case WordRole::Name:
@@ -51,7 +51,7 @@ QString LogsEdit::meaningAt(int position) const
 
 bool LogsEdit::viewportEvent(QEvent *event)
 {
-    if (event->type() != QEvent::ToolTip || m_words.isEmpty())
+    if (event->type() != QEvent::ToolTip || m_classifiedWords.isEmpty())
         return QPlainTextEdit::viewportEvent(event);
     const auto *help = static_cast<QHelpEvent *>(event);
     QToolTip::showText(help->globalPos(), meaningAt(cursorForPosition(help->pos()).position()),
@@ -60,11 +60,11 @@ bool LogsEdit::viewportEvent(QEvent *event)
 }
 
 /// The style sheet makes all other words grey.
-void LogsEdit::colourWords()
+void LogsEdit::highlightWords()
 {
     QList<QTextEdit::ExtraSelection> selections;
     const qsizetype end = document()->characterCount() - 1;
-    for (const auto &[at, size, role, term] : std::as_const(m_words)) {
+    for (const auto &[at, size, role, term] : std::as_const(m_classifiedWords)) {
         QTextEdit::ExtraSelection word{QTextCursor(document()), {}};
         word.cursor.setPosition(static_cast<int>(std::min(at, end)));
         word.cursor.setPosition(static_cast<int>(std::min(at + size, end)),

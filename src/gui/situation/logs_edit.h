@@ -15,7 +15,7 @@ public:
     using QPlainTextEdit::QPlainTextEdit;
 
     void setTheme(const Theme &theme);
-    void setWords(const QList<situation::ClassifiedWord> &words);
+    void setClassifiedWords(const QList<situation::ClassifiedWord> &words);
     /// Returns how the character at a position was read, such as "Term of an entry".
     [[nodiscard]] QString meaningAt(int position) const;
 
@@ -23,10 +23,10 @@ protected:
     bool viewportEvent(QEvent *event) override;
 
 private:
-    void colourWords();
+    void highlightWords();
 
     Theme m_theme = Theme::light();
-    QList<situation::ClassifiedWord> m_words;
+    QList<situation::ClassifiedWord> m_classifiedWords;
 };
 
 } // namespace flotilla

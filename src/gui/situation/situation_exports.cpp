@@ -22,14 +22,15 @@ constexpr qreal kLogFigureScale = 3;
 
 } // namespace
 
-SituationExports::SituationExports(QString page, QWidget *pane)
-    : QObject(pane), m_page(std::move(page)), m_pane(pane), m_copyMenu(new QMenu(pane)),
-      m_exportMenu(new QMenu(pane)), m_chooser(FileChooser::make(pane))
+SituationExports::SituationExports(QString linkBaseUrl, QWidget *pane)
+    : QObject(pane), m_linkBaseUrl(std::move(linkBaseUrl)), m_pane(pane),
+      m_copyMenu(new QMenu(pane)), m_exportMenu(new QMenu(pane)),
+      m_fileChooser(FileChooser::make(pane))
 {
     m_copyMenu->addAction(tr("As &text"), this,
-                          [this] { copy(textOf(m_logs), tr("The logs are copied as text.")); });
+                          [this] { copyText(textOf(m_logs), tr("The logs are copied as text.")); });
     m_copyMenu->addAction(tr("As a &Markdown table"), this, [this] {
-        copy(markdownOf(m_logs), tr("The logs are copied as a Markdown table."));
+        copyText(markdownOf(m_logs), tr("The logs are copied as a Markdown table."));
     });
     m_copyMenu->addAction(tr("As a &link"), this, &SituationExports::copyLink);
     m_copyMenu->addAction(tr("As a &figure"), this, &SituationExports::copyFigure);
@@ -38,12 +39,12 @@ SituationExports::SituationExports(QString page, QWidget *pane)
     m_exportMenu->addAction(tr("&Text or Markdown…"), this, &SituationExports::saveText);
 }
 
-void SituationExports::takeFileCommands(Commands &commands)
+void SituationExports::divertFileCommands(Commands &commands)
 {
     const auto take = [&](CommandId command, auto action) {
         commands.divert(command, m_pane, [this, action] {
             if (m_logs.rows.empty())
-                Q_EMIT told(tr("Correct the text first: it cannot be read."));
+                Q_EMIT statusReported(tr("Correct the text first: it cannot be read."));
             else
                 action();
         });
@@ -58,71 +59,74 @@ void SituationExports::setSituation(const situation::Situation &logs,
                                     const situation::Annotation &answers)
 {
     m_logs = logs;
-    m_answers = answers;
+    m_verdictAnnotation = answers;
 }
 
-Picture SituationExports::figure(bool withAnswers) const
+Picture SituationExports::makeFigure(bool withAnswers) const
 {
-    return logFigureOf(m_logs, withAnswers ? m_answers : situation::Annotation{}, m_pane->font());
+    return logFigureOf(m_logs, withAnswers ? m_verdictAnnotation : situation::Annotation{},
+                       m_pane->font());
 }
 
-void SituationExports::copy(const QString &text, const QString &done)
+void SituationExports::copyText(const QString &text, const QString &confirmation)
 {
     QGuiApplication::clipboard()->setText(text);
-    Q_EMIT told(done);
+    Q_EMIT statusReported(confirmation);
 }
 
 void SituationExports::copyLink()
 {
-    const auto link = linkTo(LinkedLogTable{textOf(m_logs)}, m_page);
+    const auto link = linkTo(LinkedLogTable{textOf(m_logs)}, m_linkBaseUrl);
     if (link)
-        copy(*link, tr("The link to these logs is copied."));
+        copyText(*link, tr("The link to these logs is copied."));
     else
-        Q_EMIT told(QString::fromStdString(link.error().message));
+        Q_EMIT statusReported(QString::fromStdString(link.error().message));
 }
 
 void SituationExports::copyFigure()
 {
-    QGuiApplication::clipboard()->setMimeData(mimeOf(figure(false)).release());
-    Q_EMIT told(tr("The figure is copied."));
+    QGuiApplication::clipboard()->setMimeData(mimeOf(makeFigure(false)).release());
+    Q_EMIT statusReported(tr("The figure is copied."));
 }
 
 void SituationExports::saveFigure(bool withAnswers)
 {
-    m_chooser->chooseToSave(
+    m_fileChooser->chooseToSave(
         {tr("Export the logs"),
          {tr("SVG, sharp at every size (*.svg)"), tr("PDF, one page (*.pdf)"), tr("PNG (*.png)")},
          0,
          FileCommands::folder(),
          QStringLiteral("logs.svg")},
-        [self = QPointer(this), picture = figure(withAnswers)](const QString &file, int) {
+        [self = QPointer(this), picture = makeFigure(withAnswers)](const QString &file, int) {
             if (!self)
                 return;
             const auto saved = exportPicture(picture, file, kLogFigureScale);
             if (saved)
-                self->m_chooser->deliver(file);
-            Q_EMIT self->told(saved ? tr("Saved to %1").arg(QDir::toNativeSeparators(file))
-                                    : QString::fromStdString(saved.error().message));
+                self->m_fileChooser->deliver(file);
+            Q_EMIT self->statusReported(saved
+                                            ? tr("Saved to %1").arg(QDir::toNativeSeparators(file))
+                                            : QString::fromStdString(saved.error().message));
         });
 }
 
 void SituationExports::saveText()
 {
-    m_chooser->chooseToSave({tr("Export the logs"),
-                             {tr("Text (*.txt)"), tr("Markdown table (*.md)")},
-                             0,
-                             FileCommands::folder(),
-                             QStringLiteral("logs.txt")},
-                            [self = QPointer(this), logs = m_logs](const QString &file, int) {
-                                if (!self)
-                                    return;
-                                const bool isMarkdown = file.endsWith(u".md", Qt::CaseInsensitive);
-                                const auto saved = self->m_chooser->save(
-                                    file, (isMarkdown ? markdownOf(logs) : textOf(logs)).toUtf8());
-                                Q_EMIT self->told(
-                                    saved ? tr("Saved to %1").arg(QDir::toNativeSeparators(file))
-                                          : QString::fromStdString(saved.error().message));
-                            });
+    m_fileChooser->chooseToSave(
+        {tr("Export the logs"),
+         {tr("Text (*.txt)"), tr("Markdown table (*.md)")},
+         0,
+         FileCommands::folder(),
+         QStringLiteral("logs.txt")},
+        [self = QPointer(this), logs = m_logs](const QString &file, int) {
+            if (!self)
+                return;
+            const bool isMarkdown = file.endsWith(u".md", Qt::CaseInsensitive);
+            const auto saved = self->m_fileChooser->save(
+                file, (isMarkdown ? markdownOf(logs) : textOf(logs)).toUtf8());
+            Q_EMIT self->statusReported(saved
+                                            ? tr("Saved to %1").arg(QDir::toNativeSeparators(file))
+                                            : QString::fromStdString(saved.error().message));
+        });
 }
 
 } // namespace flotilla

@@ -20,32 +20,32 @@ class SituationExports : public QObject {
 
 public:
     /// page: the address that links lead to. pane: the parent of the menus and dialogs.
-    SituationExports(QString page, QWidget *pane);
+    SituationExports(QString linkBaseUrl, QWidget *pane);
 
     [[nodiscard]] QMenu *copyMenu() const { return m_copyMenu; }
     [[nodiscard]] QMenu *exportMenu() const { return m_exportMenu; }
-    void takeFileCommands(Commands &commands);
+    void divertFileCommands(Commands &commands);
     void setSituation(const situation::Situation &logs, const situation::Annotation &answers);
 
 Q_SIGNALS:
     /// Emitted with what was done, or why it failed.
-    void told(const QString &text);
+    void statusReported(const QString &text);
 
 private:
-    [[nodiscard]] Picture figure(bool withAnswers) const;
-    void copy(const QString &text, const QString &done);
+    [[nodiscard]] Picture makeFigure(bool withAnswers) const;
+    void copyText(const QString &text, const QString &confirmation);
     void copyLink();
     void copyFigure();
     void saveFigure(bool withAnswers);
     void saveText();
 
-    QString m_page;
+    QString m_linkBaseUrl;
     QWidget *m_pane;
     QMenu *m_copyMenu;
     QMenu *m_exportMenu;
-    std::unique_ptr<FileChooser> m_chooser;
+    std::unique_ptr<FileChooser> m_fileChooser;
     situation::Situation m_logs;
-    situation::Annotation m_answers;
+    situation::Annotation m_verdictAnnotation;
 };
 
 } // namespace flotilla

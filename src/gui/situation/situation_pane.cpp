@@ -23,14 +23,14 @@ namespace flotilla {
 namespace {
 
 /// A few milliseconds, for the answers that come with the keystroke.
-constexpr std::uint64_t kKeystrokeSteps = situation::kSearchSteps / 200;
+constexpr std::uint64_t kSearchStepsPerKeystroke = situation::kSearchSteps / 200;
 
-constexpr std::chrono::milliseconds kStoreLogsAfter{500}; ///< the last keystroke
+constexpr std::chrono::milliseconds kStoreLogsDelay{500}; ///< the last keystroke
 
 /// Figure 8 (c) of the paper.
 constexpr QLatin1StringView kExampleLogs("S1: 1 2 4\nS2: 1 2\nS3: 1 2\nS4: 1\nS5: 1 3\n");
 
-void showText(QLabel *label, const std::string &text)
+void setTextOrHide(QLabel *label, const std::string &text)
 {
     label->setText(QString::fromStdString(text));
     label->setVisible(!text.empty());
@@ -38,10 +38,10 @@ void showText(QLabel *label, const std::string &text)
 
 } // namespace
 
-SituationPane::SituationPane(const std::optional<QString> &text, const QString &page,
+SituationPane::SituationPane(const std::optional<QString> &text, const QString &linkBaseUrl,
                              ClusterCanvas *canvas)
     : Exercise(canvas), m_ui(std::make_unique<Ui::SituationPane>()), m_stage(new SituationStage),
-      m_exports(new SituationExports(page, this))
+      m_exports(new SituationExports(linkBaseUrl, this))
 {
     m_ui->setupUi(this);
     m_ui->copyButton->setMenu(m_exports->copyMenu());
@@ -50,22 +50,22 @@ SituationPane::SituationPane(const std::optional<QString> &text, const QString &
     m_ui->logsEdit->setPlainText(own ? own->text : QString(kExampleLogs));
     m_ui->keepButton->setVisible(text && own && own->text != kExampleLogs
                                  && own->text.trimmed() != text->trimmed());
-    m_storing.setSingleShot(true);
-    m_storing.callOnTimeout(&KeptWork::instance(), &KeptWork::store);
+    m_storeTextTimer.setSingleShot(true);
+    m_storeTextTimer.callOnTimeout(&KeptWork::instance(), &KeptWork::store);
     if (text) { // undo brings the text before it back
         replaceText(*text);
-        keepText();
+        storeText();
     }
     setFocusProxy(m_stage);
-    connect(m_ui->logsEdit, &QPlainTextEdit::textChanged, this, &SituationPane::keepText);
-    connect(m_ui->logsEdit, &QPlainTextEdit::textChanged, this, &SituationPane::read);
-    connect(m_stage, &SituationStage::edited, this, &SituationPane::chooseLogs);
+    connect(m_ui->logsEdit, &QPlainTextEdit::textChanged, this, &SituationPane::storeText);
+    connect(m_ui->logsEdit, &QPlainTextEdit::textChanged, this, &SituationPane::parseAndJudge);
+    connect(m_stage, &SituationStage::edited, this, &SituationPane::setConfirmedLogs);
     connect(m_stage, &SituationStage::selectionChanged, this, &SituationPane::showSelection);
-    connect(m_exports, &SituationExports::told, this, &SituationPane::tell);
-    connect(&m_judging, &QFutureWatcherBase::finished, this, [this] {
-        if (m_stop && m_judging.future().resultCount() > 0) {
-            m_stop.reset();
-            showAnswers(m_judging.result());
+    connect(m_exports, &SituationExports::statusReported, this, &SituationPane::showNote);
+    connect(&m_verdictsWatcher, &QFutureWatcherBase::finished, this, [this] {
+        if (m_cancelJudging && m_verdictsWatcher.future().resultCount() > 0) {
+            m_cancelJudging.reset();
+            showVerdicts(m_verdictsWatcher.result());
         }
     });
     connectButtons();
@@ -74,7 +74,7 @@ SituationPane::SituationPane(const std::optional<QString> &text, const QString &
 SituationPane::~SituationPane()
 {
     stopJudging();
-    if (m_storing.isActive())
+    if (m_storeTextTimer.isActive())
         KeptWork::instance().store();
     delete m_stage.data();
 }
@@ -84,24 +84,28 @@ void SituationPane::connectButtons()
     const auto when = [this](QPushButton *button, auto slot) {
         connect(button, &QPushButton::clicked, this, slot);
     };
-    when(m_ui->historyButton, [this] { watch(showHistory(*m_verdicts)); });
-    when(m_ui->electionButton,
-         [this] { watch(showElection(*m_verdicts, m_stage->selected().server)); });
-    when(m_ui->commitButton, [this] { watch(showFate(*m_verdicts, *selectedEntry(), true)); });
-    when(m_ui->vanishButton, [this] { watch(showFate(*m_verdicts, *selectedEntry(), false)); });
+    when(m_ui->historyButton, [this] { requestDemonstration(showHistory(*m_verdicts)); });
+    when(m_ui->electionButton, [this] {
+        requestDemonstration(showElection(*m_verdicts, m_stage->selectedCell().server));
+    });
+    when(m_ui->commitButton,
+         [this] { requestDemonstration(showFate(*m_verdicts, *selectedEntry(), true)); });
+    when(m_ui->vanishButton,
+         [this] { requestDemonstration(showFate(*m_verdicts, *selectedEntry(), false)); });
     when(m_ui->leadButton,
          [this] { Q_EMIT playRequested(scenarioOf(showLive(*m_verdicts)), tr("Your own logs")); });
     when(m_ui->keepButton, [this] {
         m_ui->keepButton->hide();
-        keepText();
-        tell({});
+        storeText();
+        showNote({});
     });
     when(m_ui->confirmButton, [this] {
-        m_confirmed = m_ui->logsEdit->toPlainText().trimmed();
-        read();
+        m_confirmedText = m_ui->logsEdit->toPlainText().trimmed();
+        parseAndJudge();
     });
-    when(m_ui->otherButton, [this] { chooseLogs(m_other); });
-    when(m_ui->thirdButton, [this] { chooseLogs(withServer(m_logs, m_verdicts->third->log)); });
+    when(m_ui->otherButton, [this] { setConfirmedLogs(m_alternativeLogs); });
+    when(m_ui->thirdButton,
+         [this] { setConfirmedLogs(withServer(m_logs, m_verdicts->third->log)); });
     when(m_ui->crashButton, [this] { m_stage->toggleCrashed(); });
     when(m_ui->leaderButton, [this] { m_stage->toggleLeader(); });
     when(m_ui->removeButton, [this] { m_stage->removeServer(); });
@@ -113,12 +117,12 @@ void SituationPane::begin()
     Q_EMIT breadcrumbChanged(tr("Your own logs"));
     m_stage->show();
     setTabOrder(m_stage, m_ui->logsEdit);
-    read();
+    parseAndJudge();
 }
 
-void SituationPane::takeFileCommands(Commands &commands)
+void SituationPane::divertFileCommands(Commands &commands)
 {
-    m_exports->takeFileCommands(commands);
+    m_exports->divertFileCommands(commands);
 }
 
 void SituationPane::undo()
@@ -148,14 +152,14 @@ void SituationPane::replaceText(const QString &text)
     cursor.endEditBlock();
 }
 
-void SituationPane::chooseLogs(const situation::Situation &logs)
+void SituationPane::setConfirmedLogs(const situation::Situation &logs)
 {
-    m_confirmed = textOf(logs).trimmed();
-    replaceText(m_confirmed);
+    m_confirmedText = textOf(logs).trimmed();
+    replaceText(m_confirmedText);
 }
 
 /// Stores the text as the user's own logs, unless it came from elsewhere and would replace them.
-void SituationPane::keepText()
+void SituationPane::storeText()
 {
     const QString text = m_ui->logsEdit->toPlainText();
     if (!m_ui->keepButton->isHidden() || text.size() > situation::kMostTableTextLength
@@ -165,84 +169,85 @@ void SituationPane::keepText()
     const qint64 before = work.item(progress::ownLogsKey()).value_or(KeptWork::Item{}).rank;
     work.offer(progress::ownLogsKey(),
                {std::max(before + 1, QDateTime::currentMSecsSinceEpoch()), text});
-    m_storing.start(kStoreLogsAfter);
+    m_storeTextTimer.start(kStoreLogsDelay);
 }
 
-void SituationPane::read()
+void SituationPane::parseAndJudge()
 {
     stopJudging();
     QString text = m_ui->logsEdit->toPlainText();
-    const bool isConfirmed = text.trimmed() == m_confirmed;
+    const bool isConfirmed = text.trimmed() == m_confirmedText;
     const bool isLinked = isLink(text);
     if (const auto target = isLinked ? parseLink(text) : Error{};
         target && std::holds_alternative<LinkedLogTable>(*target))
         text = std::get<LinkedLogTable>(*target).text;
     QList<situation::ClassifiedWord> words;
     const auto reading = situation::readSituation(text, isLinked ? nullptr : &words);
-    m_ui->logsEdit->setWords(words);
+    m_ui->logsEdit->setClassifiedWords(words);
     for (QPushButton *button : {m_ui->copyButton, m_ui->exportButton})
         button->setEnabled(reading.ok());
     m_logs = reading ? reading->situation : situation::Situation{};
-    m_other =
+    m_alternativeLogs =
         reading && reading->alternative ? reading->alternative->situation : situation::Situation{};
-    m_isInDoubt = reading && !reading->doubts.isEmpty() && !isConfirmed;
-    m_ui->confirmButton->setVisible(m_isInDoubt);
-    m_ui->otherButton->setVisible(m_isInDoubt && !m_other.rows.empty());
-    const QStringList notes = m_isInDoubt ? reading->doubts + reading->notes
-                              : reading   ? reading->notes
-                                          : QStringList();
-    showText(m_ui->readingNote, notes.join(u'\n').toStdString());
-    tell({});
+    m_isInterpretationUnconfirmed = reading && !reading->doubts.isEmpty() && !isConfirmed;
+    m_ui->confirmButton->setVisible(m_isInterpretationUnconfirmed);
+    m_ui->otherButton->setVisible(m_isInterpretationUnconfirmed && !m_alternativeLogs.rows.empty());
+    const QStringList notes = m_isInterpretationUnconfirmed ? reading->doubts + reading->notes
+                              : reading                     ? reading->notes
+                                                            : QStringList();
+    setTextOrHide(m_ui->readingNote, notes.join(u'\n').toStdString());
+    showNote({});
     if (!reading)
-        return showAnswers({},
-                           text.trimmed().isEmpty() ? tr("Paste or type some logs.")
-                                                    : tr("The text cannot be read."),
-                           QString::fromStdString(reading.error().message));
-    auto verdicts = judge(m_logs, situation::Budget(kKeystrokeSteps));
+        return showVerdicts({},
+                            text.trimmed().isEmpty() ? tr("Paste or type some logs.")
+                                                     : tr("The text cannot be read."),
+                            QString::fromStdString(reading.error().message));
+    auto verdicts = judge(m_logs, situation::Budget(kSearchStepsPerKeystroke));
     if (!verdicts)
-        return showAnswers({}, tr("These logs are not judged."),
-                           QString::fromStdString(verdicts.error().message));
+        return showVerdicts({}, tr("These logs are not judged."),
+                            QString::fromStdString(verdicts.error().message));
     if (!verdicts->isCutShort)
-        return showAnswers(*std::move(verdicts));
-    showAnswers({}, tr("Searching…"));
+        return showVerdicts(*std::move(verdicts));
+    showVerdicts({}, tr("Searching…"));
     judgeInBackground();
 }
 
 void SituationPane::judgeInBackground()
 {
-    m_stop = std::make_shared<std::atomic<bool>>(false);
-    m_judging.setFuture(inBackground<situation::Verdicts>([stop = m_stop, logs = m_logs](auto &) {
-        return *judge(logs, situation::Budget(situation::kSearchSteps, stop.get()));
-    }));
+    m_cancelJudging = std::make_shared<std::atomic<bool>>(false);
+    m_verdictsWatcher.setFuture(
+        inBackground<situation::Verdicts>([stop = m_cancelJudging, logs = m_logs](auto &) {
+            return *judge(logs, situation::Budget(situation::kSearchSteps, stop.get()));
+        }));
 }
 
 void SituationPane::stopJudging()
 {
-    if (const auto stop = std::exchange(m_stop, nullptr))
+    if (const auto stop = std::exchange(m_cancelJudging, nullptr))
         *stop = true;
 }
 
 /// otherwise, why: the headline and its detail if there are no verdicts.
-void SituationPane::showAnswers(std::optional<situation::Verdicts> verdicts,
-                                const QString &otherwise, const QString &why)
+void SituationPane::showVerdicts(std::optional<situation::Verdicts> verdicts,
+                                 const QString &fallbackHeadline, const QString &fallbackDetail)
 {
     m_verdicts = std::move(verdicts);
     const bool isImpossible = m_verdicts && m_verdicts->isImpossible();
     const bool hasHistory = m_verdicts && m_verdicts->origin.history;
     situation::Annotation answers =
         m_verdicts ? annotationOf(*m_verdicts) : situation::Annotation{};
-    if (m_verdicts && m_isInDoubt)
+    if (m_verdicts && m_isInterpretationUnconfirmed)
         answers.headline = situation::doubted(answers.headline);
     m_exports->setSituation(m_logs, answers);
     if (!m_verdicts)
-        answers.headline = otherwise.toStdString();
+        answers.headline = fallbackHeadline.toStdString();
     const situation::Reason detail =
-        m_verdicts ? firstReasonOf(*m_verdicts) : situation::Reason{why.toStdString()};
+        m_verdicts ? firstReasonOf(*m_verdicts) : situation::Reason{fallbackDetail.toStdString()};
     m_stage->setSituation(m_logs, answers, detail, isImpossible && !m_verdicts->third);
     m_ui->logsEdit->setAccessibleDescription(
         QString::fromStdString(situation::sentences({answers.headline, detail.text})));
     m_ui->existenceCaption->setVisible(m_verdicts.has_value());
-    showText(m_ui->existenceText, m_verdicts ? existenceOf(*m_verdicts) : "");
+    setTextOrHide(m_ui->existenceText, m_verdicts ? existenceOf(*m_verdicts) : "");
     m_ui->historyButton->setVisible(hasHistory);
     m_ui->thirdButton->setVisible(m_verdicts && m_verdicts->third);
     m_ui->winnersCaption->setVisible(m_verdicts && !isImpossible);
@@ -254,13 +259,13 @@ void SituationPane::showAnswers(std::optional<situation::Verdicts> verdicts,
 
 const situation::JudgedEntry *SituationPane::selectedEntry() const
 {
-    const auto [server, index] = m_stage->selected();
+    const auto [server, index] = m_stage->selectedCell();
     return m_verdicts ? m_verdicts->find({index, m_logs[server].termAt(index)}) : nullptr;
 }
 
 void SituationPane::showSelection()
 {
-    const auto [server, index] = m_stage->selected();
+    const auto [server, index] = m_stage->selectedCell();
     const bool hasRow = !m_logs.rows.empty();
     const situation::Row row = hasRow ? m_logs[server] : situation::Row{};
     const QString name = QString::fromStdString(row.name);
@@ -275,7 +280,7 @@ void SituationPane::showSelection()
     m_ui->removeButton->setEnabled(m_logs.rows.size() > 1);
 
     const situation::Reason votes = hasAnswers ? reasonOf(m_logs, server) : situation::Reason{};
-    showText(m_ui->winnersText, hasAnswers ? winnersOf(*m_verdicts) + '\n' + votes.text : "");
+    setTextOrHide(m_ui->winnersText, hasAnswers ? winnersOf(*m_verdicts) + '\n' + votes.text : "");
     m_ui->electionButton->setText(hasAnswers && m_verdicts->electable.contains(server)
                                       ? tr("Watch %1 win").arg(name)
                                       : tr("Watch %1 try").arg(name));
@@ -283,12 +288,12 @@ void SituationPane::showSelection()
 
     const situation::JudgedEntry *entry = selectedEntry();
     const situation::Reason fate = entry ? reasonOf(*m_verdicts, *entry) : situation::Reason{};
-    showText(m_ui->entryCaption,
-             entry ? entryWords(entry->key) + ": " + situation::fateWords(entry->fate) : "");
-    showText(m_ui->entryText, fate.text);
+    setTextOrHide(m_ui->entryCaption,
+                  entry ? entryWords(entry->key) + ": " + situation::fateWords(entry->fate) : "");
+    setTextOrHide(m_ui->entryText, fate.text);
     m_ui->commitButton->setVisible(hasRuns && entry && entry->keptBy);
     m_ui->vanishButton->setVisible(hasRuns && entry && entry->lostBy);
-    m_stage->setLit(index == 0 ? votes.cells : fate.cells);
+    m_stage->setHighlightedCells(index == 0 ? votes.cells : fate.cells);
 
     const QString place =
         index == 0 ? name
@@ -301,14 +306,14 @@ void SituationPane::showSelection()
                : QString());
 }
 
-void SituationPane::tell(const QString &note)
+void SituationPane::showNote(const QString &note)
 {
     const QString unkept =
         m_ui->keepButton->isHidden() ? QString() : tr("These logs are not stored. Yours are kept.");
-    showText(m_ui->logsNote, (note + u'\n' + unkept).trimmed().toStdString());
+    setTextOrHide(m_ui->logsNote, (note + u'\n' + unkept).trimmed().toStdString());
 }
 
-void SituationPane::watch(const situation::Demonstration &run)
+void SituationPane::requestDemonstration(const situation::Demonstration &run)
 {
     Q_EMIT watchRequested(scenarioOf(run));
 }

@@ -30,11 +30,12 @@ class SituationPane : public Exercise {
 
 public:
     /// text: empty for the one that was edited last. page: the address that links lead to.
-    SituationPane(const std::optional<QString> &text, const QString &page, ClusterCanvas *canvas);
+    SituationPane(const std::optional<QString> &text, const QString &linkBaseUrl,
+                  ClusterCanvas *canvas);
     ~SituationPane() override;
 
     /// Lets the window's commands that save and copy act on these logs, while they are shown.
-    void takeFileCommands(Commands &commands);
+    void divertFileCommands(Commands &commands);
     void begin() override;
     void undo() override;
     [[nodiscard]] bool usesSharedCanvas() const override { return false; }
@@ -49,29 +50,29 @@ Q_SIGNALS:
 private:
     void connectButtons();
     void replaceText(const QString &text);
-    void chooseLogs(const situation::Situation &logs);
-    void keepText();
-    void read();
+    void setConfirmedLogs(const situation::Situation &logs);
+    void storeText();
+    void parseAndJudge();
     void judgeInBackground();
     void stopJudging();
-    void showAnswers(std::optional<situation::Verdicts> verdicts, const QString &otherwise = {},
-                     const QString &why = {});
+    void showVerdicts(std::optional<situation::Verdicts> verdicts,
+                      const QString &fallbackHeadline = {}, const QString &fallbackDetail = {});
     void showSelection();
-    void tell(const QString &note);
+    void showNote(const QString &note);
     [[nodiscard]] const situation::JudgedEntry *selectedEntry() const;
-    void watch(const situation::Demonstration &run);
+    void requestDemonstration(const situation::Demonstration &run);
 
     std::unique_ptr<Ui::SituationPane> m_ui;
     QPointer<SituationStage> m_stage;
     SituationExports *m_exports;
-    QTimer m_storing;
-    situation::Situation m_logs;  ///< of the last text that could be read
-    situation::Situation m_other; ///< its second reading, or no rows
-    QString m_confirmed;          ///< the last text whose reading the user has chosen
-    bool m_isInDoubt = false;
+    QTimer m_storeTextTimer;
+    situation::Situation m_logs;            ///< of the last text that could be read
+    situation::Situation m_alternativeLogs; ///< its second reading, or no rows
+    QString m_confirmedText;                ///< the last text whose reading the user has chosen
+    bool m_isInterpretationUnconfirmed = false;
     std::optional<situation::Verdicts> m_verdicts;
-    QFutureWatcher<situation::Verdicts> m_judging;
-    std::shared_ptr<std::atomic<bool>> m_stop; ///< null unless a thread is judging
+    QFutureWatcher<situation::Verdicts> m_verdictsWatcher;
+    std::shared_ptr<std::atomic<bool>> m_cancelJudging; ///< null unless a thread is judging
 };
 
 } // namespace flotilla

@@ -34,26 +34,28 @@ void SituationStage::setSituation(const Situation &logs, const situation::Annota
                                   const situation::Reason &detail, bool isImpossible)
 {
     m_logs = logs;
-    m_answers = answers;
-    m_detail = detail;
-    m_isImpossible = isImpossible;
+    m_verdictAnnotation = answers;
+    m_detailReason = detail;
+    m_isSituationImpossible = isImpossible;
     if (!logs.rows.empty()) {
-        m_cursor.server = std::min(m_cursor.server, Names::serverId(logs.rows.size() - 1));
-        m_cursor.index = std::min(m_cursor.index, logs[m_cursor.server].length() + 1);
+        m_selectedCell.server =
+            std::min(m_selectedCell.server, Names::serverId(logs.rows.size() - 1));
+        m_selectedCell.index =
+            std::min(m_selectedCell.index, logs[m_selectedCell.server].length() + 1);
     }
     layOut();
 }
 
-void SituationStage::setLit(std::vector<Spot> cells)
+void SituationStage::setHighlightedCells(std::vector<Spot> cells)
 {
-    m_lit = std::move(cells);
+    m_highlightedCells = std::move(cells);
     update();
 }
 
 void SituationStage::select(Spot spot)
 {
-    m_cursor = {spot.server, std::min(spot.index, m_logs[spot.server].length() + 1)};
-    m_isTyping = false;
+    m_selectedCell = {spot.server, std::min(spot.index, m_logs[spot.server].length() + 1)};
+    m_isTypingTerm = false;
     layOut();
     Q_EMIT selectionChanged();
 }
@@ -71,29 +73,30 @@ void SituationStage::layOut()
     const std::uint32_t columns = std::max(m_logs.longest() + 1, 5U);
     const auto rows = static_cast<qreal>(std::max<std::size_t>(m_logs.rows.size(), 1));
     const std::uint32_t firstBefore = m_grid.firstIndex;
-    situation::LogGrid grid = logGridOf(m_logs, m_answers, m_theme, em, false);
+    situation::LogGrid grid = logGridOf(m_logs, m_verdictAnnotation, m_theme, em, false);
     const qreal side = std::min(room.width() * 0.42, room.height());
     const bool hasCircle =
         m_logs.rows.size() <= 9 && side >= em * (18 + rows)
         && grid.namesWidth + grid.notesWidth + columns * em * 2.6 + side + em <= room.width();
-    m_circle = hasCircle ? QRectF(room.topLeft(), QSizeF(side, side)) : QRectF();
-    m_table = room.adjusted(hasCircle ? side + em : 0, 0, 0, 0);
+    m_electionCircleBox = hasCircle ? QRectF(room.topLeft(), QSizeF(side, side)) : QRectF();
+    m_tableBox = room.adjusted(hasCircle ? side + em : 0, 0, 0, 0);
     if (!hasCircle)
-        grid = logGridOf(m_logs, m_answers, m_theme, em, true);
-    if (grid.notesWidth > m_table.width() * 0.6)
+        grid = logGridOf(m_logs, m_verdictAnnotation, m_theme, em, true);
+    if (grid.notesWidth > m_tableBox.width() * 0.6)
         grid.notesWidth = 0;
-    const qreal across = m_table.width() - grid.namesWidth - grid.notesWidth;
-    const qreal down = (m_table.height() - em * 8) / rows;
+    const qreal across = m_tableBox.width() - grid.namesWidth - grid.notesWidth;
+    const qreal down = (m_tableBox.height() - em * 8) / rows;
     grid.pitch =
         std::floor(std::max(std::min({std::max(across / columns, em * 2), down, em * 4.6}), 12.0));
     grid.columns =
         std::clamp(static_cast<std::uint32_t>(std::max(across / grid.pitch, 1.0)), 1U, columns);
     grid.firstIndex = std::min(firstBefore, columns - grid.columns + 1);
-    if (m_cursor.index > 0)
-        grid.firstIndex = std::clamp(
-            grid.firstIndex, m_cursor.index - std::min(m_cursor.index - 1, grid.columns - 1),
-            m_cursor.index);
-    grid.origin = m_table.topLeft() + QPointF(0, em * 2.8);
+    if (m_selectedCell.index > 0)
+        grid.firstIndex =
+            std::clamp(grid.firstIndex,
+                       m_selectedCell.index - std::min(m_selectedCell.index - 1, grid.columns - 1),
+                       m_selectedCell.index);
+    grid.origin = m_tableBox.topLeft() + QPointF(0, em * 2.8);
     m_grid = grid;
     update();
 }
@@ -104,25 +107,28 @@ void SituationStage::paintEvent(QPaintEvent *)
     painter.setRenderHint(QPainter::Antialiasing);
     painter.fillRect(rect(), m_theme.paper);
     const qreal em = m_grid.em;
-    m_titleText.set(QString::fromStdString(m_answers.headline),
+    m_titleText.set(QString::fromStdString(m_verdictAnnotation.headline),
                     m_theme.font(std::round(em * 1.7), true), m_titleBox.size());
-    m_titleText.draw(painter, m_titleBox.topLeft(), m_isImpossible ? m_theme.alarm : m_theme.ink);
-    m_detailText.set(QString::fromStdString(m_detail.text), m_theme.font(std::round(em * 1.12)),
-                     m_detailBox.size());
+    m_titleText.draw(painter, m_titleBox.topLeft(),
+                     m_isSituationImpossible ? m_theme.alarm : m_theme.ink);
+    m_detailText.set(QString::fromStdString(m_detailReason.text),
+                     m_theme.font(std::round(em * 1.12)), m_detailBox.size());
     m_detailText.draw(painter, m_detailBox.topLeft(), m_theme.quiet);
     if (m_logs.rows.empty())
         return;
     m_hintText.set(tr("Each number is the term of an entry. Click a cell and type."),
-                   m_theme.font(em), {m_table.width(), em * 2.8});
-    m_hintText.draw(painter, m_table.topLeft() + QPointF(em * 0.4, em * 0.4), m_theme.quiet);
-    const NodeSet flawed = m_isImpossible ? m_detail.servers : NodeSet();
-    if (!m_circle.isEmpty())
-        paintBallotCircle(painter, m_theme, m_circle, m_logs, m_answers,
-                          m_cursor.index == 0 ? only(m_cursor.server) : NodeSet(), flawed);
-    situation::Annotation answers = m_answers;
+                   m_theme.font(em), {m_tableBox.width(), em * 2.8});
+    m_hintText.draw(painter, m_tableBox.topLeft() + QPointF(em * 0.4, em * 0.4), m_theme.quiet);
+    const NodeSet flawed = m_isSituationImpossible ? m_detailReason.servers : NodeSet();
+    if (!m_electionCircleBox.isEmpty())
+        paintBallotCircle(painter, m_theme, m_electionCircleBox, m_logs, m_verdictAnnotation,
+                          m_selectedCell.index == 0 ? only(m_selectedCell.server) : NodeSet(),
+                          flawed);
+    situation::Annotation answers = m_verdictAnnotation;
     flawed.forEach([&answers](NodeId id) { answers.flawed.push_back({id, 0}); });
     paintLogGrid(painter, m_theme, m_grid, m_logs, answers,
-                 {m_cursor, m_lit, true, m_circle.isEmpty()}, m_table.width());
+                 {m_selectedCell, m_highlightedCells, true, m_electionCircleBox.isEmpty()},
+                 m_tableBox.width());
 }
 
 void SituationStage::resizeEvent(QResizeEvent *)
@@ -135,8 +141,9 @@ void SituationStage::mousePressEvent(QMouseEvent *event)
     if (const auto spot = m_grid.spotAt(event->position()))
         return select(*spot);
     for (const NodeId id : situation::idsOf(m_logs.all()))
-        if (!m_circle.isEmpty()
-            && situation::ballotDisc(m_circle, m_logs.rows.size(), id).contains(event->position()))
+        if (!m_electionCircleBox.isEmpty()
+            && situation::ballotDisc(m_electionCircleBox, m_logs.rows.size(), id)
+                   .contains(event->position()))
             select({id, 0});
 }
 
@@ -144,7 +151,7 @@ void SituationStage::wheelEvent(QWheelEvent *event)
 {
     const int turn = event->angleDelta().x() + event->angleDelta().y();
     if (!m_logs.rows.empty() && m_grid.columns <= m_logs.longest() && turn != 0)
-        moveBy(0, turn < 0 ? 1 : -1);
+        moveSelectionBy(0, turn < 0 ? 1 : -1);
 }
 
 void SituationStage::keyPressEvent(QKeyEvent *event)
@@ -158,28 +165,28 @@ void SituationStage::keyPressEvent(QKeyEvent *event)
         return QWidget::keyPressEvent(event);
     if (key >= Qt::Key_0 && key <= Qt::Key_9)
         return typeDigit(static_cast<std::uint32_t>(key - Qt::Key_0));
-    const bool isFree = m_cursor.index > m_logs[m_cursor.server].length();
+    const bool isFree = m_selectedCell.index > m_logs[m_selectedCell.server].length();
     switch (key) {
     case Qt::Key_Left:
-        return moveBy(0, -1);
+        return moveSelectionBy(0, -1);
     case Qt::Key_Right:
     case Qt::Key_Space:
     case Qt::Key_Comma:
-        return moveBy(0, 1);
+        return moveSelectionBy(0, 1);
     case Qt::Key_Up:
-        return moveBy(-1, 0);
+        return moveSelectionBy(-1, 0);
     case Qt::Key_Down:
     case Qt::Key_Return:
     case Qt::Key_Enter:
-        return moveBy(1, 0);
+        return moveSelectionBy(1, 0);
     case Qt::Key_Home:
-        return select({m_cursor.server, 1});
+        return select({m_selectedCell.server, 1});
     case Qt::Key_End:
-        return select({m_cursor.server, UINT32_MAX});
+        return select({m_selectedCell.server, UINT32_MAX});
     case Qt::Key_Backspace:
-        return erase(m_cursor.index - (isFree ? 1 : 0));
+        return eraseEntry(m_selectedCell.index - (isFree ? 1 : 0));
     case Qt::Key_Delete:
-        return erase(m_cursor.index);
+        return eraseEntry(m_selectedCell.index);
     case Qt::Key_K:
         return toggleCrashed();
     case Qt::Key_L:
@@ -191,61 +198,64 @@ void SituationStage::keyPressEvent(QKeyEvent *event)
     }
 }
 
-void SituationStage::moveBy(int rows, int columns)
+void SituationStage::moveSelectionBy(int rows, int columns)
 {
     const int row =
-        std::clamp(m_cursor.server.value + rows, 0, static_cast<int>(m_logs.rows.size()) - 1);
+        std::clamp(m_selectedCell.server.value + rows, 0, static_cast<int>(m_logs.rows.size()) - 1);
     select({Names::serverId(static_cast<std::size_t>(row)),
-            static_cast<std::uint32_t>(std::max(0, static_cast<int>(m_cursor.index) + columns))});
+            static_cast<std::uint32_t>(
+                std::max(0, static_cast<int>(m_selectedCell.index) + columns))});
 }
 
 template <typename Change>
-void SituationStage::changeRow(const Change &change)
+void SituationStage::editSelectedRow(const Change &change)
 {
     if (m_logs.rows.empty())
         return;
     Situation logs = m_logs;
-    change(logs[m_cursor.server]);
+    change(logs[m_selectedCell.server]);
     Q_EMIT edited(logs);
 }
 
 void SituationStage::typeDigit(std::uint32_t digit)
 {
-    if (m_cursor.index == 0)
+    if (m_selectedCell.index == 0)
         return;
-    const std::uint32_t longer = m_logs[m_cursor.server].termAt(m_cursor.index) * 10 + digit;
-    const std::uint32_t term = m_isTyping && longer <= situation::kHighestTerm ? longer : digit;
+    const std::uint32_t longer =
+        m_logs[m_selectedCell.server].termAt(m_selectedCell.index) * 10 + digit;
+    const std::uint32_t term = m_isTypingTerm && longer <= situation::kHighestTerm ? longer : digit;
     if (term == 0)
         return;
-    changeRow([&](situation::Row &row) {
-        row.log.resize(std::max(row.length(), m_cursor.index));
-        row.log[m_cursor.index - 1] = {term};
+    editSelectedRow([&](situation::Row &row) {
+        row.log.resize(std::max(row.length(), m_selectedCell.index));
+        row.log[m_selectedCell.index - 1] = {term};
     });
-    m_isTyping = true;
+    m_isTypingTerm = true;
 }
 
-void SituationStage::erase(std::uint32_t index)
+void SituationStage::eraseEntry(std::uint32_t index)
 {
-    m_isTyping = false;
-    if (index >= 1 && index <= m_logs[m_cursor.server].length())
-        changeRow([index](situation::Row &row) { row.log.erase(row.log.begin() + index - 1); });
+    m_isTypingTerm = false;
+    if (index >= 1 && index <= m_logs[m_selectedCell.server].length())
+        editSelectedRow(
+            [index](situation::Row &row) { row.log.erase(row.log.begin() + index - 1); });
 }
 
 void SituationStage::toggleCrashed()
 {
-    changeRow([](situation::Row &row) { row.isCrashed = !row.isCrashed; });
+    editSelectedRow([](situation::Row &row) { row.isCrashed = !row.isCrashed; });
 }
 
 void SituationStage::toggleLeader()
 {
-    changeRow([](situation::Row &row) { row.leads = !row.leads; });
+    editSelectedRow([](situation::Row &row) { row.leads = !row.leads; });
 }
 
 void SituationStage::removeServer()
 {
     if (m_logs.rows.size() < 2)
         return;
-    const NodeId gone = m_cursor.server;
+    const NodeId gone = m_selectedCell.server;
     Situation logs = m_logs;
     logs.rows.erase(logs.rows.begin() + gone.value);
     for (situation::Row &row : logs.rows) {

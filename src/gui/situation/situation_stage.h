@@ -21,10 +21,10 @@ public:
     void setSituation(const situation::Situation &logs, const situation::Annotation &answers,
                       const situation::Reason &detail, bool isImpossible);
     /// Marks the cells that the reason for the selected entry or server is about.
-    void setLit(std::vector<situation::Spot> cells);
+    void setHighlightedCells(std::vector<situation::Spot> cells);
 
     /// Returns the selected cell. Index 0 is the server itself, and the last one is free.
-    [[nodiscard]] situation::Spot selected() const { return m_cursor; }
+    [[nodiscard]] situation::Spot selectedCell() const { return m_selectedCell; }
     void select(situation::Spot spot);
     /// Returns where a cell is drawn.
     [[nodiscard]] QRectF rectOf(situation::Spot spot) const { return m_grid.cell(spot); }
@@ -49,25 +49,25 @@ protected:
 
 private:
     void layOut();
-    void moveBy(int rows, int columns);
+    void moveSelectionBy(int rows, int columns);
     void typeDigit(std::uint32_t digit);
-    void erase(std::uint32_t index);
+    void eraseEntry(std::uint32_t index);
     template <typename Change>
-    void changeRow(const Change &change);
+    void editSelectedRow(const Change &change);
 
     Theme m_theme = Theme::light();
     situation::Situation m_logs;
-    situation::Annotation m_answers;
-    situation::Reason m_detail;
-    bool m_isImpossible = false;
-    std::vector<situation::Spot> m_lit;
-    situation::Spot m_cursor{NodeId{0}, 1};
-    bool m_isTyping = false; ///< the next digit continues the term in the selected cell
+    situation::Annotation m_verdictAnnotation;
+    situation::Reason m_detailReason;
+    bool m_isSituationImpossible = false;
+    std::vector<situation::Spot> m_highlightedCells;
+    situation::Spot m_selectedCell{NodeId{0}, 1};
+    bool m_isTypingTerm = false; ///< the next digit continues the term in the selected cell
     situation::LogGrid m_grid;
     QRectF m_titleBox;
     QRectF m_detailBox;
-    QRectF m_circle; ///< empty if there is no room for it
-    QRectF m_table;
+    QRectF m_electionCircleBox; ///< empty if there is no room for it
+    QRectF m_tableBox;
     Paragraph m_titleText;
     Paragraph m_detailText;
     Paragraph m_hintText;
