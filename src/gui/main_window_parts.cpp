@@ -29,11 +29,11 @@
 #include "gui/time/autopilot_bar.h"
 #include "gui/time/bookmarks.h"
 #include "gui/time/branch_bin.h"
-#include "gui/time/choice_watch.h"
 #include "gui/time/run_until.h"
 #include "gui/time/time_commands.h"
 #include "gui/time/time_cursor.h"
 #include "gui/time/until_bar.h"
+#include "gui/time/user_choice_watcher.h"
 #include "gui/touch_handler.h"
 #include "gui/window_place.h"
 #include "gui/words.h"
@@ -97,7 +97,8 @@ void MainWindow::makeStage()
 void MainWindow::makeTime()
 {
     dress(new TimeCommands(m_session, m_commands, m_selection, m_cursor));
-    connect(new ChoiceWatch(this), &ChoiceWatch::changed, m_session, &SessionLink::choosingChanged);
+    connect(new UserChoiceWatcher(this), &UserChoiceWatcher::choosingChanged, m_session,
+            &SessionLink::choosingChanged);
     TransportBar *head = m_ui->transportBar;
     head->follow(m_session, m_commands, m_selection);
     connect(&m_appearance, &Appearance::changed, head,
@@ -149,7 +150,7 @@ void MainWindow::makeBranches()
         const BranchesPtr branches = m_session->live().branches;
         const QString title = branchTitle(*branches->find(id));
         const auto others = static_cast<int>(branches->withChildren(id).size()) - 1;
-        m_bin->put(id);
+        m_bin->moveToBin(id);
         m_messages->tell(
             MessageBar::Tone::Offer,
             others == 0

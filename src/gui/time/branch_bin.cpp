@@ -6,49 +6,49 @@ namespace flotilla {
 
 BranchBin::BranchBin(SessionLink *session) : QObject(session), m_session(session)
 {
-    connect(session, &SessionLink::branchRequested, this, &BranchBin::makeRoom);
+    connect(session, &SessionLink::branchRequested, this, &BranchBin::emptyIfAtBranchLimit);
 }
 
-void BranchBin::put(int id)
+void BranchBin::moveToBin(int id)
 {
-    m_hidden.push_back(id);
-    m_shown.reset();
+    m_binnedBranchIds.push_back(id);
+    m_cachedShownBranches.reset();
     Q_EMIT changed();
 }
 
 void BranchBin::restore(int id)
 {
-    std::erase(m_hidden, id);
-    m_shown.reset();
+    std::erase(m_binnedBranchIds, id);
+    m_cachedShownBranches.reset();
     Q_EMIT changed();
 }
 
 BranchesPtr BranchBin::without(const BranchesPtr &branches)
 {
-    if (m_hidden.empty() || !branches)
+    if (m_binnedBranchIds.empty() || !branches)
         return branches;
-    if (m_shown && m_all == branches)
-        return m_shown; // the same as before, so that nobody takes it for news
+    if (m_cachedShownBranches && m_cachedAllBranches == branches)
+        return m_cachedShownBranches; // the same as before, so that nobody takes it for news
     auto shown = std::make_shared<Branches>(*branches);
-    for (const int id : m_hidden)
+    for (const int id : m_binnedBranchIds)
         for (const int each : branches->withChildren(id))
             std::erase_if(shown->all, [each](const BranchFacts &one) { return one.id == each; });
-    m_all = branches;
-    m_shown = std::move(shown);
-    return m_shown;
+    m_cachedAllBranches = branches;
+    m_cachedShownBranches = std::move(shown);
+    return m_cachedShownBranches;
 }
 
 void BranchBin::empty()
 {
-    for (const int id : std::exchange(m_hidden, {}))
+    for (const int id : std::exchange(m_binnedBranchIds, {}))
         Q_EMIT m_session->removeBranchRequested(id);
-    m_all.reset();
-    m_shown.reset();
+    m_cachedAllBranches.reset();
+    m_cachedShownBranches.reset();
 }
 
-void BranchBin::makeRoom()
+void BranchBin::emptyIfAtBranchLimit()
 {
-    if (m_all && m_all->all.size() >= Branches::kMost)
+    if (m_cachedAllBranches && m_cachedAllBranches->all.size() >= Branches::kMost)
         empty();
 }
 

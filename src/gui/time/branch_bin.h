@@ -17,7 +17,7 @@ public:
     explicit BranchBin(SessionLink *session);
 
     /// With all branches that started from it.
-    void put(int id);
+    void moveToBin(int id);
     void restore(int id);
     /// Returns the branches without those in the bin.
     [[nodiscard]] BranchesPtr without(const BranchesPtr &branches);
@@ -29,12 +29,12 @@ Q_SIGNALS:
 
 private:
     /// Another branch is about to start.
-    void makeRoom();
+    void emptyIfAtBranchLimit();
 
     SessionLink *m_session;
-    std::vector<int> m_hidden;
-    BranchesPtr m_all;   ///< the last ones
-    BranchesPtr m_shown; ///< of these; null: to be found out
+    std::vector<int> m_binnedBranchIds;
+    BranchesPtr m_cachedAllBranches;   ///< the last ones
+    BranchesPtr m_cachedShownBranches; ///< of these; null: to be found out
 };
 
 } // namespace flotilla

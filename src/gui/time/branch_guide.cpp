@@ -16,29 +16,29 @@ BranchGuide::BranchGuide(SessionLink *session, Commands *commands, Bookmarks *bo
     commands->when(CommandId::RepeatActions, session, &SessionLink::repeatLaterActions);
     commands->when(CommandId::BackToParent, session, &SessionLink::parentRequested);
     connect((*commands)[CommandId::Present], &QAction::toggled, bar, &QWidget::hide);
-    connect(session, &SessionLink::aboutToSwitch, this, &BranchGuide::showSwitch);
+    connect(session, &SessionLink::aboutToSwitch, this, &BranchGuide::handleAboutToSwitch);
     connect(session, &SessionLink::repeatRequested, this,
-            [this] { m_bookmarkCount = m_session->shown().bookmarks.size(); });
-    connect(session, &SessionLink::switched, this, &BranchGuide::showRepeat);
-    connect(session, &SessionLink::textsChanged, this, &BranchGuide::update);
+            [this] { m_bookmarkCountBeforeRepeat = m_session->shown().bookmarks.size(); });
+    connect(session, &SessionLink::switched, this, &BranchGuide::showRepeatedActionsNotice);
+    connect(session, &SessionLink::textsChanged, this, &BranchGuide::updateCommandsAndNotice);
     connect(session, &SessionLink::nothingRepeated, this, [session](const RepeatReport &report) {
-        Q_EMIT session->inputRefused(repeatWords(report));
+        Q_EMIT session->inputRefused(repeatReportWords(report));
     });
 }
 
 void BranchGuide::setCramped(bool isCramped)
 {
-    m_isCramped = isCramped;
+    m_isWindowCramped = isCramped;
     if (isCramped && !m_bar->isHidden())
         m_bar->fade();
 }
 
-bool BranchGuide::isBrief() const
+bool BranchGuide::usesBriefNotices() const
 {
-    return m_isCramped || (*m_commands)[CommandId::Present]->isChecked();
+    return m_isWindowCramped || (*m_commands)[CommandId::Present]->isChecked();
 }
 
-QString BranchGuide::withKeyBack(const QString &text, const Snapshot &live) const
+QString BranchGuide::withBackKeyHint(const QString &text, const Snapshot &live) const
 {
     if (!(*m_commands)[CommandId::Present]->isChecked() || live.isLesson()
         || live.branches->find(live.branches->current)->own != 0)
@@ -46,47 +46,47 @@ QString BranchGuide::withKeyBack(const QString &text, const Snapshot &live) cons
     return text + u' ' + withKeys(tr("{PreviousRun} takes you back."));
 }
 
-void BranchGuide::showSwitch(const Snapshot &next, bool isOtherRun)
+void BranchGuide::handleAboutToSwitch(const Snapshot &next, bool isOtherRun)
 {
     const Snapshot &before = m_session->live();
     m_bar->withdrawOffer();
     if (isOtherRun || !before.branches
         || next.branches->find(before.branches->current) == nullptr) { // an Undo has removed it
-        m_told = Told::Other;
+        m_noticeKind = NoticeKind::Other;
         m_bar->hide();
     } else if (before.branches->current != next.branches->current) {
-        showOtherBranch(next, before);
+        showBranchChangeNotice(next, before);
     } else if (next.arrival) {
-        m_told = Told::Repeat;
-    } else if (m_told == Told::Repeat && !m_bar->isHidden()
+        m_noticeKind = NoticeKind::Repeat;
+    } else if (m_noticeKind == NoticeKind::Repeat && !m_bar->isHidden()
                && next.behind.actions > before.behind.actions) { // it was undone
-        showNewBranch(next);
+        showNewBranchNotice(next);
     }
 }
 
-void BranchGuide::showOtherBranch(const Snapshot &next, const Snapshot &before)
+void BranchGuide::showBranchChangeNotice(const Snapshot &next, const Snapshot &before)
 {
     const BranchFacts &branch = *next.branches->find(next.branches->current);
-    m_told = Told::Other;
+    m_noticeKind = NoticeKind::Other;
     if (next.arrival)
         m_bar->tell(MessageBar::Tone::Note,
-                    wayBackWords(branch, *next.branches->find(before.branches->current),
-                                 std::get<LeftBehind>(next.arrival->how)));
+                    returnedToParentWords(branch, *next.branches->find(before.branches->current),
+                                          std::get<LeftBehind>(next.arrival->how)));
     else if (before.branches->find(branch.id) != nullptr)
-        showContinued(next, before);
+        showContinuedNotice(next, before);
     else if (next.can.repeats && branch.own == 0 && !before.isLesson())
-        showNewBranch(next);
+        showNewBranchNotice(next);
     else
         m_bar->tell(MessageBar::Tone::Note, branchStartWords(branch));
 }
 
-void BranchGuide::showContinued(const Snapshot &next, const Snapshot &before)
+void BranchGuide::showContinuedNotice(const Snapshot &next, const Snapshot &before)
 {
     const BranchFacts &branch = *next.branches->find(next.branches->current);
     const QString words =
         tr("Branch “%1” continues at %2 s.").arg(branchTitle(branch), clockWords(next.view->now));
     if (!before.parting || before.branches->parent()->id != branch.id || next.isLesson()
-        || isBrief())
+        || usesBriefNotices())
         return m_bar->tell(MessageBar::Tone::Note, words);
     m_bar->tell(MessageBar::Tone::Offer, words, tr("Show where the branches part"),
                 [this, point = pointOf(next.timeline, next.actions->size(), *before.parting)] {
@@ -95,40 +95,40 @@ void BranchGuide::showContinued(const Snapshot &next, const Snapshot &before)
     m_bar->fade();
 }
 
-void BranchGuide::showRepeat(const Snapshot &live)
+void BranchGuide::showRepeatedActionsNotice(const Snapshot &live)
 {
     const auto *report = live.arrival ? std::get_if<RepeatReport>(&live.arrival->how) : nullptr;
     if (report == nullptr)
         return;
-    QString words = repeatWords(*report);
-    if (m_session->shown().bookmarks.size() < m_bookmarkCount)
+    QString words = repeatReportWords(*report);
+    if (m_session->shown().bookmarks.size() < m_bookmarkCountBeforeRepeat)
         words += u'\n' + tr("Later bookmarks no longer fit this branch. Undo restores them.");
     const std::size_t left = m_bookmarks->countLeftInParent();
     if (left == 0 || (*m_commands)[CommandId::Present]->isChecked())
-        return tellWithWayBack(words, live);
+        return showWithReturnButton(words, live);
     m_bar->tell(MessageBar::Tone::Note,
                 words + u'\n'
                     + tr("Bookmarks left behind: %1. Their captions may be untrue here.").arg(left),
                 tr("Copy the bookmarks here"), [this, words] {
                     m_bookmarks->copyFromParent();
-                    tellWithWayBack(words, m_session->live());
+                    showWithReturnButton(words, m_session->live());
                 });
     m_bar->offerAlso((*m_commands)[CommandId::BackToParent]);
 }
 
-void BranchGuide::showNewBranch(const Snapshot &live)
+void BranchGuide::showNewBranchNotice(const Snapshot &live)
 {
-    m_told = Told::NewBranch;
-    tellWithWayBack(newBranchWords(live), live);
+    m_noticeKind = NoticeKind::NewBranch;
+    showWithReturnButton(newBranchWords(live), live);
     if (live.behind.isEmpty())
         m_bar->fade();
 }
 
-void BranchGuide::tellWithWayBack(const QString &text, const Snapshot &live)
+void BranchGuide::showWithReturnButton(const QString &text, const Snapshot &live)
 {
-    if (isBrief())
-        return m_bar->tell(MessageBar::Tone::Note, withKeyBack(text, live));
-    const bool namesParent = m_told == Told::NewBranch && !live.behind.isEmpty();
+    if (usesBriefNotices())
+        return m_bar->tell(MessageBar::Tone::Note, withBackKeyHint(text, live));
+    const bool namesParent = m_noticeKind == NoticeKind::NewBranch && !live.behind.isEmpty();
     const BranchFacts &parent = *live.branches->parent();
     m_bar->tell(MessageBar::Tone::Note, text,
                 namesParent ? tr("Return there") : tr("Return to the branch before"),
@@ -136,7 +136,7 @@ void BranchGuide::tellWithWayBack(const QString &text, const Snapshot &live)
 }
 
 /// The branch may yet commit a message that was on its way when the branches parted.
-void BranchGuide::update()
+void BranchGuide::updateCommandsAndNotice()
 {
     const Snapshot &live = m_session->live();
     QString obstacle;
@@ -147,14 +147,15 @@ void BranchGuide::update()
         obstacle = live.hasUnplayedScript ? tr("a script is playing")
                                           : tr("none comes after this branch's last action");
     m_commands->allow(CommandId::RepeatActions, obstacle);
-    if (m_told != Told::NewBranch || m_bar->isHidden())
+    if (m_noticeKind != NoticeKind::NewBranch || m_bar->isHidden())
         return;
-    m_bar->offerAlso(live.hasLaterActions && !isBrief() ? (*m_commands)[CommandId::RepeatActions]
-                                                        : nullptr,
+    m_bar->offerAlso(live.hasLaterActions && !usesBriefNotices()
+                         ? (*m_commands)[CommandId::RepeatActions]
+                         : nullptr,
                      tr("Repeat actions"));
-    if (const QString words = withKeyBack(newBranchWords(live), live); words != m_bar->text()) {
+    if (const QString words = withBackKeyHint(newBranchWords(live), live); words != m_bar->text()) {
         if (live.behind.isEmpty())
-            showNewBranch(live);
+            showNewBranchNotice(live);
         else
             m_bar->reword(words);
     }

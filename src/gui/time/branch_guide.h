@@ -24,27 +24,27 @@ public:
 
 private:
     /// True if notices should have no button, and fade.
-    [[nodiscard]] bool isBrief() const;
+    [[nodiscard]] bool usesBriefNotices() const;
     /// Adds the key that leads back to a notice without buttons in a presentation.
-    [[nodiscard]] QString withKeyBack(const QString &text, const Snapshot &live) const;
-    void showSwitch(const Snapshot &next, bool isOtherRun);
-    void showOtherBranch(const Snapshot &next, const Snapshot &before);
-    void showContinued(const Snapshot &next, const Snapshot &before);
-    void showRepeat(const Snapshot &live);
-    void showNewBranch(const Snapshot &live);
+    [[nodiscard]] QString withBackKeyHint(const QString &text, const Snapshot &live) const;
+    void handleAboutToSwitch(const Snapshot &next, bool isOtherRun);
+    void showBranchChangeNotice(const Snapshot &next, const Snapshot &before);
+    void showContinuedNotice(const Snapshot &next, const Snapshot &before);
+    void showRepeatedActionsNotice(const Snapshot &live);
+    void showNewBranchNotice(const Snapshot &live);
     /// Shows a message with a button that leads to the end of the parent.
-    void tellWithWayBack(const QString &text, const Snapshot &live);
-    void update();
+    void showWithReturnButton(const QString &text, const Snapshot &live);
+    void updateCommandsAndNotice();
 
-    enum class Told { Other, NewBranch, Repeat };
+    enum class NoticeKind { Other, NewBranch, Repeat };
 
     SessionLink *m_session;
     Commands *m_commands;
     Bookmarks *m_bookmarks;
     MessageBar *m_bar;
-    Told m_told = Told::Other;
-    bool m_isCramped = false;
-    qsizetype m_bookmarkCount = 0; ///< of the branch, when a repeat was requested
+    NoticeKind m_noticeKind = NoticeKind::Other;
+    bool m_isWindowCramped = false;
+    qsizetype m_bookmarkCountBeforeRepeat = 0; ///< of the branch, when a repeat was requested
 };
 
 } // namespace flotilla

@@ -18,7 +18,7 @@ struct BranchWords {
 };
 
 /// Returns "" for 0.
-QString countedWords(std::size_t count, const QString &one, const QString &several)
+QString singularOrPluralWords(std::size_t count, const QString &one, const QString &several)
 {
     if (count == 0)
         return {};
@@ -26,10 +26,11 @@ QString countedWords(std::size_t count, const QString &one, const QString &sever
 }
 
 /// actions: the words for those.
-QString staysBehindWords(const LeftBehind &behind, const QString &actions, const BranchFacts &in)
+QString leftBehindWords(const LeftBehind &behind, const QString &actions, const BranchFacts &in)
 {
-    const QString messages = countedWords(behind.messages, BranchWords::tr("1 committed message"),
-                                          BranchWords::tr("%1 committed messages"));
+    const QString messages =
+        singularOrPluralWords(behind.messages, BranchWords::tr("1 committed message"),
+                              BranchWords::tr("%1 committed messages"));
     const QString both = messages.isEmpty() || actions.isEmpty()
                              ? messages + actions
                              : BranchWords::tr("%1 and %2").arg(messages, actions);
@@ -58,7 +59,7 @@ QString namedActionsWords(const std::vector<RepeatReport::Named> &actions)
     return words.join(u", ");
 }
 
-QString skippedActionsWords(RepeatReport::Reason reason)
+QString skipReasonTemplate(RepeatReport::Reason reason)
 {
     using enum RepeatReport::Reason;
     switch (reason) {
@@ -79,7 +80,7 @@ QString skippedActionsWords(RepeatReport::Reason reason)
 }
 
 /// Returns the quoted captions of the bookmarks beyond the end of the branch. Many are counted.
-QStringList laterCaptionsOf(const Snapshot &shown)
+QStringList unreachedBookmarkCaptions(const Snapshot &shown)
 {
     constexpr qsizetype kMostNamed = 10;
     QStringList captions;
@@ -110,42 +111,45 @@ QString newBranchWords(const Snapshot &live)
     const BranchFacts &branch = *live.branches->find(live.branches->current);
     if (live.behind.isEmpty())
         return branchStartWords(branch);
-    const QString actions = countedWords(live.behind.actions, BranchWords::tr("1 later action"),
-                                         BranchWords::tr("%1 later actions"));
-    QStringList words{staysBehindWords(live.behind, actions, *live.branches->parent())};
+    const QString actions =
+        singularOrPluralWords(live.behind.actions, BranchWords::tr("1 later action"),
+                              BranchWords::tr("%1 later actions"));
+    QStringList words{leftBehindWords(live.behind, actions, *live.branches->parent())};
     if (live.filesProblem.isEmpty())
         words << BranchWords::tr("leader_logs.db shows this new branch (%1).")
                      .arg(branchTitle(branch));
     return words.join(u' ');
 }
 
-QString wayBackWords(const BranchFacts &parent, const BranchFacts &child, const LeftBehind &behind)
+QString returnedToParentWords(const BranchFacts &parent, const BranchFacts &child,
+                              const LeftBehind &behind)
 {
-    const QString actions =
-        countedWords(behind.actions, BranchWords::tr("1 action"), BranchWords::tr("%1 actions"));
+    const QString actions = singularOrPluralWords(behind.actions, BranchWords::tr("1 action"),
+                                                  BranchWords::tr("%1 actions"));
     return BranchWords::tr("You are back in “%1”, where the branch began.")
                .arg(briefBranchTitle(parent))
-           + u' ' + (behind.isEmpty() ? QString() : staysBehindWords(behind, actions, child) + u' ')
+           + u' ' + (behind.isEmpty() ? QString() : leftBehindWords(behind, actions, child) + u' ')
            + BranchWords::tr("That branch is kept.");
 }
 
-QString repeatWords(const RepeatReport &report)
+QString repeatReportWords(const RepeatReport &report)
 {
     constexpr std::size_t kMostNamed = 2;
     QStringList lines{
         report.repeated == 0
             ? BranchWords::tr("No action could be repeated.")
-            : countedWords(
+            : singularOrPluralWords(
                 report.repeated,
                 BranchWords::tr("1 later action is repeated, and is on the timeline."),
                 BranchWords::tr("%1 later actions are repeated, and are on the timeline."))};
-    lines << countedWords(report.uncommitted,
-                          BranchWords::tr("1 command of an external client is not committed here. "
-                                          "Repeat cannot make that client try again."),
-                          BranchWords::tr("%1 commands of external clients are not committed here. "
-                                          "Repeat cannot make those clients try again."));
+    lines << singularOrPluralWords(
+        report.uncommitted,
+        BranchWords::tr("1 command of an external client is not committed here. "
+                        "Repeat cannot make that client try again."),
+        BranchWords::tr("%1 commands of external clients are not committed here. "
+                        "Repeat cannot make those clients try again."));
     for (const auto &[reason, actions] : report.skipped)
-        lines << skippedActionsWords(reason).arg(namedActionsWords(actions));
+        lines << skipReasonTemplate(reason).arg(namedActionsWords(actions));
     if (!report.postponed.empty())
         lines << BranchWords::tr("Postponed until a leader was ready: %1.")
                      .arg(namedActionsWords(report.postponed));
@@ -163,9 +167,9 @@ QString repeatWords(const RepeatReport &report)
                           QString::fromStdString(one.server), roleNounOf(one.here),
                           roleNounOf(one.there));
     }
-    lines << countedWords(report.otherRoles.size() - named,
-                          BranchWords::tr("A role differs in 1 further action."),
-                          BranchWords::tr("A role differs in %1 further actions."));
+    lines << singularOrPluralWords(report.otherRoles.size() - named,
+                                   BranchWords::tr("A role differs in 1 further action."),
+                                   BranchWords::tr("A role differs in %1 further actions."));
     lines.removeAll(QString());
     return lines.join(u'\n');
 }
@@ -187,7 +191,7 @@ QString unsavedPartsWords(const Snapshot &shown, const QString &folder)
         words << BranchWords::tr("It ends at %1, and lacks the rest of the scenario, which has not "
                                  "been played yet.")
                      .arg(clockText(shown.timeline.frontier()));
-    if (const QStringList later = laterCaptionsOf(shown); !later.isEmpty())
+    if (const QStringList later = unreachedBookmarkCaptions(shown); !later.isEmpty())
         words << BranchWords::tr("It lacks the bookmarks that the run has not reached: %1.")
                      .arg(later.join(u", "));
     return words.join(u' ');

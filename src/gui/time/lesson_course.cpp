@@ -5,7 +5,7 @@
 namespace flotilla {
 
 LessonCourse::LessonCourse(const Snapshot &live)
-    : m_lesson(live.lesson), m_timeline(live.timeline), m_isFile(!live.traceFile.isEmpty())
+    : m_lesson(live.lesson), m_timeline(live.timeline), m_isTraceFile(!live.traceFile.isEmpty())
 {
 }
 
@@ -42,7 +42,7 @@ bool LessonCourse::isLiveAt(std::size_t page) const
     if (page + 1 != pages().size())
         return false;
     if (m_lesson->isOver)
-        return m_isFile || pages()[page].moment + 1 == m_timeline.end();
+        return m_isTraceFile || pages()[page].moment + 1 == m_timeline.end();
     return m_lesson->waits != LessonState::Waits::No && !m_lesson->isTaskUnderWay;
 }
 
@@ -58,20 +58,20 @@ LessonPacing LessonCourse::sceneTo(std::optional<std::size_t> page) const
     return {fastForwards(), page ? std::optional(pages()[*page].point()) : std::nullopt};
 }
 
-LessonCourse::Stop LessonCourse::stopBefore(StoryPlace from, bool tellsFastForward,
-                                            std::optional<std::size_t> headsFor) const
+LessonCourse::Stop LessonCourse::stopBefore(StoryPlace from, bool showsFastForward,
+                                            std::optional<std::size_t> targetPage) const
 {
     const auto placeAt = [this](const BranchPoint &point) {
         return placeAfter(m_timeline, point.moment, point.at);
     };
-    const bool isAtPage = !headsFor && !tellsFastForward && hasPageAt(from.point());
+    const bool isAtPage = !targetPage && !showsFastForward && hasPageAt(from.point());
     // The headline's own fast-forward is no stop before it.
     for (const FastForward &one : fastForwards())
-        if (tellsFastForward && one.from < from.point() && !(one.to && *one.to < from.point()))
+        if (showsFastForward && one.from < from.point() && !(one.to && *one.to < from.point()))
             from = placeAt({one.from.moment, one.from.at});
     if (isAtPage)
         from.steps = stepsBeforePage(m_timeline, from.point());
-    const bool isPastStep = (isAtPage || tellsFastForward) && from.steps > 0;
+    const bool isPastStep = (isAtPage || showsFastForward) && from.steps > 0;
     Stop stop{isPastStep ? endOfStep(m_timeline, from.steps - 1)
                          : previousStepEnd(m_timeline, from)};
     if (from.point() < stop.place.point()) // that step goes on behind the page
@@ -86,7 +86,7 @@ LessonCourse::Stop LessonCourse::stopBefore(StoryPlace from, bool tellsFastForwa
     for (const FastForward &one : fastForwards())
         if (one.to && !(from.point() < *one.to))
             offer({placeAt(*one.to), false, one});
-    for (const LessonState::Page &page : pages().first(headsFor.value_or(pages().size())))
+    for (const LessonState::Page &page : pages().first(targetPage.value_or(pages().size())))
         if (page.moment < from.moment || (page.moment == from.moment && !isAtPage))
             offer({placeAt(page.point()), true});
     return stop;

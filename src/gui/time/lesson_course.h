@@ -36,8 +36,8 @@ public:
 
     /// Returns the stop before a place. tellsPassage: the headline there is that of a fast-forward.
     /// headsFor: as of Snapshot.
-    [[nodiscard]] Stop stopBefore(StoryPlace from, bool tellsFastForward,
-                                  std::optional<std::size_t> headsFor) const;
+    [[nodiscard]] Stop stopBefore(StoryPlace from, bool showsFastForward,
+                                  std::optional<std::size_t> targetPage) const;
 
 private:
     [[nodiscard]] std::span<const LessonState::Page> pages() const;
@@ -45,7 +45,7 @@ private:
 
     LessonStatePtr m_lesson;
     Timeline m_timeline;
-    bool m_isFile = false;
+    bool m_isTraceFile = false;
 };
 
 } // namespace flotilla

@@ -4,7 +4,7 @@
 
 namespace flotilla {
 
-bool StepTrail::Start::isIn(const Timeline &timeline) const
+bool StepTrail::StepStart::isInTimeline(const Timeline &timeline) const
 {
     const std::uint64_t next = place.moment + 1;
     return place.moment >= timeline.first() && next <= timeline.end()
@@ -14,28 +14,29 @@ bool StepTrail::Start::isIn(const Timeline &timeline) const
 
 void StepTrail::add(const Timeline &timeline, StoryPlace place)
 {
-    std::erase_if(m_starts, [&](const Start &one) { return one.place == place; });
+    std::erase_if(m_stepStarts, [&](const StepStart &one) { return one.place == place; });
     const auto later = std::ranges::find_if(
-        m_starts, [&](const Start &one) { return place.point() < one.place.point(); });
-    m_starts.insert(later, {place, timeline.moment(place.moment)});
+        m_stepStarts, [&](const StepStart &one) { return place.point() < one.place.point(); });
+    m_stepStarts.insert(later, {place, timeline.moment(place.moment)});
 }
 
 std::optional<StoryPlace> StepTrail::lastBetween(const Timeline &timeline, StoryPlace from,
                                                  StoryPlace to) const
 {
-    const auto found = std::find_if(m_starts.rbegin(), m_starts.rend(), [&](const Start &one) {
-        return isClearlyBefore(from.point(), one.place.point())
-               && isClearlyBefore(one.place.point(), to.point()) && one.isIn(timeline);
-    });
-    return found == m_starts.rend() ? std::nullopt : std::optional(found->place);
+    const auto found =
+        std::find_if(m_stepStarts.rbegin(), m_stepStarts.rend(), [&](const StepStart &one) {
+            return isClearlyBefore(from.point(), one.place.point())
+                   && isClearlyBefore(one.place.point(), to.point()) && one.isInTimeline(timeline);
+        });
+    return found == m_stepStarts.rend() ? std::nullopt : std::optional(found->place);
 }
 
 std::optional<StoryPlace> StepTrail::firstAfter(const Timeline &timeline, StoryPlace place) const
 {
-    const auto found = std::ranges::find_if(m_starts, [&](const Start &one) {
-        return isClearlyBefore(place.point(), one.place.point()) && one.isIn(timeline);
+    const auto found = std::ranges::find_if(m_stepStarts, [&](const StepStart &one) {
+        return isClearlyBefore(place.point(), one.place.point()) && one.isInTimeline(timeline);
     });
-    return found == m_starts.end() ? std::nullopt : std::optional(found->place);
+    return found == m_stepStarts.end() ? std::nullopt : std::optional(found->place);
 }
 
 } // namespace flotilla

@@ -20,14 +20,14 @@ public:
                                                        StoryPlace place) const;
 
 private:
-    struct Start {
+    struct StepStart {
         StoryPlace place;
         Moment moment; ///< another branch may have another one of that number
 
-        [[nodiscard]] bool isIn(const Timeline &timeline) const;
+        [[nodiscard]] bool isInTimeline(const Timeline &timeline) const;
     };
 
-    std::vector<Start> m_starts; ///< in the order of the run
+    std::vector<StepStart> m_stepStarts; ///< in the order of the run
 };
 
 } // namespace flotilla

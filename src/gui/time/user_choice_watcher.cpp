@@ -1,4 +1,4 @@
-#include "gui/time/choice_watch.h"
+#include "gui/time/user_choice_watcher.h"
 
 #include "gui/canvas/cut_tool.h"
 #include "gui/dialogs/command_palette.h"
@@ -12,7 +12,7 @@ namespace flotilla {
 
 namespace {
 
-bool isChoiceIn(const QObject *window, const QObject *object)
+bool isChoiceWidgetIn(const QObject *window, const QObject *object)
 {
     if (qobject_cast<const QMenu *>(object) == nullptr
         && qobject_cast<const CutTool *>(object) == nullptr
@@ -26,28 +26,29 @@ bool isChoiceIn(const QObject *window, const QObject *object)
 
 } // namespace
 
-ChoiceWatch::ChoiceWatch(QWidget *window) : QObject(window)
+UserChoiceWatcher::UserChoiceWatcher(QWidget *window) : QObject(window)
 {
     QCoreApplication::instance()->installEventFilter(this);
 }
 
-bool ChoiceWatch::eventFilter(QObject *watched, QEvent *event)
+bool UserChoiceWatcher::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::Hide) {
-        forget(watched);
-    } else if (event->type() == QEvent::Show && isChoiceIn(parent(), watched)) {
-        m_open.insert(watched);
-        connect(watched, &QObject::destroyed, this, &ChoiceWatch::forget, Qt::UniqueConnection);
-        Q_EMIT changed(true);
+        handleChoiceClosed(watched);
+    } else if (event->type() == QEvent::Show && isChoiceWidgetIn(parent(), watched)) {
+        m_openChoices.insert(watched);
+        connect(watched, &QObject::destroyed, this, &UserChoiceWatcher::handleChoiceClosed,
+                Qt::UniqueConnection);
+        Q_EMIT choosingChanged(true);
     }
     return false;
 }
 
 /// A menu is hidden before its command is triggered, and no time may pass in between.
-void ChoiceWatch::forget(QObject *choice)
+void UserChoiceWatcher::handleChoiceClosed(QObject *choice)
 {
-    if (m_open.remove(choice))
-        QTimer::singleShot(0, this, [this] { Q_EMIT changed(!m_open.isEmpty()); });
+    if (m_openChoices.remove(choice))
+        QTimer::singleShot(0, this, [this] { Q_EMIT choosingChanged(!m_openChoices.isEmpty()); });
 }
 
 } // namespace flotilla

@@ -9,24 +9,24 @@ namespace flotilla {
 
 /// Knows whether the user is choosing: in a menu, in the command search, a partition, or in a dialog
 /// with the property holdsTime.
-class ChoiceWatch : public QObject {
+class UserChoiceWatcher : public QObject {
     Q_OBJECT
 
 public:
     /// The window's child.
-    explicit ChoiceWatch(QWidget *window);
+    explicit UserChoiceWatcher(QWidget *window);
 
 Q_SIGNALS:
     /// Emitted when a choice begins, and after the command that ends it.
-    void changed(bool isChoosing);
+    void choosingChanged(bool isChoosing);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void forget(QObject *choice);
+    void handleChoiceClosed(QObject *choice);
 
-    QSet<const QObject *> m_open;
+    QSet<const QObject *> m_openChoices;
 };
 
 } // namespace flotilla
