@@ -82,9 +82,9 @@ private Q_SLOTS:
         view.setSelectionBehavior(QAbstractItemView::SelectRows);
         view.setModel(&model);
         const RowCopier copier(&view);
-        QCOMPARE(copier.text(), QString());
+        QCOMPARE(copier.selectedText(), QString());
         view.selectAll();
-        QCOMPARE(copier.text(),
+        QCOMPARE(copier.selectedText(),
                  QStringLiteral("1\tx=1\n2\t'=1+2\n3\t-5\n4\ta b c\n5\t\"\"\"Hi\"\" all\"\n"));
     }
 };

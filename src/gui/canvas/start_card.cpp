@@ -1,8 +1,8 @@
 #include "gui/canvas/start_card.h"
 
 #include "gui/commands.h"
-#include "gui/widgets/key_button.h"
 #include "gui/widgets/set_up.h"
+#include "gui/widgets/shortcut_button.h"
 #include "gui/widgets/speech.h"
 #include "session/session_link.h"
 
@@ -29,7 +29,7 @@ StartCard::StartCard(const SessionLink *session, const Commands *commands, QWidg
     m_realServersLabel->setWordWrap(true);
     m_slowMotionLabel->setObjectName(QStringLiteral("slowLabel"));
     m_slowMotionLabel->setWordWrap(true);
-    auto *begin = new KeyButton(tr("Begin"), (*commands)[CommandId::PlayPause], this);
+    auto *begin = new ShortcutButton(tr("Begin"), (*commands)[CommandId::PlayPause], this);
     begin->setObjectName(QStringLiteral("beginButton"));
     auto *learn = new QPushButton(tr("Learn Raft step by step"), this);
     learn->setObjectName(QStringLiteral("beginLessons"));

@@ -33,13 +33,13 @@ Q_SIGNALS:
     void changed(const flotilla::OptionsChange &change);
 
 private:
-    void chooseRead();
-    void chooseCheckQuorum();
+    void handleReadModeChosen();
+    void handleCheckQuorumClicked();
 
-    QCheckBox *m_preVote;
-    QCheckBox *m_checkQuorum;
-    QComboBox *m_read;
-    QSpinBox *m_compactAfter;
+    QCheckBox *m_preVoteBox;
+    QCheckBox *m_checkQuorumBox;
+    QComboBox *m_readModeBox;
+    QSpinBox *m_compactAfterBox;
 };
 
 } // namespace flotilla

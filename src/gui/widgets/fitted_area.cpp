@@ -27,18 +27,18 @@ bool FittedArea::eventFilter(QObject *watched, QEvent *event)
     // Hidden widgets get no request when their content changes.
     if (watched == widget()
         && (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Show))
-        fitSoon();
+        scheduleFitToContent();
     return QScrollArea::eventFilter(watched, event);
 }
 
 void FittedArea::resizeEvent(QResizeEvent *event)
 {
     QScrollArea::resizeEvent(event);
-    fitSoon();
+    scheduleFitToContent();
 }
 
 /// Not at once, since a layout may be at work on this widget.
-void FittedArea::fitSoon()
+void FittedArea::scheduleFitToContent()
 {
     const auto fit = [this] {
         const int needed = contentHeight(width());

@@ -20,7 +20,7 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    void fitSoon();
+    void scheduleFitToContent();
 };
 
 } // namespace flotilla

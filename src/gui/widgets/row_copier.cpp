@@ -21,8 +21,8 @@ QString asCell(QString text)
     return looksLikeFormula ? u'\'' + text : text; // which spreadsheets take for "this is text"
 }
 
-RowCopier::RowCopier(QAbstractItemView *view, QList<int> roles)
-    : QObject(view), m_view(view), m_roles(std::move(roles))
+RowCopier::RowCopier(QAbstractItemView *view, QList<int> columnRoles)
+    : QObject(view), m_view(view), m_columnRoles(std::move(columnRoles))
 {
     auto *copy = new QAction(tr("&Copy"), view);
     copy->setObjectName(QStringLiteral("copyRows"));
@@ -39,18 +39,19 @@ RowCopier::RowCopier(QAbstractItemView *view, QList<int> roles)
         if (!rows.isEmpty())
             QGuiApplication::clipboard()->setText(rows);
     };
-    connect(copy, &QAction::triggered, this,
-            [this, put] { put(m_view->selectionModel()->hasSelection() ? text() : allText()); });
+    connect(copy, &QAction::triggered, this, [this, put] {
+        put(m_view->selectionModel()->hasSelection() ? selectedText() : allText());
+    });
     connect(copyAll, &QAction::triggered, this, [this, put] { put(allText()); });
 }
 
-QString RowCopier::text() const
+QString RowCopier::selectedText() const
 {
     QModelIndexList rows = m_view->selectionModel()->selectedRows();
     std::sort(rows.begin(), rows.end());
     QString all;
     for (const QModelIndex &row : std::as_const(rows))
-        all += lineOf(row);
+        all += rowAsLine(row);
     return all;
 }
 
@@ -59,25 +60,26 @@ QString RowCopier::allText() const
     const QAbstractItemModel *model = m_view->model();
     if (model->rowCount() == 0)
         return {};
-    const QString heading = m_heading ? m_heading() : QString();
+    const QString heading = m_makeHeading ? m_makeHeading() : QString();
     QString all = heading.isEmpty() ? QString() : heading + u'\n';
     for (int row = 0; row < model->rowCount(); ++row)
-        all += lineOf(model->index(row, 0));
+        all += rowAsLine(model->index(row, 0));
     return all;
 }
 
-QString RowCopier::lineOf(const QModelIndex &row) const
+QString RowCopier::rowAsLine(const QModelIndex &row) const
 {
     QStringList cells;
-    for (const int role : m_roles)
+    for (const int role : m_columnRoles)
         cells << row.data(role).toString();
-    for (int column = 0; m_roles.isEmpty() && column < m_view->model()->columnCount(); ++column) {
+    for (int column = 0; m_columnRoles.isEmpty() && column < m_view->model()->columnCount();
+         ++column) {
         const QModelIndex cell = row.siblingAtColumn(column);
         const QVariant whole = cell.data(kWholeRole);
         cells << (whole.isValid() ? whole : cell.data()).toString();
     }
     // A list of sentences is pasted into texts, where doubled quotes would be wrong.
-    const bool isTable = m_roles.isEmpty() && cells.size() > 1;
+    const bool isTable = m_columnRoles.isEmpty() && cells.size() > 1;
     for (QString &cell : cells) {
         cell = asCell(cell);
         if (isTable && cell.contains(u'"'))

@@ -22,20 +22,20 @@ public:
 
     /// roles: what the columns are, for a list that draws several things in one; empty: the columns of
     /// the model.
-    explicit RowCopier(QAbstractItemView *view, QList<int> roles = {});
+    explicit RowCopier(QAbstractItemView *view, QList<int> columnRoles = {});
 
     /// The selected rows, from the top; "" if none is selected.
-    [[nodiscard]] QString text() const;
+    [[nodiscard]] QString selectedText() const;
     /// Returns all rows, below the heading.
     [[nodiscard]] QString allText() const;
-    void setHeading(std::function<QString()> heading) { m_heading = std::move(heading); }
+    void setHeading(std::function<QString()> heading) { m_makeHeading = std::move(heading); }
 
 private:
-    [[nodiscard]] QString lineOf(const QModelIndex &row) const;
+    [[nodiscard]] QString rowAsLine(const QModelIndex &row) const;
 
-    std::function<QString()> m_heading;
+    std::function<QString()> m_makeHeading;
     QAbstractItemView *m_view;
-    QList<int> m_roles;
+    QList<int> m_columnRoles;
 };
 
 /// A text as one cell: without tabs and line breaks, and never taken for a formula.

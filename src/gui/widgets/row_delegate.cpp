@@ -14,12 +14,12 @@ namespace flotilla {
 
 namespace {
 
-constexpr qreal kRowSpace = 0.3;     ///< above and below the text, in lines
-constexpr qreal kWrappedSpace = 0.4; ///< likewise, of wrapped rows
-constexpr qreal kLeading = 1.12;     ///< from one wrapped line to the next, in lines
-constexpr qreal kLeftSpace = 0.9;    ///< in sizes of type
-constexpr qreal kRightSpace = 0.4;
-constexpr qreal kFaint = 0.4; ///< opacity
+constexpr qreal kRowPaddingLines = 0.3;        ///< above and below the text, in lines
+constexpr qreal kWrappedRowPaddingLines = 0.4; ///< likewise, of wrapped rows
+constexpr qreal kWrappedLineSpacing = 1.12;    ///< from one wrapped line to the next, in lines
+constexpr qreal kRowLeftPaddingEm = 0.9;       ///< in sizes of type
+constexpr qreal kRowRightPaddingEm = 0.4;
+constexpr qreal kFaintRowOpacity = 0.4; ///< opacity
 
 QColor colourOf(RowPart::Ink ink, const Theme &theme)
 {
@@ -46,15 +46,15 @@ void breakLines(QTextLayout &text, qreal width, qreal lineHeight)
     text.beginLayout();
     for (QTextLine line = text.createLine(); line.isValid(); line = text.createLine()) {
         line.setLineWidth(width);
-        line.setPosition({0, line.lineNumber() * lineHeight * kLeading});
+        line.setPosition({0, line.lineNumber() * lineHeight * kWrappedLineSpacing});
     }
     text.endLayout();
 }
 
 } // namespace
 
-RowDelegate::RowDelegate(Lines lines, Describe describe, QObject *parent)
-    : QStyledItemDelegate(parent), m_lines(lines), m_describe(std::move(describe))
+RowDelegate::RowDelegate(Lines lines, RowBuilder buildRow, QObject *parent)
+    : QStyledItemDelegate(parent), m_lineMode(lines), m_buildRow(std::move(buildRow))
 {
 }
 
@@ -65,60 +65,64 @@ qreal RowDelegate::lineHeight() const
 
 QFont RowDelegate::fontOf(const RowPart &part) const
 {
-    return m_theme.font(m_theme.readingSize(), part.isStrong);
+    return m_theme.font(m_theme.readingSize(), part.isBold);
 }
 
 /// Returns the width of a part's text in one line. A list that scrolls measures the same texts again.
-qreal RowDelegate::advanceOf(const RowPart &part) const
+qreal RowDelegate::textWidthOf(const RowPart &part) const
 {
     const std::pair key(part.text, fontOf(part));
-    if (const qreal *known = m_advances.object(key))
+    if (const qreal *known = m_textWidthCache.object(key))
         return *known;
     const qreal advance = QFontMetricsF(key.second).horizontalAdvance(part.text);
-    m_advances.insert(key, new qreal(advance));
+    m_textWidthCache.insert(key, new qreal(advance));
     return advance;
 }
 
 /// Of a part that is not the last of its line.
-qreal RowDelegate::widthOf(const RowPart &part) const
+qreal RowDelegate::partWidthOf(const RowPart &part) const
 {
     const qreal em = m_theme.readingSize();
-    const qreal wanted = part.term.value > 0 ? termChipWidth(part.term, m_theme) : advanceOf(part);
-    return std::clamp(wanted + em * 0.4 + 1, em * part.least, em * std::max(part.least, part.most));
+    const qreal wanted =
+        part.term.value > 0 ? termChipWidth(part.term, m_theme) : textWidthOf(part);
+    return std::clamp(wanted + em * 0.4 + 1, em * part.minWidthEm,
+                      em * std::max(part.minWidthEm, part.maxWidthEm));
 }
 
 /// Returns the text of a part, broken into lines. A row is measured and then painted, and many rows
 /// have the same text, so the latest layouts are kept. The result is valid until the next call.
-const QTextLayout &RowDelegate::wrapped(const RowPart &part, qreal width) const
+const QTextLayout &RowDelegate::wrappedLayout(const RowPart &part, qreal width) const
 {
     const QFont font = fontOf(part);
     const std::pair key(part.text, qRound(width * 8));
-    QTextLayout *text = m_wrapped.object(key);
+    QTextLayout *text = m_wrappedLayoutCache.object(key);
     if (text == nullptr || text->font() != font) {
         auto fresh = std::make_unique<QTextLayout>(part.text, font);
         fresh->setCacheEnabled(true);
         breakLines(*fresh, width, lineHeight());
-        m_wrapped.insert(key, fresh.release());
-        text = m_wrapped.object(key);
+        m_wrappedLayoutCache.insert(key, fresh.release());
+        text = m_wrappedLayoutCache.object(key);
     }
     return *text;
 }
 
 int RowDelegate::heightOf(const QModelIndex &index, int width) const
 {
-    const std::vector<RowPart> parts = m_describe(index).first;
-    qreal room = width - m_theme.readingSize() * (kLeftSpace + kRightSpace);
+    const std::vector<RowPart> parts = m_buildRow(index).firstLine;
+    qreal room = width - m_theme.readingSize() * (kRowLeftPaddingEm + kRowRightPaddingEm);
     for (std::size_t i = 0; i + 1 < parts.size(); ++i)
-        room -= widthOf(parts[i]);
-    const int lines = wrapped(parts.back(), room).lineCount();
-    return static_cast<int>(lineHeight() * (1 + (lines - 1) * kLeading + 2 * kWrappedSpace));
+        room -= partWidthOf(parts[i]);
+    const int lines = wrappedLayout(parts.back(), room).lineCount();
+    return static_cast<int>(
+        lineHeight() * (1 + (lines - 1) * kWrappedLineSpacing + 2 * kWrappedRowPaddingLines));
 }
 
 QSize RowDelegate::sizeHint(const QStyleOptionViewItem &, const QModelIndex &index) const
 {
     const std::size_t lines =
-        m_lines == Lines::Two ? 2 + (index.isValid() ? m_describe(index).further.size() : 0) : 1;
-    return {100, static_cast<int>(lineHeight() * (static_cast<qreal>(lines) + 2 * kRowSpace))};
+        m_lineMode == Lines::Two ? 2 + (index.isValid() ? m_buildRow(index).further.size() : 0) : 1;
+    return {100,
+            static_cast<int>(lineHeight() * (static_cast<qreal>(lines) + 2 * kRowPaddingLines))};
 }
 
 void RowDelegate::updateEditorGeometry(QWidget *editor, const QStyleOptionViewItem &option,
@@ -134,26 +138,28 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
 {
     const qreal em = m_theme.readingSize();
     const qreal height = lineHeight();
-    const Row row = m_describe(index);
+    const Row row = m_buildRow(index);
     painter->save();
     if (row.isFaint)
-        painter->setOpacity(kFaint);
+        painter->setOpacity(kFaintRowOpacity);
     paintChosenRow(*painter, option, m_theme);
 
-    const qreal above = height * (m_lines == Lines::Wrapped ? kWrappedSpace : kRowSpace);
-    QRectF line = QRectF(option.rect).adjusted(em * kLeftSpace, above, -em * kRightSpace, 0);
+    const qreal above =
+        height * (m_lineMode == Lines::Wrapped ? kWrappedRowPaddingLines : kRowPaddingLines);
+    QRectF line =
+        QRectF(option.rect).adjusted(em * kRowLeftPaddingEm, above, -em * kRowRightPaddingEm, 0);
     line.setHeight(height);
-    write(*painter, line.translated(0, height), row.second);
-    write(*painter, line, row.first);
+    paintLine(*painter, line.translated(0, height), row.secondLine);
+    paintLine(*painter, line, row.firstLine);
     line.translate(0, height);
     for (const RowPart &part : row.further) {
         line.translate(0, height);
-        write(*painter, line, {part});
+        paintLine(*painter, line, {part});
     }
     painter->restore();
 }
 
-void RowDelegate::write(QPainter &painter, QRectF room, const std::vector<RowPart> &parts) const
+void RowDelegate::paintLine(QPainter &painter, QRectF room, const std::vector<RowPart> &parts) const
 {
     const qreal em = m_theme.readingSize();
     const qreal height = lineHeight();
@@ -161,7 +167,7 @@ void RowDelegate::write(QPainter &painter, QRectF room, const std::vector<RowPar
         const bool isLast = &part == &parts.back();
         painter.setFont(fontOf(part));
         const QFontMetricsF metrics(painter.font());
-        const qreal width = isLast ? room.width() : std::min(room.width(), widthOf(part));
+        const qreal width = isLast ? room.width() : std::min(room.width(), partWidthOf(part));
         const QRectF place(room.left(), room.top(), width, height);
         if (part.sign) {
             part.sign(painter, place, m_theme);
@@ -169,12 +175,12 @@ void RowDelegate::write(QPainter &painter, QRectF room, const std::vector<RowPar
             paintTermChip(painter, place, part.term, m_theme);
         } else if (width > em) {
             painter.setPen(colourOf(part.ink, m_theme));
-            if (isLast && m_lines == Lines::Wrapped) {
-                wrapped(part, width).draw(&painter, place.topLeft());
+            if (isLast && m_lineMode == Lines::Wrapped) {
+                wrappedLayout(part, width).draw(&painter, place.topLeft());
             } else {
                 const qreal most = isLast ? width : width - em * 0.4;
                 painter.drawText(place, Qt::AlignLeft | Qt::AlignVCenter,
-                                 advanceOf(part) <= most
+                                 textWidthOf(part) <= most
                                      ? part.text
                                      : metrics.elidedText(part.text, Qt::ElideRight, most));
             }

@@ -19,17 +19,17 @@ struct RowPart {
 
     QString text = {};
     Ink ink = Ink::Plain;
-    bool isStrong = false;
-    qreal least = 0;
-    qreal most = 100; ///< the last part of a line takes all the room that is left
-    Term term = {};   ///< 0: the text
+    bool isBold = false;
+    qreal minWidthEm = 0;
+    qreal maxWidthEm = 100; ///< the last part of a line takes all the room that is left
+    Term term = {};         ///< 0: the text
     std::function<void(QPainter &, const QRectF &, const Theme &)> sign = {}; ///< in place of both
 };
 
 /// What a row of a list shows, from left to right.
 struct Row {
-    std::vector<RowPart> first;
-    std::vector<RowPart> second = {}; ///< below
+    std::vector<RowPart> firstLine;
+    std::vector<RowPart> secondLine = {}; ///< below
     bool isFaint = false;
     std::vector<RowPart> further = {}; ///< With Lines::Two, each part adds a line below the second.
 };
@@ -38,11 +38,11 @@ struct Row {
 class RowDelegate : public QStyledItemDelegate {
 public:
     /// Returns what a row shows.
-    using Describe = std::function<Row(const QModelIndex &index)>;
+    using RowBuilder = std::function<Row(const QModelIndex &index)>;
     /// Wrapped: the last part of the first line takes as many lines as it needs.
     enum class Lines { One, Two, Wrapped };
 
-    RowDelegate(Lines lines, Describe describe, QObject *parent);
+    RowDelegate(Lines lines, RowBuilder buildRow, QObject *parent);
 
     void setTheme(const Theme &theme) { m_theme = theme; }
     /// Returns the height of a wrapped row that is so many pixels wide.
@@ -58,16 +58,17 @@ public:
 private:
     [[nodiscard]] qreal lineHeight() const;
     [[nodiscard]] QFont fontOf(const RowPart &part) const;
-    [[nodiscard]] qreal advanceOf(const RowPart &part) const;
-    [[nodiscard]] qreal widthOf(const RowPart &part) const;
-    [[nodiscard]] const QTextLayout &wrapped(const RowPart &part, qreal width) const;
-    void write(QPainter &painter, QRectF room, const std::vector<RowPart> &parts) const;
+    [[nodiscard]] qreal textWidthOf(const RowPart &part) const;
+    [[nodiscard]] qreal partWidthOf(const RowPart &part) const;
+    [[nodiscard]] const QTextLayout &wrappedLayout(const RowPart &part, qreal width) const;
+    void paintLine(QPainter &painter, QRectF room, const std::vector<RowPart> &parts) const;
 
-    Lines m_lines;
-    Describe m_describe;
+    Lines m_lineMode;
+    RowBuilder m_buildRow;
     Theme m_theme;
-    mutable QCache<std::pair<QString, int>, QTextLayout> m_wrapped{256}; ///< by text and width
-    mutable QCache<std::pair<QString, QFont>, qreal> m_advances{512};
+    mutable QCache<std::pair<QString, int>, QTextLayout> m_wrappedLayoutCache{
+        256}; ///< by text and width
+    mutable QCache<std::pair<QString, QFont>, qreal> m_textWidthCache{512};
 };
 
 } // namespace flotilla

@@ -20,16 +20,17 @@ public:
 
     void add(const QString &words)
     {
-        if (m_waiting.isEmpty())
-            QMetaObject::invokeMethod(this, &Announcement::say, Qt::QueuedConnection);
-        if (!m_waiting.contains(words))
-            m_waiting << words;
+        if (m_pendingTexts.isEmpty())
+            QMetaObject::invokeMethod(this, &Announcement::notifyScreenReader,
+                                      Qt::QueuedConnection);
+        if (!m_pendingTexts.contains(words))
+            m_pendingTexts << words;
     }
 
 private:
-    void say()
+    void notifyScreenReader()
     {
-        const QStringList words = std::exchange(m_waiting, {});
+        const QStringList words = std::exchange(m_pendingTexts, {});
         if (!parentWidget()->isVisible())
             return;
         setAccessibleName(spokenTogether(words));
@@ -40,7 +41,7 @@ private:
         }
     }
 
-    QStringList m_waiting;
+    QStringList m_pendingTexts;
 };
 
 QAccessibleInterface *accessibleAnnouncement(const QString & /*className*/, QObject *object)
@@ -50,9 +51,12 @@ QAccessibleInterface *accessibleAnnouncement(const QString & /*className*/, QObj
 }
 
 /// Highlights a label and scrolls to it when Tab reaches it. A click, to select text, does neither.
-class TabStopMark : public QObject {
+class TabFocusHighlighter : public QObject {
 public:
-    explicit TabStopMark(QWidget *label) : QObject(label) { label->installEventFilter(this); }
+    explicit TabFocusHighlighter(QWidget *label) : QObject(label)
+    {
+        label->installEventFilter(this);
+    }
 
     bool eventFilter(QObject *watched, QEvent *event) override
     {
@@ -105,7 +109,7 @@ void makeTabStop(QLabel *label)
 {
     const bool takesClicks = (label->focusPolicy() & Qt::ClickFocus) != 0;
     label->setFocusPolicy(takesClicks ? Qt::StrongFocus : Qt::TabFocus);
-    ensureChildOf<TabStopMark>(label);
+    ensureChildOf<TabFocusHighlighter>(label);
 }
 
 void chainTabStops(const QList<QWidget *> &widgets)

@@ -8,11 +8,11 @@ class QLabel;
 namespace flotilla {
 
 /// A button that triggers an action and shows the action's key.
-class KeyButton : public QPushButton {
+class ShortcutButton : public QPushButton {
     Q_OBJECT
 
 public:
-    KeyButton(const QString &text, QAction *action, QWidget *parent);
+    ShortcutButton(const QString &text, QAction *action, QWidget *parent);
 
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override { return sizeHint(); }
@@ -21,10 +21,10 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    void showKey();
+    void updateShortcutLabel();
 
     QAction *m_action;
-    QLabel *m_key;
+    QLabel *m_shortcutLabel;
 };
 
 } // namespace flotilla
