@@ -26,12 +26,12 @@ std::string recordedTestHeadline(const RecordedTest &test)
     const Diagnosis &diagnosis = test.diagnosis;
     const std::string name =
         test.name.toStdString() + ": " + (diagnosis.result == TestResult::Failed ? "FAILED; " : "");
-    if (!diagnosis.hasFault())
+    if (!diagnosis.hasCertainProgramBug())
         return name + "no broken rules in "
                + QLocale::c().toString(qulonglong{test.lines}).toStdString() + " lines, "
                + recordedTimeWords(test.micros);
     const RecordedFinding &first =
-        *std::ranges::find_if(diagnosis.findings, &RecordedFinding::isFault);
+        *std::ranges::find_if(diagnosis.findings, &RecordedFinding::isCertainProgramBug);
     return name + "breaks a rule after " + recordedTimeWords(first.at.micros) + " (" + first.file
            + ':' + std::to_string(first.line) + ')';
 }
@@ -63,16 +63,16 @@ void printFinding(const RecordedFinding &finding, bool withDetails)
 /// Returns how many of the findings it has printed.
 std::size_t printFailure(const Diagnosis &diagnosis, const FailureChain &failure)
 {
-    const std::size_t causes = diagnosis.isUnexplained() ? 0 : 1;
-    if (!failure.complaint.empty())
-        say(stdout, "  The test printed: " + failure.complaint);
-    printDetailRows(failure.links);
+    const std::size_t causes = diagnosis.hasUnexplainedFailure() ? 0 : 1;
+    if (!failure.failureOutputLine.empty())
+        say(stdout, "  The test printed: " + failure.failureOutputLine);
+    printDetailRows(failure.causalSteps);
     say(stdout, "  " + verdictWords(failure) + (causes > 0 ? ':' : '.'));
     if (causes > 0)
         printFinding(diagnosis.findings.front(), true);
-    if (!failure.exchanges.empty())
+    if (!failure.lastRpcExchanges.empty())
         say(stdout, "  The last exchanges:");
-    printDetailRows(failure.exchanges);
+    printDetailRows(failure.lastRpcExchanges);
     if (diagnosis.findings.size() > causes)
         say(stdout, "  Also found:");
     return causes;
@@ -100,8 +100,8 @@ void printTest(const RecordedTest &test, std::set<std::string> &alreadyPrinted)
     if (const std::string rules = leftOutWords(diagnosis);
         !rules.empty() && alreadyPrinted.insert(rules).second)
         say(stdout, "  Not checked, or only in part: " + rules);
-    if (!diagnosis.ending.empty())
-        say(stdout, "  " + diagnosis.ending);
+    if (!diagnosis.finalStateText.empty())
+        say(stdout, "  " + diagnosis.finalStateText);
 }
 
 void writeDetailRows(JsonWriter &json, const char *key, const std::vector<FindingDetail> &rows)
@@ -115,10 +115,10 @@ void writeDetailRows(JsonWriter &json, const char *key, const std::vector<Findin
 void writeFailure(JsonWriter &json, const FailureChain &failure)
 {
     constexpr std::array<std::string_view, 3> kCauses{"unknown", "possible", "found"};
-    json.field("complaint", failure.complaint)
-        .field("cause", kCauses.at(static_cast<std::size_t>(failure.cause)));
-    writeDetailRows(json, "chain", failure.links);
-    writeDetailRows(json, "exchanges", failure.exchanges);
+    json.field("complaint", failure.failureOutputLine)
+        .field("cause", kCauses.at(static_cast<std::size_t>(failure.certainty)));
+    writeDetailRows(json, "chain", failure.causalSteps);
+    writeDetailRows(json, "exchanges", failure.lastRpcExchanges);
 }
 
 void writeFinding(JsonWriter &json, const RecordedFinding &finding)
@@ -127,7 +127,7 @@ void writeFinding(JsonWriter &json, const RecordedFinding &finding)
     json.field("kind", kKinds.at(static_cast<std::size_t>(finding.kind)))
         .field("id", finding.id)
         .field("rule", finding.rule)
-        .field("section", finding.section)
+        .field("section", finding.paperSection)
         .field("text", finding.text)
         .field("source", finding.place.at)
         .field("lock", finding.place.lock)
@@ -156,7 +156,7 @@ void printTestAsJson(const RecordedTest &test)
         }
         json.field("result", kResults.at(static_cast<std::size_t>(diagnosis.result)))
             .field("output", diagnosis.output)
-            .field("ending", diagnosis.ending);
+            .field("ending", diagnosis.finalStateText);
         if (diagnosis.failure)
             json.key("failure").object([&] { writeFailure(json, *diagnosis.failure); });
         json.key("findings").array([&] {
@@ -164,7 +164,7 @@ void printTestAsJson(const RecordedTest &test)
                 json.object([&] { writeFinding(json, finding); });
         });
         json.key("leftOut").array([&] {
-            for (const Diagnosis::LeftOut &rule : diagnosis.leftOut)
+            for (const Diagnosis::SkippedRule &rule : diagnosis.skippedRules)
                 json.value(rule.id);
         });
     });
@@ -211,7 +211,7 @@ int checkRecordings(const RecordingsCheck &check)
     bool isRead = true;
     for (const RecordedTest &test : tests) {
         check.isJson ? printTestAsJson(test) : printTest(test, alreadyPrinted);
-        broken += test.diagnosis.hasFault() ? 1 : 0;
+        broken += test.diagnosis.hasCertainProgramBug() ? 1 : 0;
         failed += test.diagnosis.result == TestResult::Failed ? 1 : 0;
         isRead = isRead && test.problem.isEmpty();
     }

@@ -121,7 +121,8 @@ std::string failureGroupKey(const Diagnosis &worst, const std::string &printed)
 {
     // If the test's words are understood, a finding that does not explain them is not the reason.
     const bool areFindingsUnrelated =
-        worst.isUnexplained() && complaintIn(worst.output).kind != TestComplaint::Kind::Unknown;
+        worst.hasUnexplainedFailure()
+        && complaintIn(worst.output).kind != TestComplaint::Kind::Unknown;
     for (const RecordedFinding &finding : worst.findings)
         if (finding.kind != RecordedFinding::Kind::Setup
             && (!areFindingsUnrelated || finding.id == "no-leader" || finding.id == "entry-stuck"))
@@ -200,7 +201,7 @@ void CommandRepeater::finishRun(int number, const QProcess &process)
     std::set<std::string> rules;
     for (const RecordedTest &test : tests)
         for (const RecordedFinding &finding : test.diagnosis.findings)
-            if (finding.isFault())
+            if (finding.isCertainProgramBug())
                 rules.insert(ruleAndSourceLocation(finding));
     for (const std::string &rule : rules)
         ++m_runCountByBrokenRule[rule];
@@ -220,14 +221,14 @@ void CommandRepeater::finishRun(int number, const QProcess &process)
     if (hasFailed)
         m_failedRunsByCause[failureGroupKey(isBlamed ? diagnosis : Diagnosis(), printed)].push_back(
             number);
-    say(stdout,
-        folder.path().toStdString() + ": "
-            + (hasFailed ? "the command failed" : "the command succeeded")
-            + (diagnosis.findings.empty()
-                   ? std::string()
-                   : "; " + worst.name.toStdString()
-                         + (diagnosis.isUnexplained() ? ": no cause found; also found: " : ": ")
-                         + findingLine(diagnosis.findings.front())));
+    say(stdout, folder.path().toStdString() + ": "
+                    + (hasFailed ? "the command failed" : "the command succeeded")
+                    + (diagnosis.findings.empty() ? std::string()
+                                                  : "; " + worst.name.toStdString()
+                                                        + (diagnosis.hasUnexplainedFailure()
+                                                               ? ": no cause found; also found: "
+                                                               : ": ")
+                                                        + findingLine(diagnosis.findings.front())));
     if (!printed.empty())
         say(stdout, "    It printed: " + printed);
     std::fflush(stdout);

@@ -48,7 +48,7 @@ void printHistogram(const Distribution &all)
 {
     constexpr std::size_t kLongestBar = 40;
     const std::vector<Duration> edges =
-        histogramEdges(all.reached().front().took, all.reached().back().took, 20);
+        histogramEdges(all.finishedRuns().front().duration, all.finishedRuns().back().duration, 20);
     std::vector<std::size_t> counts;
     for (std::size_t i = 1; i < edges.size(); ++i)
         counts.push_back(all.between(edges[i - 1], edges[i]).size());
@@ -78,13 +78,14 @@ void printMeasureTables(const ScenarioSeedResults &played)
         say(stdout, runs.names[static_cast<qsizetype>(i)].toStdString());
         constexpr const char *kRow = "  %8s %8s %8s %8s %8s  %-10s %s\n";
         std::printf(kRow, "mean", "median", "99 %", "99.9 %", "longest", "its seed", "not reached");
-        std::printf(
-            kRow, text(all.mean()).c_str(), text(all.within(500)).c_str(),
-            text(all.within(990)).c_str(), text(all.within(999)).c_str(),
-            text(all.longest()).c_str(),
-            all.longest() ? std::to_string(runs.firstSeed + all.reached().back().run).c_str() : "-",
-            std::to_string(all.notReached()).c_str());
-        if (all.reached().empty())
+        std::printf(kRow, text(all.mean()).c_str(), text(all.within(500)).c_str(),
+                    text(all.within(990)).c_str(), text(all.within(999)).c_str(),
+                    text(all.longest()).c_str(),
+                    all.longest()
+                        ? std::to_string(runs.firstSeed + all.finishedRuns().back().run).c_str()
+                        : "-",
+                    std::to_string(all.notReached()).c_str());
+        if (all.finishedRuns().empty())
             continue;
         if (all.notReached() > 0)
             say(stdout, "  The mean, the longest and the bars are of the runs that reached it.");
@@ -109,7 +110,7 @@ QByteArray jsonOf(const ScenarioSeedResults &played)
             {QStringLiteral("p999Ms"), millis(all.within(999))},
             {QStringLiteral("longestMs"), millis(all.longest())},
             {QStringLiteral("longestSeed"),
-             all.longest() ? static_cast<qint64>(runs.firstSeed + all.reached().back().run)
+             all.longest() ? static_cast<qint64>(runs.firstSeed + all.finishedRuns().back().run)
                            : QJsonValue()},
             {QStringLiteral("notReached"), static_cast<qint64>(all.notReached())}};
     }

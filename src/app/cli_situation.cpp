@@ -48,7 +48,8 @@ void writeServerRow(JsonWriter &json, const Situation &situation, const Row &row
     if (row.term)
         json.field("term", *row.term);
     if (row.votedFor)
-        json.field("votedFor", row.votedFor == kNobody ? "none" : situation[*row.votedFor].name);
+        json.field("votedFor",
+                   row.votedFor == kVotedForNobody ? "none" : situation[*row.votedFor].name);
     if (row.commitIndex)
         json.field("commitIndex", *row.commitIndex);
     if (row.leads)

@@ -39,9 +39,10 @@ std::string serverStateCell(const ServerView &server, const ClusterState &state)
 {
     if (!server.up)
         return "down";
-    const NodeSet unreached = state.links ? runningAmong(state.servers)
-                                                - contactsOf(server.id, state.servers, *state.links)
-                                          : NodeSet();
+    const NodeSet unreached = state.links
+                                  ? runningAmong(state.servers)
+                                        - reachableServersOf(server.id, state.servers, *state.links)
+                                  : NodeSet();
     return std::string(roleName(server.status.role)) + (server.paused ? ", paused" : "")
            + (server.voter ? "" : ", no voter")
            + (unreached.empty() ? "" : ", cut off from " + listWords(unreached, state.names));

@@ -21,7 +21,7 @@ Action forKeyValueStore(const Action &action)
     const auto *submit = std::get_if<act::Submit>(&action);
     if (!submit)
         return action;
-    const auto call = assignmentIn(submit->text);
+    const auto call = parseAssignment(submit->text);
     const bool isKey = call && call->key.find("://") == std::string::npos;
     return act::Submit{submit->client, isKey ? callText(*call) : typedCall(submit->text),
                        submit->at};

@@ -76,11 +76,11 @@ private:
     }
     [[nodiscard]] bool isQuorumFor(const ServerView &by, NodeSet some) const
     {
-        return weakestOf(talliesFor(by, some)).missing() == 0;
+        return tallyFurthestFromMajority(talliesFor(by, some)).missing() == 0;
     }
     [[nodiscard]] NodeSet reachableFrom(const ServerView &server) const
     {
-        return contactsOf(server.id, m_view.servers, m_view.links);
+        return reachableServersOf(server.id, m_view.servers, m_view.links);
     }
     /// Returns the running voters that have a majority within reach.
     [[nodiscard]] NodeSet votersReachingQuorum() const
@@ -93,8 +93,8 @@ private:
     /// Returns "2 of 5 servers", or "2 of 3 voters" if not all servers are counted.
     [[nodiscard]] std::string serverCountWords(const std::vector<Tally> &tallies) const
     {
-        const bool areAll =
-            tallies.front().set == Tally::Set::All && tallies.front().of == m_view.servers.size();
+        const bool areAll = tallies.front().set == Tally::Set::All
+                            && tallies.front().totalVoters == m_view.servers.size();
         return (areAll ? phrase("Headline", "%1 servers") : phrase("Headline", "%1 voters"))
             .arg(talliesWords(tallies));
     }
@@ -261,7 +261,7 @@ private:
             talliesFor(server, areTooFew ? m_runningServers : reachableFrom(server));
         return followedBy(
             !areTooFew ? reachabilityWords(server)
-                       : (some.size() == 1 && some.front().has == 1
+                       : (some.size() == 1 && some.front().countedVoters == 1
                               ? phrase("Headline", "Only %1 is running.")
                               : phrase("Headline", "Only %1 are running."))
                              .arg(serverCountWords(some)),
@@ -288,7 +288,7 @@ private:
                 phrase("Headline", "%1 leads term %2 without a majority.").arg(leader.name, term),
                 missingQuorumWords(leader)};
         if (m_workingLeader == nullptr
-            && isQuorumFor(leader, loyalContactsOf(leader, m_view.servers, m_view.links)))
+            && isQuorumFor(leader, reachableSupportersOf(leader, m_view.servers, m_view.links)))
             return {
                 phrase("Headline", "%1 leads term %2, but waits for other disks.")
                     .arg(leader.name, term),
@@ -366,7 +366,7 @@ private:
                            .arg(numeral(at), serverCountWords(copies))
                      : phrase("Headline", "Entry %1, %2, is on %3.")
                            .arg(numeral(at), entryNoun(entry), serverCountWords(copies));
-        const std::size_t missing = weakestOf(copies).missing();
+        const std::size_t missing = tallyFurthestFromMajority(copies).missing();
         if (entry.term != leader.status.currentTerm
             && !optionsOf(leader).broken.contains(Rule::CurrentTermCommit))
             return {fact,

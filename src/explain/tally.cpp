@@ -10,7 +10,7 @@ std::string talliesWords(const std::vector<Tally> &tallies)
         return (tally.set == Tally::Set::Old   ? phrase("Words", "%1 of %2 old")
                 : tally.set == Tally::Set::New ? phrase("Words", "%1 of %2 new")
                                                : phrase("Words", "%1 of %2"))
-            .arg(numeral(tally.has), numeral(tally.of));
+            .arg(numeral(tally.countedVoters), numeral(tally.totalVoters));
     };
     if (tallies.size() == 1)
         return words(tallies.front());

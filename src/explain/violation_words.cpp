@@ -321,7 +321,7 @@ std::string uncheckedWords(const Unchecked &gap)
                       "The values in snapshots were not checked on %1, because they or "
                       "their entries are unknown.")
             .arg(subjects);
-    case Unchecked::Cause::LedgerRows:
+    case Unchecked::Cause::MissingLedgerRows:
         return phrase("Violation",
                       "Ledger was not checked, because a trace lacks the rows that its "
                       "run began with.");

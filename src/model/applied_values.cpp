@@ -6,7 +6,7 @@ namespace flotilla {
 
 namespace {
 
-constexpr std::size_t kLatestKeys = 8;
+constexpr std::size_t kMostRecentKeys = 8;
 constexpr std::size_t kEntriesPerMilestone = 512;
 constexpr std::size_t kMostMilestones = 1024;
 
@@ -18,13 +18,13 @@ std::optional<ServerValues> AppliedValues::of(const ClusterView &view, const Ser
     if (!server.up || !view.history.ledger.exists() || applied > server.log.lastIndex())
         return std::nullopt;
     const Log *log = &server.log;
-    std::optional<State> state = startIn(*log, applied);
+    std::optional<CachedStore> state = findStoreToReplayFrom(*log, applied);
     if (const Log &committed = view.history.committed;
         !state && committed.has(applied) && log->mayHold(applied, committed.hashAt(applied))) {
         // A trace does not contain the data of snapshots, and a rule that is off lets a snapshot
         // reach beyond the applied entries.
         log = &committed;
-        state = startIn(committed, applied);
+        state = findStoreToReplayFrom(committed, applied);
     }
     if (!state)
         return std::nullopt;
@@ -33,63 +33,64 @@ std::optional<ServerValues> AppliedValues::of(const ClusterView &view, const Ser
         apply(*state, log->at(state->applied));
         // Each milestone has a copy of the keys, so a large store gets fewer of them.
         if (++sinceMilestone >= std::max(kEntriesPerMilestone, state->values.store.all().size())) {
-            addMilestone({state->applied, log->hashAt(state->applied), state->values});
+            addPeriodicStoreCopy({state->applied, log->hashAt(state->applied), state->values});
             sinceMilestone = 0;
         }
     }
     state->hash = log->hashAt(applied);
-    keep(*state);
+    cacheRecentStore(*state);
     return state->values;
 }
 
 /// Returns the latest state from which this log leads to `applied`.
-std::optional<AppliedValues::State> AppliedValues::startIn(const Log &log, Index applied) const
+std::optional<AppliedValues::CachedStore> AppliedValues::findStoreToReplayFrom(const Log &log,
+                                                                               Index applied) const
 {
     const auto leadsThere = [&](Index from) { return from <= applied && !log.isForgotten(from); };
-    std::optional<State> start;
+    std::optional<CachedStore> start;
     if (const SnapshotPtr &snapshot = log.snapshot();
         snapshot && !snapshot->data.empty() && leadsThere(snapshot->lastIncludedIndex))
-        start = State{snapshot->lastIncludedIndex, 0, {stateIn(*snapshot).values, {}}};
+        start = CachedStore{snapshot->lastIncludedIndex, 0, {stateIn(*snapshot).values, {}}};
     else if (leadsThere(Index{}))
-        start = State{};
+        start = CachedStore{};
     if (!start)
         return std::nullopt;
-    const State *latest = &*start;
-    for (const std::vector<State> *states : {&m_milestones, &m_states})
-        for (const State &kept : *states)
+    const CachedStore *latest = &*start;
+    for (const std::vector<CachedStore> *states : {&m_periodicStoreCopies, &m_recentlyUsedStores})
+        for (const CachedStore &kept : *states)
             if (kept.applied >= latest->applied && leadsThere(kept.applied)
                 && log.hashAt(kept.applied) == kept.hash)
                 latest = &kept;
     return *latest;
 }
 
-void AppliedValues::apply(State &state, const Entry &entry)
+void AppliedValues::apply(CachedStore &state, const Entry &entry)
 {
     const auto call = entry.fromClient() ? callIn(entry.value()) : std::nullopt;
     if (!call || call->kind == Call::Kind::Get
         || state.values.store.apply(*call, entry.command) != "ok")
         return;
-    std::vector<std::string> &keys = state.values.latestKeys;
+    std::vector<std::string> &keys = state.values.recentlyWrittenKeys;
     std::erase(keys, call->key);
     keys.insert(keys.begin(), call->key);
-    keys.resize(std::min(keys.size(), kLatestKeys));
+    keys.resize(std::min(keys.size(), kMostRecentKeys));
 }
 
-void AppliedValues::keep(const State &state)
+void AppliedValues::cacheRecentStore(const CachedStore &state)
 {
-    std::erase_if(m_states, [&](const State &kept) {
+    std::erase_if(m_recentlyUsedStores, [&](const CachedStore &kept) {
         return kept.applied == state.applied && kept.hash == state.hash;
     });
-    if (m_states.size() > 2 * kMaxServers)
-        m_states.erase(m_states.begin());
-    m_states.push_back(state);
+    if (m_recentlyUsedStores.size() > 2 * kMaxServers)
+        m_recentlyUsedStores.erase(m_recentlyUsedStores.begin());
+    m_recentlyUsedStores.push_back(state);
 }
 
-void AppliedValues::addMilestone(const State &state)
+void AppliedValues::addPeriodicStoreCopy(const CachedStore &state)
 {
-    if (m_milestones.size() == kMostMilestones)
-        m_milestones.erase(m_milestones.begin());
-    m_milestones.push_back(state);
+    if (m_periodicStoreCopies.size() == kMostMilestones)
+        m_periodicStoreCopies.erase(m_periodicStoreCopies.begin());
+    m_periodicStoreCopies.push_back(state);
 }
 
 } // namespace flotilla

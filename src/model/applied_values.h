@@ -12,7 +12,8 @@ namespace flotilla {
 /// The key-value store of one server.
 struct ServerValues {
     KeyValueStore store;
-    std::vector<std::string> latestKeys; ///< the keys that were written last, the newest first
+    std::vector<std::string>
+        recentlyWrittenKeys; ///< the keys that were written last, the newest first
 };
 
 /// Finds the values of servers from the entries that they have applied. It keeps its last results,
@@ -25,19 +26,20 @@ public:
 
 private:
     /// The values after the entries up to an index, of logs with this hash there.
-    struct State {
+    struct CachedStore {
         Index applied;
         std::uint64_t hash = 0;
         ServerValues values;
     };
 
-    [[nodiscard]] std::optional<State> startIn(const Log &log, Index applied) const;
-    static void apply(State &state, const Entry &entry);
-    void keep(const State &state);
-    void addMilestone(const State &state);
+    [[nodiscard]] std::optional<CachedStore> findStoreToReplayFrom(const Log &log,
+                                                                   Index applied) const;
+    static void apply(CachedStore &state, const Entry &entry);
+    void cacheRecentStore(const CachedStore &state);
+    void addPeriodicStoreCopy(const CachedStore &state);
 
-    std::vector<State> m_states; ///< the one that was used last comes last
-    std::vector<State> m_milestones;
+    std::vector<CachedStore> m_recentlyUsedStores; ///< the one that was used last comes last
+    std::vector<CachedStore> m_periodicStoreCopies;
 };
 
 } // namespace flotilla

@@ -15,11 +15,11 @@ template <typename T>
 class ByIndex {
 public:
     /// True if the value at an index was let go.
-    [[nodiscard]] bool isGone(Index at) const { return at <= m_gone; }
+    [[nodiscard]] bool isGone(Index at) const { return at <= m_discardedUpTo; }
     /// Returns the value at an index; a default value if there is none.
     [[nodiscard]] T value(Index at) const
     {
-        const std::size_t count = rangesUpTo(at);
+        const std::size_t count = countRangesUpTo(at);
         if (count == 0)
             return T{};
         const Range &range = m_ranges[count - 1];
@@ -28,7 +28,7 @@ public:
     /// Returns the value at an index that is not gone. A default value is added if there is none.
     [[nodiscard]] T &operator[](Index at)
     {
-        const std::size_t count = rangesUpTo(at);
+        const std::size_t count = countRangesUpTo(at);
         auto range = m_ranges.begin() + static_cast<std::ptrdiff_t>(count);
         if (count == 0 || at > std::prev(range)->end())
             range = m_ranges.insert(range, Range{at, {}});
@@ -41,10 +41,10 @@ public:
     /// Lets go of most values up to an index.
     void letGoUpTo(Index last)
     {
-        constexpr std::uint32_t kFewest = 4096; // for a few it is not worth it
-        if (last < m_gone.plus(kFewest))
+        constexpr std::uint32_t kMinDiscardBatch = 4096; // for a few it is not worth it
+        if (last < m_discardedUpTo.plus(kMinDiscardBatch))
             return;
-        m_gone = last;
+        m_discardedUpTo = last;
         std::erase_if(m_ranges, [&](const Range &range) { return range.end() <= last.next(); });
         if (m_ranges.empty() || m_ranges.front().first > last)
             return;
@@ -63,7 +63,7 @@ private:
     };
 
     /// Returns how many ranges begin at or before an index. Nearly always these are all.
-    [[nodiscard]] std::size_t rangesUpTo(Index at) const
+    [[nodiscard]] std::size_t countRangesUpTo(Index at) const
     {
         std::size_t count = m_ranges.size();
         while (count > 0 && m_ranges[count - 1].first > at)
@@ -71,7 +71,7 @@ private:
         return count;
     }
 
-    Index m_gone;
+    Index m_discardedUpTo;
     std::vector<Range> m_ranges; ///< in order
 };
 

@@ -11,7 +11,7 @@ namespace flotilla {
 
 namespace {
 
-std::string_view withoutOuterSpaces(std::string_view text)
+std::string_view trimmedOfSpaces(std::string_view text)
 {
     while (text.starts_with(' '))
         text.remove_prefix(1);
@@ -21,7 +21,7 @@ std::string_view withoutOuterSpaces(std::string_view text)
 }
 
 /// Returns the words between spaces, without their quotes; nothing if a quote is not closed.
-std::optional<std::vector<std::string>> typedWords(std::string_view text)
+std::optional<std::vector<std::string>> splitQuotedWords(std::string_view text)
 {
     constexpr std::string_view kSpaces = " \t\r";
     std::vector<std::string> words;
@@ -46,7 +46,7 @@ std::optional<std::vector<std::string>> typedWords(std::string_view text)
 }
 
 /// True for the characters of a plain key. Beyond ASCII, it leaves out the blocks of signs.
-bool isPlainCharacter(char32_t c)
+bool isPlainKeyCharacter(char32_t c)
 {
     constexpr std::array<std::pair<char32_t, char32_t>, 13> kRanges{{{'-', '.'},
                                                                      {'0', '9'},
@@ -76,7 +76,7 @@ bool isPlainKey(std::string_view key)
         char32_t c = static_cast<unsigned char>(key[0]) & (length == 1 ? 0x7FU : 0x7FU >> length);
         for (const char byte : key.substr(1, length - 1))
             c = c << 6U | (static_cast<unsigned char>(byte) & 0x3FU);
-        if (!isPlainCharacter(c))
+        if (!isPlainKeyCharacter(c))
             return false;
         key.remove_prefix(length);
     }
@@ -84,7 +84,7 @@ bool isPlainKey(std::string_view key)
 }
 
 /// True for a key such as `user:1`, `/config/port` or `a[0]`, and false for an address.
-bool isKeyOfOtherStores(std::string key)
+bool isStructuredKey(std::string key)
 {
     const bool isAddress = key.find("//") != std::string::npos
                            || (key.find('/') != std::string::npos && key.find('.') < key.find('/'));
@@ -93,7 +93,7 @@ bool isKeyOfOtherStores(std::string key)
     return removed > 0 && !isAddress && isPlainKey(key);
 }
 
-std::string labelOf(const Call &call)
+std::string callLabel(const Call &call)
 {
     if (call.kind == Call::Kind::Put)
         return call.key + '=' + call.value;
@@ -101,9 +101,9 @@ std::string labelOf(const Call &call)
 }
 
 /// Also knows the verbs of other stores, and capital letters.
-std::optional<Call::Kind> kindMeantBy(std::string verb)
+std::optional<Call::Kind> callKindFromVerb(std::string verb)
 {
-    constexpr std::array<std::pair<std::string_view, Call::Kind>, 4> kOthers{
+    constexpr std::array<std::pair<std::string_view, Call::Kind>, 4> kVerbSynonyms{
         {{"set", Call::Kind::Put},
          {"let", Call::Kind::Put},
          {"write", Call::Kind::Put},
@@ -111,21 +111,21 @@ std::optional<Call::Kind> kindMeantBy(std::string verb)
     for (char &letter : verb)
         if (letter >= 'A' && letter <= 'Z')
             letter = static_cast<char>(letter - 'A' + 'a');
-    for (const auto &[other, kind] : kOthers)
+    for (const auto &[other, kind] : kVerbSynonyms)
         if (verb == other)
             return kind;
     return callKindNamed(verb);
 }
 
 /// True if the words behind a verb such as `put` or `read` are those of a sentence.
-bool isSentence(Call::Kind kind, const std::string &key, std::string_view rest)
+bool looksLikeSentence(Call::Kind kind, const std::string &key, std::string_view rest)
 {
-    constexpr std::string_view kNoKeys =
+    constexpr std::string_view kStopWords =
         " the an me us him her them it this that these those my your "
         "our his their some all up out off on in to back down well ";
     const auto words = rest.empty() ? 0 : 1 + std::ranges::count(rest, ' ');
     const bool isNoKey =
-        kNoKeys.find(' ' + key + ' ') != std::string_view::npos || (key == "a" && words > 1);
+        kStopWords.find(' ' + key + ' ') != std::string_view::npos || (key == "a" && words > 1);
     return isNoKey || words > (kind == Call::Kind::Get ? 0 : 2);
 }
 
@@ -133,7 +133,7 @@ bool isSentence(Call::Kind kind, const std::string &key, std::string_view rest)
 std::string takeFirstWord(std::string_view &text)
 {
     const std::string_view word = text.substr(0, text.find(' '));
-    text = withoutOuterSpaces(text.substr(word.size()));
+    text = trimmedOfSpaces(text.substr(word.size()));
     return std::string(word);
 }
 
@@ -142,60 +142,61 @@ std::string takeFirstWord(std::string_view &text)
 std::string commandLabel(std::string_view command)
 {
     const auto call = callIn(command);
-    return call ? labelOf(*call) : std::string(command);
+    return call ? callLabel(*call) : std::string(command);
 }
 
-std::string shownCommand(std::string_view command, std::size_t characters)
+std::string shownCommand(std::string_view command, std::size_t maxCharacters)
 {
     if (const auto call = callIn(command))
-        return shortenedText(call->key.starts_with('"') ? command : labelOf(*call), characters);
-    return withoutOuterSpaces(command).empty() ? std::string()
-                                               : '"' + shortenedText(command, characters) + '"';
+        return shortenedText(call->key.starts_with('"') ? command : callLabel(*call),
+                             maxCharacters);
+    return trimmedOfSpaces(command).empty() ? std::string()
+                                            : '"' + shortenedText(command, maxCharacters) + '"';
 }
 
-std::optional<Call> assignmentIn(std::string_view text)
+std::optional<Call> parseAssignment(std::string_view text)
 {
     const std::size_t sign = text.find('=');
     if (sign == std::string_view::npos)
         return std::nullopt;
     const bool appends = sign > 0 && text[sign - 1] == '+';
-    const std::string_view key = withoutOuterSpaces(text.substr(0, appends ? sign - 1 : sign));
+    const std::string_view key = trimmedOfSpaces(text.substr(0, appends ? sign - 1 : sign));
     if (key.empty() || key.find(' ') != std::string_view::npos)
         return std::nullopt;
     return Call{appends ? Call::Kind::Append : Call::Kind::Put,
                 std::string(key),
-                std::string(withoutOuterSpaces(text.substr(sign + 1))),
+                std::string(trimmedOfSpaces(text.substr(sign + 1))),
                 {}};
 }
 
 std::string typedCommand(std::string_view text)
 {
-    const auto call = assignmentIn(text);
+    const auto call = parseAssignment(text);
     const bool compares = call && text.substr(text.find('=')).starts_with("==");
     return call && !compares && isPlainKey(call->key) ? callText(*call) : typedCall(text);
 }
 
 std::string typedCall(std::string_view text)
 {
-    auto words = typedWords(text).value_or(std::vector<std::string>());
+    auto words = splitQuotedWords(text).value_or(std::vector<std::string>());
     const std::size_t count = words.size();
     words.resize(4);
     const auto kind = callKindNamed(words[0]);
     const std::string call = kind ? callText({*kind, words[1], words[2], words[3]}) : "";
-    return callIn(call) && typedWords(call)->size() == count ? call : std::string(text);
+    return callIn(call) && splitQuotedWords(call)->size() == count ? call : std::string(text);
 }
 
 std::optional<Call> callMeantBy(std::string_view text)
 {
     if (callIn(text))
         return std::nullopt;
-    std::string_view rest = withoutOuterSpaces(text);
+    std::string_view rest = trimmedOfSpaces(text);
     if (auto typed = callIn(typedCommand(rest)))
         return typed;
-    if (auto call = assignmentIn(rest); call && isKeyOfOtherStores(call->key))
+    if (auto call = parseAssignment(rest); call && isStructuredKey(call->key))
         return call;
     const std::string first = takeFirstWord(rest);
-    const auto kind = kindMeantBy(first);
+    const auto kind = callKindFromVerb(first);
     if (!kind) {
         const std::string arrow = takeFirstWord(rest);
         if (arrow != "<-" && arrow != "←" && arrow != ":=")
@@ -208,7 +209,7 @@ std::optional<Call> callMeantBy(std::string_view text)
     const std::string key = rest.empty() ? "KEY" : takeFirstWord(rest);
     if (rest.starts_with("to "))
         takeFirstWord(rest);
-    if (isSentence(*kind, key, respelt ? std::string_view() : rest))
+    if (looksLikeSentence(*kind, key, respelt ? std::string_view() : rest))
         return std::nullopt;
     if (respelt)
         return respelt;

@@ -16,7 +16,7 @@ namespace flotilla {
 /// Returns a command as people see it, as of shortenedText(): the label of a call, or other text in
 /// quotation marks, so that `"x=1"` differs from `x=1`. Empty if the command has only spaces.
 [[nodiscard]] std::string shownCommand(std::string_view command,
-                                       std::size_t characters = SentenceRoom::characters());
+                                       std::size_t maxCharacters = SentenceRoom::characters());
 
 /// Returns the command that typed text stands for: `put x 1` for `x=1`, `append x a` for `x+=a`.
 /// The key has to be plain: letters and digits of any script, `_`, `-` and `.`. So an address or a
@@ -24,7 +24,7 @@ namespace flotilla {
 [[nodiscard]] std::string typedCommand(std::string_view text);
 
 /// Returns the put or append that `KEY=VALUE` or `KEY+=VALUE` says, with any key that has no space.
-[[nodiscard]] std::optional<Call> assignmentIn(std::string_view text);
+[[nodiscard]] std::optional<Call> parseAssignment(std::string_view text);
 
 /// Returns a call with the quotes and spaces that the key-value store needs: `put p "/var/lib"` for
 /// `put p /var/lib`. Other text is unchanged.

@@ -13,7 +13,7 @@
 namespace flotilla {
 
 /// A place in the source of a recorded program. Parts that are unknown are "".
-struct SourcePlace {
+struct SourceCodeLocation {
     std::string at;       ///< as in "raft.go:212"; of a locked section, its Unlock
     std::string lock;     ///< the line of its Lock
     std::string function; ///< that called Lock
@@ -40,13 +40,13 @@ struct RecordedFinding {
     };
 
     Kind kind = Kind::Hint;
-    std::string id;      ///< of the rule, as in "request-vote-2"; never translated
-    std::string rule;    ///< as in "RequestVote 2"
-    std::string section; ///< of the paper, as in "§5.4"; "" if it has none
+    std::string id;           ///< of the rule, as in "request-vote-2"; never translated
+    std::string rule;         ///< as in "RequestVote 2"
+    std::string paperSection; ///< of the paper, as in "§5.4"; "" if it has none
     std::string text;
     std::string advice; ///< the usual cause if the recording fits it, or the line to add
     std::string server;
-    SourcePlace place;
+    SourceCodeLocation place;
     std::size_t step = 0; ///< where it begins, in the steps of the recording
     std::string file;
     std::uint64_t line = 0; ///< of that file
@@ -59,64 +59,68 @@ struct RecordedFinding {
     std::vector<FeedLine> events; ///< the last ones before it, oldest first
 
     /// True if the program is at fault for certain.
-    [[nodiscard]] bool isFault() const { return kind == Kind::Safety || kind == Kind::Progress; }
+    [[nodiscard]] bool isCertainProgramBug() const
+    {
+        return kind == Kind::Safety || kind == Kind::Progress;
+    }
 };
 
 enum class TestResult { Unknown, Passed, Failed };
 
 /// Why a test has failed.
 struct FailureChain {
-    enum class Cause {
+    enum class Certainty {
         Unknown,
         Possible, ///< the first finding fits the failure, but the recording does not prove it
         Found     ///< the first finding explains it
     };
 
-    Cause cause = Cause::Unknown;
-    std::string complaint;                ///< the line of the test's output; "" if there is none
-    std::vector<FindingDetail> links;     ///< from the failure back, each as in "because ..."
-    std::vector<FindingDetail> exchanges; ///< the last ones, unless the cause is found
+    Certainty certainty = Certainty::Unknown;
+    std::string failureOutputLine;          ///< the line of the test's output; "" if there is none
+    std::vector<FindingDetail> causalSteps; ///< from the failure back, each as in "because ..."
+    std::vector<FindingDetail> lastRpcExchanges; ///< the last ones, unless the cause is found
 };
 
 /// Everything that Flotilla says about one recorded test.
 struct Diagnosis {
-    struct LeftOut {
+    struct SkippedRule {
         std::string id;
         std::string rule;
-        std::string lack = {}; ///< as in "Apply"; "" for a variable or a mistake in the set-up
+        std::string missingRecordKind =
+            {}; ///< as in "Apply"; "" for a variable or a mistake in the set-up
     };
 
     TestResult result = TestResult::Unknown;
     std::string output;                    ///< of a failed test
-    std::string ending;                    ///< the state of the cluster at the end, in sentences
+    std::string finalStateText;            ///< the state of the cluster at the end, in sentences
     std::optional<FailureChain> failure;   ///< of a failed test
     std::vector<RecordedFinding> findings; ///< the cause of a failure, and then the worst first
-    std::vector<LeftOut> leftOut;          ///< rules that need something that the recording lacks
+    std::vector<SkippedRule> skippedRules; ///< rules that need something that the recording lacks
 
     // Set when the recording is imported.
     std::vector<std::string> messages; ///< by id: the fields as the program has given them
     std::vector<FeedLine> news;        ///< the events without heartbeats, oldest first
 
-    [[nodiscard]] bool hasFault() const
+    [[nodiscard]] bool hasCertainProgramBug() const
     {
-        return std::ranges::any_of(findings, &RecordedFinding::isFault);
+        return std::ranges::any_of(findings, &RecordedFinding::isCertainProgramBug);
     }
     /// True if the test has failed, and none of the findings is known to have to do with that.
-    [[nodiscard]] bool isUnexplained() const
+    [[nodiscard]] bool hasUnexplainedFailure() const
     {
-        return failure && failure->cause == FailureChain::Cause::Unknown;
+        return failure && failure->certainty == FailureChain::Certainty::Unknown;
     }
     /// Returns the time to look at first; nothing if no time stands out.
-    [[nodiscard]] std::optional<Instant> focus() const
+    [[nodiscard]] std::optional<Instant> timeToInspectFirst() const
     {
-        if (!failure || failure->cause != FailureChain::Cause::Unknown)
+        if (!failure || failure->certainty != FailureChain::Certainty::Unknown)
             return findings.empty() ? std::nullopt : std::optional(findings.front().at);
-        if (!failure->links.empty())
-            return failure->links.back().at;
-        if (failure->exchanges.empty())
+        if (!failure->causalSteps.empty())
+            return failure->causalSteps.back().at;
+        if (failure->lastRpcExchanges.empty())
             return std::nullopt;
         // The test stops its servers at the time of the last row.
-        return Instant{std::max<std::int64_t>(failure->exchanges.back().at.micros - 1, 0)};
+        return Instant{std::max<std::int64_t>(failure->lastRpcExchanges.back().at.micros - 1, 0)};
     }
 };
 

@@ -16,16 +16,16 @@ using Samples = std::vector<std::optional<Duration>>;
 class Distribution {
 public:
     struct Sample {
-        Duration took;
+        Duration duration;
         std::size_t run = 0; ///< its place in the Samples
     };
 
     explicit Distribution(const Samples &samples = {});
 
-    [[nodiscard]] std::size_t runs() const { return m_runs; }
-    [[nodiscard]] std::size_t notReached() const { return m_runs - m_reached.size(); }
+    [[nodiscard]] std::size_t runs() const { return m_runCount; }
+    [[nodiscard]] std::size_t notReached() const { return m_runCount - m_finishedRuns.size(); }
     /// Returns the runs that ended, the shortest first.
-    [[nodiscard]] const std::vector<Sample> &reached() const { return m_reached; }
+    [[nodiscard]] const std::vector<Sample> &finishedRuns() const { return m_finishedRuns; }
     /// Returns those from one length up to, but without, another.
     [[nodiscard]] std::span<const Sample> between(Duration from, Duration to) const;
 
@@ -36,12 +36,13 @@ public:
     [[nodiscard]] std::optional<Duration> within(std::size_t perMille) const;
 
 private:
-    std::size_t m_runs;
-    std::vector<Sample> m_reached;
+    std::size_t m_runCount;
+    std::vector<Sample> m_finishedRuns;
 };
 
 /// Returns the round limits of about `most` bars that hold all these lengths. The bars of a very
 /// wide range grow in a constant ratio.
-[[nodiscard]] std::vector<Duration> histogramEdges(Duration shortest, Duration longest, int most);
+[[nodiscard]] std::vector<Duration> histogramEdges(Duration shortest, Duration longest,
+                                                   int targetBarCount);
 
 } // namespace flotilla

@@ -77,7 +77,7 @@ std::optional<Wait> waitForLeader(const Timeline &timeline, std::uint64_t moment
     return Wait{{}, vacancy.moment, vacancy.from, next.moment, next.from - vacancy.from};
 }
 
-std::optional<NodeId> survivingLeaderOf(const Timeline &timeline, const Wait &wait)
+std::optional<NodeId> uncrashedLostLeaderOf(const Timeline &timeline, const Wait &wait)
 {
     const RunStory &story = timeline.story();
     const auto &reigns = story.reigns();
@@ -98,7 +98,7 @@ std::optional<NodeId> survivingLeaderOf(const Timeline &timeline, const Wait &wa
     return std::nullopt;
 }
 
-bool hasWait(const Timeline &timeline, const Wait &wait)
+bool containsWait(const Timeline &timeline, const Wait &wait)
 {
     if (wait.cause < timeline.first() || wait.cause >= timeline.end())
         return false;
@@ -132,24 +132,24 @@ std::optional<Wait> waitForAnswer(const Timeline &timeline, std::uint64_t moment
                 (end ? timeline.moment(*end).at : timeline.frontier()) - from};
 }
 
-OutageFigures outagesBetween(const Timeline &timeline, Instant from, Instant to)
+OutageStatistics outagesBetween(const Timeline &timeline, Instant from, Instant to)
 {
-    OutageFigures figures;
+    OutageStatistics figures;
     const RunStory &story = timeline.story();
     const auto &reigns = story.reigns();
     for (std::size_t place = 0; place < reigns.size(); ++place) {
         const Instant begin = std::max(from, reigns[place].from);
         const Instant end = place + 1 < reigns.size() ? std::min(to, reigns[place + 1].from) : to;
         if (!reigns[place].isLed() && begin < end)
-            figures.withoutLeader = figures.withoutLeader + (end - begin);
+            figures.timeWithoutLeader = figures.timeWithoutLeader + (end - begin);
     }
     const auto take = [&](const AnsweredWait &wait) {
         if (wait.from >= to)
             return;
         const Duration length = std::min(wait.to, to) - wait.from;
-        if (length > figures.longestWait.value_or(Duration{})) {
-            figures.longestWait = length;
-            figures.isWaitOpen = wait.to > to;
+        if (length > figures.longestClientWait.value_or(Duration{})) {
+            figures.longestClientWait = length;
+            figures.isLongestWaitOngoing = wait.to > to;
         }
     };
     const auto &waits = story.waits();
@@ -163,7 +163,8 @@ OutageFigures outagesBetween(const Timeline &timeline, Instant from, Instant to)
     // The last wait before the range can hide shorter ones within it.
     const AnsweredWait &hiding = waits[earlier - 1];
     const Instant hiddenUntil = hiding.to + AnsweredWait::kOmissionWindow;
-    if (from < hiddenUntil && hiding.to - hiding.from > figures.longestWait.value_or(Duration{}))
+    if (from < hiddenUntil
+        && hiding.to - hiding.from > figures.longestClientWait.value_or(Duration{}))
         std::ranges::for_each(waitsEndingBetween(timeline, from, hiddenUntil), take);
     return figures;
 }

@@ -31,26 +31,27 @@ struct Wait {
 [[nodiscard]] std::optional<Wait> waitForLeader(const Timeline &timeline, std::uint64_t moment);
 /// Returns a leader that still ran, even paused or cut off, when it was lost before or during a
 /// wait. Other settings might have prevented that loss altogether.
-[[nodiscard]] std::optional<NodeId> survivingLeaderOf(const Timeline &timeline, const Wait &wait);
+[[nodiscard]] std::optional<NodeId> uncrashedLostLeaderOf(const Timeline &timeline,
+                                                          const Wait &wait);
 /// Returns the wait for the last command that a client has sent up to a moment.
 [[nodiscard]] std::optional<Wait> waitForAnswer(const Timeline &timeline, std::uint64_t moment,
                                                 NodeId client);
 /// True if a timeline has a wait that was found in another branch. A wait without an end only has
 /// to last as long there.
-[[nodiscard]] bool hasWait(const Timeline &timeline, const Wait &wait);
+[[nodiscard]] bool containsWait(const Timeline &timeline, const Wait &wait);
 
 /// What a run's outages have cost within a time range.
-struct OutageFigures {
-    Duration withoutLeader; ///< The total time without a working leader.
+struct OutageStatistics {
+    Duration timeWithoutLeader; ///< The total time without a working leader.
     /// The longest wait of a client that overlaps the range, from the first sending of its command
     /// up to the answer or to the end of the range. Empty if no client has waited.
-    std::optional<Duration> longestWait;
-    bool isWaitOpen = false; ///< That wait has not ended within the range.
+    std::optional<Duration> longestClientWait;
+    bool isLongestWaitOngoing = false; ///< That wait has not ended within the range.
 
-    bool operator==(const OutageFigures &) const = default;
+    bool operator==(const OutageStatistics &) const = default;
 };
 
 /// Returns the figures of the time range that begins at `from` and ends at `to`.
-[[nodiscard]] OutageFigures outagesBetween(const Timeline &timeline, Instant from, Instant to);
+[[nodiscard]] OutageStatistics outagesBetween(const Timeline &timeline, Instant from, Instant to);
 
 } // namespace flotilla

@@ -10,7 +10,7 @@ namespace flotilla {
 namespace {
 
 template <typename Number>
-std::optional<Number> writtenNumber(std::string_view text)
+std::optional<Number> parseOptionNumber(std::string_view text)
 {
     Number number = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
@@ -18,13 +18,13 @@ std::optional<Number> writtenNumber(std::string_view text)
                                                                     : std::nullopt;
 }
 
-void readWritten(std::optional<std::uint32_t> &value, std::string_view text)
+void parseOptionValue(std::optional<std::uint32_t> &value, std::string_view text)
 {
-    value = writtenNumber<std::uint32_t>(text);
+    value = parseOptionNumber<std::uint32_t>(text);
 }
 
 /// The digits are read here, since the C library reads numbers by the user's locale.
-void readWritten(std::optional<double> &share, std::string_view text)
+void parseOptionValue(std::optional<double> &share, std::string_view text)
 {
     constexpr std::size_t kExactDigits = 15;
     if (text == "0" || text == "1")
@@ -35,36 +35,36 @@ void readWritten(std::optional<double> &share, std::string_view text)
     double whole = 1;
     for (std::size_t place = 0; place < digits.size(); ++place)
         whole *= 10;
-    if (const auto part = writtenNumber<std::uint64_t>(digits))
+    if (const auto part = parseOptionNumber<std::uint64_t>(digits))
         share = static_cast<double>(*part) / whole;
 }
 
-void readWritten(std::optional<Duration> &value, std::string_view text)
+void parseOptionValue(std::optional<Duration> &value, std::string_view text)
 {
     constexpr std::uint64_t kMost = std::uint64_t{1} << 42U; // so sums of times cannot overflow
     if (!text.ends_with("ms") && !text.ends_with("us"))
         return;
-    if (const auto number = writtenNumber<std::uint64_t>(text.substr(0, text.size() - 2));
+    if (const auto number = parseOptionNumber<std::uint64_t>(text.substr(0, text.size() - 2));
         number && *number <= kMost)
         value = Duration{static_cast<std::int64_t>(*number) * (text.ends_with("ms") ? 1000 : 1)};
 }
 
-void readWritten(std::optional<std::pair<Duration, Duration>> &range, std::string_view text)
+void parseOptionValue(std::optional<std::pair<Duration, Duration>> &range, std::string_view text)
 {
     const std::size_t dots = text.find("..");
     if (dots == std::string_view::npos)
         return;
     std::optional<Duration> least;
     std::optional<Duration> most;
-    readWritten(least, text.substr(0, dots));
-    readWritten(most, text.substr(dots + 2));
+    parseOptionValue(least, text.substr(0, dots));
+    parseOptionValue(most, text.substr(dots + 2));
     if (least && most && *least <= *most)
         range.emplace(*least, *most);
 }
 
 /// Reads a switch or an enumerator.
 template <typename Choice>
-void readWritten(std::optional<Choice> &value, std::string_view text)
+void parseOptionValue(std::optional<Choice> &value, std::string_view text)
 {
     constexpr int kChoices = std::is_same_v<Choice, ReadBy> ? 3 : 2;
     for (int number = 0; number < kChoices; ++number)
@@ -76,13 +76,13 @@ void readNamedOption(auto &change, std::string_view name, std::string_view text)
 {
     forEachValue(change, [&](std::string_view known, auto &value) {
         if (known == name)
-            readWritten(value, text);
+            parseOptionValue(value, text);
     });
 }
 
 } // namespace
 
-std::string shareText(double number)
+std::string shortestDecimalText(double number)
 {
     std::array<char, 400> buffer{};
     const auto [end, error] = std::to_chars(buffer.data(), buffer.data() + buffer.size(), number,

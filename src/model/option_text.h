@@ -13,7 +13,7 @@
 namespace flotilla {
 
 /// Returns the shortest decimal that reads back to the same number.
-[[nodiscard]] std::string shareText(double number);
+[[nodiscard]] std::string shortestDecimalText(double number);
 
 /// Returns the value of an option as the language writes it.
 template <typename T>
@@ -22,7 +22,7 @@ std::string valueText(const T &value)
     if constexpr (std::is_same_v<T, bool>)
         return value ? "on" : "off";
     else if constexpr (std::is_same_v<T, double>)
-        return shareText(value);
+        return shortestDecimalText(value);
     else if constexpr (std::is_same_v<T, Duration>)
         return durationText(value);
     else if constexpr (std::is_same_v<T, std::pair<Duration, Duration>>)

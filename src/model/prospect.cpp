@@ -16,14 +16,15 @@ struct ElectoralLog {
 /// The log of each server, by id, after the entries that are under way have arrived or not.
 using AssumedLogs = std::array<ElectoralLog, kMaxServers>;
 
-class ProspectFinder {
+class ProspectPredictor {
 public:
-    explicit ProspectFinder(const ProspectInput &cluster)
+    explicit ProspectPredictor(const CommitProspectInput &cluster)
         : m_cluster(cluster), m_running(runningAmong(cluster.servers))
     {
         for (const ServerView &one : cluster.servers) {
             m_receivers.at(one.id.value) = receiversOf(one.id, cluster.servers, cluster.links);
-            m_contacts.at(one.id.value) = contactsOf(one.id, cluster.servers, cluster.links);
+            m_reachable.at(one.id.value) =
+                reachableServersOf(one.id, cluster.servers, cluster.links);
             m_logs.at(one.id.value) = electoralLogOf(one);
         }
     }
@@ -31,25 +32,26 @@ public:
     /// Entries that are under way can change who is electable, and by which configuration. The
     /// result is certain only if it is the same whether they reach all, one or no receiver, and
     /// whether or not a leader gets to append its next configuration.
-    [[nodiscard]] Prospect find() const
+    [[nodiscard]] Prospect predict() const
     {
         AssumedLogs logs = m_logs;
         runningLeaders().forEach([&](NodeId leader) {
-            logs = withLogOf(leader, m_contacts.at(leader.value) & laggingBehind(leader), logs);
+            logs = withLogReplicated(
+                leader, m_reachable.at(leader.value) & serversLaggingBehind(leader), logs);
         });
-        const Prospect prospect = judge(logs);
+        const Prospect prospect = predictFor(logs);
         const auto differsAfterChange = [&](NodeId leader) {
-            const Configuration next = nextMembersOf(leader);
+            const Configuration next = nextConfigurationOf(leader);
             return next != m_logs.at(leader.value).members
-                   && judge(withConfiguration(leader, next, logs)) != prospect;
+                   && predictFor(withConfiguration(leader, next, logs)) != prospect;
         };
         if (!runningLeaders().where(differsAfterChange).empty())
             return Prospect::Uncertain;
         for (const ServerView &sender : m_cluster.servers) {
-            const NodeSet lagging = laggingBehind(sender.id).where(
+            const NodeSet lagging = serversLaggingBehind(sender.id).where(
                 [&](NodeId id) { return logs.at(id.value).end < m_logs.at(sender.id.value).end; });
             const auto differs = [&](NodeSet receivers) {
-                return judge(withLogOf(sender.id, receivers, logs)) != prospect;
+                return predictFor(withLogReplicated(sender.id, receivers, logs)) != prospect;
             };
             const auto differsAlone = [&](NodeId id) { return differs(only(id)); };
             if (!lagging.empty() && (differs(lagging) || !lagging.where(differsAlone).empty()))
@@ -86,7 +88,7 @@ private:
 
     /// Returns the running servers that would still accept entries of `sender` that they lack.
     /// A leader that has crashed may have sent such entries before.
-    [[nodiscard]] NodeSet laggingBehind(NodeId sender) const
+    [[nodiscard]] NodeSet serversLaggingBehind(NodeId sender) const
     {
         const Status &status = server(sender).status;
         const bool mayHaveLed =
@@ -100,7 +102,8 @@ private:
             });
     }
 
-    [[nodiscard]] AssumedLogs withLogOf(NodeId sender, NodeSet receivers, AssumedLogs logs) const
+    [[nodiscard]] AssumedLogs withLogReplicated(NodeId sender, NodeSet receivers,
+                                                AssumedLogs logs) const
     {
         const ElectoralLog &sent = m_logs.at(sender.value);
         receivers.forEach([&](NodeId id) {
@@ -112,15 +115,15 @@ private:
 
     /// Returns the configuration that `leader` may reach even without a majority. The
     /// confirmations of a joint configuration may be under way, and a single change needs none.
-    [[nodiscard]] Configuration nextMembersOf(NodeId leader) const
+    [[nodiscard]] Configuration nextConfigurationOf(NodeId leader) const
     {
         const Configuration &members = m_logs.at(leader.value).members;
         const NodeSet holders = NodeSet::first(m_cluster.servers.size()).where([&](NodeId id) {
             return m_logs.at(id.value).members == members
-                   || m_contacts.at(leader.value).contains(id);
+                   || m_reachable.at(leader.value).contains(id);
         });
         if (members.isJoint())
-            return isEnough(leader, members, holders) ? Configuration{members.next} : members;
+            return isQuorum(leader, members, holders) ? Configuration{members.next} : members;
         if (optionsOf(leader).membership == Membership::Single)
             return {finalVotersOf(leader, members), {}, members.learners};
         return members;
@@ -134,31 +137,35 @@ private:
         longer.members = members;
         longer.end = endOf(termOf(leader), server(leader).status.lastLogIndex.next());
         const NodeSet followers =
-            loyalContactsOf(server(leader), m_cluster.servers, m_cluster.links)
+            reachableSupportersOf(server(leader), m_cluster.servers, m_cluster.links)
             & longer.members.members();
         (followers | only(leader)).forEach([&](NodeId id) { logs.at(id.value) = longer; });
         return logs;
     }
 
-    [[nodiscard]] bool isEnough(NodeId counter, const Configuration &members, NodeSet some) const
+    [[nodiscard]] bool isQuorum(NodeId countingServer, const Configuration &members,
+                                NodeSet serverSet) const
     {
-        return weakestOf(talliesOf(members, some, optionsOf(counter).broken)).missing() == 0;
+        return tallyFurthestFromMajority(
+                   talliesOf(members, serverSet, optionsOf(countingServer).broken))
+                   .missing()
+               == 0;
     }
 
     /// True if `candidate` starts elections, and `voters` alone can elect it.
     [[nodiscard]] bool canWin(NodeId candidate, NodeSet voters, const AssumedLogs &logs) const
     {
         const ElectoralLog &own = logs.at(candidate.value);
-        const NodeSet willing = (voters & m_contacts.at(candidate.value)).where([&](NodeId id) {
+        const NodeSet willing = (voters & m_reachable.at(candidate.value)).where([&](NodeId id) {
             return logs.at(id.value).end <= own.end || optionsOf(id).isOff(Rule::UpToDate);
         });
-        return own.candidates.contains(candidate) && isEnough(candidate, own.members, willing);
+        return own.candidates.contains(candidate) && isQuorum(candidate, own.members, willing);
     }
 
     /// Returns the servers that adopt the higher term of `candidate`, which does not follow the
     /// leader. `followers` are the servers that do.
-    [[nodiscard]] NodeSet disruptedBy(NodeId candidate, NodeSet followers,
-                                      const AssumedLogs &logs) const
+    [[nodiscard]] NodeSet serversDisruptedBy(NodeId candidate, NodeSet followers,
+                                             const AssumedLogs &logs) const
     {
         const ElectoralLog &own = logs.at(candidate.value);
         if (!own.candidates.contains(candidate)
@@ -193,11 +200,11 @@ private:
             followers = listeners - inHigherTerm;
             (m_running - followers).forEach([&](NodeId id) {
                 if (!server(id).leads())
-                    inHigherTerm = inHigherTerm | disruptedBy(id, followers, logs);
+                    inHigherTerm = inHigherTerm | serversDisruptedBy(id, followers, logs);
             });
         }
         const bool isDeposed =
-            !(inHigherTerm & peersOf(leader) & m_contacts.at(leader.value)).empty();
+            !(inHigherTerm & peersOf(leader) & m_reachable.at(leader.value)).empty();
         return isDeposed ? NodeSet() : followers;
     }
 
@@ -208,7 +215,7 @@ private:
             return members.next;
         const Status &status = server(leader).status;
         const NodeSet unreachable =
-            m_cluster.requestedVoters - members.voters - m_contacts.at(leader.value);
+            m_cluster.requestedVoters - members.voters - m_reachable.at(leader.value);
         const auto blocksChange = [&](NodeId id) {
             return server(id).status.lastLogIndex < status.commitIndex;
         };
@@ -219,17 +226,17 @@ private:
 
     /// True if the cluster can still commit once `leader` has finished its change of members. A
     /// leader that removes itself needs a successor.
-    [[nodiscard]] bool survivesChange(NodeId leader, const AssumedLogs &logs) const
+    [[nodiscard]] bool canCommitAfterChange(NodeId leader, const AssumedLogs &logs) const
     {
         const NodeSet voters = finalVotersOf(leader, logs.at(leader.value).members);
         const auto hasMajority = [&](NodeId id) {
-            return isEnough(id, {voters}, m_contacts.at(id.value));
+            return isQuorum(id, {voters}, m_reachable.at(id.value));
         };
         return hasMajority(leader)
-               && !(voters & m_contacts.at(leader.value)).where(hasMajority).empty();
+               && !(voters & m_reachable.at(leader.value)).where(hasMajority).empty();
     }
 
-    [[nodiscard]] Prospect judge(const AssumedLogs &logs) const
+    [[nodiscard]] Prospect predictFor(const AssumedLogs &logs) const
     {
         NodeSet workingLeaders;
         NodeSet lastingLeaders;
@@ -237,38 +244,39 @@ private:
         runningLeaders().forEach([&](NodeId leader) {
             const Configuration &members = logs.at(leader.value).members;
             const NodeSet followers = lastingFollowersOf(leader, logs);
-            if (isEnough(leader, members,
-                         loyalContactsOf(server(leader), m_cluster.servers, m_cluster.links)))
+            if (isQuorum(leader, members,
+                         reachableSupportersOf(server(leader), m_cluster.servers, m_cluster.links)))
                 workingLeaders.insert(leader);
-            if (isEnough(leader, members, followers & m_contacts.at(leader.value)))
+            if (isQuorum(leader, members, followers & m_reachable.at(leader.value)))
                 lastingLeaders.insert(leader);
             else if (!optionsOf(leader).checkQuorum)
                 idleFollowers = idleFollowers | followers;
         });
-        const auto electableAmong = [&](NodeSet some) {
-            return some.where([&](NodeId id) { return canWin(id, some, logs); });
+        const auto electableAmong = [&](NodeSet serverSet) {
+            return serverSet.where([&](NodeId id) { return canWin(id, serverSet, logs); });
         };
         const NodeSet leaders =
             lastingLeaders.empty() ? electableAmong(m_running - idleFollowers) : lastingLeaders;
-        const auto survives = [&](NodeId id) { return survivesChange(id, logs); };
+        const auto survives = [&](NodeId id) { return canCommitAfterChange(id, logs); };
         if (!leaders.empty() && leaders.where(survives) == leaders)
             return Prospect::CanCommit;
         return (workingLeaders | electableAmong(m_running)).empty() ? Prospect::CannotCommit
                                                                     : Prospect::Uncertain;
     }
 
-    const ProspectInput &m_cluster;
+    const CommitProspectInput &m_cluster;
     NodeSet m_running;
     std::array<NodeSet, kMaxServers> m_receivers; ///< The results of receiversOf(), by server.
-    std::array<NodeSet, kMaxServers> m_contacts;  ///< The results of contactsOf(), by server.
-    AssumedLogs m_logs;                           ///< The logs as they are now.
+    std::array<NodeSet, kMaxServers>
+        m_reachable;    ///< The results of reachableServersOf(), by server.
+    AssumedLogs m_logs; ///< The logs as they are now.
 };
 
 } // namespace
 
-Prospect prospectOf(const ProspectInput &cluster)
+Prospect prospectOf(const CommitProspectInput &cluster)
 {
-    return ProspectFinder(cluster).find();
+    return ProspectPredictor(cluster).predict();
 }
 
 } // namespace flotilla

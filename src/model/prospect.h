@@ -14,7 +14,7 @@ enum class Prospect {
 };
 
 /// The parts of a cluster's state that decide its Prospect.
-struct ProspectInput {
+struct CommitProspectInput {
     const std::vector<ServerView> &servers;
     const LinkTable &links;
     ServerOptions options;
@@ -27,6 +27,6 @@ struct ProspectInput {
 /// Predicts whether the cluster can commit. Each server counts by the newest configuration in its
 /// own log, committed or not, and gets no vote from a server whose log is more up to date.
 /// Delays, partial loss and held messages are ignored, since they only postpone the result.
-[[nodiscard]] Prospect prospectOf(const ProspectInput &cluster);
+[[nodiscard]] Prospect prospectOf(const CommitProspectInput &cluster);
 
 } // namespace flotilla

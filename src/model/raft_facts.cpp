@@ -4,40 +4,41 @@
 
 namespace flotilla {
 
-bool isMajorityOf(const Configuration &members, NodeSet some)
+bool isMajorityOf(const Configuration &members, NodeSet servers)
 {
-    return !members.voters.empty() && votersWithoutMajority(members, some).empty();
+    return !members.voters.empty() && votersWithoutMajority(members, servers).empty();
 }
 
-NodeSet votersWithoutMajority(const Configuration &members, NodeSet some)
+NodeSet votersWithoutMajority(const Configuration &members, NodeSet servers)
 {
     for (const NodeSet voters : {members.voters, members.next})
-        if (!voters.empty() && (some & voters).size() < majorityOf(voters.size()))
+        if (!voters.empty() && (servers & voters).size() < majorityOf(voters.size()))
             return voters;
     return {};
 }
 
-std::vector<Tally> talliesOf(const Configuration &members, NodeSet some, RuleSet broken)
+std::vector<Tally> talliesOf(const Configuration &members, NodeSet servers, RuleSet disabledRules)
 {
     const auto count = [&](NodeSet voters, Tally::Set set) {
         const std::size_t needs = majorityOf(voters.size());
-        return Tally{(some & voters).size(), voters.size(),
-                     broken.contains(Rule::Majority) ? std::max<std::size_t>(needs - 1, 1) : needs,
+        return Tally{(servers & voters).size(), voters.size(),
+                     disabledRules.contains(Rule::Majority) ? std::max<std::size_t>(needs - 1, 1)
+                                                            : needs,
                      set};
     };
     if (!members.isJoint())
         return {count(members.voters, Tally::Set::All)};
-    if (broken.contains(Rule::JointMajorities))
+    if (disabledRules.contains(Rule::JointMajorities))
         return {count(members.next, Tally::Set::New)};
     return {count(members.voters, Tally::Set::Old), count(members.next, Tally::Set::New)};
 }
 
-Tally weakestOf(const std::vector<Tally> &tallies)
+Tally tallyFurthestFromMajority(const std::vector<Tally> &tallies)
 {
     return std::ranges::max(tallies, {}, &Tally::missing);
 }
 
-Verdict verdictOnVote(const VoteCase &vote)
+Verdict verdictOnVote(const VoteDecisionInput &vote)
 {
     if (vote.term < vote.currentTerm)
         return Verdict::StaleTerm;

@@ -45,32 +45,35 @@ struct LogEnd {
     return voters / 2 + 1;
 }
 /// True if these servers are a majority of the voters; in joint consensus of the old and of the new ones (§6).
-[[nodiscard]] bool isMajorityOf(const Configuration &members, NodeSet some);
+[[nodiscard]] bool isMajorityOf(const Configuration &members, NodeSet servers);
 /// Returns the first set of voters of which these servers are no majority; an empty set if there is none.
-[[nodiscard]] NodeSet votersWithoutMajority(const Configuration &members, NodeSet some);
+[[nodiscard]] NodeSet votersWithoutMajority(const Configuration &members, NodeSet servers);
 
 /// The count of some servers against one set of voters.
 struct Tally {
     /// In joint consensus the old and the new voters are counted separately (§6).
     enum class Set { All, Old, New };
 
-    std::size_t has = 0;
-    std::size_t of = 0;
+    std::size_t countedVoters = 0;
+    std::size_t totalVoters = 0;
     std::size_t needs = 0;
     Set set = Set::All;
 
-    [[nodiscard]] std::size_t missing() const { return has < needs ? needs - has : 0; }
+    [[nodiscard]] std::size_t missing() const
+    {
+        return countedVoters < needs ? needs - countedVoters : 0;
+    }
 };
 
 /// Returns one count for each set of voters that has to agree, as a server with these disabled
 /// rules counts them.
-[[nodiscard]] std::vector<Tally> talliesOf(const Configuration &members, NodeSet some,
-                                           RuleSet broken = {});
+[[nodiscard]] std::vector<Tally> talliesOf(const Configuration &members, NodeSet servers,
+                                           RuleSet disabledRules = {});
 /// Returns the count that is furthest from its majority.
-[[nodiscard]] Tally weakestOf(const std::vector<Tally> &tallies);
+[[nodiscard]] Tally tallyFurthestFromMajority(const std::vector<Tally> &tallies);
 
 /// What decides a server's answer to a RequestVote.
-struct VoteCase {
+struct VoteDecisionInput {
     std::int64_t term = 0;         ///< of the request
     LogEnd candidateLog;           ///< as the request gives it
     std::int64_t currentTerm = 0;  ///< of the voter, before the request
@@ -79,7 +82,7 @@ struct VoteCase {
 };
 
 /// Returns StaleTerm, AlreadyVoted, LogBehind or Granted: the first that applies (Figure 2).
-[[nodiscard]] Verdict verdictOnVote(const VoteCase &vote);
+[[nodiscard]] Verdict verdictOnVote(const VoteDecisionInput &vote);
 /// The same for a message that is a RequestVote, and a voter's state before it.
 [[nodiscard]] Verdict verdictOnVote(const Message &message, const Status &voter, const Log &log);
 

@@ -11,13 +11,13 @@ namespace flotilla {
 /// What an endpoint's thread has measured while it handled one event.
 struct Observation {
     std::uint64_t seq = 0; ///< as of the event's Moment
-    NodeId who;
-    bool savedVote = false;     ///< the row with currentTerm and votedFor was written
-    std::uint16_t port = 0;     ///< its own end of the connection that brought the message
-    std::uint16_t fromPort = 0; ///< the sender's end
-    std::uint32_t bytes = 0;    ///< read from that connection; 0 if there was no message
-    Index firstSaved;           ///< of the log's rows that were written; 0 if there were none
-    Index lastSaved;
+    NodeId endpoint;
+    bool savedTermAndVote = false; ///< the row with currentTerm and votedFor was written
+    std::uint16_t port = 0;        ///< its own end of the connection that brought the message
+    std::uint16_t fromPort = 0;    ///< the sender's end
+    std::uint32_t bytes = 0;       ///< read from that connection; 0 if there was no message
+    Index firstSavedIndex;         ///< of the log's rows that were written; 0 if there were none
+    Index lastSavedIndex;
     std::uint64_t threadId = 0; ///< as the system lists it; 0 if that is unknown
 };
 
@@ -31,9 +31,9 @@ public:
     [[nodiscard]] Observations upTo(std::uint64_t last) const;
 
 private:
-    [[nodiscard]] std::size_t firstAfter(std::uint64_t seq) const;
+    [[nodiscard]] std::size_t firstPositionAfter(std::uint64_t seq) const;
 
-    Series<Observation> m_all;
+    Series<Observation> m_observations;
 };
 
 /// The sockets and files of a run on this computer. They are no part of its trace or its pictures.
@@ -46,12 +46,15 @@ struct RealParts {
     };
 
     Files files = Files::None;
-    Index lastInLedger;               ///< with Locked and Unwritable: the last row in the file
+    Index lastIndexInLedgerFile;      ///< with Locked and Unwritable: the last row in the file
     std::vector<std::uint16_t> ports; ///< by server; 0 if it is closed. Empty without sockets
 
     [[nodiscard]] bool hasAllRows() const { return files == Files::Written; }
     /// True if a row of the run's ledger is in leader_logs.db.
-    [[nodiscard]] bool isInLedgerFile(Index at) const { return hasAllRows() || at <= lastInLedger; }
+    [[nodiscard]] bool isInLedgerFile(Index at) const
+    {
+        return hasAllRows() || at <= lastIndexInLedgerFile;
+    }
 
     bool operator==(const RealParts &) const = default;
 };

@@ -25,7 +25,7 @@ NodeSet Situation::holders(EntryKey entry) const
     return where([entry](const Row &row) { return row.termAt(entry.index) == entry.term; });
 }
 
-std::uint32_t Situation::longest() const
+std::uint32_t Situation::longestLogLength() const
 {
     std::uint32_t most = 0;
     for (const Row &row : rows)

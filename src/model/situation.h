@@ -16,7 +16,7 @@ struct ClusterView;
 namespace flotilla::situation {
 
 /// The value of votedFor=none.
-inline constexpr NodeId kNobody{};
+inline constexpr NodeId kVotedForNobody{};
 
 /// One entry of a log.
 struct Cell {
@@ -73,7 +73,7 @@ struct Situation {
     [[nodiscard]] NodeSet up() const;
     [[nodiscard]] NodeSet holders(EntryKey entry) const;
     /// Returns the length of the longest log.
-    [[nodiscard]] std::uint32_t longest() const;
+    [[nodiscard]] std::uint32_t longestLogLength() const;
 
     bool operator==(const Situation &) const = default;
 };
@@ -89,19 +89,20 @@ enum class EntryFate {
 [[nodiscard]] const char *fateName(EntryFate fate);
 
 /// The entry at an index of a server's log.
-struct Spot {
+struct CellPosition {
     NodeId server;
     std::uint32_t index = 0;
 
-    bool operator==(const Spot &) const = default;
+    bool operator==(const CellPosition &) const = default;
 };
 
 /// The answers that a drawing of a situation shows, in the user's language.
 struct Annotation {
     std::string headline = {};
     std::vector<std::pair<EntryKey, EntryFate>> fates = {};
-    std::vector<std::string> ballots = {}; ///< for each row: "can win", "1 of 5 votes" or ""
-    std::vector<Spot> flawed = {};         ///< the cells that make it impossible
+    std::vector<std::string> electionChanceLabels =
+        {}; ///< for each row: "can win", "1 of 5 votes" or ""
+    std::vector<CellPosition> impossibleCells = {}; ///< the cells that make it impossible
 };
 
 /// Returns a fate in a few words of the user's language, such as "can never be committed".

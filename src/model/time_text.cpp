@@ -9,16 +9,16 @@ namespace {
 constexpr int kDigitsOfSeconds = 6;
 constexpr int kDigitsOfMillis = 3;
 
-enum class LastDigit { Cut, Rounded };
+enum class DigitRounding { Truncated, Rounded };
 
-/// `allDigits`: those after the point that show whole microseconds.
-std::string decimalText(std::int64_t micros, int allDigits, int digits, LastDigit last)
+/// `exactDigits`: those after the point that show whole microseconds.
+std::string fixedPointText(std::int64_t micros, int exactDigits, int digits, DigitRounding last)
 {
     std::int64_t step = 1;
-    for (int i = digits; i < allDigits; ++i)
+    for (int i = digits; i < exactDigits; ++i)
         step *= 10;
     const std::int64_t size = std::abs(micros);
-    const bool goesUp = last == LastDigit::Rounded && 2 * (size % step) >= step;
+    const bool goesUp = last == DigitRounding::Rounded && 2 * (size % step) >= step;
     const std::int64_t steps = size / step + (goesUp ? 1 : 0);
     std::string text = std::to_string(steps);
     if (const auto after = static_cast<std::size_t>(digits); after > 0) {
@@ -33,22 +33,22 @@ std::string decimalText(std::int64_t micros, int allDigits, int digits, LastDigi
 
 std::string inSeconds(Instant at, int digits)
 {
-    return decimalText(at.micros, kDigitsOfSeconds, digits, LastDigit::Cut);
+    return fixedPointText(at.micros, kDigitsOfSeconds, digits, DigitRounding::Truncated);
 }
 
 std::string inSeconds(Duration duration, int digits)
 {
-    return decimalText(duration.micros, kDigitsOfSeconds, digits, LastDigit::Rounded);
+    return fixedPointText(duration.micros, kDigitsOfSeconds, digits, DigitRounding::Rounded);
 }
 
 std::string inMillis(Instant at, int digits)
 {
-    return decimalText(at.micros, kDigitsOfMillis, digits, LastDigit::Cut);
+    return fixedPointText(at.micros, kDigitsOfMillis, digits, DigitRounding::Truncated);
 }
 
 std::string inMillis(Duration duration, int digits)
 {
-    return decimalText(duration.micros, kDigitsOfMillis, digits, LastDigit::Rounded);
+    return fixedPointText(duration.micros, kDigitsOfMillis, digits, DigitRounding::Rounded);
 }
 
 std::string withoutZeros(std::string number)

@@ -8,11 +8,11 @@ namespace {
 
 // The first byte of a disk.
 constexpr unsigned kHasDisk = 1;
-constexpr unsigned kDiskBlocks = 2;
-constexpr unsigned kDiskSaves = 4;
+constexpr unsigned kDiskIsBlocking = 2;
+constexpr unsigned kDiskIsSaving = 4;
 constexpr unsigned kDiskIsWiped = 8;
 
-void writeContent(ByteWriter &out, const DiskContent &content)
+void writeDiskContent(ByteWriter &out, const DiskContent &content)
 {
     out.number(content.currentTerm.value);
     out.byte(content.votedFor.value_or(NodeId{}).value);
@@ -20,7 +20,7 @@ void writeContent(ByteWriter &out, const DiskContent &content)
     out.number(content.snapshotIndex.value);
 }
 
-DiskContent readContent(ByteReader &in)
+DiskContent readDiskContent(ByteReader &in)
 {
     DiskContent content;
     content.currentTerm = {in.number()};
@@ -39,17 +39,17 @@ void writeDisk(ByteWriter &out, const DiskRef &disk, Instant now)
     if (!disk)
         return out.byte(0);
     const DiskOptions &options = disk->options;
-    out.byte(static_cast<std::uint8_t>(kHasDisk | (options.blocking ? kDiskBlocks : 0)
-                                       | (disk->save ? kDiskSaves : 0)
+    out.byte(static_cast<std::uint8_t>(kHasDisk | (options.blocking ? kDiskIsBlocking : 0)
+                                       | (disk->save ? kDiskIsSaving : 0)
                                        | (disk->damage.isWiped ? kDiskIsWiped : 0)));
     for (const Duration time : {options.delayMin, options.delayMax, options.flush})
         out.signedNumber(time.micros);
-    writeContent(out, disk->saved);
-    writeContent(out, disk->flushed);
+    writeDiskContent(out, disk->saved);
+    writeDiskContent(out, disk->flushed);
     if (disk->save) {
         writeInstant(out, disk->save->begin, now);
         writeInstant(out, disk->save->end, now);
-        writeContent(out, disk->save->content);
+        writeDiskContent(out, disk->save->content);
     }
     writeInstant(out, disk->nextFlush, now);
     out.number(disk->damage.lostEntries);
@@ -71,13 +71,13 @@ DiskRef readDisk(ByteReader &in, Instant now)
     if (head == 0)
         return {};
     DiskView disk;
-    disk.options.blocking = (head & kDiskBlocks) != 0;
+    disk.options.blocking = (head & kDiskIsBlocking) != 0;
     for (Duration *time : {&disk.options.delayMin, &disk.options.delayMax, &disk.options.flush})
         time->micros = in.signedNumber();
-    disk.saved = readContent(in);
-    disk.flushed = readContent(in);
-    if ((head & kDiskSaves) != 0)
-        disk.save = {readInstant(in, now), readInstant(in, now), readContent(in)};
+    disk.saved = readDiskContent(in);
+    disk.flushed = readDiskContent(in);
+    if ((head & kDiskIsSaving) != 0)
+        disk.save = {readInstant(in, now), readInstant(in, now), readDiskContent(in)};
     disk.nextFlush = readInstant(in, now);
     disk.damage = {(head & kDiskIsWiped) != 0, in.small(), Index{in.small()}};
     disk.waiting.resize(in.small());

@@ -8,34 +8,35 @@ namespace {
 
 constexpr std::ptrdiff_t kFlightsPerBlock = 256;
 
-bool isGone(const FlightState &flight)
+bool isRemovedFlight(const FlightState &flight)
 {
     return flight.id == 0;
 }
 
 /// Returns a number below 16 that tells requests, replies, refusals and heartbeats apart.
-unsigned sortOf(const FlightState &flight)
+unsigned flightCategoryOf(const FlightState &flight)
 {
     const bool isMarked =
         flight.kind == MessageKind::AppendEntries ? flight.b > 0 : (flight.bits & 1) != 0;
     return static_cast<unsigned>(flight.kind) * 2 + (isMarked ? 1 : 0);
 }
 
-std::size_t linkOf(const FlightState &flight)
+std::size_t flightLinkIndex(const FlightState &flight)
 {
     return flight.from.value * kEndpoints + flight.to.value;
 }
 
-void visitPresent(const std::vector<FlightState> &flights, const Flights::Visit &visit)
+void visitRemainingFlights(const std::vector<FlightState> &flights, const Flights::Visit &visit)
 {
     for (const FlightState &flight : flights)
-        if (!isGone(flight))
+        if (!isRemovedFlight(flight))
             visit(flight);
 }
 
-std::size_t countPresent(const std::vector<FlightState> &flights)
+std::size_t countRemainingFlights(const std::vector<FlightState> &flights)
 {
-    return flights.size() - static_cast<std::size_t>(std::ranges::count_if(flights, isGone));
+    return flights.size()
+           - static_cast<std::size_t>(std::ranges::count_if(flights, isRemovedFlight));
 }
 
 /// Decides for one message after the other whether a view lists it.
@@ -46,207 +47,213 @@ public:
     {
     }
 
-    void take(const std::vector<FlightState> &flights)
+    void classifyFlights(const std::vector<FlightState> &flights)
     {
         for (const FlightState &flight : flights) {
-            if (isGone(flight))
+            if (isRemovedFlight(flight))
                 continue;
             const bool waits = flight.arrives.isNever() || flight.arrives < m_now;
-            if (waits && !isFirstOfSort(flight) && areInMiddle(1))
-                bury(flight, 1);
+            if (waits && !markFirstOfCategory(flight) && areNextInMiddle(1))
+                countAsBuried(flight, 1);
             else
                 m_visit(flight);
-            ++m_rank;
+            ++m_position;
         }
     }
 
-    void take(const FlightBlock &block)
+    void classifyFlights(const FlightBlock &block)
     {
-        if (block.lastArrival >= m_now || !areInMiddle(block.flights.size()))
-            return take(block.flights);
-        for (const FlightBlock::Sort &sort : block.sorts) {
-            const FlightState &first = block.flights[sort.first];
-            const bool isListed = isFirstOfSort(first);
+        if (block.lastArrival >= m_now || !areNextInMiddle(block.flights.size()))
+            return classifyFlights(block.flights);
+        for (const FlightBlock::Group &sort : block.groups) {
+            const FlightState &first = block.flights[sort.firstPosition];
+            const bool isListed = markFirstOfCategory(first);
             if (isListed)
                 m_visit(first);
-            bury(first, sort.count - (isListed ? 1 : 0));
+            countAsBuried(first, sort.count - (isListed ? 1 : 0));
         }
-        m_rank += block.flights.size();
+        m_position += block.flights.size();
     }
 
     [[nodiscard]] BuriedMessages::Counts counts() const
     {
         BuriedMessages::Counts counts;
-        for (std::size_t link = 0; link < m_buried.size(); ++link)
-            if (m_buried[link] > 0)
+        for (std::size_t link = 0; link < m_buriedPerLink.size(); ++link)
+            if (m_buriedPerLink[link] > 0)
                 counts[{NodeId{static_cast<std::uint8_t>(link / kEndpoints)},
-                        NodeId{static_cast<std::uint8_t>(link % kEndpoints)}}] = m_buried[link];
+                        NodeId{static_cast<std::uint8_t>(link % kEndpoints)}}] =
+                    m_buriedPerLink[link];
         return counts;
     }
 
 private:
-    [[nodiscard]] bool areInMiddle(std::size_t next) const
+    [[nodiscard]] bool areNextInMiddle(std::size_t next) const
     {
-        return m_rank >= BuriedMessages::kOldestListed
-               && m_rank + next + BuriedMessages::kNewestListed <= m_total;
+        return m_position >= BuriedMessages::kOldestListed
+               && m_position + next + BuriedMessages::kNewestListed <= m_total;
     }
-    bool isFirstOfSort(const FlightState &flight)
+    bool markFirstOfCategory(const FlightState &flight)
     {
-        unsigned &seen = m_sorts[linkOf(flight)];
-        const unsigned bit = 1U << sortOf(flight);
+        unsigned &seen = m_seenCategories[flightLinkIndex(flight)];
+        const unsigned bit = 1U << flightCategoryOf(flight);
         return (std::exchange(seen, seen | bit) & bit) == 0;
     }
-    void bury(const FlightState &flight, std::size_t count) { m_buried[linkOf(flight)] += count; }
+    void countAsBuried(const FlightState &flight, std::size_t count)
+    {
+        m_buriedPerLink[flightLinkIndex(flight)] += count;
+    }
 
     std::size_t m_total;
     Instant m_now;
     const Flights::Visit &m_visit;
-    std::size_t m_rank = 0;
-    std::vector<unsigned> m_sorts = std::vector<unsigned>(kEndpoints * kEndpoints);
-    std::vector<std::size_t> m_buried = std::vector<std::size_t>(kEndpoints * kEndpoints);
+    std::size_t m_position = 0;
+    std::vector<unsigned> m_seenCategories = std::vector<unsigned>(kEndpoints * kEndpoints);
+    std::vector<std::size_t> m_buriedPerLink = std::vector<std::size_t>(kEndpoints * kEndpoints);
 };
 
 } // namespace
 
-FlightBlock::FlightBlock(std::vector<FlightState> byId) : flights(std::move(byId))
+FlightBlock::FlightBlock(std::vector<FlightState> sortedById) : flights(std::move(sortedById))
 {
     for (std::size_t place = 0; place < flights.size(); ++place) {
         const FlightState &flight = flights[place];
         if (!flight.arrives.isNever())
             lastArrival = std::max(lastArrival, flight.arrives);
-        const auto sort = std::ranges::find_if(sorts, [&](const Sort &one) {
-            return linkOf(flights[one.first]) == linkOf(flight)
-                   && sortOf(flights[one.first]) == sortOf(flight);
+        const auto sort = std::ranges::find_if(groups, [&](const Group &one) {
+            return flightLinkIndex(flights[one.firstPosition]) == flightLinkIndex(flight)
+                   && flightCategoryOf(flights[one.firstPosition]) == flightCategoryOf(flight);
         });
-        if (sort == sorts.end())
-            sorts.push_back({place, 1});
+        if (sort == groups.end())
+            groups.push_back({place, 1});
         else
             ++sort->count;
     }
 }
 
 Flights::Flights(const FlightBlocks &blocks)
-    : m_base(blocks.empty() ? 1 : blocks.back()->flights.back().id + 1)
+    : m_firstRecentId(blocks.empty() ? 1 : blocks.back()->flights.back().id + 1)
 {
-    m_parts.reserve(blocks.size());
+    m_blockSlots.reserve(blocks.size());
     for (const auto &block : blocks)
-        m_parts.push_back({block});
+        m_blockSlots.push_back({block});
 }
 
 void Flights::add(const FlightState &flight)
 {
-    if (flight.id != m_base + m_recent.size()) {
-        ageRecent();
-        m_base = flight.id;
+    if (flight.id != m_firstRecentId + m_recentFlights.size()) {
+        moveRecentToOld();
+        m_firstRecentId = flight.id;
     }
-    m_recent.push_back(flight);
+    m_recentFlights.push_back(flight);
 }
 
-void Flights::ageRecent()
+void Flights::moveRecentToOld()
 {
-    for (const FlightState &flight : m_recent)
-        if (!isGone(flight)) {
-            m_old.push_back(flight);
-            m_ids.push_back(flight.id);
+    for (const FlightState &flight : m_recentFlights)
+        if (!isRemovedFlight(flight)) {
+            m_oldLooseFlights.push_back(flight);
+            m_oldLooseFlightIds.push_back(flight.id);
         }
-    m_base += static_cast<std::uint32_t>(m_recent.size());
-    m_recent.clear();
+    m_firstRecentId += static_cast<std::uint32_t>(m_recentFlights.size());
+    m_recentFlights.clear();
 }
 
 FlightState *Flights::find(std::uint32_t id)
 {
     FlightState *found = nullptr;
-    if (id >= m_base) {
-        if (id - m_base < m_recent.size())
-            found = &m_recent[id - m_base];
-    } else if (const auto place = std::ranges::lower_bound(m_ids, id);
-               place != m_ids.end() && *place == id) {
-        found = &m_old[static_cast<std::size_t>(place - m_ids.begin())];
+    if (id >= m_firstRecentId) {
+        if (id - m_firstRecentId < m_recentFlights.size())
+            found = &m_recentFlights[id - m_firstRecentId];
+    } else if (const auto place = std::ranges::lower_bound(m_oldLooseFlightIds, id);
+               place != m_oldLooseFlightIds.end() && *place == id) {
+        found = &m_oldLooseFlights[static_cast<std::size_t>(place - m_oldLooseFlightIds.begin())];
     } else {
         found = findInBlocks(id);
     }
-    return found != nullptr && !isGone(*found) ? found : nullptr;
+    return found != nullptr && !isRemovedFlight(*found) ? found : nullptr;
 }
 
 FlightState *Flights::findInBlocks(std::uint32_t id)
 {
     const auto part = std::ranges::lower_bound(
-        m_parts, id, {}, [](const Part &one) { return one.block->flights.back().id; });
-    if (part == m_parts.end())
+        m_blockSlots, id, {}, [](const BlockSlot &one) { return one.block->flights.back().id; });
+    if (part == m_blockSlots.end())
         return nullptr;
     const std::vector<FlightState> &all = part->block->flights;
     const auto place = std::ranges::lower_bound(all, id, {}, &FlightState::id);
     if (place->id != id)
         return nullptr;
-    if (part->changed.empty())
-        part->changed = all;
-    return &part->changed[static_cast<std::size_t>(place - all.begin())];
+    if (part->modifiedCopy.empty())
+        part->modifiedCopy = all;
+    return &part->modifiedCopy[static_cast<std::size_t>(place - all.begin())];
 }
 
 std::size_t Flights::settle()
 {
     std::size_t bytes = 0;
     const auto sealed = [&bytes](std::vector<FlightState> flights) {
-        std::erase_if(flights, isGone);
+        std::erase_if(flights, isRemovedFlight);
         bytes += flights.empty() ? 0 : flights.capacity() * sizeof(FlightState);
-        return Part{std::make_shared<const FlightBlock>(std::move(flights))};
+        return BlockSlot{std::make_shared<const FlightBlock>(std::move(flights))};
     };
-    for (Part &part : m_parts)
-        if (!part.changed.empty())
-            part = sealed(std::move(part.changed));
-    std::erase_if(m_parts, [](const Part &part) { return part.block->flights.empty(); });
-    ageRecent();
-    std::erase_if(m_old, isGone);
-    auto loose = m_old.begin();
-    for (; m_old.end() - loose >= kFlightsPerBlock * 3 / 2; loose += kFlightsPerBlock)
-        m_parts.push_back(sealed({loose, loose + kFlightsPerBlock}));
-    m_old.erase(m_old.begin(), loose);
-    m_ids.clear();
-    for (const FlightState &flight : m_old)
-        m_ids.push_back(flight.id);
+    for (BlockSlot &part : m_blockSlots)
+        if (!part.modifiedCopy.empty())
+            part = sealed(std::move(part.modifiedCopy));
+    std::erase_if(m_blockSlots, [](const BlockSlot &part) { return part.block->flights.empty(); });
+    moveRecentToOld();
+    std::erase_if(m_oldLooseFlights, isRemovedFlight);
+    auto loose = m_oldLooseFlights.begin();
+    for (; m_oldLooseFlights.end() - loose >= kFlightsPerBlock * 3 / 2; loose += kFlightsPerBlock)
+        m_blockSlots.push_back(sealed({loose, loose + kFlightsPerBlock}));
+    m_oldLooseFlights.erase(m_oldLooseFlights.begin(), loose);
+    m_oldLooseFlightIds.clear();
+    for (const FlightState &flight : m_oldLooseFlights)
+        m_oldLooseFlightIds.push_back(flight.id);
     return bytes;
 }
 
 FlightBlocks Flights::blocks() const
 {
     FlightBlocks blocks;
-    blocks.reserve(m_parts.size());
-    for (const Part &part : m_parts)
+    blocks.reserve(m_blockSlots.size());
+    for (const BlockSlot &part : m_blockSlots)
         blocks.push_back(part.block);
     return blocks;
 }
 
 void Flights::forEach(const Visit &visit) const
 {
-    for (const Part &part : m_parts)
-        visitPresent(part.flights(), visit);
+    for (const BlockSlot &part : m_blockSlots)
+        visitRemainingFlights(part.flights(), visit);
     forEachLoose(visit);
 }
 
 void Flights::forEachLoose(const Visit &visit) const
 {
-    visitPresent(m_old, visit);
-    visitPresent(m_recent, visit);
+    visitRemainingFlights(m_oldLooseFlights, visit);
+    visitRemainingFlights(m_recentFlights, visit);
 }
 
 BuriedMessages::Counts Flights::forEachListed(Instant now, const Visit &visit) const
 {
-    std::size_t total = countPresent(m_old) + countPresent(m_recent);
-    for (const Part &part : m_parts)
-        total += part.changed.empty() ? part.block->flights.size() : countPresent(part.changed);
+    std::size_t total =
+        countRemainingFlights(m_oldLooseFlights) + countRemainingFlights(m_recentFlights);
+    for (const BlockSlot &part : m_blockSlots)
+        total += part.modifiedCopy.empty() ? part.block->flights.size()
+                                           : countRemainingFlights(part.modifiedCopy);
     if (total <= BuriedMessages::kOldestListed + BuriedMessages::kNewestListed) {
         forEach(visit);
         return {};
     }
     FlightLister lister(total, now, visit);
-    for (const Part &part : m_parts) {
-        if (part.changed.empty())
-            lister.take(*part.block);
+    for (const BlockSlot &part : m_blockSlots) {
+        if (part.modifiedCopy.empty())
+            lister.classifyFlights(*part.block);
         else
-            lister.take(part.changed);
+            lister.classifyFlights(part.modifiedCopy);
     }
-    lister.take(m_old);
-    lister.take(m_recent);
+    lister.classifyFlights(m_oldLooseFlights);
+    lister.classifyFlights(m_recentFlights);
     return lister.counts();
 }
 

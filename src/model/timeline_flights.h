@@ -58,15 +58,15 @@ struct FlightState {
 /// Messages that have been in flight for long. It never changes, so chunks share it.
 struct FlightBlock {
     /// The messages of one sort on one link.
-    struct Sort {
-        std::size_t first = 0; ///< the place of the oldest one
+    struct Group {
+        std::size_t firstPosition = 0; ///< the place of the oldest one
         std::size_t count = 0;
     };
 
-    explicit FlightBlock(std::vector<FlightState> byId);
+    explicit FlightBlock(std::vector<FlightState> sortedById);
 
     std::vector<FlightState> flights;
-    std::vector<Sort> sorts;
+    std::vector<Group> groups;
     Instant lastArrival; ///< of those that have one
 };
 using FlightBlocks = std::vector<std::shared_ptr<const FlightBlock>>;
@@ -96,24 +96,25 @@ public:
     [[nodiscard]] BuriedMessages::Counts forEachListed(Instant now, const Visit &visit) const;
 
 private:
-    struct Part {
+    struct BlockSlot {
         std::shared_ptr<const FlightBlock> block;
-        std::vector<FlightState> changed = {}; ///< a copy of the block; empty until it is needed
+        std::vector<FlightState> modifiedCopy =
+            {}; ///< a copy of the block; empty until it is needed
 
         [[nodiscard]] const std::vector<FlightState> &flights() const
         {
-            return changed.empty() ? block->flights : changed;
+            return modifiedCopy.empty() ? block->flights : modifiedCopy;
         }
     };
 
-    void ageRecent();
+    void moveRecentToOld();
     [[nodiscard]] FlightState *findInBlocks(std::uint32_t id);
 
-    std::vector<Part> m_parts;
-    std::vector<FlightState> m_old;
-    std::vector<std::uint32_t> m_ids;  ///< of m_old, also of those that are gone
-    std::vector<FlightState> m_recent; ///< all ids from m_base on
-    std::uint32_t m_base = 1;
+    std::vector<BlockSlot> m_blockSlots;
+    std::vector<FlightState> m_oldLooseFlights;
+    std::vector<std::uint32_t> m_oldLooseFlightIds; ///< of m_old, also of those that are gone
+    std::vector<FlightState> m_recentFlights;       ///< all ids from m_base on
+    std::uint32_t m_firstRecentId = 1;
 };
 
 } // namespace flotilla::timeline

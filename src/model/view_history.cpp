@@ -8,7 +8,7 @@
 namespace flotilla {
 
 LedgerView::LedgerView(std::shared_ptr<const Timeline> timeline, std::uint32_t rows)
-    : m_timeline(std::move(timeline)), m_rows(rows)
+    : m_timeline(std::move(timeline)), m_rowCount(rows)
 {
 }
 
@@ -17,19 +17,20 @@ Index LedgerView::lastIndex() const
     // Rows are in the order of their indexes, except where a leader has filled a gap.
     constexpr std::uint32_t kLongestGap = 256;
     Index last;
-    for (std::uint32_t place = m_rows - std::min(m_rows, kLongestGap); place < m_rows; ++place)
+    for (std::uint32_t place = m_rowCount - std::min(m_rowCount, kLongestGap); place < m_rowCount;
+         ++place)
         last = std::max(last, m_timeline->ledgerIndex(place));
     return last;
 }
 
 std::optional<LedgerRow> LedgerView::row(Index at) const
 {
-    if (m_rows == 0 || at > lastIndex())
+    if (m_rowCount == 0 || at > lastIndex())
         return std::nullopt;
     const std::uint32_t expected = at.value - m_timeline->ledgerIndex(0).value;
-    if (expected < m_rows && m_timeline->ledgerIndex(expected) == at)
+    if (expected < m_rowCount && m_timeline->ledgerIndex(expected) == at)
         return m_timeline->ledgerRow(expected);
-    for (std::uint32_t place = m_rows; place-- > 0;)
+    for (std::uint32_t place = m_rowCount; place-- > 0;)
         if (m_timeline->ledgerIndex(place) == at)
             return m_timeline->ledgerRow(place);
     return std::nullopt;

@@ -29,15 +29,15 @@ public:
 
 private:
     std::shared_ptr<const Timeline> m_timeline;
-    std::uint32_t m_rows = 0;
+    std::uint32_t m_rowCount = 0;
 };
 
 /// A client's last command, and the value of the reply that acknowledged it.
 struct ClientAnswer {
     CommandPtr command; ///< null if the last command has no answer
     std::string value;
-    Duration took = {};   ///< since the command was first sent; 0 if that is unknown
-    Duration queued = {}; ///< before that, as of Timeline::timeInQueue()
+    Duration took = {};       ///< since the command was first sent; 0 if that is unknown
+    Duration timeQueued = {}; ///< before that, as of Timeline::timeInQueue()
 
     bool operator==(const ClientAnswer &) const = default;
 };

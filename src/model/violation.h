@@ -78,13 +78,13 @@ struct Violation {
 /// A part of a run that a checker has not judged.
 struct Unchecked {
     enum class Cause {
-        ChecksOff,  ///< invariants=off
-        RuleOff,    ///< a violation that only repeats this was left out; subjects: servers
-        Overlap,    ///< the calls have too many orders; subjects: keys, count: replies
-        OldLeaders, ///< a commit became known after their logs were forgotten
-        Snapshots,  ///< their data, or that of their entries, is unknown; subjects: servers
-        LedgerRows, ///< a trace lacks those that its run began with
-        Unreadable  ///< the rest of a trace; subjects: the error
+        ChecksOff,         ///< invariants=off
+        RuleOff,           ///< a violation that only repeats this was left out; subjects: servers
+        Overlap,           ///< the calls have too many orders; subjects: keys, count: replies
+        OldLeaders,        ///< a commit became known after their logs were forgotten
+        Snapshots,         ///< their data, or that of their entries, is unknown; subjects: servers
+        MissingLedgerRows, ///< a trace lacks those that its run began with
+        Unreadable         ///< the rest of a trace; subjects: the error
     };
     static constexpr std::size_t kMostNamed = kMaxServers;
 

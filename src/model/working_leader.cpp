@@ -6,26 +6,30 @@ namespace flotilla {
 
 namespace {
 
-/// takesPart: has to hold for the leader, and for each server of its majority.
-const ServerView *leaderOfMajority(const std::vector<ServerView> &servers, const LinkTable &links,
-                                   ServerOptions options, const auto &takesPart)
+/// isEligible: has to hold for the leader, and for each server of its majority.
+const ServerView *findLeaderWithMajority(const std::vector<ServerView> &servers,
+                                         const LinkTable &links, ServerOptions options,
+                                         const auto &isEligible)
 {
     const ServerView *found = nullptr;
     for (const ServerView &server : servers) {
         const Term term = server.status.currentTerm;
-        if (!server.leads() || !takesPart(server) || (found && found->status.currentTerm >= term))
+        if (!server.leads() || !isEligible(server) || (found && found->status.currentTerm >= term))
             continue;
-        const NodeSet loyal = loyalContactsOf(server, servers, links).where([&](NodeId id) {
-            return takesPart(servers[id.value]);
+        const NodeSet loyal = reachableSupportersOf(server, servers, links).where([&](NodeId id) {
+            return isEligible(servers[id.value]);
         });
         const RuleSet off = optionsIn(options, server.id).broken;
-        if (weakestOf(talliesOf(configurationOf(server, servers), loyal, off)).missing() == 0)
+        if (tallyFurthestFromMajority(talliesOf(configurationOf(server, servers), loyal, off))
+                .missing()
+            == 0)
             found = &server;
     }
     return found;
 }
 
-NodeSet loyalAmong(NodeSet some, const ServerView &leader, const std::vector<ServerView> &servers)
+NodeSet withoutHigherTerms(NodeSet some, const ServerView &leader,
+                           const std::vector<ServerView> &servers)
 {
     return some.where([&](NodeId other) {
         return servers[other.value].status.currentTerm <= leader.status.currentTerm;
@@ -36,8 +40,8 @@ NodeSet loyalAmong(NodeSet some, const ServerView &leader, const std::vector<Ser
 
 const RaftOptions &optionsIn(ServerOptions options, NodeId server)
 {
-    static const RaftOptions kUsual;
-    return server.value < options.size() ? options[server.value] : kUsual;
+    static const RaftOptions kDefaultOptions;
+    return server.value < options.size() ? options[server.value] : kDefaultOptions;
 }
 
 bool isRunning(const ServerView &server)
@@ -78,23 +82,24 @@ NodeSet receiversOf(NodeId server, const std::vector<ServerView> &servers, const
     });
 }
 
-NodeSet loyalReceiversOf(const ServerView &leader, const std::vector<ServerView> &servers,
-                         const LinkTable &links)
+NodeSet acceptingReceiversOf(const ServerView &leader, const std::vector<ServerView> &servers,
+                             const LinkTable &links)
 {
-    return loyalAmong(receiversOf(leader.id, servers, links), leader, servers);
+    return withoutHigherTerms(receiversOf(leader.id, servers, links), leader, servers);
 }
 
-NodeSet contactsOf(NodeId server, const std::vector<ServerView> &servers, const LinkTable &links)
+NodeSet reachableServersOf(NodeId server, const std::vector<ServerView> &servers,
+                           const LinkTable &links)
 {
     return only(server) | runningAmong(servers).where([&](NodeId other) {
         return carriesMessages(links, server, other) && carriesMessages(links, other, server);
     });
 }
 
-NodeSet loyalContactsOf(const ServerView &leader, const std::vector<ServerView> &servers,
-                        const LinkTable &links)
+NodeSet reachableSupportersOf(const ServerView &leader, const std::vector<ServerView> &servers,
+                              const LinkTable &links)
 {
-    return loyalAmong(contactsOf(leader.id, servers, links), leader, servers);
+    return withoutHigherTerms(reachableServersOf(leader.id, servers, links), leader, servers);
 }
 
 Configuration configurationOf(const ServerView &server, const std::vector<ServerView> &servers)
@@ -108,13 +113,13 @@ Configuration configurationOf(const ServerView &server, const std::vector<Server
 const ServerView *connectedLeaderAmong(const std::vector<ServerView> &servers,
                                        const LinkTable &links, ServerOptions options)
 {
-    return leaderOfMajority(servers, links, options, isRunning);
+    return findLeaderWithMajority(servers, links, options, isRunning);
 }
 
 const ServerView *workingLeaderAmong(const std::vector<ServerView> &servers, const LinkTable &links,
                                      ServerOptions options)
 {
-    return leaderOfMajority(servers, links, options, [options](const ServerView &server) {
+    return findLeaderWithMajority(servers, links, options, [options](const ServerView &server) {
         return canAct(server, options);
     });
 }

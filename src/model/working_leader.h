@@ -29,16 +29,16 @@ using ServerOptions = std::span<const RaftOptions>;
 [[nodiscard]] NodeSet receiversOf(NodeId server, const std::vector<ServerView> &servers,
                                   const LinkTable &links);
 /// Returns those of a leader's receivers that have no higher term.
-[[nodiscard]] NodeSet loyalReceiversOf(const ServerView &leader,
-                                       const std::vector<ServerView> &servers,
-                                       const LinkTable &links);
+[[nodiscard]] NodeSet acceptingReceiversOf(const ServerView &leader,
+                                           const std::vector<ServerView> &servers,
+                                           const LinkTable &links);
 /// Returns a server itself, and the running servers with which it can exchange messages.
-[[nodiscard]] NodeSet contactsOf(NodeId server, const std::vector<ServerView> &servers,
-                                 const LinkTable &links);
+[[nodiscard]] NodeSet reachableServersOf(NodeId server, const std::vector<ServerView> &servers,
+                                         const LinkTable &links);
 /// Returns those of a leader's contacts that have no higher term.
-[[nodiscard]] NodeSet loyalContactsOf(const ServerView &leader,
-                                      const std::vector<ServerView> &servers,
-                                      const LinkTable &links);
+[[nodiscard]] NodeSet reachableSupportersOf(const ServerView &leader,
+                                            const std::vector<ServerView> &servers,
+                                            const LinkTable &links);
 /// Returns the configuration that a server acts on; all voters if that is not known.
 [[nodiscard]] Configuration configurationOf(const ServerView &server,
                                             const std::vector<ServerView> &servers);

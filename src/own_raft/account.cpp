@@ -183,7 +183,7 @@ void Account::tellStuck(std::uint8_t leader, std::int64_t micros)
              : phrase("Recording", "The leader %1 has had entry %2 for %3 and has committed it, "
                                    "but other servers have not"))
             .arg(name(leader), ruleText(index), spanWords(micros - step(begin).micros)),
-        {.details = details, .isCertain = isReachable, .place = SourcePlace{}});
+        {.details = details, .isCertain = isReachable, .place = SourceCodeLocation{}});
 }
 
 std::string Account::endingWords(std::int64_t micros, bool isLed) const

@@ -255,7 +255,7 @@ void Account::tellNoLeader(std::size_t at, std::int64_t micros)
         phrase("Recording",
                "No leader has reached a majority since %1, for %2. Failed elections: %3")
             .arg(recordedTimeWords(since), spanWords(micros - since), ruleText(m_elections.size())),
-        {.details = details, .isCertain = isCertain, .place = SourcePlace{}});
+        {.details = details, .isCertain = isCertain, .place = SourceCodeLocation{}});
 }
 
 } // namespace flotilla

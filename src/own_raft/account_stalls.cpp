@@ -238,7 +238,7 @@ void Account::tellLogSize()
                           : phrase("Recording", "%1 keeps %2, and no server ever shortens its log"))
                 .arg(name(longest), indexRangeWords(server.snapshot + 1, server.lastIndex())),
             {.isCertain = !hasShortened,
-             .place = SourcePlace{},
+             .place = SourceCodeLocation{},
              .server = static_cast<std::uint8_t>(longest),
              .isUsual = !hasShortened});
 }
@@ -274,7 +274,7 @@ void Account::tellAnswers(std::uint8_t leader, std::int64_t index)
                                  "%1 leads term %2 and reaches a majority, so GetState does not "
                                  "tell the test, or the test has cut it off just now")
                               .arg(name(leader), ruleText(state.term)),
-                          {.place = SourcePlace{}});
+                          {.place = SourceCodeLocation{}});
     if (complaint.kind != TestComplaint::Kind::NoAgreement || index == 0 || index > state.commit)
         return;
     // A server that has got the entry only in a snapshot never shows it to the test.
@@ -296,7 +296,7 @@ void Account::tellAnswers(std::uint8_t leader, std::int64_t index)
                 phrase("Recording",
                        "%1 has committed entry %2, and does not send it to the service")
                     .arg(name(each), ruleText(index)),
-                {.place = apply == kNone ? SourcePlace{} : step(apply).place,
+                {.place = apply == kNone ? SourceCodeLocation{} : step(apply).place,
                  .server = static_cast<std::uint8_t>(each),
                  .isUsual = false});
     FindingExtras extras{.isCertain = false};

@@ -142,7 +142,7 @@ void Account::tellFlood()
         phrase("Recording",
                "The test complains about RPCs. They carry %1 entries in all, for a log of %2")
             .arg(ruleText(entries), ruleText(m_cluster.at(leader.value_or(0)).lastIndex())),
-        {.details = details, .place = SourcePlace{}, .isUsual = false});
+        {.details = details, .place = SourceCodeLocation{}, .isUsual = false});
 }
 
 } // namespace flotilla

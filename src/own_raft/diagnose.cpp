@@ -51,12 +51,13 @@ Diagnosis diagnose(const RaftRecording &recording)
     diagnosis.result = recording.result;
     diagnosis.output = recording.output;
     if (evidence.hasFailed())
-        diagnosis.failure.emplace().complaint = evidence.complaint.line;
+        diagnosis.failure.emplace().failureOutputLine = evidence.complaint.line;
     if (recording.steps.empty()) {
-        diagnosis.ending = phrase("Recording", "The recording has no events.");
+        diagnosis.finalStateText = phrase("Recording", "The recording has no events.");
         for (const SetupNote &note : recording.setupNotes)
-            if (diagnosis.ending.find(note.text) == std::string::npos) // each server has said it
-                diagnosis.ending += ' ' + note.text + '.';
+            if (diagnosis.finalStateText.find(note.text)
+                == std::string::npos) // each server has said it
+                diagnosis.finalStateText += ' ' + note.text + '.';
         return diagnosis;
     }
     checkSetup(evidence);
@@ -70,7 +71,7 @@ Diagnosis diagnose(const RaftRecording &recording)
     const bool isStopped = recording.steps[end].kind == RecordedStep::Kind::Kill;
     const auto finish = [&] {
         progress.finish(end, isStopped);
-        diagnosis.ending =
+        diagnosis.finalStateText =
             account.finish(end, isStopped ? recording.steps[end].micros : recording.endMicros);
     };
     for (std::size_t at = 0; at < recording.steps.size(); ++at) {
@@ -91,7 +92,7 @@ Diagnosis diagnose(const RaftRecording &recording)
                                 recording.names[step.server]};
         judge.take(judged);
         safety.take(judged);
-        if (diagnosis.ending.empty()) {
+        if (diagnosis.finalStateText.empty()) {
             progress.take(judged);
             account.take(judged);
         }
@@ -105,7 +106,7 @@ Diagnosis diagnose(const RaftRecording &recording)
         diagnosis.failure = std::move(explained.chain);
     }
     diagnosis.findings = evidence.findings.sorted(explained.cause);
-    diagnosis.leftOut = evidence.leftOut();
+    diagnosis.skippedRules = evidence.leftOut();
     return diagnosis;
 }
 

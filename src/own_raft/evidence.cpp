@@ -229,7 +229,7 @@ void Evidence::report(RuleId rule, std::size_t at, std::string text, FindingExtr
     finding.server = name(found.server);
     finding.id = row.id;
     finding.rule = row.name;
-    finding.section = row.section;
+    finding.paperSection = row.section;
     if (extras.isUsual && !extras.restsOnTime)
         finding.advice = adviceOf(row, recording);
     finding.text = std::move(text);
@@ -266,12 +266,12 @@ FindingDetail Evidence::detail(std::size_t at, std::string text) const
     return {at, source.empty() ? std::move(text) : text + " · " + source, {step(at).micros}};
 }
 
-SourcePlace Evidence::placeOf(std::size_t at) const
+SourceCodeLocation Evidence::placeOf(std::size_t at) const
 {
     const RecordedStep &own = step(at);
     if (own.kind == RecordedStep::Kind::Got || own.callStep == RecordedStep::kNone)
         return own.place;
-    SourcePlace place = own.isSection() ? own.place : step(own.callStep).place;
+    SourceCodeLocation place = own.isSection() ? own.place : step(own.callStep).place;
     place.callers = step(own.callStep).place.callers; // the thread of a call handles its reply
     return place;
 }
@@ -297,15 +297,15 @@ void Evidence::skip(std::initializer_list<RuleId> rules, const std::string &lack
         m_skipped.emplace_back(rule, lack);
 }
 
-std::vector<Diagnosis::LeftOut> Evidence::leftOut() const
+std::vector<Diagnosis::SkippedRule> Evidence::leftOut() const
 {
-    std::vector<Diagnosis::LeftOut> rules;
+    std::vector<Diagnosis::SkippedRule> rules;
     for (const RuleRow &row : m_rules)
         if (row.kind != RecordedFinding::Kind::Setup && !trusts(row.premises | premise::kState))
             rules.push_back({row.id, row.name});
     for (const auto &[rule, lack] : m_skipped)
         if (const RuleRow &row = m_rules[static_cast<std::size_t>(rule)];
-            std::ranges::find(rules, row.id, &Diagnosis::LeftOut::id) == rules.end())
+            std::ranges::find(rules, row.id, &Diagnosis::SkippedRule::id) == rules.end())
             rules.push_back({row.id, row.name, lack});
     return rules;
 }

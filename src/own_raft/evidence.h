@@ -32,15 +32,15 @@ struct FindingExtras {
     std::vector<FindingDetail> details = {};
     std::optional<RecordedFinding::Kind> kind = {}; ///< unless it is the rule's
     bool isCertain = true;                          ///< otherwise it is only a hint
-    std::string harmless = {};               ///< why it does no harm this time, and is only a hint
-    std::optional<SourcePlace> place = {};   ///< unless it is the step's
-    std::optional<std::uint8_t> server = {}; ///< the same
-    std::optional<std::uint8_t> peer = {};   ///< unless it is that of the step's message
-    IndexRange entries = {};                 ///< that it puts at risk
-    bool isUsual = true;                     ///< the recording fits the rule's usual cause
-    bool restsOnTime = false;                ///< load can cause it, so it has no usual cause
-    bool isFromStates = false;               ///< so a wrong request does not excuse it
-    bool hasOwnIndexes = false;              ///< its indexes are those of the program
+    std::string harmless = {}; ///< why it does no harm this time, and is only a hint
+    std::optional<SourceCodeLocation> place = {}; ///< unless it is the step's
+    std::optional<std::uint8_t> server = {};      ///< the same
+    std::optional<std::uint8_t> peer = {};        ///< unless it is that of the step's message
+    IndexRange entries = {};                      ///< that it puts at risk
+    bool isUsual = true;                          ///< the recording fits the rule's usual cause
+    bool restsOnTime = false;                     ///< load can cause it, so it has no usual cause
+    bool isFromStates = false;                    ///< so a wrong request does not excuse it
+    bool hasOwnIndexes = false;                   ///< its indexes are those of the program
 };
 
 /// What all checks of one recording share: its steps, the servers as far as the steps have been
@@ -105,7 +105,7 @@ public:
     /// Returns a detail that ends with the step's source line.
     [[nodiscard]] FindingDetail detail(std::size_t at, std::string text) const;
     /// Returns where a step is in the source; of a return, where its call is.
-    [[nodiscard]] SourcePlace placeOf(std::size_t at) const;
+    [[nodiscard]] SourceCodeLocation placeOf(std::size_t at) const;
     /// Returns the detail that a step sends its request.
     [[nodiscard]] FindingDetail sending(std::size_t call) const;
     /// Returns the detail that a step sends an entry or a snapshot to the service.
@@ -113,7 +113,7 @@ public:
     [[nodiscard]] bool hasFound(RuleId rule) const { return findings.has(rule); }
 
     /// Returns the rules that were left out.
-    [[nodiscard]] std::vector<Diagnosis::LeftOut> leftOut() const;
+    [[nodiscard]] std::vector<Diagnosis::SkippedRule> leftOut() const;
 
 private:
     static constexpr std::int64_t kInstantMicros = 20'000;

@@ -48,7 +48,7 @@ bool isTied(const Evidence &evidence, const Occurrence &found, const Trouble &tr
            && holds(tie::kAtServer, trouble.server < 0 || found.server == trouble.server)
            && holds(tie::kPeer, found.server == trouble.peer) && holds(tie::kPair, isPair)
            && holds(tie::kNamed, found.server == trouble.server)
-           && holds(tie::kNoHint, found.finding.isFault())
+           && holds(tie::kNoHint, found.finding.isCertainProgramBug())
            && holds(tie::kTerm, found.term == trouble.term)
            && holds(tie::kEntries, found.entries.overlaps(trouble.entries))
            && holds(tie::kVotes, found.request == RequestKind::Vote)
@@ -65,12 +65,14 @@ Suspect suspectOf(const Evidence &evidence, const std::vector<Lead> &leads, cons
         for (const Occurrence *found : evidence.findings.of(lead.rule)) {
             if (!isTied(evidence, *found, trouble, lead.ties))
                 continue;
-            if (found->finding.isFault() && (lead.ties & tie::kWeak) == 0) {
+            if (found->finding.isCertainProgramBug() && (lead.ties & tie::kWeak) == 0) {
                 first = first ? first : found;
                 if ((lead.ties & tie::kDuring) == 0 || found->until >= trouble.middle)
                     return {first, true};
             }
-            if (!possible.found || (found->finding.isFault() && !possible.found->finding.isFault()))
+            if (!possible.found
+                || (found->finding.isCertainProgramBug()
+                    && !possible.found->finding.isCertainProgramBug()))
                 possible = {found, false};
         }
     }
@@ -84,7 +86,7 @@ const Occurrence *causeBehind(const Evidence &evidence, const Occurrence &effect
     const Occurrence *earliest = nullptr;
     for (const Lead &lead : leadsOf(effect.rule))
         for (const Occurrence *found : evidence.findings.of(lead.rule))
-            if (found->finding.isFault() && isTied(evidence, *found, trouble, lead.ties)
+            if (found->finding.isCertainProgramBug() && isTied(evidence, *found, trouble, lead.ties)
                 && (found->rule != effect.rule || found->finding.step < effect.finding.step)
                 && (!earliest || found->finding.step < earliest->finding.step))
                 earliest = found;
@@ -128,7 +130,7 @@ void addLink(const Evidence &evidence, FailureChain &chain, FindingDetail link, 
         (isCertain ? phrase("Recording", "because %1") : phrase("Recording", "possibly because %1"))
             .arg(link.text);
     link.at = {evidence.step(link.step).micros};
-    chain.links.push_back(std::move(link));
+    chain.causalSteps.push_back(std::move(link));
 }
 
 void addStall(const Evidence &evidence, FailureChain &chain, const Stall &stall,
@@ -167,9 +169,10 @@ void addFindings(const Evidence &evidence, ExplainedFailure &result, const Suspe
         found = isRepeated ? nullptr : causeBehind(evidence, *found);
     }
     if (result.cause)
-        result.chain.cause = isCertain && evidence.complaint.kind != TestComplaint::Kind::Unknown
-                                 ? FailureChain::Cause::Found
-                                 : FailureChain::Cause::Possible;
+        result.chain.certainty =
+            isCertain && evidence.complaint.kind != TestComplaint::Kind::Unknown
+                ? FailureChain::Certainty::Found
+                : FailureChain::Certainty::Possible;
 }
 
 } // namespace
@@ -194,14 +197,14 @@ ExplainedFailure explainFailure(const Evidence &evidence, const std::vector<Stal
         }
     }
     ExplainedFailure result;
-    result.chain.complaint = complaint.line;
+    result.chain.failureOutputLine = complaint.line;
     if (chosen)
         addStall(evidence, result.chain, *chosen, suspect.found);
     addFindings(evidence, result, suspect);
     // The line of a crash does not tell how its values came about.
-    if (result.chain.cause != FailureChain::Cause::Found
+    if (result.chain.certainty != FailureChain::Certainty::Found
         || complaint.kind == TestComplaint::Kind::Crash)
-        result.chain.exchanges =
+        result.chain.lastRpcExchanges =
             lastExchanges(evidence, end,
                           chosen && chosen->peer != chosen->server ? chosen->peer : trouble.server);
     return result;

@@ -22,15 +22,15 @@ int weightOf(RuleId rule)
 /// Lock, or a hint or a consequence at the same section.
 bool repeats(const Occurrence &later, const Occurrence &earlier)
 {
-    const SourcePlace &place = later.finding.place;
-    const SourcePlace &other = earlier.finding.place;
+    const SourceCodeLocation &place = later.finding.place;
+    const SourceCodeLocation &other = earlier.finding.place;
     if (place.at.empty() || later.finding.kind == RecordedFinding::Kind::Setup)
         return false;
     if (later.rule == earlier.rule)
         return place.at == other.at || (!place.lock.empty() && place.lock == other.lock);
     return later.finding.step == earlier.finding.step && place.at == other.at
-           && earlier.finding.isFault()
-           && (!later.finding.isFault() || later.rule == RuleId::LogMatching);
+           && earlier.finding.isCertainProgramBug()
+           && (!later.finding.isCertainProgramBug() || later.rule == RuleId::LogMatching);
 }
 
 } // namespace
@@ -49,7 +49,7 @@ FindingList::Key FindingList::keyOf(const Occurrence &found)
 void FindingList::add(Occurrence found)
 {
     // Faults decide the verdict, so hints leave room for them.
-    if (m_places.size() >= (found.finding.isFault() ? 2 : 1) * kMostFindings
+    if (m_places.size() >= (found.finding.isCertainProgramBug() ? 2 : 1) * kMostFindings
         && !m_numbers.contains(keyOf(found)))
         return;
     const auto [number, isNew] = m_numbers.try_emplace(keyOf(found), m_places.size());
@@ -93,7 +93,7 @@ std::vector<RecordedFinding> FindingList::sorted(const Occurrence *cause) const
         const Occurrence &first = place.occurrences.front();
         const bool isCause = cause && keyOf(*cause) == keyOf(first);
         // Many handlers leave the term out where no caller needs it.
-        if (isCause || first.rule != RuleId::ReplyFields || first.finding.isFault())
+        if (isCause || first.rule != RuleId::ReplyFields || first.finding.isCertainProgramBug())
             shown.emplace_back(isCause ? cause : &first, &place);
     }
     std::ranges::stable_sort(shown, {}, [cause](const auto &each) {

@@ -34,7 +34,7 @@ std::string findingKindWords(RecordedFinding::Kind kind)
     return phrase("Recording", "hint");
 }
 
-std::string linesWords(const SourcePlace &place)
+std::string linesWords(const SourceCodeLocation &place)
 {
     if (place.lock.empty() || place.at.empty() || place.lock == place.at)
         return place.at.empty() ? place.lock : place.at;
@@ -44,7 +44,7 @@ std::string linesWords(const SourcePlace &place)
     return isRange ? place.lock + '-' + place.at.substr(colon) : place.lock + " - " + place.at;
 }
 
-std::string placeWords(const SourcePlace &place)
+std::string placeWords(const SourceCodeLocation &place)
 {
     const std::string lines = linesWords(place);
     return place.function.empty() || lines.empty()
@@ -52,7 +52,7 @@ std::string placeWords(const SourcePlace &place)
                : phrase("Recording", "%1 in %2").arg(lines, place.function);
 }
 
-std::string callersWords(const SourcePlace &place)
+std::string callersWords(const SourceCodeLocation &place)
 {
     return place.callers.empty() ? place.callers
                                  : phrase("Recording", "Called from %1").arg(place.callers);
@@ -62,8 +62,8 @@ std::string findingWords(const RecordedFinding &finding)
 {
     if (finding.kind == RecordedFinding::Kind::Setup)
         return finding.text;
-    return finding.text + " (" + finding.rule + (finding.section.empty() ? "" : ", ")
-           + finding.section + ')';
+    return finding.text + " (" + finding.rule + (finding.paperSection.empty() ? "" : ", ")
+           + finding.paperSection + ')';
 }
 
 std::string findingLine(const RecordedFinding &finding)
@@ -83,7 +83,7 @@ std::string leftOutWords(const Diagnosis &diagnosis)
 {
     std::vector<std::string> groups;
     std::vector<std::string> names;
-    for (auto each = diagnosis.leftOut.begin(); each != diagnosis.leftOut.end(); ++each) {
+    for (auto each = diagnosis.skippedRules.begin(); each != diagnosis.skippedRules.end(); ++each) {
         const std::string &rule = each->rule;
         const bool isNumbered = rule.back() >= '0' && rule.back() <= '9';
         if (isNumbered && !names.empty()
@@ -91,11 +91,13 @@ std::string leftOutWords(const Diagnosis &diagnosis)
             names.back() += {'/', rule.back()};
         else
             names.push_back(rule);
-        if (each + 1 == diagnosis.leftOut.end() || (each + 1)->lack != each->lack)
-            groups.push_back((each->lack.empty()
-                                  ? phrase("Recording", "%1 (the recording lacks what they need)")
-                                  : phrase("Recording", "%1 (the recording lacks %2)"))
-                                 .arg(joinedWords(std::exchange(names, {})), each->lack));
+        if (each + 1 == diagnosis.skippedRules.end()
+            || (each + 1)->missingRecordKind != each->missingRecordKind)
+            groups.push_back(
+                (each->missingRecordKind.empty()
+                     ? phrase("Recording", "%1 (the recording lacks what they need)")
+                     : phrase("Recording", "%1 (the recording lacks %2)"))
+                    .arg(joinedWords(std::exchange(names, {})), each->missingRecordKind));
     }
     return joinedWords(groups, "; ");
 }
@@ -152,12 +154,12 @@ std::string requestWords(const RecordedRequest &request)
 
 std::string verdictWords(const FailureChain &failure)
 {
-    switch (failure.cause) {
-    case FailureChain::Cause::Found:
+    switch (failure.certainty) {
+    case FailureChain::Certainty::Found:
         return phrase("Recording", "The cause");
-    case FailureChain::Cause::Possible:
+    case FailureChain::Certainty::Possible:
         return phrase("Recording", "A possible cause");
-    case FailureChain::Cause::Unknown:
+    case FailureChain::Certainty::Unknown:
         break;
     }
     return phrase("Recording", "No finding explains this failure");

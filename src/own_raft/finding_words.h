@@ -13,11 +13,11 @@ namespace flotilla {
 /// Returns "endangers safety", "costs progress", "mistake in the set-up" or "hint".
 [[nodiscard]] std::string findingKindWords(RecordedFinding::Kind kind);
 /// Returns the lines from Lock to Unlock, as in "raft.go:200-268", or the one line that is known.
-[[nodiscard]] std::string linesWords(const SourcePlace &place);
+[[nodiscard]] std::string linesWords(const SourceCodeLocation &place);
 /// Returns these lines with their function, as in "raft.go:200-268 in AppendEntries".
-[[nodiscard]] std::string placeWords(const SourcePlace &place);
+[[nodiscard]] std::string placeWords(const SourceCodeLocation &place);
 /// Returns "Called from" with the callers; "" if they are unknown.
-[[nodiscard]] std::string callersWords(const SourcePlace &place);
+[[nodiscard]] std::string callersWords(const SourceCodeLocation &place);
 /// Returns the text with its rule, as in "S0 votes for S2, ... (RequestVote 2, §5.4)".
 [[nodiscard]] std::string findingWords(const RecordedFinding &finding);
 /// Returns a finding in one line, as a compiler words it: place, kind, text.

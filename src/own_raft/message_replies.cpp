@@ -131,7 +131,7 @@ void checkRepliesAndTransit(Evidence &evidence)
     if (!warning.empty() && !evidence.hasFound(RuleId::MessageAltered))
         evidence.report(RuleId::FieldName, 0,
                         phrase("Recording", "A field is neither sent nor saved: %1").arg(warning),
-                        {.place = SourcePlace{}});
+                        {.place = SourceCodeLocation{}});
 }
 
 } // namespace flotilla

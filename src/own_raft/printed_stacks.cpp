@@ -92,7 +92,7 @@ void checkHungCall(Evidence &evidence, const PrintedGoroutine &goroutine)
         phrase("Recording", "A call of the test at %1 has not returned: it waits in %2 (%3)")
             .arg(std::string(test->at), std::string(own->function), std::string(state)),
         {.isCertain = isCertain,
-         .place = SourcePlace{std::string(own->at), {}, std::string(own->function)},
+         .place = SourceCodeLocation{std::string(own->at), {}, std::string(own->function)},
          .isUsual = locks || state.starts_with("chan ")});
 }
 
@@ -117,7 +117,7 @@ void checkCrash(Evidence &evidence, const PrintedGoroutine &goroutine)
         if (caller->folder == own->folder && !caller->at.starts_with("flotilla.go:"))
             callers.push_back(std::string(caller->function) + " (" + std::string(caller->at) + ')');
     FindingExtras extras{
-        .place = SourcePlace{
+        .place = SourceCodeLocation{
             std::string(own->at), {}, std::string(own->function), joinedWords(callers)}};
     if (const RecordedStep &section = evidence.step(at);
         section.hasPanicked && section.callStep != RecordedStep::kNone)

@@ -64,7 +64,7 @@ bool ProgressWatch::checkHeld(std::size_t held, bool isReleased)
     m_evidence.report(RuleId::LockHeld, begin, why.empty() ? text : text + ": " + why,
                       {.details = details,
                        .isCertain = isCertain,
-                       .place = SourcePlace{line.place.lock, {}, line.place.function},
+                       .place = SourceCodeLocation{line.place.lock, {}, line.place.function},
                        .server = line.server,
                        .isUsual = lock.blocked != "lock",
                        .restsOnTime = why.empty()});
@@ -135,7 +135,7 @@ bool ProgressWatch::checkSilent(std::uint8_t server, std::size_t at)
                                 phrase("Recording", "%1 sends %2 to %3, and the call never returns")
                                     .arg(name(call.server), call.request.type, name(server)))},
          .isCertain = isCertain,
-         .place = SourcePlace{},
+         .place = SourceCodeLocation{},
          .restsOnTime = !isCertain || tellsLocks});
     return true;
 }

@@ -125,8 +125,8 @@ private:
     std::vector<Watched> m_watched;
     std::map<RequestKind, NewerReplies> m_newer;
     /// Of sections that have done these things, on any server.
-    SourcePlace m_applyPlace;
-    SourcePlace m_electionPlace;
+    SourceCodeLocation m_applyPlace;
+    SourceCodeLocation m_electionPlace;
     std::size_t m_lastLeaderCommit = kNone;
     int m_unwaited = 0; ///< heartbeats that leaders have sent while an older call was unanswered
     bool m_hasKills = false;

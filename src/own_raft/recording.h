@@ -74,7 +74,7 @@ struct RecordedLog {
 /// A lock that has been held for a long time.
 struct HeldLock {
     struct Waiting {
-        SourcePlace place;
+        SourceCodeLocation place;
         std::int64_t count = 1;
     };
 
@@ -106,7 +106,7 @@ struct RecordedStep {
     std::uint64_t line = 0; ///< from 1
     std::int64_t micros = 0;
     std::uint8_t server = 0;
-    SourcePlace place;
+    SourceCodeLocation place;
     std::optional<std::int64_t> term;
     std::optional<std::int64_t> vote; ///< -1: none
     std::optional<Role> role;

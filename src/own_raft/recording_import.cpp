@@ -362,7 +362,8 @@ std::string RecordingImport::electedWords(std::uint8_t leader)
 {
     const std::int64_t term = m_cluster.at(leader).term;
     const bool areCallsRecorded =
-        std::ranges::count(m_diagnosis.leftOut, "majority-votes", &Diagnosis::LeftOut::id) == 0;
+        std::ranges::count(m_diagnosis.skippedRules, "majority-votes", &Diagnosis::SkippedRule::id)
+        == 0;
     return (areCallsRecorded ? phrase("Recording", "becomes leader of term %1 with %2 of %3 votes")
                              : phrase("Recording", "becomes leader of term %1"))
         .arg(std::to_string(term), std::to_string(m_voters[{leader, term}].size() + 1),
@@ -394,12 +395,12 @@ void RecordingImport::tellFindings(std::size_t at)
         std::erase_if(finding.events, [this](const FeedLine &line) {
             return std::ranges::count(m_diagnosis.findings, line.seq, &RecordedFinding::seq) > 0;
         });
-        if (finding.isFault()) {
+        if (finding.isCertainProgramBug()) {
             m_recorder.violated();
             m_chronicler->take({m_seq, m_now, {}, nullptr, what::Violated{violationOf(finding)}});
             m_chronicler->endTurn(m_recorder.moment());
         }
-        tell(who.value, finding.isFault() ? FeedKind::Fault : FeedKind::Act,
+        tell(who.value, finding.isCertainProgramBug() ? FeedKind::Fault : FeedKind::Act,
              findingKindWords(finding.kind) + ": " + findingWords(finding),
              linesWords(finding.place));
     }
@@ -468,14 +469,14 @@ ImportedTrace RecordingImport::finish()
 {
     closeTurn();
     if (auto &failure = m_diagnosis.failure)
-        for (std::vector<FindingDetail> *rows : {&failure->links, &failure->exchanges})
+        for (std::vector<FindingDetail> *rows : {&failure->causalSteps, &failure->lastRpcExchanges})
             for (FindingDetail &row : *rows)
                 row.seq = m_seqs[row.step];
     std::vector<Violation> violations;
     for (RecordedFinding &finding : m_diagnosis.findings) {
         for (FindingDetail &detail : finding.details)
             detail.seq = m_seqs[detail.step];
-        if (finding.isFault())
+        if (finding.isCertainProgramBug())
             violations.push_back(violationOf(finding));
     }
     std::vector<FeedLine> feed = m_words->finish();

@@ -12,7 +12,7 @@ namespace {
 constexpr int kOvertakenSteps = 256;
 
 /// Two lines of one function are the branches of a single applier.
-bool areTwoSenders(const SourcePlace &one, const SourcePlace &other)
+bool areTwoSenders(const SourceCodeLocation &one, const SourceCodeLocation &other)
 {
     return one.at != other.at && (one.function.empty() || one.function != other.function);
 }

@@ -78,7 +78,7 @@ void SetupCheck::checkNotes()
     bool hasReplyNote = false;
     for (const SetupNote &note : m_evidence.recording.setupNotes) {
         m_evidence.report(RuleId::SetupRecorder, 0, note.text,
-                          {.place = SourcePlace{note.source, {}, {}}});
+                          {.place = SourceCodeLocation{note.source, {}, {}}});
         hasReplyNote = hasReplyNote || note.what == "reply";
         for (const auto &[what, premises] : kSubjects)
             if (what == note.what)
@@ -113,7 +113,7 @@ void SetupCheck::checkVariables()
             RuleId::SetupApply, m_steps.size() - 1,
             phrase("Recording",
                    "The test complains about the order on applyCh, which is not recorded"),
-            {.place = SourcePlace{}});
+            {.place = SourceCodeLocation{}});
 }
 
 /// Names the rules that pass over a message because its term or its sender is not recorded.

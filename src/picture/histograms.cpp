@@ -39,8 +39,8 @@ Histograms::Histograms(std::vector<Row> rows, qreal width, qreal barHeight, Them
     std::vector<Duration> ends;
     bool hasNever = false;
     for (const Row &row : m_rows) {
-        if (const auto &reached = row.distribution.reached(); !reached.empty())
-            ends.insert(ends.end(), {reached.front().took, reached.back().took});
+        if (const auto &reached = row.distribution.finishedRuns(); !reached.empty())
+            ends.insert(ends.end(), {reached.front().duration, reached.back().duration});
         if (row.own)
             ends.push_back(*row.own);
         hasNever = hasNever || row.distribution.notReached() > 0;

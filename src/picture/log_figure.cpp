@@ -21,8 +21,9 @@ constexpr std::uint32_t kMostFigureColumns = 60;
 
 QString ballotOf(const Annotation &answers, NodeId id)
 {
-    return id.value < answers.ballots.size() ? QString::fromStdString(answers.ballots[id.value])
-                                             : QString();
+    return id.value < answers.electionChanceLabels.size()
+               ? QString::fromStdString(answers.electionChanceLabels[id.value])
+               : QString();
 }
 
 QString rowNote(const Situation &situation, const Annotation &answers, NodeId id, bool withBallots)
@@ -37,7 +38,7 @@ QString rowNote(const Situation &situation, const Annotation &answers, NodeId id
         parts << Text::tr("term %1").arg(*row.term);
     if (row.votedFor)
         parts << QStringLiteral("votedFor %1")
-                     .arg(row.votedFor == kNobody
+                     .arg(row.votedFor == kVotedForNobody
                               ? QStringLiteral("–")
                               : QString::fromStdString(situation[*row.votedFor].name));
     if (row.commitIndex)
@@ -146,7 +147,7 @@ private:
 
 } // namespace
 
-QRectF LogGrid::cell(Spot spot) const
+QRectF LogGrid::cell(CellPosition spot) const
 {
     const qreal gap = std::max(3.0, std::round(pitch * 0.1));
     const qreal top = origin.y() + em * kIndexRowHeight + pitch * spot.server.value;
@@ -156,14 +157,14 @@ QRectF LogGrid::cell(Spot spot) const
             pitch - gap};
 }
 
-std::optional<Spot> LogGrid::spotAt(QPointF point) const
+std::optional<CellPosition> LogGrid::spotAt(QPointF point) const
 {
     const QPointF inside = point - origin - QPointF(namesWidth, em * kIndexRowHeight);
     if (!rect().contains(point) || inside.y() < 0 || inside.y() >= pitch * qreal(rows))
         return std::nullopt;
     const bool isCell = inside.x() >= 0 && inside.x() < pitch * columns;
-    return Spot{Names::serverId(static_cast<std::size_t>(inside.y() / pitch)),
-                isCell ? firstIndex + static_cast<std::uint32_t>(inside.x() / pitch) : 0};
+    return CellPosition{Names::serverId(static_cast<std::size_t>(inside.y() / pitch)),
+                        isCell ? firstIndex + static_cast<std::uint32_t>(inside.x() / pitch) : 0};
 }
 
 QRectF LogGrid::rect() const
@@ -175,7 +176,8 @@ QRectF LogGrid::rect() const
 LogGrid logGridOf(const Situation &situation, const Annotation &answers, const Theme &theme,
                   qreal em, bool withBallots)
 {
-    LogGrid grid{{}, std::round(em * 2.8), em, 0, 0, situation.rows.size(), 1, situation.longest()};
+    LogGrid grid{{}, std::round(em * 2.8),  em, 0,
+                 0,  situation.rows.size(), 1,  situation.longestLogLength()};
     const QFontMetricsF names(theme.font(em, true));
     const QFontMetricsF notes(theme.font(em));
     for (const NodeId id : idsOf(situation.all())) {
@@ -230,13 +232,13 @@ void paintLogGrid(QPainter &painter, const Theme &theme, const LogGrid &grid,
                            rowNote(situation, answers, id, marks.hasBallots), {grid.em},
                            theme.quiet, Lettering::Anchor::Left);
     }
-    const auto frame = [&](Spot spot, const QColor &colour, qreal width) {
+    const auto frame = [&](CellPosition spot, const QColor &colour, qreal width) {
         if (spot.index == 0 || (spot.index >= grid.firstIndex && spot.index < end))
             pen.drawFrame(grid.cell(spot), colour, width);
     };
-    for (const Spot spot : marks.lit)
+    for (const CellPosition spot : marks.lit)
         frame(spot, theme.ink, 1.2);
-    for (const Spot spot : answers.flawed)
+    for (const CellPosition spot : answers.impossibleCells)
         frame(spot, theme.alarm, 2.5);
     if (marks.cursor)
         frame(*marks.cursor, theme.accent, 2.5);

@@ -22,8 +22,8 @@ struct LogGrid {
     std::uint32_t columns = 0;
 
     /// Returns the box of a cell; index 0 is the server's name.
-    [[nodiscard]] QRectF cell(Spot spot) const;
-    [[nodiscard]] std::optional<Spot> spotAt(QPointF point) const;
+    [[nodiscard]] QRectF cell(CellPosition spot) const;
+    [[nodiscard]] std::optional<CellPosition> spotAt(QPointF point) const;
     /// Returns the box of everything but the key.
     [[nodiscard]] QRectF rect() const;
 };
@@ -34,8 +34,8 @@ struct LogGrid {
 
 /// What an editor adds to the table.
 struct GridMarks {
-    std::optional<Spot> cursor = {};
-    std::vector<Spot> lit = {}; ///< the cells that a reason is about
+    std::optional<CellPosition> cursor = {};
+    std::vector<CellPosition> lit = {}; ///< the cells that a reason is about
     bool hasFreeCells = false;
     bool hasBallots = true;
 };

@@ -33,7 +33,7 @@ public:
     /// Returns "" if the question has one certain answer.
     [[nodiscard]] QString whyUnanswerable() const
     {
-        if (logs().longest() > kLongestAskedLog)
+        if (logs().longestLogLength() > kLongestAskedLog)
             return tr("a log in an assignment can have at most %1 entries; shorten them")
                 .arg(kLongestAskedLog);
         if (m_verdicts.isImpossible())
@@ -134,8 +134,8 @@ private:
             values << QStringLiteral("currentTerm=%1").arg(*row.term);
         if (row.votedFor)
             values << QStringLiteral("votedFor=%1")
-                          .arg(row.votedFor == situation::kNobody ? QStringLiteral("none")
-                                                                  : nameOf(*row.votedFor));
+                          .arg(row.votedFor == situation::kVotedForNobody ? QStringLiteral("none")
+                                                                          : nameOf(*row.votedFor));
         if (row.commitIndex)
             values << QStringLiteral("commitIndex=%1").arg(*row.commitIndex);
         QStringList commands;
@@ -184,7 +184,7 @@ private:
             {tr("An entry is safe to apply if every later leader has it."), futureRules()});
         question.parts = {{QStringLiteral("index"),
                            tr("Choose the index of the last safe entry, or 0 if none is safe."),
-                           Part::Way::Option, numberOptions(0, logs().longest() + 1)}};
+                           Part::Way::Option, numberOptions(0, logs().longestLogLength() + 1)}};
         question.right.parts = {{lastSafe()}};
     }
 

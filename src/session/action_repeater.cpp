@@ -332,7 +332,7 @@ bool ActionRepeater::apply(Engine &engine, const Action &action)
 {
     const std::size_t before = engine.recording().size();
     if (!engine.whyIgnored(action))
-        (void)engine.act(action, Author::Hand);
+        (void)engine.act(action, Author::User);
     m_report.repeated += engine.recording().size() - before;
     return engine.recording().size() > before;
 }

@@ -94,7 +94,7 @@ void Session::applyAction(SessionRun &run, const Action &action, const Driver &d
     if (run.isInteractive)
         run.checkPlan();
     const std::size_t stepsBefore = run.backend->timeline().story().stepCount();
-    const auto done = run.backend->applyAs(Author::Hand, action);
+    const auto done = run.backend->applyAs(Author::User, action);
     // A refused action is not recorded.
     if (recorded() > undo.place && run.clicks.claimUndo())
         run.history.addAction(undo);

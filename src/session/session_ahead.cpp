@@ -30,7 +30,7 @@ bool isSettled(const ClusterView &view, ServerOptions options)
     const auto lags = [&](NodeId id) {
         return view.servers[id.value].status.commitIndex < leader->status.lastLogIndex;
     };
-    return (loyalContactsOf(*leader, view.servers, view.links) & members).where(lags).empty();
+    return (reachableSupportersOf(*leader, view.servers, view.links) & members).where(lags).empty();
 }
 
 bool hasRunEnough(const Timeline &past, Instant since, Instant now)

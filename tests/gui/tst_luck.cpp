@@ -139,7 +139,7 @@ private Q_SLOTS:
         const Timeline timeline = link().live().timeline;
         const NodeId client = Names::clientId(0);
         const auto calm = waitForAnswer(timeline, timeline.lastUpTo(Instant{2'500'000}), client);
-        QVERIFY(calm && !survivingLeaderOf(timeline, *calm));
+        QVERIFY(calm && !uncrashedLostLeaderOf(timeline, *calm));
         Q_EMIT link().luckRequested(
             waitForAnswer(timeline, timeline.end() - 1, client).value_or(Wait{}));
         QTRY_VERIFY(luck()->histograms().words().contains(u"longest"));

@@ -39,7 +39,7 @@ private Q_SLOTS:
 
     void aVoteIsRefusedForTheFirstReasonOfFigure2()
     {
-        VoteCase vote{1, {1, 1}, 2, true, {1, 2}};
+        VoteDecisionInput vote{1, {1, 1}, 2, true, {1, 2}};
         QVERIFY(verdictOnVote(vote) == Verdict::StaleTerm);
         vote.term = 2;
         QVERIFY(verdictOnVote(vote) == Verdict::AlreadyVoted);

@@ -155,7 +155,7 @@ public:
     {
         const FailureChain failure = diagnosisOf(text).failure.value_or(FailureChain{});
         std::string all;
-        for (const FindingDetail &link : failure.links)
+        for (const FindingDetail &link : failure.causalSteps)
             all += link.text + '\n';
         return QByteArray::fromStdString(all + verdictWords(failure));
     }

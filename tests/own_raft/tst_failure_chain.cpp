@@ -71,7 +71,7 @@ private Q_SLOTS:
                               "The cause");
         QCOMPARE(run.found(), "progress request-fields, safety one-vote, hint no-leader");
         const Diagnosis diagnosis = diagnosisOf(run.text);
-        QCOMPARE(diagnosis.focus(), std::optional(diagnosis.findings.front().at));
+        QCOMPARE(diagnosis.timeToInspectFirst(), std::optional(diagnosis.findings.front().at));
         VERIFY_HAS(feedOf(run),
                    "S2 rejects RequestVote (term 2, lastLogIndex 1, lastLogTerm -1) from S1");
     }
@@ -106,10 +106,10 @@ private Q_SLOTS:
         run.line("back", 0, "'id':9,'reply':{'term':1,'yes':false,'other':'XLen -1'}");
         run.end(true, "a_test.go:3: wrong value");
         const Diagnosis diagnosis = diagnosisOf(run.text);
-        QVERIFY(diagnosis.isUnexplained() && diagnosis.hasFault());
-        QCOMPARE(diagnosis.focus(), std::optional(Instant{run.micros - 1}));
+        QVERIFY(diagnosis.hasUnexplainedFailure() && diagnosis.hasCertainProgramBug());
+        QCOMPARE(diagnosis.timeToInspectFirst(), std::optional(Instant{run.micros - 1}));
         QByteArray rows;
-        for (const FindingDetail &row : diagnosis.failure.value_or(FailureChain{}).exchanges)
+        for (const FindingDetail &row : diagnosis.failure.value_or(FailureChain{}).lastRpcExchanges)
             rows += QByteArray::fromStdString(row.text + '\n');
         VERIFY_HAS(rows, "S0 → S2: AppendEntries (term 1, prevLogIndex 1, prevLogTerm 1, no "
                          "entries, leaderCommit 0); reply (term 1, success false, XLen -1)\n");
@@ -481,7 +481,7 @@ private Q_SLOTS:
         run.text.resize(run.text.find('\n') + 1);
         for (const char *text : {"Watch panics", "Watch panics", "No log"})
             run.line("setup", 0, std::string("'what':'state','text':'") + text + '\'');
-        QCOMPARE(diagnosisOf(run.text).ending,
+        QCOMPARE(diagnosisOf(run.text).finalStateText,
                  std::string("The recording has no events. Watch panics. No log."));
     }
 

@@ -267,7 +267,8 @@ private Q_SLOTS:
                 run.call(0, 2, "AppendEntries", Script::append(0, 0, 0));
             }
             QCOMPARE(run.found(), isProcess ? "" : "progress silent");
-            QCOMPARE(diagnosisOf(run.text).ending.find("Down: S2") != std::string::npos, isProcess);
+            QCOMPARE(diagnosisOf(run.text).finalStateText.find("Down: S2") != std::string::npos,
+                     isProcess);
         }
     }
 

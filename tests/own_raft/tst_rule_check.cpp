@@ -105,8 +105,9 @@ private Q_SLOTS:
         const Diagnosis diagnosis = caseNamed(QTest::currentDataTag());
         const QByteArray all = diagnosis.findings.empty() ? "-" : kindsAndIds(diagnosis);
         QCOMPARE(findings.endsWith("..") ? all.split(',').front() + ", .." : all, findings);
-        QCOMPARE(diagnosis.failure ? kCauses.at(static_cast<std::size_t>(diagnosis.failure->cause))
-                                   : "-",
+        QCOMPARE(diagnosis.failure
+                     ? kCauses.at(static_cast<std::size_t>(diagnosis.failure->certainty))
+                     : "-",
                  cause.constData());
     }
 

@@ -70,15 +70,15 @@ private Q_SLOTS:
                    "at 1s\ncrash S2\ncrash S3\nat 1100ms\ncall C1 put city Bern\nat 2s\n"
                    "restart S2\nat 4s\ncrash S1\ncall C1 put city Rome\nat 4200ms\n");
         const Timeline timeline = run->timeline();
-        const OutageFigures calm{};
+        const OutageStatistics calm{};
         QCOMPARE(outagesBetween(timeline, at(100), at(500)), calm);
-        const OutageFigures within{Duration::millis(300), Duration::millis(400), true};
+        const OutageStatistics within{Duration::millis(300), Duration::millis(400), true};
         QCOMPARE(outagesBetween(timeline, at(1200), at(1500)), within);
-        const OutageFigures atTheEnd{Duration::millis(200), Duration::millis(200), true};
+        const OutageStatistics atTheEnd{Duration::millis(200), Duration::millis(200), true};
         QCOMPARE(outagesBetween(timeline, at(3900), at(4200)), atTheEnd);
 
         const auto wait = waitForAnswer(timeline, timeline.lastUpTo(at(1500)), Names::clientId(0));
-        const OutageFigures whole{Duration::seconds(1), wait->length, false};
+        const OutageStatistics whole{Duration::seconds(1), wait->length, false};
         QCOMPARE(outagesBetween(timeline, at(100), at(3900)), whole);
     }
 
@@ -103,7 +103,8 @@ private Q_SLOTS:
                 if (wait.from < to && wait.from + wait.length > from)
                     longest = std::max(longest.value_or(Duration{}),
                                        std::min(wait.length, to - wait.from));
-            QCOMPARE(millisOf(outagesBetween(timeline, from, to).longestWait), millisOf(longest));
+            QCOMPARE(millisOf(outagesBetween(timeline, from, to).longestClientWait),
+                     millisOf(longest));
         }
     }
 
@@ -116,7 +117,7 @@ private Q_SLOTS:
         QCOMPARE(millisOf(all.within(750)), 30.0);
         QVERIFY(!all.within(990));
         QCOMPARE(millisOf(all.mean()), 20.0);
-        QCOMPARE(all.reached().back().run, std::size_t{0});
+        QCOMPARE(all.finishedRuns().back().run, std::size_t{0});
     }
 
     void barsHoldEveryLength()
@@ -232,7 +233,7 @@ private Q_SLOTS:
             *played("cluster 5\ntimeout S1\nat 400ms\nisolate S1\ntimeout S2\nat 1s\npause S2"));
         reruns.actions.push_back({Instant{1'020'000}, 0, act::Crash{S2}});
         const Distribution all(reruns.play(reruns.settings, 0, 10));
-        QVERIFY(all.reached().front().took > Duration::millis(100));
+        QVERIFY(all.finishedRuns().front().duration > Duration::millis(100));
     }
 
     void aTransferIsNoWaitSinceAnEarlierFault()

@@ -321,9 +321,9 @@ private Q_SLOTS:
         session().undo();
         std::map<std::uint32_t, Observation> byRow;
         for (const Observation &seen : last().observations.between(0, UINT64_MAX))
-            if (seen.who != S1 && seen.firstSaved == seen.lastSaved)
-                byRow[seen.firstSaved.value] = seen;
-        QVERIFY(byRow[2].bytes > 0 && byRow[2].port > 0 && !byRow[2].savedVote);
+            if (seen.endpoint != S1 && seen.firstSavedIndex == seen.lastSavedIndex)
+                byRow[seen.firstSavedIndex.value] = seen;
+        QVERIFY(byRow[2].bytes > 0 && byRow[2].port > 0 && !byRow[2].savedTermAndVote);
         QVERIFY(byRow[3].bytes >= byRow[2].bytes + 100); // it may repeat the entry before
     }
 

@@ -34,7 +34,7 @@ private:
 
     static Duration shortest(const Reruns &reruns)
     {
-        return Distribution(reruns.play(reruns.settings, 0, 30)).reached().front().took;
+        return Distribution(reruns.play(reruns.settings, 0, 30)).finishedRuns().front().duration;
     }
 
 private Q_SLOTS:

@@ -29,8 +29,8 @@ inline std::string keyOf(const Situation &situation)
         if (row.term)
             text += " term=" + numeral(*row.term);
         if (row.votedFor)
-            text +=
-                " votedFor=" + (row.votedFor == kNobody ? "none" : situation[*row.votedFor].name);
+            text += " votedFor="
+                    + (row.votedFor == kVotedForNobody ? "none" : situation[*row.votedFor].name);
         if (row.commitIndex)
             text += " commit=" + numeral(*row.commitIndex);
         text += row.leads ? " leader\n" : "\n";
@@ -50,7 +50,7 @@ inline Situation projected(const plain_raft::Cluster &cluster, Given given)
             row.term = static_cast<std::uint32_t>(server.term);
         if (given.votes)
             row.votedFor = server.vote == plain_raft::kNoVote
-                               ? kNobody
+                               ? kVotedForNobody
                                : NodeId{static_cast<std::uint8_t>(server.vote)};
         if (given.commits)
             row.commitIndex = static_cast<std::uint32_t>(server.commit);
@@ -80,7 +80,7 @@ inline std::vector<Situation> neighboursOf(const Situation &situation,
         for (std::uint32_t index = 0; row.commitIndex && index <= row.length(); ++index)
             changed().commitIndex = index;
         for (std::size_t other = 0; row.votedFor && other <= bounds.servers; ++other)
-            changed().votedFor = other == bounds.servers ? kNobody : Names::serverId(other);
+            changed().votedFor = other == bounds.servers ? kVotedForNobody : Names::serverId(other);
     }
     return all;
 }
@@ -99,7 +99,7 @@ inline std::string differenceAfterHistory(const Verdicts &verdicts)
             return "log";
         if (row.term && row.term != server.status.currentTerm.value)
             return "term";
-        if (row.votedFor && row.votedFor != server.status.votedFor.value_or(kNobody))
+        if (row.votedFor && row.votedFor != server.status.votedFor.value_or(kVotedForNobody))
             return "vote";
         if (row.leads != (server.status.role == Role::Leader))
             return "leader";

@@ -226,7 +226,7 @@ void ServeDialogue::executeShow(const ServeLine::Show &what)
         const auto lags = [&](NodeId id) {
             return engine().servers()[id.value].status.commitIndex < *due;
         };
-        return (contactsOf(leader->id, engine().servers(), engine().links())
+        return (reachableServersOf(leader->id, engine().servers(), engine().links())
                 & leader->members.members())
             .where(lags)
             .empty();

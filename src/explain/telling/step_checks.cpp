@@ -24,7 +24,7 @@ std::string majoritySizeWords(const fact::Quorum &quorum)
 {
     std::vector<Tally> tallies = quorum.tallies({});
     for (Tally &tally : tallies)
-        tally.has = tally.needs;
+        tally.countedVoters = tally.needs;
     return talliesWords(tallies);
 }
 

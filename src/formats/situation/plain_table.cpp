@@ -33,7 +33,7 @@ bool addPlainWord(Row &row, const QString &word, const Names &names)
     if (key == u"commit" || key == u"commitIndex")
         return setPlainNumber(row.commitIndex, value);
     if (key == u"votedFor") {
-        row.votedFor = value == u"none" ? kNobody : names.find(value.toStdString());
+        row.votedFor = value == u"none" ? kVotedForNobody : names.find(value.toStdString());
         return row.votedFor.has_value();
     }
     row.leads = row.leads || word == u"leader";

@@ -38,7 +38,7 @@ bool termsLookLikeIndexes(const Situation &logs)
         return std::ranges::adjacent_find(row.log, std::greater_equal(), &Cell::term)
                != row.log.end();
     };
-    const auto hasNoJump = [longest = logs.longest()](const Row &row) {
+    const auto hasNoJump = [longest = logs.longestLogLength()](const Row &row) {
         return row.length() == longest && row.termAt(longest) - row.termAt(1) == longest - 1;
     };
     return std::ranges::none_of(logs.rows, repeatsOrFalls)
@@ -146,7 +146,7 @@ private:
             reading.doubts << tr("Two readings fit. Taken: %1. The other: %2.")
                                   .arg(reading.alternative->chosenNotation,
                                        reading.alternative->alternativeNotation);
-        if (logs.longest() > (isPlain ? 2U : 1U) && termsLookLikeIndexes(logs)
+        if (logs.longestLogLength() > (isPlain ? 2U : 1U) && termsLookLikeIndexes(logs)
             && !identifiesTerms(words)) {
             reading.doubts << tr(
                 "The numbers only count up, so they may be indexes. They are read as terms.");

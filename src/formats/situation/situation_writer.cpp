@@ -38,8 +38,9 @@ QList<std::pair<QString, QString>> valuesOf(const Situation &situation, const Ro
     };
     QString vote;
     if (row.votedFor)
-        vote = row.votedFor == kNobody ? QStringLiteral("none")
-                                       : QString::fromStdString(situation[*row.votedFor].name);
+        vote = row.votedFor == kVotedForNobody
+                   ? QStringLiteral("none")
+                   : QString::fromStdString(situation[*row.votedFor].name);
     QStringList state;
     if (row.leads)
         state << QStringLiteral("leader");
@@ -67,7 +68,8 @@ QString textOf(const Situation &situation)
         // Without these signs, "alice:" could be a title, and "112" three terms.
         if (row == Row{row.name} && !isTypicalServerName(QString::fromStdString(row.name)))
             line += QStringLiteral(" -");
-        if (situation.longest() == 1 && row.termAt(1) > 99 && row.log.front().command.empty())
+        if (situation.longestLogLength() == 1 && row.termAt(1) > 99
+            && row.log.front().command.empty())
             line.insert(nameWidth + 1, u'[').append(u']');
         width = std::max(width, line.size() + 1);
         lines << line;
@@ -86,7 +88,7 @@ QString textOf(const Situation &situation)
 QString markdownOf(const Situation &situation)
 {
     QList<QStringList> table{{QStringLiteral("server")}};
-    const std::uint32_t columns = std::max(1U, situation.longest());
+    const std::uint32_t columns = std::max(1U, situation.longestLogLength());
     for (std::uint32_t index = 1; index <= columns; ++index)
         table.front() << QString::number(index);
     for (const Row &row : situation.rows) {

@@ -274,7 +274,8 @@ private:
         // Programs print an entry in braces, with its command and mostly without its index.
         const bool hasCommand = example.bracket == u'{' && example.kind == Kind::Tuple;
         const uint first = fit.attempt.firstIndex;
-        const auto shown = static_cast<qsizetype>(logs.longest()) - (first > 1 ? first - 1 : 0);
+        const auto shown =
+            static_cast<qsizetype>(logs.longestLogLength()) - (first > 1 ? first - 1 : 0);
         if (order.index && hasHoles)
             return first == 1 && shown > 3 && !hasCommand && example.kind != Kind::Command
                        ? std::optional(kCostLikelier)

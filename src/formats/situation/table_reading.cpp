@@ -201,7 +201,7 @@ private:
                 row.isCrashed = row.isCrashed || meansCrashed(word.text);
             } else if (value == RowValueKind::VotedFor) {
                 row.votedFor = word.text.contains(nobody)
-                                   ? kNobody
+                                   ? kVotedForNobody
                                    : logs().names().find(serverNameOf(word.text).toStdString());
                 if (!row.votedFor)
                     return errorAtWord(

@@ -52,7 +52,7 @@ void TraceChecker::take(const Event &event, const Names &names)
         && ((failure && failure->losesCache) || std::holds_alternative<what::Damage>(event.body)))
         m_safetyMonitor->wiped(m_traceFold.servers()[event.node.value]);
     if (std::holds_alternative<what::Ledger>(event.body))
-        m_checkGaps.add({Unchecked::Cause::LedgerRows, "Ledger"});
+        m_checkGaps.add({Unchecked::Cause::MissingLedgerRows, "Ledger"});
     if (const auto *violated = std::get_if<what::Violated>(&event.body))
         adoptTracedViolation(violated->violation);
     if (m_clientCoverage == Clients::Some)

@@ -71,7 +71,7 @@ QRect appendButtonRect(const ClusterCanvas &canvas, const ServerView *server)
 bool hasRunningMajority(const ClusterView &view)
 {
     const auto reachesMajority = [&](NodeId id) {
-        return view.isMajority(contactsOf(id, view.servers, view.links));
+        return view.isMajority(reachableServersOf(id, view.servers, view.links));
     };
     return !(runningAmong(view.servers) & view.voters).where(reachesMajority).empty();
 }

@@ -219,7 +219,7 @@ LoadedRun loadReadTrace(const QString &file, const std::shared_ptr<const Importe
                   plainSetup(trace->header.servers.size(), trace->header.seed),
                   LoadedRun::Storage::AsGiven,
                   QFileInfo(file).fileName()};
-    if (const auto focus = trace->diagnosis ? trace->diagnosis->focus() : std::nullopt)
+    if (const auto focus = trace->diagnosis ? trace->diagnosis->timeToInspectFirst() : std::nullopt)
         run.plan.look = *focus;
     else if (trace->diagnosis && trace->diagnosis->result == TestResult::Failed)
         run.plan.look = trace->timeline.frontier();

@@ -90,15 +90,15 @@ void TestList::showResults(const QString &folder, const QList<RecordedTest> &tes
         const Diagnosis &diagnosis = test.diagnosis;
         const bool hasFailed = diagnosis.result == TestResult::Failed;
         failed += hasFailed ? 1 : 0;
-        broken += diagnosis.hasFault() ? 1 : 0;
+        broken += diagnosis.hasCertainProgramBug() ? 1 : 0;
         if (diagnosis.result != TestResult::Unknown)
             item->setText(1, hasFailed ? tr("failed") : tr("passed"));
         if (diagnosis.failure)
-            item->setToolTip(1, plainTip(plainLine(diagnosis.failure->complaint)));
+            item->setToolTip(1, plainTip(plainLine(diagnosis.failure->failureOutputLine)));
         if (!test.problem.isEmpty()) {
             item->setText(3, tr("cannot be read"));
             item->setToolTip(3, plainTip(test.problem));
-        } else if (diagnosis.failure && diagnosis.isUnexplained()) {
+        } else if (diagnosis.failure && diagnosis.hasUnexplainedFailure()) {
             item->setText(3, plainLine(verdictWords(*diagnosis.failure)));
         } else if (diagnosis.findings.empty()) {
             item->setText(3, tr("none"));

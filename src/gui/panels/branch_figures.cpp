@@ -19,17 +19,17 @@ public:
     {
         const bool compares = parent != nullptr && parent->end > branch.parting;
         const Instant to = compares ? std::min(branch.end, parent->end) : branch.end;
-        const OutageFigures own = outagesBetween(branch.timeline, branch.parting, to);
-        QStringList lines{tr("Without a leader: %1").arg(lengthWords(own.withoutLeader)),
+        const OutageStatistics own = outagesBetween(branch.timeline, branch.parting, to);
+        QStringList lines{tr("Without a leader: %1").arg(lengthWords(own.timeWithoutLeader)),
                           tr("Longest wait: %1").arg(waitWords(own))};
         if (parent == nullptr)
             return lines;
         if (!compares)
             return QStringList{tr("The parent ends before this branch")} + lines;
-        const OutageFigures other = outagesBetween(parent->timeline, branch.parting, to);
+        const OutageStatistics other = outagesBetween(parent->timeline, branch.parting, to);
         const QString both = tr("%1 (parent: %2)");
         return {tr("Compared from %1 to %2 s").arg(clockWords(branch.parting), clockWords(to)),
-                both.arg(lines.first(), lengthWords(other.withoutLeader)),
+                both.arg(lines.first(), lengthWords(other.timeWithoutLeader)),
                 both.arg(lines.last(), waitWords(other))};
     }
 
@@ -39,12 +39,12 @@ private:
         return QString::fromStdString(durationWords(length));
     }
 
-    static QString waitWords(const OutageFigures &figures)
+    static QString waitWords(const OutageStatistics &figures)
     {
-        if (!figures.longestWait)
+        if (!figures.longestClientWait)
             return tr("no command");
-        const QString length = lengthWords(*figures.longestWait);
-        return figures.isWaitOpen ? tr("over %1").arg(length) : length;
+        const QString length = lengthWords(*figures.longestClientWait);
+        return figures.isLongestWaitOngoing ? tr("over %1").arg(length) : length;
     }
 };
 

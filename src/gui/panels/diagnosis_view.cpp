@@ -80,7 +80,7 @@ QString DiagnosisView::testResultHtml() const
     if (diagnosis.result != TestResult::Unknown)
         words << (diagnosis.result == TestResult::Failed ? tr("The test failed.")
                                                          : tr("The test passed."));
-    if (!diagnosis.hasFault())
+    if (!diagnosis.hasCertainProgramBug())
         words << tr("No broken rule was found.");
     return diagnosisParagraph("result", words.join(u' '));
 }
@@ -88,14 +88,14 @@ QString DiagnosisView::testResultHtml() const
 /// Returns the chain from the test's complaint back to its cause, and the cause.
 QString DiagnosisView::failureHtml(const FailureChain &failure) const
 {
-    QString html = diagnosisParagraph("text", recordedTextAsHtml(failure.complaint))
-                   + timedRowsHtml(failure.links)
+    QString html = diagnosisParagraph("text", recordedTextAsHtml(failure.failureOutputLine))
+                   + timedRowsHtml(failure.causalSteps)
                    + diagnosisParagraph("part", recordedTextAsHtml(verdictWords(failure)));
-    if (!m_diagnosis->isUnexplained())
+    if (!m_diagnosis->hasUnexplainedFailure())
         html += findingHtml(m_diagnosis->findings.front());
-    if (!failure.exchanges.empty())
-        html +=
-            diagnosisParagraph("hint", tr("The last exchanges")) + timedRowsHtml(failure.exchanges);
+    if (!failure.lastRpcExchanges.empty())
+        html += diagnosisParagraph("hint", tr("The last exchanges"))
+                + timedRowsHtml(failure.lastRpcExchanges);
     return html;
 }
 
@@ -112,17 +112,17 @@ QString DiagnosisView::findingHtml(const RecordedFinding &finding) const
     QStringList facts;
     if (finding.kind != Kind::Setup)
         facts << timeLinkHtml(finding.at, finding.seq)
-              << recordedTextAsHtml(
-                     joinedWords({finding.rule, paperSectionWords(finding.section).toStdString()}));
+              << recordedTextAsHtml(joinedWords(
+                     {finding.rule, paperSectionWords(finding.paperSection).toStdString()}));
     if (finding.count > 1)
         facts << tr("%1 times").arg(finding.count);
     std::vector<FindingDetail> events;
     events.reserve(finding.events.size());
     for (const FeedLine &line : finding.events)
         events.push_back({0, line.subject + ' ' + line.text, line.at, line.seq});
-    return diagnosisParagraph(finding.kind == Kind::Safety ? "safety"
-                              : finding.isFault()          ? "progress"
-                                                           : "hint",
+    return diagnosisParagraph(finding.kind == Kind::Safety    ? "safety"
+                              : finding.isCertainProgramBug() ? "progress"
+                                                              : "hint",
                               sign + u' ' + kind)
            + diagnosisParagraph("text", recordedTextAsHtml(finding.text))
            + diagnosisParagraph("place", recordedTextAsHtml(placeWords(finding.place)))
@@ -156,7 +156,7 @@ void DiagnosisView::rebuildHtml()
     QString html = testResultHtml();
     std::span<const RecordedFinding> others = m_diagnosis->findings;
     if (const auto &failure = m_diagnosis->failure) {
-        others = others.subspan(m_diagnosis->isUnexplained() ? 0 : 1);
+        others = others.subspan(m_diagnosis->hasUnexplainedFailure() ? 0 : 1);
         html += failureHtml(*failure)
                 + diagnosisParagraph("part", others.empty() ? QString() : tr("Also found"));
     }
@@ -166,7 +166,7 @@ void DiagnosisView::rebuildHtml()
         if (!text.isEmpty())
             html += diagnosisParagraph("hint", heading) + diagnosisParagraph("aside", text);
     };
-    add(tr("How it ended"), recordedTextAsHtml(m_diagnosis->ending));
+    add(tr("How it ended"), recordedTextAsHtml(m_diagnosis->finalStateText));
     add(tr("Not checked, or only in part"), recordedTextAsHtml(leftOutWords(*m_diagnosis)));
     QStringList output;
     for (const QString &line :

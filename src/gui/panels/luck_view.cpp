@@ -50,7 +50,7 @@ void LuckView::ask(const Wait &wait)
     m_examinedWait = wait;
     const Timeline &timeline = m_session->shown().timeline;
     m_waitLengthExplanation = QString::fromStdString(waitLengthExplanationWords(timeline, wait));
-    const auto survivor = survivingLeaderOf(timeline, wait);
+    const auto survivor = uncrashedLostLeaderOf(timeline, wait);
     m_survivingLeaderName =
         survivor ? QString::fromStdString(timeline.names().of(*survivor)) : QString();
     show();
@@ -72,7 +72,7 @@ void LuckView::forget()
 void LuckView::forgetUnlessIn(const Snapshot &live)
 {
     if (m_examinedWait && live.branches && live.branches->find(live.branches->current)->own == 0
-        && !hasWait(live.timeline, *m_examinedWait))
+        && !containsWait(live.timeline, *m_examinedWait))
         forget();
 }
 
@@ -234,8 +234,9 @@ void LuckView::playLongest()
     if (m_rerunSeries.empty() || m_rerunSeries.back().samples.empty())
         return;
     const Distribution all(m_rerunSeries.back().samples);
-    playRunAsBranch(m_rerunSeries.back(),
-                    all.notReached() > 0 ? std::nullopt : std::optional(all.reached().back().run));
+    playRunAsBranch(m_rerunSeries.back(), all.notReached() > 0
+                                              ? std::nullopt
+                                              : std::optional(all.finishedRuns().back().run));
 }
 
 /// run: nothing for the first one that never ended.

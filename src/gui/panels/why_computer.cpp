@@ -27,7 +27,7 @@ QString savedRowsWords(Index first, Index last, const QString &file)
 QStringList observationLines(const Observation &seen, const Snapshot &snapshot)
 {
     const Names &names = snapshot.timeline.names();
-    const QString name = QString::fromStdString(names.of(seen.who));
+    const QString name = QString::fromStdString(names.of(seen.endpoint));
     QStringList facts;
     if (seen.bytes > 0)
         facts << ComputerWords::tr("Received %1 bytes over TCP, :%2 → :%3")
@@ -38,14 +38,14 @@ QStringList observationLines(const Observation &seen, const Snapshot &snapshot)
                                  : ComputerWords::tr("Handled by the thread %1 (id %2)")
                                        .arg(name)
                                        .arg(seen.threadId));
-    if (!seen.who.isServer())
+    if (!seen.endpoint.isServer())
         return facts;
     const QString file =
-        QFileInfo(RunDirectory(snapshot.dataFolder).serverFile(names, seen.who)).fileName();
-    if (seen.savedVote)
+        QFileInfo(RunDirectory(snapshot.dataFolder).serverFile(names, seen.endpoint)).fileName();
+    if (seen.savedTermAndVote)
         facts << ComputerWords::tr("Saved term and vote in %1").arg(file);
-    if (seen.firstSaved > Index{})
-        facts << savedRowsWords(seen.firstSaved, seen.lastSaved, file);
+    if (seen.firstSavedIndex > Index{})
+        facts << savedRowsWords(seen.firstSavedIndex, seen.lastSavedIndex, file);
     return facts;
 }
 
@@ -61,7 +61,7 @@ QList<WhyLine> linesOnThisComputer(const Snapshot &snapshot, std::uint64_t momen
     const Moment now = timeline.moment(moment);
     QStringList facts;
     for (const Observation &seen : snapshot.observations.between(before.seq, now.seq)) {
-        if (who == NodeId{} || seen.who == who)
+        if (who == NodeId{} || seen.endpoint == who)
             facts += observationLines(seen, snapshot);
         if (!now.marks.contains(Mark::Act))
             break; // later ones are of events without a line in the trace

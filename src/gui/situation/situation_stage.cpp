@@ -13,8 +13,8 @@
 
 namespace flotilla {
 
+using situation::CellPosition;
 using situation::Situation;
-using situation::Spot;
 
 SituationStage::SituationStage()
 {
@@ -46,13 +46,13 @@ void SituationStage::setSituation(const Situation &logs, const situation::Annota
     layOut();
 }
 
-void SituationStage::setHighlightedCells(std::vector<Spot> cells)
+void SituationStage::setHighlightedCells(std::vector<CellPosition> cells)
 {
     m_highlightedCells = std::move(cells);
     update();
 }
 
-void SituationStage::select(Spot spot)
+void SituationStage::select(CellPosition spot)
 {
     m_selectedCell = {spot.server, std::min(spot.index, m_logs[spot.server].length() + 1)};
     m_isTypingTerm = false;
@@ -70,7 +70,7 @@ void SituationStage::layOut()
     m_titleBox = QRectF(room.topLeft(), QSizeF(room.width(), em * 2.4));
     m_detailBox = QRectF(m_titleBox.bottomLeft(), QSizeF(room.width(), em * 4.7));
     room.setTop(m_detailBox.bottom());
-    const std::uint32_t columns = std::max(m_logs.longest() + 1, 5U);
+    const std::uint32_t columns = std::max(m_logs.longestLogLength() + 1, 5U);
     const auto rows = static_cast<qreal>(std::max<std::size_t>(m_logs.rows.size(), 1));
     const std::uint32_t firstBefore = m_grid.firstIndex;
     situation::LogGrid grid = logGridOf(m_logs, m_verdictAnnotation, m_theme, em, false);
@@ -125,7 +125,7 @@ void SituationStage::paintEvent(QPaintEvent *)
                           m_selectedCell.index == 0 ? only(m_selectedCell.server) : NodeSet(),
                           flawed);
     situation::Annotation answers = m_verdictAnnotation;
-    flawed.forEach([&answers](NodeId id) { answers.flawed.push_back({id, 0}); });
+    flawed.forEach([&answers](NodeId id) { answers.impossibleCells.push_back({id, 0}); });
     paintLogGrid(painter, m_theme, m_grid, m_logs, answers,
                  {m_selectedCell, m_highlightedCells, true, m_electionCircleBox.isEmpty()},
                  m_tableBox.width());
@@ -150,7 +150,7 @@ void SituationStage::mousePressEvent(QMouseEvent *event)
 void SituationStage::wheelEvent(QWheelEvent *event)
 {
     const int turn = event->angleDelta().x() + event->angleDelta().y();
-    if (!m_logs.rows.empty() && m_grid.columns <= m_logs.longest() && turn != 0)
+    if (!m_logs.rows.empty() && m_grid.columns <= m_logs.longestLogLength() && turn != 0)
         moveSelectionBy(0, turn < 0 ? 1 : -1);
 }
 
@@ -261,7 +261,7 @@ void SituationStage::removeServer()
     for (situation::Row &row : logs.rows) {
         if (row.votedFor == gone)
             row.votedFor.reset();
-        else if (row.votedFor > gone && row.votedFor != situation::kNobody)
+        else if (row.votedFor > gone && row.votedFor != situation::kVotedForNobody)
             --row.votedFor->value;
     }
     Q_EMIT edited(logs);

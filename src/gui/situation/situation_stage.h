@@ -21,13 +21,13 @@ public:
     void setSituation(const situation::Situation &logs, const situation::Annotation &answers,
                       const situation::Reason &detail, bool isImpossible);
     /// Marks the cells that the reason for the selected entry or server is about.
-    void setHighlightedCells(std::vector<situation::Spot> cells);
+    void setHighlightedCells(std::vector<situation::CellPosition> cells);
 
     /// Returns the selected cell. Index 0 is the server itself, and the last one is free.
-    [[nodiscard]] situation::Spot selectedCell() const { return m_selectedCell; }
-    void select(situation::Spot spot);
+    [[nodiscard]] situation::CellPosition selectedCell() const { return m_selectedCell; }
+    void select(situation::CellPosition spot);
     /// Returns where a cell is drawn.
-    [[nodiscard]] QRectF rectOf(situation::Spot spot) const { return m_grid.cell(spot); }
+    [[nodiscard]] QRectF rectOf(situation::CellPosition spot) const { return m_grid.cell(spot); }
 
     // These change the selected server.
     void toggleCrashed();
@@ -60,8 +60,8 @@ private:
     situation::Annotation m_verdictAnnotation;
     situation::Reason m_detailReason;
     bool m_isSituationImpossible = false;
-    std::vector<situation::Spot> m_highlightedCells;
-    situation::Spot m_selectedCell{NodeId{0}, 1};
+    std::vector<situation::CellPosition> m_highlightedCells;
+    situation::CellPosition m_selectedCell{NodeId{0}, 1};
     bool m_isTypingTerm = false; ///< the next digit continues the term in the selected cell
     situation::LogGrid m_grid;
     QRectF m_titleBox;

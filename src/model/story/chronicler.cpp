@@ -139,7 +139,7 @@ void Chronicler::addRound(NodeId who, fact::Stalled stall, bool isKnown)
 
 NodeSet Chronicler::contacts(NodeId id) const
 {
-    return contactsOf(id, m_scene.servers, m_scene.links);
+    return reachableServersOf(id, m_scene.servers, m_scene.links);
 }
 
 fact::Quorum Chronicler::quorumOf(const ServerView &server, const Status &status) const

@@ -94,7 +94,7 @@ void Chronicler::takeAction(const what::Act &event)
     } else if (const auto kind = kindOfAction(*m_action)) {
         add({}, fact::Acted{.kind = *kind,
                             .text = event.text,
-                            .isByHand = m_author == Author::Hand,
+                            .isByHand = m_author == Author::User,
                             .voters = requestedVoters()});
     }
 }

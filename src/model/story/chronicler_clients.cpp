@@ -126,7 +126,7 @@ void Chronicler::noteUnansweredLeader(fact::Stalled &stall) const
         return;
     const NodeSet voters = runningAmong(m_scene.servers) & stall.quorum.members().allVoters();
     const NodeSet calmed =
-        loyalReceiversOf(*leader, m_scene.servers, m_scene.links).where([this](NodeId id) {
+        acceptingReceiversOf(*leader, m_scene.servers, m_scene.links).where([this](NodeId id) {
             return !seeksVotes(server(id).status.role) && !isOff(id, Rule::HeartbeatReset);
         });
     stall.unanswered = leader->id;

@@ -53,8 +53,8 @@ bool Chronicler::reachesMajority(NodeId id) const
 bool Chronicler::isUnanswered(const ServerView &leader) const
 {
     const fact::Quorum quorum = quorumOf(leader, leader.status);
-    return quorum.isMetBy(loyalReceiversOf(leader, m_scene.servers, m_scene.links))
-           && !quorum.isMetBy(loyalContactsOf(leader, m_scene.servers, m_scene.links));
+    return quorum.isMetBy(acceptingReceiversOf(leader, m_scene.servers, m_scene.links))
+           && !quorum.isMetBy(reachableSupportersOf(leader, m_scene.servers, m_scene.links));
 }
 
 /// True while the side that can decide has something to decide: a leader, an entry or an answer.
@@ -410,9 +410,9 @@ void Chronicler::takeVictory(const Change &change)
         });
     elected.isSafe = isSafe();
     elected.followsFold = memory().elections.areFolded();
-    elected.isStranded =
-        showsAll()
-        && !elected.quorum.isMetBy(loyalContactsOf(change.server, m_scene.servers, m_scene.links));
+    elected.isStranded = showsAll()
+                         && !elected.quorum.isMetBy(
+                             reachableSupportersOf(change.server, m_scene.servers, m_scene.links));
     if (const auto members = change.server.log.membersAt(change.is.lastLogIndex);
         members && showsAll() && !members->configuration.isJoint())
         elected.learners = members->configuration.learners;

@@ -122,10 +122,10 @@ void Chronicler::takeAppend(const Change &change, Index at)
     const bool isShortened = !entry.configuration() && workingLeader() == leader.id
                              && (m_turn.isAction ? isOfAutopilot() : memory().isBrief());
     const std::size_t place = m_facts.size();
-    const NodeSet receivers = loyalReceiversOf(leader, m_scene.servers, m_scene.links);
+    const NodeSet receivers = acceptingReceiversOf(leader, m_scene.servers, m_scene.links);
     const Configuration members = configurationOf(leader, m_scene.servers);
     add(leader.id, fact::Appended{fact::EntryName::of(leader.log, at),
-                                  loyalContactsOf(leader, m_scene.servers, m_scene.links),
+                                  reachableSupportersOf(leader, m_scene.servers, m_scene.links),
                                   quorumOf(leader, change.is),
                                   m_turn.isAction ? isOfAutopilot() : memory().isRoutine, receivers,
                                   (receivers & members.learners) - members.allVoters()});

@@ -22,7 +22,8 @@ std::vector<Tally> fact::Quorum::tallies(NodeSet some) const
 
 bool fact::Quorum::isMetBy(NodeSet some) const
 {
-    return halfSuffices ? weakestOf(tallies(some)).missing() == 0 : isMajorityOf(members(), some);
+    return halfSuffices ? tallyFurthestFromMajority(tallies(some)).missing() == 0
+                        : isMajorityOf(members(), some);
 }
 
 fact::Excerpt fact::Excerpt::ofCommand(const CommandPtr &command)

@@ -10,10 +10,10 @@ struct Appended {
     static constexpr const char *kName = "append";
 
     EntryName entry = {};
-    NodeSet contacts = {}; ///< as of loyalContactsOf()
+    NodeSet contacts = {}; ///< as of reachableSupportersOf()
     Quorum quorum = {};
     bool isRoutine = false; ///< the autopilot has proposed it
-    NodeSet receivers = {}; ///< as of loyalReceiversOf()
+    NodeSet receivers = {}; ///< as of acceptingReceiversOf()
     NodeSet learners = {};  ///< The learners among the receivers.
 
     static void fields(auto &it, auto &&visit)

@@ -75,7 +75,7 @@ QString tookText(const ClusterView &view, const ClientView &client)
 {
     const ClientAnswer *answer = view.lastAnswer(client);
     return answer != nullptr && answer->took != Duration{}
-               ? lengthWords(answer->queued + answer->took)
+               ? lengthWords(answer->timeQueued + answer->took)
                : QString();
 }
 
@@ -90,9 +90,10 @@ QString cardTitle(const Drawing &drawing, const ClientView &client, const QLineF
         return countdown.arg(name, QString::fromStdString(inMillis(left, 0)));
     }
     if (const ClientAnswer *answer = drawing.view.lastAnswer(client);
-        answer != nullptr && answer->queued > Duration{})
-        if (QString both = Text::tr("%1 waited %2 (queue) + %3")
-                               .arg(name, lengthWords(answer->queued), lengthWords(answer->took));
+        answer != nullptr && answer->timeQueued > Duration{})
+        if (QString both =
+                Text::tr("%1 waited %2 (queue) + %3")
+                    .arg(name, lengthWords(answer->timeQueued), lengthWords(answer->took));
             fitsOnCard(drawing, row, both, true))
             return both;
     const QString took = tookText(drawing.view, client);

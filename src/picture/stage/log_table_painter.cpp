@@ -386,7 +386,7 @@ private:
 
         Index last = lastIndexOfRow(m_view, NodeId{});
         if (isReal && !real.isInLedgerFile(last))
-            last = real.lastInLedger;
+            last = real.lastIndexInLedgerFile;
         for (const LogColumn &column : m_columns.all()) {
             const Index at = std::min(column.last, last);
             const auto entry = at >= column.first ? committedEntry(m_view, at) : std::nullopt;

@@ -145,7 +145,7 @@ bool isToldByTerm(const ClusterView &view, const Entry &entry, Index at)
 QStringList valueTexts(const ServerValues &values, std::size_t most, bool isWhole)
 {
     const KeyValueStore::Values &all = values.store.all();
-    std::vector<std::string> keys = values.latestKeys;
+    std::vector<std::string> keys = values.recentlyWrittenKeys;
     keys.resize(std::min(keys.size(), most));
     for (auto pair = all.begin(); pair != all.end() && keys.size() < most; ++pair)
         if (std::ranges::count(keys, pair->first) == 0)

@@ -31,7 +31,7 @@ std::vector<Observation> Node::observe(const Turns &turns, bool isSaved)
     auto arrival = m_arrivals.begin();
     for (const Turn &turn : turns) {
         Observation &seen = observed.emplace_back();
-        seen.who = m_options.id;
+        seen.endpoint = m_options.id;
         seen.threadId = systemThreadId();
         if (turn.key.kind == EventKind::Frame && arrival != m_arrivals.end()) {
             seen.bytes = arrival->bytes;
@@ -46,12 +46,12 @@ std::vector<Observation> Node::observe(const Turns &turns, bool isSaved)
         const Status &status = facts->status;
         const auto vote = state ? std::pair(state->currentTerm, state->votedFor)
                                 : std::pair(status.currentTerm, status.votedFor);
-        seen.savedVote = std::exchange(m_savedVote, vote) != vote;
+        seen.savedTermAndVote = std::exchange(m_savedVote, vote) != vote;
         const Index first = state ? state->log.firstIndex() : status.firstLogIndex;
         const Index last = state ? state->log.lastIndex() : status.lastLogIndex;
         if (const auto from = facts->save->logFrom; from && std::max(*from, first) <= last) {
-            seen.firstSaved = std::max(*from, first);
-            seen.lastSaved = last;
+            seen.firstSavedIndex = std::max(*from, first);
+            seen.lastSavedIndex = last;
         }
     }
     return observed;

@@ -177,10 +177,10 @@ RealParts BuiltInBackend::realParts() const
         real.ports.push_back(cluster->portOf(server.id));
     if (m_problem) {
         real.files = m_problem->lockedFile.isEmpty() ? Files::Unwritable : Files::Locked;
-        real.lastInLedger = m_problem->lastInLedger;
+        real.lastIndexInLedgerFile = m_problem->lastInLedger;
     } else if (cluster->hasUnwrittenRows()) { // without a window
         real.files = Files::Unwritable;
-        real.lastInLedger = lastRowInFile(*m_folder, *cluster);
+        real.lastIndexInLedgerFile = lastRowInFile(*m_folder, *cluster);
     } else if (m_folder) {
         real.files = Files::Written;
     }

@@ -240,7 +240,7 @@ Result<bool> MemberChanges::sendNext(Backend &backend)
     const ServerView leader = *leads; // as it is before the action
     MemberOutcome outcome = entry->outcome(MemberOutcome::Kind::Sent);
     outcome.action = currentPlaceOf(backend).actions;
-    const auto done = backend.applyAs(Author::Hand, *action);
+    const auto done = backend.applyAs(Author::User, *action);
     if (done || currentPlaceOf(backend).actions > outcome.action) {
         m_outcomes.push_back(outcome);
         markSent(entry, leader, backend);

@@ -248,7 +248,7 @@ Annotation annotationOf(const Verdicts &verdicts)
     for (const JudgedEntry &entry : verdicts.entries)
         annotation.fates.emplace_back(entry.key, entry.fate);
     for (const NodeId id : idsOf(situation.all())) {
-        std::string &ballot = annotation.ballots.emplace_back();
+        std::string &ballot = annotation.electionChanceLabels.emplace_back();
         if (verdicts.electable.contains(id))
             ballot = phrase("Situation", "can win");
         else if (!situation[id].isCrashed)

@@ -73,7 +73,7 @@ std::optional<Reason> blameCommit(const Situation &situation, Budget &budget)
         sentences(
             {phrase("Situation", "%1 has commitIndex %2.").arg(row.name, numeral(entry.index)),
              why}),
-        entry.index > 0 ? spotsOf(situation, entry) : std::vector<Spot>(), only(*id)};
+        entry.index > 0 ? spotsOf(situation, entry) : std::vector<CellPosition>(), only(*id)};
 }
 
 std::optional<Reason> blameVote(const Situation &situation, Budget &budget,
@@ -83,7 +83,7 @@ std::optional<Reason> blameVote(const Situation &situation, Budget &budget,
     if (!id)
         return std::nullopt;
     const Row &row = situation[*id];
-    if (row.votedFor == kNobody)
+    if (row.votedFor == kVotedForNobody)
         return Reason{phrase("Situation", "%1 cannot have reached its term without voting in it, "
                                           "for itself or for a candidate (§5.2).")
                           .arg(row.name),
@@ -140,7 +140,7 @@ Reason lostElection(const Situation &situation, const LogTree &tree, const Undon
                                             "up-to-date log (§5.4.1).")
                             .arg(namesOf(situation, ahead)));
     return {sentences(parts),
-            way.log == way.base ? std::vector<Spot>()
+            way.log == way.base ? std::vector<CellPosition>()
                                 : spotsOf(situation, {tree.length(way.base) + 1, way.term}),
             others};
 }

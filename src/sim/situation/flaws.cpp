@@ -30,7 +30,7 @@ std::uint32_t firstDifference(const Row &one, const Row &other)
     return static_cast<std::uint32_t>(end.first - one.log.begin()) + 1;
 }
 
-Reason termReason(const Situation &situation, Spot spot)
+Reason termReason(const Situation &situation, CellPosition spot)
 {
     const Row &row = situation[spot.server];
     const std::uint32_t term = row.termAt(spot.index);
@@ -72,7 +72,7 @@ Reason matchReason(const Situation &situation, const MatchFlaw &flaw)
 std::optional<std::string> rowFlawOf(const Situation &situation, NodeId id)
 {
     const Row &row = situation[id];
-    const bool hasVoted = row.votedFor && row.votedFor != kNobody;
+    const bool hasVoted = row.votedFor && row.votedFor != kVotedForNobody;
     if (row.commitIndex > row.length())
         return phrase("Situation", "%1 has commitIndex %2, but its log ends at index %3. A server "
                                    "commits only entries that it has (Figure 2).")
@@ -127,14 +127,14 @@ std::optional<Reason> pairFlawOf(const Situation &situation, NodeId id, NodeId o
 
 } // namespace
 
-std::optional<Spot> termFlawOf(const Situation &situation)
+std::optional<CellPosition> termFlawOf(const Situation &situation)
 {
     for (const NodeId id : idsOf(situation.all())) {
         const Row &row = situation[id];
         for (std::uint32_t index = 1; index <= row.length(); ++index)
             if (row.termAt(index) < row.termAt(index - 1)
                 || (row.term && row.termAt(index) > *row.term))
-                return Spot{id, index};
+                return CellPosition{id, index};
     }
     return std::nullopt;
 }
@@ -182,7 +182,7 @@ std::optional<Reason> allPlainFlawsOf(Situation situation)
     std::vector<std::string> texts;
     while (const auto flaw = plainFlawOf(situation)) {
         NodeSet rows = flaw->servers;
-        for (const Spot &cell : flaw->cells)
+        for (const CellPosition &cell : flaw->cells)
             rows.insert(cell.server);
         texts.push_back(flaw->text);
         all.cells.insert(all.cells.end(), flaw->cells.begin(), flaw->cells.end());
@@ -203,9 +203,9 @@ std::string namesOf(const Situation &situation, NodeSet servers)
     return listWords(servers, situation.names());
 }
 
-std::vector<Spot> spotsOf(const Situation &situation, EntryKey entry)
+std::vector<CellPosition> spotsOf(const Situation &situation, EntryKey entry)
 {
-    std::vector<Spot> spots;
+    std::vector<CellPosition> spots;
     situation.holders(entry).forEach([&](NodeId id) { spots.push_back({id, entry.index}); });
     return spots;
 }

@@ -12,12 +12,12 @@ namespace flotilla::situation {
 /// The reason for an answer, in the user's language, and the parts of the table that it is about.
 struct Reason {
     std::string text;
-    std::vector<Spot> cells = {};
+    std::vector<CellPosition> cells = {};
     NodeSet servers = {};
 };
 
 /// Returns the first hole, or entry whose term is below the one before it, or above its server's term.
-[[nodiscard]] std::optional<Spot> termFlawOf(const Situation &situation);
+[[nodiscard]] std::optional<CellPosition> termFlawOf(const Situation &situation);
 
 /// Two logs with entries of one term that cannot both begin like the log of that term's leader.
 struct MatchFlaw {
@@ -39,7 +39,7 @@ struct MatchFlaw {
 /// Returns "S1, S2 and S3" in the user's language.
 [[nodiscard]] std::string namesOf(const Situation &situation, NodeSet servers);
 /// Returns the cells that hold an entry.
-[[nodiscard]] std::vector<Spot> spotsOf(const Situation &situation, EntryKey entry);
+[[nodiscard]] std::vector<CellPosition> spotsOf(const Situation &situation, EntryKey entry);
 /// Returns the sentences with a space between them; empty ones are left out.
 [[nodiscard]] std::string sentences(const std::vector<std::string> &parts);
 

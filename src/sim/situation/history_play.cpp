@@ -21,7 +21,7 @@ public:
     TermPlay(Director &director, const Situation &situation, const LogTree &tree,
              const UndoneTerm &way, PerServer<Twig> &logs)
         : m_director(director), m_situation(situation), m_tree(tree), m_way(way),
-          m_leader(way.leader.value_or(kNobody))
+          m_leader(way.leader.value_or(kVotedForNobody))
     {
         way.before.present.forEach([&](NodeId id) {
             const Twigs wanted = way.after.logs[id];

@@ -19,7 +19,7 @@ LogTree::LogTree(const Situation &situation, const Cells &vanished) : m_ends(1)
     for (const Row &row : rows)
         for (std::uint32_t index = 1; index <= row.length(); ++index) {
             // A server without a vote may have rejected a log that was only one entry shorter.
-            const bool wasRejected = row.votedFor == kNobody && index + 1 == row.length();
+            const bool wasRejected = row.votedFor == kVotedForNobody && index + 1 == row.length();
             if (row.termAt(index) != row.termAt(index + 1) || index == row.commitIndex
                 || wasRejected)
                 m_ends.push_back({row.termAt(index), index});

@@ -180,7 +180,7 @@ Demonstration showHistory(const Verdicts &verdicts)
                             .arg(namesOf(situation, differing)));
     for (const ServerView &server : director.servers())
         if (const auto vote = situation[server.id].votedFor;
-            vote && vote != server.status.votedFor.value_or(kNobody))
+            vote && vote != server.status.votedFor.value_or(kVotedForNobody))
             parts.push_back(phrase("Situation", "The vote of %1 differs. The given one needs a "
                                                 "message that outlasts a crash of its receiver.")
                                 .arg(server.name));

@@ -48,7 +48,7 @@ std::optional<std::string> whyUnreachable(const RunSetup &setup)
                        || std::count(other.log.begin(), other.log.end(), Cell{*row.term}) > 0);
         });
         if (!row.votedFor && !row.leads && !behind.empty() && !witnesses.empty())
-            row.votedFor = kNobody;
+            row.votedFor = kVotedForNobody;
     }
     const auto verdicts = judgePast(start, Budget(kStartSteps));
     return verdicts && verdicts->isImpossible() ? std::optional(verdicts->flaw.text) : std::nullopt;

@@ -23,7 +23,7 @@ TermUndoer::TermUndoer(const Situation &situation, const LogTree &tree, const Le
             m_leaders.insert(id);
         if (row.votedFor)
             m_withVote.insert(id);
-        if (row.votedFor && row.votedFor != kNobody)
+        if (row.votedFor && row.votedFor != kVotedForNobody)
             m_inVotes.insert(*row.votedFor);
         const bool isDated = row.leads || row.votedFor || (row.isCrashed && row.commitIndex > 0U);
         if (!row.term)
@@ -48,8 +48,9 @@ Demands TermUndoer::atEnd() const
 bool TermUndoer::isBeginning(const Demands &demands) const
 {
     const NodeSet inTermZero = m_situation.all() - demands.present;
-    const NodeSet voted = m_situation.where(
-        [](const Row &row) { return row.leads || (row.votedFor && row.votedFor != kNobody); });
+    const NodeSet voted = m_situation.where([](const Row &row) {
+        return row.leads || (row.votedFor && row.votedFor != kVotedForNobody);
+    });
     return demands.asking.empty() && (inTermZero & voted).empty();
 }
 
@@ -59,7 +60,8 @@ NodeSet TermUndoer::namelessIn(const Demands &demands) const
     for (const NodeId id : m_ids) {
         if (demands.known[id] != 0)
             nameless.erase(id);
-        if ((m_withVote - demands.present).contains(id) && m_situation[id].votedFor != kNobody)
+        if ((m_withVote - demands.present).contains(id)
+            && m_situation[id].votedFor != kVotedForNobody)
             nameless.erase(*m_situation[id].votedFor);
     }
     return nameless;
@@ -182,7 +184,7 @@ void TermUndoer::explainVotes(const UndoneTerm &way, NodeSet open)
     if (open.empty())
         return elect(way);
     const NodeId server = idsOf(open).front();
-    if (m_situation[server].votedFor == kNobody)
+    if (m_situation[server].votedFor == kVotedForNobody)
         explainNoVote(way, server, open - only(server));
     else
         explainVote(way, server, open - only(server));
