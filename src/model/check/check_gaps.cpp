@@ -8,11 +8,11 @@ namespace flotilla {
 
 void CheckGaps::add(const Unchecked &gap)
 {
-    const auto known = std::ranges::find_if(m_all, [&](const Unchecked &other) {
+    const auto known = std::ranges::find_if(m_skippedChecks, [&](const Unchecked &other) {
         return other.cause == gap.cause && other.property == gap.property;
     });
-    if (known == m_all.end())
-        return m_all.push_back(gap);
+    if (known == m_skippedChecks.end())
+        return m_skippedChecks.push_back(gap);
     known->count += gap.count;
     for (const std::string &subject : gap.subjects)
         if (known->subjects.size() <= Unchecked::kMostNamed
@@ -26,15 +26,15 @@ void CheckGaps::add(const CheckGaps &other)
         add(gap);
 }
 
-bool CheckGaps::excuses(const Violation &violation, const std::string &server, RuleSet own,
-                        RuleSet anywhere)
+bool CheckGaps::excuses(const Violation &violation, const std::string &server,
+                        RuleSet rulesOffAtServer, RuleSet rulesOffAnywhere)
 {
     // Followers take a commit from their leader, whatever their own rules are.
     const bool isPassedOn =
-        violation.committed != Index{} && violation.committed <= m_excusedCommit;
-    if (!saysWhatIsBroken(violation.property, isPassedOn ? anywhere : own))
+        violation.committed != Index{} && violation.committed <= m_highestExcusedCommit;
+    if (!saysWhatIsBroken(violation.property, isPassedOn ? rulesOffAnywhere : rulesOffAtServer))
         return false;
-    m_excusedCommit = std::max(m_excusedCommit, violation.committed);
+    m_highestExcusedCommit = std::max(m_highestExcusedCommit, violation.committed);
     add({Unchecked::Cause::RuleOff, violation.property, {server}});
     return true;
 }

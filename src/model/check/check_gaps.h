@@ -13,16 +13,16 @@ class CheckGaps {
 public:
     void add(const Unchecked &gap);
     void add(const CheckGaps &other);
-    [[nodiscard]] const std::vector<Unchecked> &all() const { return m_all; }
+    [[nodiscard]] const std::vector<Unchecked> &all() const { return m_skippedChecks; }
 
     /// True if a violation at a server only repeats that a rule is off. It then becomes a gap.
     /// own: the rules that are off at that server; anywhere: those that are off at any server.
-    [[nodiscard]] bool excuses(const Violation &violation, const std::string &server, RuleSet own,
-                               RuleSet anywhere);
+    [[nodiscard]] bool excuses(const Violation &violation, const std::string &server,
+                               RuleSet rulesOffAtServer, RuleSet rulesOffAnywhere);
 
 private:
-    std::vector<Unchecked> m_all;
-    Index m_excusedCommit; ///< the highest one that lacked a majority because a rule is off
+    std::vector<Unchecked> m_skippedChecks;
+    Index m_highestExcusedCommit; ///< the highest one that lacked a majority because a rule is off
 };
 
 } // namespace flotilla
