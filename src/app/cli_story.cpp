@@ -19,7 +19,7 @@ StoryStep withoutReportedFaults(StoryStep step, std::size_t reportedFactCount)
 {
     if (reportedFactCount < step.facts.size()
         && step.facts[reportedFactCount].as<fact::Health>() != nullptr
-        && step.facts[reportedFactCount].deed() == step.lead().deed())
+        && step.facts[reportedFactCount].groupKey() == step.titleFact().groupKey())
         step.facts.erase(step.facts.begin(),
                          step.facts.begin() + static_cast<std::ptrdiff_t>(reportedFactCount));
     return step;
@@ -62,7 +62,7 @@ PrintedLines LiveStory::newLines(Backend &backend, bool includesOpenStep)
     for (; m_nextStep < story.stepCount(); ++m_nextStep) {
         const StoryStep step = story.step(m_nextStep);
         const bool isOpen = m_nextStep + 1 == story.stepCount()
-                            && timeline.frontier() - step.last().at < kStepLinger;
+                            && timeline.frontier() - step.last().at < kStepStaysOpenFor;
         if (isOpen && !includesOpenStep)
             break;
         const Telling captionContext{.isLedgerBehind = !backend.realParts().hasAllRows(),

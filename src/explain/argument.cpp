@@ -61,8 +61,8 @@ bool isActionAfterView(const StoryFact &one, const ClusterView &view)
     if (one.at != view.now)
         return false;
     if (const auto *health = one.as<fact::Health>(); health && view.server(one.who) != nullptr)
-        return isRunning(*view.server(one.who)) != health->isReturn();
-    return one.as<fact::Sent>() && view.client(one.who) != nullptr
+        return isRunning(*view.server(one.who)) != health->isRunningAfterwards();
+    return one.as<fact::SentCommand>() && view.client(one.who) != nullptr
            && !view.client(one.who)->status.open;
 }
 
@@ -91,21 +91,22 @@ std::vector<Argument::Group> recentMajorityGroups(const ClusterView &view, const
     std::vector<Argument::Group> groups;
     bool hasNextCommand = false;
     timeline.story().forEachBackFrom(timeline.lastUpTo(view.now), [&](const StoryFact &one) {
-        if (view.now - one.at >= kStepLinger)
+        if (view.now - one.at >= kStepStaysOpenFor)
             return false;
         const auto *appended = one.as<fact::Appended>();
         // The next command is under way, even if one step tells it together with the last answer.
         const bool isNextCommand =
-            appended ? appended->entry.type == fact::EntryName::Type::Command
+            appended ? appended->entry.type == fact::EntrySummary::Type::Command
                            && logReachesIndex(view, one.who, appended->entry.index)
-                     : one.as<fact::Sent>() && !isActionAfterView(one, view);
+                     : one.as<fact::SentCommand>() && !isActionAfterView(one, view);
         hasNextCommand = hasNextCommand || isNextCommand;
         // The commit of a change of members begins its next part.
         const bool follows =
             one.as<fact::Answered>() || one.as<fact::Violated>()
-            || (appended && appended->entry.type != fact::EntryName::Type::Command);
+            || (appended && appended->entry.type != fact::EntrySummary::Type::Command);
         if (!one.as<fact::Elected>() && !one.as<fact::Committed>())
-            return follows || one.part != StoryFact::Part::Opens || isActionAfterView(one, view);
+            return follows || one.stepRole != StoryFact::StepRole::OpensStep
+                   || isActionAfterView(one, view);
         const auto majority = majorityOfDecision(one);
         const auto *commit = one.as<fact::Committed>();
         const ServerView *leader = view.server(one.who);

@@ -31,8 +31,8 @@ std::string lostElectionReason(const std::string &who, const fact::NotElected &d
 {
     using enum fact::NotElected::Reason;
     const std::string term = numeral(defeat.term);
-    switch (defeat.isBehind ? LogBehind : defeat.reason) {
-    case Split:
+    switch (defeat.isLogBehind ? LogBehind : defeat.reason) {
+    case SplitVote:
         return phrase("Luck", "In your run, the votes of term %1 were split.").arg(term);
     case Unreachable:
         return phrase("Luck", "In your run, %1 could not get answers from a majority in term %2.")
@@ -40,18 +40,18 @@ std::string lostElectionReason(const std::string &who, const fact::NotElected &d
     case LogBehind:
         return phrase("Luck", "In your run, %1 was refused in term %2, because its log was behind.")
             .arg(who, term);
-    case Lost:
-        if (!defeat.down.empty())
+    case VotesDropped:
+        if (!defeat.downVoters.empty())
             return phrase("Luck", "In your run, a voter was down during the election of term %1.")
                 .arg(term);
         return phrase("Luck", "In your run, messages of the election of term %1 were lost.")
             .arg(term);
-    case Late:
-        if (defeat.isHeld)
+    case VotesLate:
+        if (defeat.areMessagesHeld)
             return phrase("Luck", "In your run, the messages of term %1 were held.").arg(term);
         return phrase("Luck", "In your run, the votes of term %1 came too late.").arg(term);
     case Unknown:
-    case Unsaved:
+    case OwnVoteUnsaved:
     case Outvoted:
     case Refused:
         break;
@@ -67,11 +67,12 @@ std::string leaderWaitReason(const Timeline &timeline, const Wait &wait)
     std::string firstDefeat;
     std::string winner;
     forEachFactDuring(timeline, wait, [&](const StoryFact &one) {
-        if (const auto *stood = one.as<fact::Stood>(); stood != nullptr && !stood->isPreVote) {
+        if (const auto *stood = one.as<fact::StartedElection>();
+            stood != nullptr && !stood->isPreVote) {
             terms.insert(stood->term);
             begun = begun.value_or(one.at);
         } else if (const auto *defeat = one.as<fact::NotElected>()) {
-            if (defeat->reason == fact::NotElected::Reason::Split && !defeat->isBehind)
+            if (defeat->reason == fact::NotElected::Reason::SplitVote && !defeat->isLogBehind)
                 splitTerms.insert(defeat->term);
             if (firstDefeat.empty())
                 firstDefeat = lostElectionReason(timeline.names().of(one.who), *defeat);
@@ -99,14 +100,14 @@ std::string clientWaitReason(const Timeline &timeline, const Wait &wait)
     std::string silence;
     std::string redirect;
     forEachFactDuring(timeline, wait, [&](const StoryFact &one) {
-        const auto *sent = one.as<fact::Sent>();
+        const auto *sent = one.as<fact::SentCommand>();
         const auto *redirected = one.as<fact::Redirected>();
         if (silence.empty() && sent != nullptr && one.who == wait.client
-            && sent->cause == fact::Sent::Cause::Silence)
+            && sent->cause == fact::SentCommand::Cause::AnswerTimeout)
             silence =
                 phrase("Luck",
                        "In your run, %1 got no reply from %2 in time, and sent the command again.")
-                    .arg(names.of(wait.client), names.of(sent->other));
+                    .arg(names.of(wait.client), names.of(sent->triedServer));
         if (redirect.empty() && redirected != nullptr && redirected->client == wait.client)
             redirect =
                 phrase("Luck", "In your run, %1 first asked %2, which did not take the command.")

@@ -8,9 +8,9 @@ std::optional<Majority> majorityOfDecision(const StoryFact &decision)
 {
     const auto of = [&](const auto &body) -> std::optional<Majority> {
         const Configuration members = body.quorum.members();
-        if (body.counted.empty())
+        if (body.countedServers.empty())
             return std::nullopt;
-        return Majority{body.counted & members.allVoters(), members, decision.who, body.term,
+        return Majority{body.countedServers & members.allVoters(), members, decision.who, body.term,
                         decision.moment};
     };
     if (const auto *elected = decision.as<fact::Elected>())
@@ -72,7 +72,7 @@ NodeSet confirmedHoldersOf(const ServerView &leader, Index at)
 
 std::optional<Majority> commitMajorityOf(const Timeline &timeline, std::uint64_t moment, Index at)
 {
-    const auto commit = timeline.story().commitOf(at);
+    const auto commit = timeline.story().firstCommitFactOf(at);
     return commit && commit->moment <= moment ? majorityOfDecision(*commit) : std::nullopt;
 }
 

@@ -46,8 +46,8 @@ public:
     {
         StepSelection selected = relevantSteps();
         addLastBreaches(selected);
-        const StoryStep *fault = lastStepWith<fact::Breach>(selected);
-        fault = fault ? fault : lastStepWith<fact::Forgot>(selected);
+        const StoryStep *fault = lastStepWith<fact::RuleBreach>(selected);
+        fault = fault ? fault : lastStepWith<fact::LostState>(selected);
         std::vector<WhyStep> steps;
         for (const StoryStep *storyStep : selected)
             steps.push_back(whyStepOf(m_timeline, *storyStep));
@@ -98,7 +98,7 @@ private:
         for (const StoryStep &storyStep : m_storySteps) {
             const NodeId who = storyStep.first().who;
             const auto *health = storyStep.find<fact::Health>();
-            const bool returns = health && health->isReturn() && losers.contains(who);
+            const bool returns = health && health->isRunningAfterwards() && losers.contains(who);
             if (storyStep.find<fact::Elected>())
                 election = &storyStep;
             if (!returns && !concernsFocusElection(storyStep)
@@ -106,7 +106,7 @@ private:
                 continue;
             selected.push_back(&storyStep);
             if (health != nullptr)
-                losers = health->isReturn() ? losers - only(who) : losers | only(who);
+                losers = health->isRunningAfterwards() ? losers - only(who) : losers | only(who);
         }
         if (election != nullptr && !m_violation.calls.empty())
             insertInOrder(selected, election);
@@ -134,9 +134,9 @@ private:
             return false;
         if (const auto *elected = storyStep.find<fact::Elected>())
             return elected->term == term;
-        if (const auto *stood = storyStep.find<fact::Stood>())
+        if (const auto *stood = storyStep.find<fact::StartedElection>())
             return stood->term == term && !stood->isPreVote && isOfVotes && isOfCulprit;
-        if (const auto *forgot = storyStep.find<fact::Forgot>())
+        if (const auto *forgot = storyStep.find<fact::LostState>())
             return forgot->term <= term && term <= forgot->lostTerm && (isOfCulprit || !isOfVotes);
         const auto *vote = storyStep.find<fact::Voted>();
         if (!vote || vote->term != term || vote->isPreVote
@@ -153,7 +153,7 @@ private:
             return false;
         if (isCulprit(storyStep.first().who))
             return true;
-        if (storyStep.find<fact::Deleted>())
+        if (storyStep.find<fact::DeletedEntries>())
             return lastStepWith<fact::Committed>(selected) != nullptr
                    || m_violation.kind == ViolationKind::LeaderLacksEntries;
         return !storyStep.find<fact::Stored>() && !storyStep.find<fact::CaughtUp>();
@@ -164,8 +164,8 @@ private:
     {
         return storyStep.first().moment == m_violationMoment && isCulprit(storyStep.first().who)
                && !m_focus.indexes.empty()
-               && (storyStep.find<fact::Recommitted>() || storyStep.find<fact::Learned>()
-                   || storyStep.find<fact::Compacted>() || storyStep.find<fact::Installed>()
+               && (storyStep.find<fact::Recommitted>() || storyStep.find<fact::LearnedCommit>()
+                   || storyStep.find<fact::Compacted>() || storyStep.find<fact::InstalledSnapshot>()
                    || storyStep.find<fact::Stored>() || storyStep.find<fact::CaughtUp>());
     }
 
@@ -177,10 +177,10 @@ private:
             for (const Rule ofProgress : {Rule::RandomTimeouts, Rule::HeartbeatReset, Rule::Noop})
                 shown.insert(ofProgress);
         for (const StoryStep *storyStep : selected)
-            if (const auto *breach = storyStep->find<fact::Breach>())
+            if (const auto *breach = storyStep->find<fact::RuleBreach>())
                 shown.insert(breach->rule);
         for (auto storyStep = m_storySteps.rbegin(); storyStep != m_storySteps.rend(); ++storyStep)
-            if (const auto *breach = storyStep->find<fact::Breach>();
+            if (const auto *breach = storyStep->find<fact::RuleBreach>();
                 breach && !shown.contains(breach->rule)) {
                 shown.insert(breach->rule);
                 insertInOrder(selected, &*storyStep);
@@ -259,7 +259,7 @@ std::vector<WhyStep> lossStoryOf(const Timeline &timeline, std::uint64_t moment,
     // Another entry may be deleted at the same index.
     const auto losesIt = [&](const StoryStep &storyStep) {
         if (!concernsEntry(storyStep, at) || storyStep.first().moment == timeline.first()
-            || !(storyStep.find<fact::Forgot>() || storyStep.find<fact::Deleted>()))
+            || !(storyStep.find<fact::LostState>() || storyStep.find<fact::DeletedEntries>()))
             return false;
         const ClusterView before = timeline.at(storyStep.first().moment - 1);
         const ServerView *loser = before.server(storyStep.first().who);

@@ -22,7 +22,7 @@ std::string detailsOmittedByTitle(const StoryFact &storyFact, const Names &names
     if (const auto *appended = storyFact.as<fact::Appended>())
         return phrase("Story", "That is entry %1, of term %2.")
             .arg(numeral(appended->entry.index), numeral(appended->entry.term));
-    if (const auto *stood = storyFact.as<fact::Stood>(); stood && !stood->isPreVote)
+    if (const auto *stood = storyFact.as<fact::StartedElection>(); stood && !stood->isPreVote)
         return phrase("Story", "It votes for itself.");
     return {};
 }
@@ -36,18 +36,20 @@ std::vector<StoryStep> ungroupedStepsUpTo(const Timeline &timeline, std::uint64_
     const std::uint64_t first =
         std::max(timeline.first(), last - std::min(last, kMostMomentsSearched));
     timeline.story().forEachFrom(first, [&](const StoryFact &one) {
-        const bool isBreach = one.as<fact::Breach>() != nullptr;
+        const bool isBreach = one.as<fact::RuleBreach>() != nullptr;
         if (one.moment > last)
             return false;
-        if (one.as<fact::Violated>() || (one.isCompanion() && !isBreach && !one.as<fact::Forgot>()))
+        if (one.as<fact::Violated>()
+            || (one.isSupporting() && !isBreach && !one.as<fact::LostState>()))
             return true;
-        const bool belongs = one.isCompanion() && one.part != StoryFact::Part::Opens
+        const bool belongs = one.isSupporting() && one.stepRole != StoryFact::StepRole::OpensStep
                              && !steps.empty() && steps.back().first().moment == one.moment
                              && steps.back().first().who == one.who;
         if (!belongs)
             steps.emplace_back();
         steps.back().facts.push_back(one);
-        steps.back().facts.back().part = belongs ? StoryFact::Part::Joins : StoryFact::Part::Opens;
+        steps.back().facts.back().stepRole =
+            belongs ? StoryFact::StepRole::JoinsStep : StoryFact::StepRole::OpensStep;
         return true;
     });
     return steps;
@@ -56,14 +58,14 @@ std::vector<StoryStep> ungroupedStepsUpTo(const Timeline &timeline, std::uint64_
 bool concernsEntry(const StoryStep &step, Index at)
 {
     const auto includes = [at](Index from, Index to) { return from <= at && at <= to; };
-    if (const auto *forgot = step.find<fact::Forgot>())
-        return includes(forgot->lastIndex.next(), forgot->lostTo);
+    if (const auto *forgot = step.find<fact::LostState>())
+        return includes(forgot->lastIndex.next(), forgot->lostUpToIndex);
     return std::visit(
         Overload{[&](const fact::Appended &it) { return it.entry.index == at; },
                  [&](const fact::Stored &it) { return includes(it.from, it.entry.index); },
                  [&](const fact::CaughtUp &it) { return includes(it.from, it.to); },
                  [&](const fact::Committed &it) { return includes(it.from, it.index); },
-                 [&](const fact::Deleted &it) { return includes(it.from, it.to); },
+                 [&](const fact::DeletedEntries &it) { return includes(it.from, it.to); },
                  [](const auto &) { return false; }},
         step.first().body);
 }
@@ -81,7 +83,7 @@ std::string ungroupedStepWords(const StoryStep &step, const Timeline &timeline)
     const News caption = newsOf(step, timeline);
     std::string words =
         followedBy(caption.title, detailsOmittedByTitle(step.first(), timeline.names()));
-    if (step.find<fact::Breach>() || step.find<fact::Forgot>())
+    if (step.find<fact::RuleBreach>() || step.find<fact::LostState>())
         return followedBy(words, caption.detail);
     if (isVoteForOlderLog(step))
         return followedBy(words, phrase("Story", "Its own log is newer."));

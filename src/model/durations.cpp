@@ -1,8 +1,8 @@
 #include "model/durations.h"
 
 #include "model/past.h"
+#include "model/story/leaderless_period.h"
 #include "model/story/run_story.h"
-#include "model/story/vacancy.h"
 #include "model/text/phrases.h"
 #include "model/time_text.h"
 
@@ -16,14 +16,15 @@ namespace flotilla {
 namespace {
 
 /// Reads from the recorded states the waits of clients that end after `from`, and up to `to`.
-std::vector<AnsweredWait> waitsEndingBetween(const Timeline &timeline, Instant from, Instant to)
+std::vector<AnsweredClientWait> waitsEndingBetween(const Timeline &timeline, Instant from,
+                                                   Instant to)
 {
     struct OpenCommand {
         std::uint64_t op = 0;
         Instant sent = Instant::never();
     };
     std::array<OpenCommand, kMaxClients> commands;
-    std::vector<AnsweredWait> waits;
+    std::vector<AnsweredClientWait> waits;
     const std::uint64_t first = timeline.lastUpTo(from);
     const auto follow = [&](const Moment &moment, const ClusterView &view) {
         for (const ClientView &client : view.clients) {
@@ -64,13 +65,13 @@ std::optional<Wait> waitForLeader(const Timeline &timeline, std::uint64_t moment
     const auto &reigns = timeline.story().reigns();
     if (reigns.size() == 0 || !showsOutages(timeline.traits()))
         return std::nullopt;
-    std::size_t place = timeline.story().reignAt(moment);
+    std::size_t place = timeline.story().reignIndexAt(moment);
     if (reigns[place].isLed() && place > 0)
         --place;
-    const Reign &vacancy = reigns[vacancyBegin(reigns, place)];
+    const Reign &vacancy = reigns[firstLeaderlessReignIndex(reigns, place)];
     if (vacancy.isLed() || (timeline.first() > 0 && vacancy.moment <= timeline.first()))
         return std::nullopt;
-    const std::size_t end = vacancyEnd(reigns, place);
+    const std::size_t end = reignIndexAfterLeaderless(reigns, place);
     if (end == reigns.size())
         return Wait{{}, vacancy.moment, vacancy.from, {}, timeline.frontier() - vacancy.from};
     const Reign &next = reigns[end];
@@ -83,10 +84,11 @@ std::optional<NodeId> uncrashedLostLeaderOf(const Timeline &timeline, const Wait
     const auto &reigns = story.reigns();
     if (reigns.size() == 0)
         return std::nullopt;
-    const std::size_t first = story.reignAt(wait.cause);
-    const std::size_t last = story.reignAt(wait.end.value_or(timeline.end() - 1));
+    const std::size_t first = story.reignIndexAt(wait.cause);
+    const std::size_t last = story.reignIndexAt(wait.end.value_or(timeline.end() - 1));
     for (std::size_t place = first; place <= last; ++place) {
-        const std::size_t begin = reigns[place].isLed() ? place : vacancyBegin(reigns, place);
+        const std::size_t begin =
+            reigns[place].isLed() ? place : firstLeaderlessReignIndex(reigns, place);
         const bool isAtWork = place == first && reigns[place].isLed();
         if (isAtWork || begin == 0 || !reigns[begin - 1].isLed()
             || reigns[begin].moment <= timeline.first())
@@ -143,7 +145,7 @@ OutageStatistics outagesBetween(const Timeline &timeline, Instant from, Instant 
         if (!reigns[place].isLed() && begin < end)
             figures.timeWithoutLeader = figures.timeWithoutLeader + (end - begin);
     }
-    const auto take = [&](const AnsweredWait &wait) {
+    const auto take = [&](const AnsweredClientWait &wait) {
         if (wait.from >= to)
             return;
         const Duration length = std::min(wait.to, to) - wait.from;
@@ -152,17 +154,17 @@ OutageStatistics outagesBetween(const Timeline &timeline, Instant from, Instant 
             figures.isLongestWaitOngoing = wait.to > to;
         }
     };
-    const auto &waits = story.waits();
-    const auto endsBefore = [from](const AnsweredWait &wait) { return wait.to <= from; };
+    const auto &waits = story.answeredWaits();
+    const auto endsBefore = [from](const AnsweredClientWait &wait) { return wait.to <= from; };
     const std::size_t earlier = waits.countWhile(endsBefore);
     for (std::size_t place = earlier; place < waits.size(); ++place)
         take(waits[place]);
-    take({story.oldestOpenWait(), Instant::never()});
+    take({story.oldestOpenWaitStart(), Instant::never()});
     if (earlier == 0)
         return figures;
     // The last wait before the range can hide shorter ones within it.
-    const AnsweredWait &hiding = waits[earlier - 1];
-    const Instant hiddenUntil = hiding.to + AnsweredWait::kOmissionWindow;
+    const AnsweredClientWait &hiding = waits[earlier - 1];
+    const Instant hiddenUntil = hiding.to + AnsweredClientWait::kOmissionWindow;
     if (from < hiddenUntil
         && hiding.to - hiding.from > figures.longestClientWait.value_or(Duration{}))
         std::ranges::for_each(waitsEndingBetween(timeline, from, hiddenUntil), take);

@@ -14,10 +14,11 @@ namespace {
 /// True while further servers may join the last step.
 bool isOpen(const Timeline &timeline, const StoryStep &step)
 {
-    const StoryFact &lead = step.lead();
-    const bool isOfSeveral = lead.as<fact::Voted>() || lead.as<fact::Stored>()
-                             || lead.as<fact::Learned>() || lead.as<fact::Stood>();
-    return isOfSeveral && timeline.frontier() - step.last().at < kStepLinger;
+    const StoryFact &titleFact = step.titleFact();
+    const bool isOfSeveral = titleFact.as<fact::Voted>() || titleFact.as<fact::Stored>()
+                             || titleFact.as<fact::LearnedCommit>()
+                             || titleFact.as<fact::StartedElection>();
+    return isOfSeveral && timeline.frontier() - step.last().at < kStepStaysOpenFor;
 }
 
 /// Returns the caption of a single command that has only joined its client's queue. While captions

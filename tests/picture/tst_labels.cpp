@@ -262,7 +262,7 @@ private Q_SLOTS:
             timeline.story().forEachStep([&](const StoryStep &step) {
                 const News news = newsOf(step, timeline);
                 QVERIFY2(!hasEllipsis(news.title + news.detail), news.title.c_str());
-                if (const auto *commit = step.lead().as<fact::Committed>();
+                if (const auto *commit = step.titleFact().as<fact::Committed>();
                     commit && commit->index > Index{1})
                     whole += news.title.find(log.at(commit->index).value()) != std::string::npos
                                  ? 1U

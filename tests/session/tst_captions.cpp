@@ -56,14 +56,14 @@ GoldenStory otherSteps(const Timeline &timeline)
     using namespace fact;
     const NodeId server = Names::serverId(0);
     const std::vector<std::pair<NodeId, FactBody>> facts{
-        {{}, Acted{Acted::Kind::Other, "compact S1", true}},
-        {{}, Acted{Acted::Kind::Drop, "drop all", false, 1}},
-        {server, Health{Health::Change::Silence}},
-        {server, Health{Health::Change::Reply}},
+        {{}, GenericAction{GenericAction::Kind::Other, "compact S1", true}},
+        {{}, GenericAction{GenericAction::Kind::Drop, "drop all", false, 1}},
+        {server, Health{Health::Change::StopsReplying}},
+        {server, Health{Health::Change::RepliesAgain}},
         {Names::clientId(0), Answered{{"x=1"}, Answered::Kind::Unconfirmed}}};
     GoldenStory story{timeline, {}, {}};
     for (const auto &[who, body] : facts)
-        story.steps.push_back({{{0, {}, who, StoryFact::Part::Opens, body}}});
+        story.steps.push_back({{{0, {}, who, StoryFact::StepRole::OpensStep, body}}});
     return story;
 }
 
@@ -103,7 +103,7 @@ Texts textsOf(const std::map<QString, GoldenStory> &stories, const Edit &edit = 
                 edit(step);
             const News news = newsOf(step, story.timeline, story.how);
             text += stepLine(step, news) + '\n';
-            std::erase_if(step.facts, [](const StoryFact &one) { return !one.isTold(); });
+            std::erase_if(step.facts, [](const StoryFact &one) { return !one.isCaptioned(); });
             const StepChecks checks = checksOf(step, story.timeline);
             const bool isCaption = checks.lines.size() == 1 && !why.empty()
                                    && (!news.detail.empty()

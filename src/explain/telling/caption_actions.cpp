@@ -99,9 +99,9 @@ News scriptedActionNews(const ActionLine &line)
 }
 
 /// Says what is at stake where no other fact shows it.
-std::string actionEffectWords(const fact::Acted &acted, const ActionLine &line)
+std::string actionEffectWords(const fact::GenericAction &acted, const ActionLine &line)
 {
-    if (acted.kind == fact::Acted::Kind::Forgery)
+    if (acted.kind == fact::GenericAction::Kind::Forgery)
         return phrase("News", "Raft does not protect against that.");
     if (line.verb == "net" && line.option("loss") == "1" && line.words.empty())
         return phrase("News", "Every message is lost.");
@@ -112,44 +112,47 @@ std::string actionEffectWords(const fact::Acted &acted, const ActionLine &line)
 
 } // namespace
 
-News CaptionWriter::droppedMessagesCaption(const fact::Acted &last) const
+News CaptionWriter::droppedMessagesCaption(const fact::GenericAction &last) const
 {
-    using Cargo = fact::Acted::Cargo;
-    fact::Acted all = last;
+    using MessageContent = fact::GenericAction::MessageContent;
+    fact::GenericAction all = last;
     for (auto each = m_titleFacts.rbegin() + 1; each != m_titleFacts.rend(); ++each) {
-        const auto &earlier = std::get<fact::Acted>((*each)->body);
-        all.messages += earlier.messages;
+        const auto &earlier = std::get<fact::GenericAction>((*each)->body);
+        all.messageCount += earlier.messageCount;
         all.isSenderDown = all.isSenderDown || earlier.isSenderDown;
         all.sender = earlier.sender == all.sender ? all.sender : NodeId{};
-        all.cargo = earlier.cargo == all.cargo ? all.cargo : Cargo::Mixed;
+        all.messageContent = earlier.messageContent == all.messageContent ? all.messageContent
+                                                                          : MessageContent::Mixed;
     }
-    if (all.cargo == Cargo::Answers)
+    if (all.messageContent == MessageContent::Answers)
         return {phrase("News", "The answer is dropped."),
                 phrase("News", "The client cannot know whether its command took effect.")};
-    if (all.cargo == Cargo::Votes && all.sender.isServer())
+    if (all.messageContent == MessageContent::Votes && all.sender.isServer())
         return {phrase("News", "The vote of %1 is dropped.").arg(name(all.sender)),
                 phrase("News", "A vote counts only if it arrives.")};
-    std::string what = all.messages == 1 ? phrase("News", "one message")
-                                         : phrase("News", "%1 messages").arg(numeral(all.messages));
+    std::string what = all.messageCount == 1
+                           ? phrase("News", "one message")
+                           : phrase("News", "%1 messages").arg(numeral(all.messageCount));
     if (all.sender.isServer())
         what = phrase("News", "%1 from %2").arg(what, name(all.sender));
-    const bool isYours = all.isByHand || m_captionOptions.isScriptYours;
+    const bool isYours = all.isByUser || m_captionOptions.isScriptYours;
     News news{(isYours ? phrase("News", "You drop %1.") : phrase("News", "The network drops %1."))
                   .arg(what)};
     if (all.isSenderDown && all.sender.isServer())
         news.detail = phrase("News", "%1 is down, and cannot send again.").arg(name(all.sender));
-    else if (all.cargo == Cargo::Entries && !all.isSenderDown)
+    else if (all.messageContent == MessageContent::Entries && !all.isSenderDown)
         news.detail = phrase("News", "A leader sends unconfirmed entries again.");
     return news;
 }
 
-News CaptionWriter::captionFor(const fact::Acted &acted) const
+News CaptionWriter::captionFor(const fact::GenericAction &acted) const
 {
-    if (acted.kind == fact::Acted::Kind::Drop)
+    if (acted.kind == fact::GenericAction::Kind::Drop)
         return droppedMessagesCaption(acted);
-    const std::string &text = acted.changes.empty() ? acted.text : acted.changes;
+    const std::string &text =
+        acted.textWithoutUnchangedOptions.empty() ? acted.text : acted.textWithoutUnchangedOptions;
     const ActionLine line(text);
-    News news = acted.isByHand ? newsOfAction(text) : scriptedActionNews(line);
+    News news = acted.isByUser ? newsOfAction(text) : scriptedActionNews(line);
     if (std::string effect = actionEffectWords(acted, line); !effect.empty())
         news.detail = std::move(effect);
     else if (std::string outlook = majorityOutlookWords(); !outlook.empty())

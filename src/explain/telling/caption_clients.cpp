@@ -17,14 +17,14 @@ std::string spellingAdviceFor(const std::string &shown)
 
 } // namespace
 
-std::string CaptionWriter::reasonOf(const fact::Sent &sent) const
+std::string CaptionWriter::reasonOf(const fact::SentCommand &sent) const
 {
-    using Cause = fact::Sent::Cause;
-    using Obstacle = fact::Sent::Obstacle;
-    if (sent.cause == Cause::Silence)
-        return phrase("News", "No answer came from %1 in time.").arg(name(sent.other));
-    if (sent.cause == Cause::AskedBefore)
-        return phrase("News", "It has asked %1 in vain before.").arg(name(sent.other));
+    using Cause = fact::SentCommand::Cause;
+    using Obstacle = fact::SentCommand::Obstacle;
+    if (sent.cause == Cause::AnswerTimeout)
+        return phrase("News", "No answer came from %1 in time.").arg(name(sent.triedServer));
+    if (sent.cause == Cause::NamedLeaderTried)
+        return phrase("News", "It has asked %1 in vain before.").arg(name(sent.triedServer));
     switch (sent.obstacle) {
     case Obstacle::Down:
         return phrase("News", "It cannot know that %1 is down.").arg(name(sent.to));
@@ -38,10 +38,10 @@ std::string CaptionWriter::reasonOf(const fact::Sent &sent) const
     return onlyIfStatingGeneralRule(phrase("News", "A client may ask any server."));
 }
 
-News CaptionWriter::captionFor(const fact::Sent &sent) const
+News CaptionWriter::captionFor(const fact::SentCommand &sent) const
 {
-    const bool isFirst =
-        sent.cause == fact::Sent::Cause::New || sent.cause == fact::Sent::Cause::Queued;
+    const bool isFirst = sent.cause == fact::SentCommand::Cause::New
+                         || sent.cause == fact::SentCommand::Cause::Queued;
     const Phrase title = isFirst ? phrase("News", "%1 sends %2 to %3.")
                                  : phrase("News", "%1 sends %2 again, to %3.");
     return {title.arg(actorName(), commandNoun(sent.command.asCommand()), name(sent.to)),
@@ -54,45 +54,49 @@ News CaptionWriter::captionFor(const fact::Redirected &redirected) const
     const std::string &leader = name(redirected.leader);
     if (!redirected.leader.isServer())
         return {phrase("News", "%1 turns %2 away.").arg(actorName(), client),
-                redirected.isHandingOver ? phrase("News", "It is handing its leadership over.")
-                                         : phrase("News", "It knows no leader.")};
+                redirected.isTransferringLeadership
+                    ? phrase("News", "It is handing its leadership over.")
+                    : phrase("News", "It knows no leader.")};
     const std::string title =
         phrase("News", "%1 redirects %2 to %3.").arg(actorName(), client, leader);
-    if (redirected.isLost)
+    if (redirected.isReplyDropped)
         return {title, phrase("News", "But that reply is lost.")};
-    return {title, redirected.isOutdated ? phrase("News", "But %1 no longer leads.").arg(leader)
-                                         : onlyIfStatingGeneralRule(
-                                             phrase("News", "Only the leader takes commands."))};
+    return {title,
+            redirected.isLeaderOutdated
+                ? phrase("News", "But %1 no longer leads.").arg(leader)
+                : onlyIfStatingGeneralRule(phrase("News", "Only the leader takes commands."))};
 }
 
-News CaptionWriter::captionFor(const fact::Repeated &repeated) const
+News CaptionWriter::captionFor(const fact::DuplicateCommand &repeated) const
 {
     return {phrase("News", "%1 does not append %2 again.")
                 .arg(actorName(), commandNoun(repeated.command.asCommand())),
             phrase("News", "It knows the serial number.")};
 }
 
-News CaptionWriter::captionFor(const fact::Read &read) const
+News CaptionWriter::captionFor(const fact::AcceptedRead &read) const
 {
-    using Way = fact::Read::Way;
+    using Method = fact::AcceptedRead::Method;
     const std::string command = commandNoun(read.command.asCommand());
-    if (read.way == Way::AtOnce)
+    if (read.method == Method::AtOnce)
         return {phrase("News", "%1 answers %2 at once.").arg(actorName(), command),
                 phrase("News", "Its lease says that it still leads.")};
     return {phrase("News", "%1 lets %2 wait.").arg(actorName(), command),
-            read.way == Way::Round ? phrase("News", "A majority must first answer its heartbeats.")
-                                   : phrase("News", "It must first commit an entry of its term.")};
+            read.method == Method::AfterHeartbeatRound
+                ? phrase("News", "A majority must first answer its heartbeats.")
+                : phrase("News", "It must first commit an entry of its term.")};
 }
 
 std::string CaptionWriter::queuedCommandsWords(const fact::Answered &answered) const
 {
     const StoryFact &answer = *m_titleFacts.back();
-    const Instant sent = answered.took > Duration{} ? answer.at - answered.took : Instant::never();
+    const Instant sent =
+        answered.latency > Duration{} ? answer.at - answered.latency : Instant::never();
     const Duration queued = m_timeline.timeInQueue(answer.who, answered.op, sent);
     if (queued == Duration{})
         return {};
     return phrase("News", "That took %1, after %2 in the queue.")
-        .arg(durationWords(answered.took), durationWords(queued));
+        .arg(durationWords(answered.latency), durationWords(queued));
 }
 
 /// Advice comes last, since it ends with a line to type.
@@ -104,7 +108,7 @@ News CaptionWriter::captionFor(const fact::Answered &answered) const
         news.detail = answered.result == fact::Answered::Kind::Done
                           ? queued
                           : followedBy(news.detail, queued);
-    const auto *sent = m_step.find<fact::Sent>();
+    const auto *sent = m_step.find<fact::SentCommand>();
     const std::string next = sent ? phrase("News", "It sends %1 to %2.")
                                         .arg(commandNoun(sent->command.asCommand()), name(sent->to))
                                   : std::string();
@@ -122,9 +126,9 @@ News CaptionWriter::resultCaptionOf(const fact::Answered &answered) const
     const std::string title = phrase("News", "%1 gets the answer to %2.").arg(actorName(), command);
     switch (answered.result) {
     case Kind::Done:
-        if (answered.took == Duration{})
+        if (answered.latency == Duration{})
             return {title};
-        return {title, phrase("News", "That took %1.").arg(durationWords(answered.took))};
+        return {title, phrase("News", "That took %1.").arg(durationWords(answered.latency))};
     case Kind::Read:
         return {
             title,

@@ -14,30 +14,31 @@ std::string CaptionWriter::electionDefeatWords() const
     if (defeat == nullptr || !hasOneActor())
         return {};
     const auto words = [&](const Phrase &sentence) {
-        return sentence.arg(numeral(defeat->term), names(defeat->others));
+        return sentence.arg(numeral(defeat->term), names(defeat->responsibleServers));
     };
     switch (defeat->reason) {
-    case Reason::Unsaved:
+    case Reason::OwnVoteUnsaved:
         return words(phrase("News", "Its own vote of term %1 was not saved in time."));
     case Reason::Outvoted:
-        return words(defeat->isOutside ? phrase("News", "It does not know that it was removed.")
-                                       : phrase("News", "In term %1, too many voted for %2."));
+        return words(defeat->isNonMember ? phrase("News", "It does not know that it was removed.")
+                                         : phrase("News", "In term %1, too many voted for %2."));
     case Reason::LogBehind:
         return words(phrase("News", "In term %1, its log was behind."));
     case Reason::Refused:
         return words(phrase("News", "In term %1, %2 did not vote for it."));
-    case Reason::Lost:
-        if (!defeat->down.empty())
-            return (defeat->down.size() == 1 ? phrase("News", "In term %1, %2 was down.")
-                                             : phrase("News", "In term %1, %2 were down."))
-                .arg(numeral(defeat->term), names(defeat->down));
+    case Reason::VotesDropped:
+        if (!defeat->downVoters.empty())
+            return (defeat->downVoters.size() == 1 ? phrase("News", "In term %1, %2 was down.")
+                                                   : phrase("News", "In term %1, %2 were down."))
+                .arg(numeral(defeat->term), names(defeat->downVoters));
         return words(phrase("News", "In term %1, requests or votes were lost."));
-    case Reason::Late:
-        return words(defeat->isHeld ? phrase("News", "Term %1 failed while messages were held.")
-                                    : phrase("News", "In term %1, too few votes came in time."));
-    case Reason::Split:
-        return defeat->isBehind ? words(phrase("News", "In term %1, its log was behind."))
-                                : std::string();
+    case Reason::VotesLate:
+        return words(defeat->areMessagesHeld
+                         ? phrase("News", "Term %1 failed while messages were held.")
+                         : phrase("News", "In term %1, too few votes came in time."));
+    case Reason::SplitVote:
+        return defeat->isLogBehind ? words(phrase("News", "In term %1, its log was behind."))
+                                   : std::string();
     case Reason::Unreachable:
     case Reason::Unknown:
         break;
@@ -46,10 +47,10 @@ std::string CaptionWriter::electionDefeatWords() const
 }
 
 /// No candidate of the step can exchange messages with a majority.
-std::string CaptionWriter::unreachableWords(const fact::Stood &last) const
+std::string CaptionWriter::unreachableWords(const fact::StartedElection &last) const
 {
     const auto isReceived = [](const StoryFact *each) {
-        const auto &candidacy = std::get<fact::Stood>(each->body);
+        const auto &candidacy = std::get<fact::StartedElection>(each->body);
         return candidacy.quorum.isMetBy(candidacy.receivers);
     };
     if (std::ranges::any_of(m_titleFacts, isReceived))
@@ -59,26 +60,28 @@ std::string CaptionWriter::unreachableWords(const fact::Stood &last) const
         .arg(countWords(last.quorum, last.receivers));
 }
 
-std::string CaptionWriter::reasonOf(const fact::Stood &candidacy) const
+std::string CaptionWriter::reasonOf(const fact::StartedElection &candidacy) const
 {
-    using Cause = fact::Stood::Cause;
-    if (!candidacy.quorum.isMetBy(candidacy.contacts))
+    using Cause = fact::StartedElection::Cause;
+    if (!candidacy.quorum.isMetBy(candidacy.reachableServers))
         return unreachableWords(candidacy);
     if (candidacy.cause == Cause::Transfer)
         return phrase("News", "%1 has told it to take over.").arg(name(candidacy.leader));
     if (candidacy.cause == Cause::PreVote)
         return phrase("News", "The pre-vote has found a majority.");
-    if (candidacy.followsSplit)
+    if (candidacy.followsSplitVote)
         return phrase("News", "The votes of term %1 were split.")
             .arg(numeral(candidacy.term.value - 1));
     if (std::string defeat = electionDefeatWords(); !defeat.empty())
         return defeat;
-    const Duration silence = std::get<fact::Stood>(m_titleFacts.front()->body).silence;
-    if (silence > Duration{} && candidacy.leader.isServer())
+    const Duration timeSinceLeaderContact =
+        std::get<fact::StartedElection>(m_titleFacts.front()->body).timeSinceLeaderContact;
+    if (timeSinceLeaderContact > Duration{} && candidacy.leader.isServer())
         return phrase("News", "No heartbeat came for %1, although %2 runs.")
-            .arg(durationWords(silence), name(candidacy.leader));
-    if (silence > Duration{})
-        return phrase("News", "No heartbeat came for %1.").arg(durationWords(silence));
+            .arg(durationWords(timeSinceLeaderContact), name(candidacy.leader));
+    if (timeSinceLeaderContact > Duration{})
+        return phrase("News", "No heartbeat came for %1.")
+            .arg(durationWords(timeSinceLeaderContact));
     if (candidacy.cause == Cause::Unknown || mentionsForcedTimeout(candidacy)
         || (hasOneActor() && !statesGeneralRule()))
         return {};
@@ -86,7 +89,7 @@ std::string CaptionWriter::reasonOf(const fact::Stood &candidacy) const
                             phrase("News", "Their timers have expired."));
 }
 
-News CaptionWriter::captionFor(const fact::Stood &candidacy) const
+News CaptionWriter::captionFor(const fact::StartedElection &candidacy) const
 {
     const Phrase title =
         candidacy.isPreVote
@@ -162,7 +165,7 @@ NodeSet CaptionWriter::votersOf(NodeId candidate, bool haveGranted) const
 
 std::string CaptionWriter::lostVoteWords() const
 {
-    if (const auto *lost = m_step.find<fact::VoteLost>())
+    if (const auto *lost = m_step.find<fact::VoteDropped>())
         return phrase("News", "But the vote of %1 is lost.").arg(name(lost->voter));
     return {};
 }
@@ -178,13 +181,13 @@ std::string CaptionWriter::grantedVoteWords(NodeId candidate) const
     if (refusal != nullptr && refusal->as<fact::Voted>()->answer == fact::Voted::Answer::LogBehind)
         return voteRefusalWords(*refusal);
     for (const StoryFact &other : m_step.facts)
-        if (other.as<fact::Stood>() && other.isTold())
+        if (other.as<fact::StartedElection>() && other.isCaptioned())
             return phrase("News", "%1 starts an election too.").arg(name(other.who));
     if (refusal != nullptr)
         return voteRefusalWords(*refusal);
     for (const StoryFact *each : m_titleFacts) {
         const auto &vote = std::get<fact::Voted>(each->body);
-        if (vote.candidate != candidate || !vote.isByTheRules
+        if (vote.candidate != candidate || !vote.matchesFigure2
             || vote.lastLogTerm >= vote.candidateLogTerm)
             continue;
         if (vote.lastLogIndex > vote.candidateLogIndex)
@@ -229,7 +232,7 @@ News CaptionWriter::captionFor(const fact::Voted &last) const
         return {phrase("News", "%1 would vote for %2.").arg(subject, name(candidate)),
                 std::move(reason)};
     const std::string whom =
-        reason.empty() && m_step.find<fact::Breach>() == nullptr
+        reason.empty() && m_step.find<fact::RuleBreach>() == nullptr
             ? phrase("News", "%1 in term %2").arg(name(candidate), numeral(last.term))
             : name(candidate);
     const Phrase title =
@@ -239,32 +242,33 @@ News CaptionWriter::captionFor(const fact::Voted &last) const
 
 std::string CaptionWriter::reasonOf(const fact::Elected &elected) const
 {
-    if (elected.isUnanswered)
+    if (elected.cannotGetReplies)
         return phrase("News", "But by now no majority can answer it.");
-    if (elected.isStranded)
+    if (elected.lacksMajority)
         return phrase("News", "But by now no majority follows it.");
-    if (elected.olderEntryWaits && statesGeneralRule() && !m_captionOptions.isLesson)
-        return elected.isOlderCommitted
+    if (elected.hasPendingOlderEntry && statesGeneralRule() && !m_captionOptions.isLesson)
+        return elected.isOlderEntryCommitted
                    ? phrase(
                        "News",
                        "It does not know yet that its last entry, of an older term, is committed.")
                    : phrase("News", "Copies alone cannot commit an older term's entry, so it waits "
                                     "for a new one.");
-    const bool isOnlyCutOff = elected.waited == Duration{} || elected.loss == LeaderLoss::Majority;
+    const bool isOnlyCutOff = elected.timeWithoutLeader == Duration{}
+                              || elected.formerLeaderLoss == LeaderLoss::LostMajority;
     std::string reason;
-    if (elected.olderLeaders.size() == 1 && isOnlyCutOff)
+    if (elected.staleLeaders.size() == 1 && isOnlyCutOff)
         reason = phrase("News", "%1 still acts as leader of an older term.")
-                     .arg(names(elected.olderLeaders));
-    else if (elected.waited > Duration{})
-        reason =
-            (elected.loss == LeaderLoss::Crash ? phrase("News", "That is %1 after the crash of %2.")
-                                               : phrase("News", "No leader has worked for %1."))
-                .arg(durationWords(elected.waited), name(elected.former));
-    const bool needsCount = reason.empty() || elected.followsFold;
-    if (!needsCount || !isMajorityOf(elected.quorum.members(), elected.counted))
+                     .arg(names(elected.staleLeaders));
+    else if (elected.timeWithoutLeader > Duration{})
+        reason = (elected.formerLeaderLoss == LeaderLoss::Crash
+                      ? phrase("News", "That is %1 after the crash of %2.")
+                      : phrase("News", "No leader has worked for %1."))
+                     .arg(durationWords(elected.timeWithoutLeader), name(elected.formerLeader));
+    const bool needsCount = reason.empty() || elected.followsSummarisedElections;
+    if (!needsCount || !isMajorityOf(elected.quorum.members(), elected.countedServers))
         return reason;
     return followedBy(reason, phrase("News", "%1 votes are a majority.")
-                                  .arg(countWords(elected.quorum, elected.counted)));
+                                  .arg(countWords(elected.quorum, elected.countedServers)));
 }
 
 News CaptionWriter::captionFor(const fact::Elected &elected) const
@@ -306,7 +310,7 @@ News CaptionWriter::captionFor(const fact::Yielded &yielded) const
                                            : singularOrPlural(phrase("News", "%1 gives up."),
                                                               phrase("News", "%1 give up."));
     News news = withActionAfterStepDown({title.arg(actorNames()), reasonOf(yielded)});
-    if (!yielded.isByOutsider)
+    if (!yielded.isCausedByNonMember)
         return news;
     const Phrase advice = phrase("News", "Crash the non-member %1 to end its elections.");
     news.detail = followedBy(news.detail, advice.arg(name(yielded.sender)));
@@ -325,17 +329,21 @@ News CaptionWriter::withActionAfterStepDown(News steppingDown) const
                               ? phrase("News", "%1 steps down and stores %2.")
                               : phrase("News", "%1 steps down and is saving %2.");
     for (const StoryFact &one : m_step.facts) {
-        if (!one.isTold())
+        if (!one.isCaptioned())
             continue;
-        if (const auto *deleted = one.as<fact::Deleted>()) {
-            const bool isLevel = std::ranges::any_of(m_step.facts, [&one](const StoryFact &other) {
-                return other.who == one.who && other.isTold() && other.as<fact::CaughtUp>();
-            });
+        if (const auto *deleted = one.as<fact::DeletedEntries>()) {
+            const bool matchesLeaderLog =
+                std::ranges::any_of(m_step.facts, [&one](const StoryFact &other) {
+                    return other.who == one.who && other.isCaptioned()
+                           && other.as<fact::CaughtUp>();
+                });
             const std::string reason = reasonOf(*deleted);
-            const std::string detail = followedBy(
-                reason.empty() ? steppingDown.detail : reason,
-                isLevel ? phrase("News", "%1 has caught up.").arg(actorName()) : std::string());
-            if (deleted->safeCopy != Index{}) // that reason names neither the leader nor its term
+            const std::string detail =
+                followedBy(reason.empty() ? steppingDown.detail : reason,
+                           matchesLeaderLog ? phrase("News", "%1 has caught up.").arg(actorName())
+                                            : std::string());
+            if (deleted->committedCopyIndex
+                != Index{}) // that reason names neither the leader nor its term
                 return {phrase("News", "%1 steps down for %2 of term %3, and deletes %4.")
                             .arg(actorName(), name(deleted->leader),
                                  numeral(m_step.find<fact::Yielded>()->newTerm), nounOf(*deleted)),
@@ -345,7 +353,7 @@ News CaptionWriter::withActionAfterStepDown(News steppingDown) const
                              nounOf(*deleted)),
                     detail};
         }
-        if (const auto *refused = one.as<fact::Refused>())
+        if (const auto *refused = one.as<fact::FailedConsistencyCheck>())
             return caption(
                 phrase("News", "%1 steps down, since %2 has a higher term."), name(refused->leader),
                 followedBy(phrase("News", "It refuses the message."), reasonOf(*refused)));
@@ -365,20 +373,21 @@ News CaptionWriter::withActionAfterStepDown(News steppingDown) const
     return steppingDown;
 }
 
-News CaptionWriter::captionFor(const fact::Handover &handover) const
+News CaptionWriter::captionFor(const fact::StartedTransfer &handover) const
 {
     return {phrase("News", "%1 begins to hand over to %2.").arg(actorName(), name(handover.to)),
             onlyIfStatingGeneralRule(
                 phrase("News", "%1 still has to win an election.").arg(name(handover.to)))};
 }
 
-News CaptionWriter::captionFor(const fact::GaveUp &givenUp) const
+News CaptionWriter::captionFor(const fact::AbortedChangeOrTransfer &givenUp) const
 {
     if (givenUp.isTransfer)
-        return {phrase("News", "%1 has given up the transfer.").arg(actorName()),
-                phrase("News", "%1 did not take over in time.").arg(name(givenUp.silent))};
+        return {
+            phrase("News", "%1 has given up the transfer.").arg(actorName()),
+            phrase("News", "%1 did not take over in time.").arg(name(givenUp.unresponsiveServer))};
     return {phrase("News", "%1 gives up the change of members.").arg(actorName()),
-            phrase("News", "%1 did not answer in time.").arg(name(givenUp.silent))};
+            phrase("News", "%1 did not answer in time.").arg(name(givenUp.unresponsiveServer))};
 }
 
 } // namespace flotilla

@@ -8,23 +8,24 @@ namespace flotilla {
 namespace {
 
 /// Returns the loss that matters most.
-std::string lostStateNoun(const fact::Forgot &lostState)
+std::string lostStateNoun(const fact::LostState &lostState)
 {
-    if (lostState.lostTo != Index{}) // the saved log may have older entries in their place
-        return diskEntriesWords(std::min(lostState.lastIndex.next(), lostState.lostTo),
-                                lostState.lostTo);
+    if (lostState.lostUpToIndex != Index{}) // the saved log may have older entries in their place
+        return diskEntriesWords(std::min(lostState.lastIndex.next(), lostState.lostUpToIndex),
+                                lostState.lostUpToIndex);
     return (lostState.lostTerm == lostState.term ? phrase("News", "its vote of term %1")
                                                  : phrase("News", "term %1"))
         .arg(numeral(lostState.lostTerm));
 }
 
 /// Returns the server that a new partition separates from all others, if that is all it does.
-NodeSet isolatedServerOf(const fact::Network &network)
+NodeSet isolatedServerOf(const fact::NetworkChange &network)
 {
-    if (network.sides.size() != 2 || network.cut == 0)
+    if (network.sides.size() != 2 || network.cutLinkCount == 0)
         return {};
     const auto [small, large] = std::ranges::minmax(network.sides, {}, &NodeSet::size);
-    return small.size() == 1 && large.size() > 1 && network.majority != small ? small : NodeSet();
+    return small.size() == 1 && large.size() > 1 && network.majoritySide != small ? small
+                                                                                  : NodeSet();
 }
 
 } // namespace
@@ -32,13 +33,13 @@ NodeSet isolatedServerOf(const fact::Network &network)
 /// Says what the servers of this step have lost, if anything.
 std::string CaptionWriter::lostStateWords() const
 {
-    using Cause = fact::Forgot::Cause;
-    const auto *lostState = m_step.find<fact::Forgot>();
+    using Cause = fact::LostState::Cause;
+    const auto *lostState = m_step.find<fact::LostState>();
     if (lostState == nullptr)
         return {};
     NodeSet losers;
     for (const StoryFact &one : m_step.facts)
-        if (one.as<fact::Forgot>())
+        if (one.as<fact::LostState>())
             losers.insert(one.who);
     if (losers.size() > 1)
         return phrase("News", "%1 lose a part of their state.").arg(names(losers));
@@ -48,9 +49,9 @@ std::string CaptionWriter::lostStateWords() const
     switch (lostState->cause) {
     case Cause::Unsaved:
         return words(phrase("News", "%1 loses %2, not yet saved."));
-    case Cause::Cache:
+    case Cause::WriteCache:
         return words(phrase("News", "%1 loses %2 with the disk's cache."));
-    case Cause::Rule:
+    case Cause::DisabledRule:
         return words(phrase("News", "A rule is off: %1 loses %2."));
     case Cause::Damage:
         break;
@@ -58,13 +59,13 @@ std::string CaptionWriter::lostStateWords() const
     return words(phrase("News", "%1 loses %2."));
 }
 
-std::string CaptionWriter::noMajorityWords(const fact::Outlook &outlook) const
+std::string CaptionWriter::noMajorityWords(const fact::MajorityOutlook &outlook) const
 {
-    using State = fact::Outlook::State;
-    if (outlook.state == State::TooFew)
+    using State = fact::MajorityOutlook::State;
+    if (outlook.state == State::TooFewRunning)
         return phrase("News", "With %1 running, there is no majority.")
             .arg(serverCountWords(outlook.quorum, outlook.running));
-    if (outlook.state == State::Outdated)
+    if (outlook.state == State::LogsOutdated)
         return phrase("News", "Only servers with outdated logs reach a majority.");
     return hasNonVoters(outlook.quorum)
                ? phrase("News", "No voter can get answers from a majority now.")
@@ -73,8 +74,8 @@ std::string CaptionWriter::noMajorityWords(const fact::Outlook &outlook) const
 
 std::string CaptionWriter::majorityOutlookWords() const
 {
-    const auto *outlook = m_step.find<fact::Outlook>();
-    if (outlook == nullptr || outlook->state == fact::Outlook::State::Uncertain)
+    const auto *outlook = m_step.find<fact::MajorityOutlook>();
+    if (outlook == nullptr || outlook->state == fact::MajorityOutlook::State::Uncertain)
         return {};
     if (outlook->lacksMajority())
         return noMajorityWords(*outlook);
@@ -101,13 +102,13 @@ std::string CaptionWriter::titleOf(const fact::Health &health) const
         return title(phrase("News", "%1 loses power."), phrase("News", "%1 lose power."));
     case Change::Pause:
         return title(phrase("News", "%1 is paused."), phrase("News", "%1 are paused."));
-    case Change::Silence:
+    case Change::StopsReplying:
         return phrase("News", "No reply comes from %1.").arg(actorNames());
-    case Change::Reply:
+    case Change::RepliesAgain:
         return phrase("News", "Replies come from %1 again.").arg(actorNames());
     case Change::Damage:
         return phrase("News", "Saved state is damaged on %1.").arg(who);
-    case Change::StaysDown:
+    case Change::RestartRefused:
         return phrase("News", "%1 cannot restart.").arg(who);
     case Change::Rebuild:
         return phrase("News", "The leader's log is copied to %1.").arg(who);
@@ -124,7 +125,7 @@ std::string CaptionWriter::titleOf(const fact::Health &health) const
 /// Says what a crash or a power failure means for the others.
 std::string CaptionWriter::crashEffectWords(const fact::Health &health) const
 {
-    const auto *lastCommand = m_step.find<fact::AtStake>();
+    const auto *lastCommand = m_step.find<fact::LeadersLastCommand>();
     if (lastCommand != nullptr && !lastCommand->isCommitted)
         return phrase("News", "%1 is not committed. The next leader's log decides.")
             .arg(nounOf(lastCommand->entry, m_names));
@@ -140,7 +141,7 @@ std::string CaptionWriter::crashEffectWords(const fact::Health &health) const
                                 phrase("News", "That ends the election of %1."))
             .arg(names(candidates));
     if (!hasHitLeader)
-        return health.change == fact::Health::Change::Crash && !m_step.find<fact::Outlook>()
+        return health.change == fact::Health::Change::Crash && !m_step.find<fact::MajorityOutlook>()
                    ? onlyIfStatingGeneralRule(phrase("News", "A majority can go on."))
                    : std::string();
     return followedBy(phrase("News", "The heartbeats stop."),
@@ -154,7 +155,7 @@ std::string CaptionWriter::reasonOf(const fact::Health &health) const
     using Change = fact::Health::Change;
     if (std::string loss = lostStateWords(); !loss.empty())
         return loss;
-    if (health.change == Change::StaysDown)
+    if (health.change == Change::RestartRefused)
         return phrase("News", "With a damaged file, it could break a promise.");
     if (std::string outlook = majorityOutlookWords();
         !outlook.empty() && health.change != Change::Damage && health.change != Change::Stop)
@@ -174,10 +175,10 @@ std::string CaptionWriter::reasonOf(const fact::Health &health) const
     case Change::Restart:
         return onlyIfStatingGeneralRule(phrase("News", "Term, vote and log come from the disk."));
     case Change::Resume:
-    case Change::Silence:
-    case Change::Reply:
+    case Change::StopsReplying:
+    case Change::RepliesAgain:
     case Change::Damage:
-    case Change::StaysDown:
+    case Change::RestartRefused:
     case Change::Rebuild:
         break;
     }
@@ -189,7 +190,7 @@ News CaptionWriter::captionFor(const fact::Health &health) const
     return {titleOf(health), reasonOf(health)};
 }
 
-std::string CaptionWriter::titleOf(const fact::Network &network) const
+std::string CaptionWriter::titleOf(const fact::NetworkChange &network) const
 {
     if (const NodeSet alone = isolatedServerOf(network); !alone.empty())
         return phrase("News", "%1 is cut off.").arg(names(alone));
@@ -200,58 +201,60 @@ std::string CaptionWriter::titleOf(const fact::Network &network) const
             sides.push_back(side.size() > 5 ? names(side) : m_names.of(side, " "));
         return phrase("News", "The network is divided: %1.").arg(joinedWords(sides, " | "));
     }
-    if (network.isWhole)
+    if (network.isFullyHealed)
         return phrase("News", "All links are healed.");
     const std::string link = (network.isOneWay ? phrase("Action", "the link from %1 to %2")
                                                : phrase("Action", "the link between %1 and %2"))
                                  .arg(name(network.from), name(network.to));
-    if (network.cut > 0)
-        return asSentence(network.cut == 1
-                              ? phrase("News", "%1 is cut").arg(link)
-                              : phrase("News", "%1 links are cut").arg(numeral(network.cut)));
-    return asSentence(network.healed == 1
-                          ? phrase("News", "%1 is healed").arg(link)
-                          : phrase("News", "%1 links are healed").arg(numeral(network.healed)));
+    if (network.cutLinkCount > 0)
+        return asSentence(
+            network.cutLinkCount == 1
+                ? phrase("News", "%1 is cut").arg(link)
+                : phrase("News", "%1 links are cut").arg(numeral(network.cutLinkCount)));
+    return asSentence(
+        network.healedLinkCount == 1
+            ? phrase("News", "%1 is healed").arg(link)
+            : phrase("News", "%1 links are healed").arg(numeral(network.healedLinkCount)));
 }
 
-std::string CaptionWriter::reasonOf(const fact::Network &network) const
+std::string CaptionWriter::reasonOf(const fact::NetworkChange &network) const
 {
-    const auto *outlook = m_step.find<fact::Outlook>();
+    const auto *outlook = m_step.find<fact::MajorityOutlook>();
     if (outlook != nullptr && outlook->lacksMajority())
         return majorityOutlookWords();
-    if (network.stranded.isServer())
-        return phrase("News", "The leader %1 has no majority now.").arg(name(network.stranded));
-    if (!network.majority.empty() && !isolatedServerOf(network).empty())
+    if (network.cutOffLeader.isServer())
+        return phrase("News", "The leader %1 has no majority now.").arg(name(network.cutOffLeader));
+    if (!network.majoritySide.empty() && !isolatedServerOf(network).empty())
         return phrase("News", "The others are still a majority.");
-    if (!network.majority.empty())
+    if (!network.majoritySide.empty())
         return phrase("News", "Only the side of %1 has a majority.")
-            .arg(name(firstServerOf(network.majority)));
+            .arg(name(firstServerOf(network.majoritySide)));
     return majorityOutlookWords();
 }
 
-News CaptionWriter::captionFor(const fact::Network &network) const
+News CaptionWriter::captionFor(const fact::NetworkChange &network) const
 {
     return {titleOf(network), reasonOf(network)};
 }
 
-std::string CaptionWriter::noLeaderWords(const fact::Stalled &failedRetries) const
+std::string CaptionWriter::noLeaderWords(const fact::FailedRetries &failedRetries) const
 {
-    if (!failedRetries.unanswered.isServer())
+    if (!failedRetries.serverLackingReplies.isServer())
         return phrase("News", "No leader works yet.");
-    return (failedRetries.preventsElection
+    return (failedRetries.heartbeatsPreventElection
                 ? phrase("News",
                          "No majority can answer %1, but its heartbeats prevent an election.")
                 : phrase("News", "%1 leads, but no majority can answer it."))
-        .arg(name(failedRetries.unanswered));
+        .arg(name(failedRetries.serverLackingReplies));
 }
 
 /// Each title stays true if the try that has just begun succeeds.
-std::string CaptionWriter::titleOf(const fact::Stalled &failedRetries) const
+std::string CaptionWriter::titleOf(const fact::FailedRetries &failedRetries) const
 {
-    using Cause = fact::Stalled::Cause;
-    const bool lacksMajority = failedRetries.cause == Cause::TooFew
+    using Cause = fact::FailedRetries::Cause;
+    const bool lacksMajority = failedRetries.cause == Cause::TooFewRunning
                                || failedRetries.cause == Cause::NoMajority
-                               || failedRetries.cause == Cause::Outdated;
+                               || failedRetries.cause == Cause::LogsOutdated;
     if (m_titleFacts.back()->who.isClient()) {
         const std::string command = commandNoun(failedRetries.command.asCommand());
         return lacksMajority ? phrase("News", "%1 waits for a majority.").arg(command)
@@ -259,54 +262,59 @@ std::string CaptionWriter::titleOf(const fact::Stalled &failedRetries) const
     }
     if (lacksMajority)
         return phrase("News", "No candidate can win.");
-    if (failedRetries.cause != Cause::Alone && failedRetries.cause != Cause::Led)
+    if (failedRetries.cause != Cause::CutOff && failedRetries.cause != Cause::LeaderExists)
         return phrase("News", "No candidate has won yet.");
     // The step counts the tries of all contacts, also of those that begin later.
-    if (failedRetries.cause == Cause::Alone && failedRetries.candidates != failedRetries.contacts
-        && !failedRetries.isContactElectable)
-        return phrase("News", "%1 alone cannot elect a leader.").arg(names(failedRetries.contacts));
+    if (failedRetries.cause == Cause::CutOff
+        && failedRetries.candidates != failedRetries.reachableServers
+        && !failedRetries.reachesElectableServer)
+        return phrase("News", "%1 alone cannot elect a leader.")
+            .arg(names(failedRetries.reachableServers));
     return (failedRetries.candidates.size() == 1 ? phrase("News", "%1 keeps trying.")
                                                  : phrase("News", "%1 keep trying."))
         .arg(names(failedRetries.candidates));
 }
 
-std::string CaptionWriter::reasonOf(const fact::Stalled &failedRetries) const
+std::string CaptionWriter::reasonOf(const fact::FailedRetries &failedRetries) const
 {
-    using Cause = fact::Stalled::Cause;
-    using State = fact::Outlook::State;
+    using Cause = fact::FailedRetries::Cause;
+    using State = fact::MajorityOutlook::State;
     const std::string term = numeral(failedRetries.term);
     switch (failedRetries.cause) {
-    case Cause::Alone:
-        return (failedRetries.unanswered.isServer()
+    case Cause::CutOff:
+        return (failedRetries.serverLackingReplies.isServer()
                     ? phrase("News", "Requests get through, but too few answers can return.")
                     : phrase("News", "%1 voters are too few."))
-            .arg(countWords(failedRetries.quorum, failedRetries.contacts));
-    case Cause::Led:
+            .arg(countWords(failedRetries.quorum, failedRetries.reachableServers));
+    case Cause::LeaderExists:
         return phrase("News", "But %1 still leads.").arg(name(failedRetries.leader));
-    case Cause::Split:
+    case Cause::SplitVote:
         return (failedRetries.hasEqualTimeouts
                     ? phrase("News", "The timeouts are equal, so the votes of term %1 were split.")
                     : phrase("News", "The votes of term %1 were split."))
             .arg(term);
-    case Cause::Late:
+    case Cause::VotesLate:
         return phrase("News", "In term %1, too few votes came in time.").arg(term);
-    case Cause::Lost:
-        if (failedRetries.lost.empty())
+    case Cause::VotesDropped:
+        if (failedRetries.droppedVoters.empty())
             return phrase("News", "In term %1, requests or votes were lost.").arg(term);
-        return (failedRetries.lost.size() == 1
+        return (failedRetries.droppedVoters.size() == 1
                     ? phrase("News", "In term %1, the vote of %3 for %2 was lost.")
                     : phrase("News", "In term %1, the votes of %3 for %2 were lost."))
-            .arg(term, names(failedRetries.candidates), names(failedRetries.lost));
-    case Cause::Held:
+            .arg(term, names(failedRetries.candidates), names(failedRetries.droppedVoters));
+    case Cause::MessagesHeld:
         return phrase("News", "The messages are held.");
-    case Cause::TooFew:
+    case Cause::TooFewRunning:
         if (m_titleFacts.back()->who.isClient())
             return phrase("News", "Too many servers are down. Restart them.");
-        return noMajorityWords({State::TooFew, failedRetries.contacts, failedRetries.quorum});
+        return noMajorityWords(
+            {State::TooFewRunning, failedRetries.reachableServers, failedRetries.quorum});
     case Cause::NoMajority:
-        return noMajorityWords({State::Divided, failedRetries.contacts, failedRetries.quorum});
-    case Cause::Outdated:
-        return noMajorityWords({State::Outdated, failedRetries.contacts, failedRetries.quorum});
+        return noMajorityWords(
+            {State::Partitioned, failedRetries.reachableServers, failedRetries.quorum});
+    case Cause::LogsOutdated:
+        return noMajorityWords(
+            {State::LogsOutdated, failedRetries.reachableServers, failedRetries.quorum});
     case Cause::NoLeader:
         return noLeaderWords(failedRetries);
     case Cause::NoWinner:
@@ -316,11 +324,12 @@ std::string CaptionWriter::reasonOf(const fact::Stalled &failedRetries) const
     return {};
 }
 
-News CaptionWriter::captionFor(const fact::Stalled &failedRetries) const
+News CaptionWriter::captionFor(const fact::FailedRetries &failedRetries) const
 {
     const std::string count =
-        m_step.rounds < 2 ? std::string()
-                          : phrase("News", "%1 more tries followed.").arg(numeral(m_step.rounds));
+        m_step.failedTries < 2
+            ? std::string()
+            : phrase("News", "%1 more tries followed.").arg(numeral(m_step.failedTries));
     return {titleOf(failedRetries), followedBy(reasonOf(failedRetries), count)};
 }
 

@@ -16,7 +16,7 @@ std::string olderTermRuleWords()
 
 std::string CaptionWriter::reasonOf(const fact::Appended &appended) const
 {
-    using Type = fact::EntryName::Type;
+    using Type = fact::EntrySummary::Type;
     if (!m_hasBuiltInServers)
         return {};
     if (!appended.quorum.isMetBy(appended.receivers))
@@ -24,12 +24,12 @@ std::string CaptionWriter::reasonOf(const fact::Appended &appended) const
                               .arg(serverCountWords(appended.quorum, appended.receivers)),
                           appended.learners.empty() ? std::string()
                                                     : phrase("News", "Learners do not count."));
-    if (!appended.quorum.isMetBy(appended.contacts))
+    if (!appended.quorum.isMetBy(appended.reachableServers))
         return phrase("News", "A majority can store that, but only %1 can confirm it.")
-            .arg(serverCountWords(appended.quorum, appended.contacts));
-    if (appended.entry.type == Type::Joint && !appended.quorum.newVoters.empty())
+            .arg(serverCountWords(appended.quorum, appended.reachableServers));
+    if (appended.entry.type == Type::JointConfig && !appended.quorum.newVoters.empty())
         return phrase("News", "Old and new voters each need a majority.");
-    if (!appended.entry.learners.empty())
+    if (!appended.entry.addedLearners.empty())
         return phrase("News", "A learner has no vote.");
     return m_titleFacts.size() == 1
                ? onlyIfStatingGeneralRule(phrase("News", "It can still be lost."))
@@ -51,7 +51,7 @@ NodeSet CaptionWriter::serversStillSaving() const
     for (const StoryFact &one : m_step.facts) {
         const auto *stored = one.as<fact::Stored>();
         const auto *caughtUp = one.as<fact::CaughtUp>();
-        if (one.isTold() && ((stored && stored->isSaving) || (caughtUp && caughtUp->isSaving)))
+        if (one.isCaptioned() && ((stored && stored->isSaving) || (caughtUp && caughtUp->isSaving)))
             found.insert(one.who);
     }
     return found;
@@ -79,7 +79,7 @@ std::string CaptionWriter::reasonOf(const fact::Stored &stored) const
     const auto isResent = [](const StoryFact *each) {
         return std::get<fact::Stored>(each->body).isResent;
     };
-    if (stored.isUncounted)
+    if (stored.isUncommittedOlderTerm)
         return olderTermRuleWords();
     if (std::ranges::all_of(m_titleFacts, isResent))
         return phrase("News", "%1 has sent it again after a loss.").arg(name(stored.leader));
@@ -104,51 +104,53 @@ News CaptionWriter::captionFor(const fact::Stored &stored) const
 /// Of more voters than a caption can name, it names those that have changed.
 std::string CaptionWriter::votersWords(const fact::Committed &commit) const
 {
-    if (commit.members == commit.formerVoters)
+    if (commit.resultingVoters == commit.formerVoters)
         return phrase("News", "The voters stay the same.");
-    if (commit.members.size() <= kMostNamedServers || commit.formerVoters.empty())
-        return phrase("News", "The voters are %1.").arg(names(commit.members));
-    if (const NodeSet added = commit.members - commit.formerVoters; !added.empty())
+    if (commit.resultingVoters.size() <= kMostNamedServers || commit.formerVoters.empty())
+        return phrase("News", "The voters are %1.").arg(names(commit.resultingVoters));
+    if (const NodeSet added = commit.resultingVoters - commit.formerVoters; !added.empty())
         return phrase("News", "The %1 voters now include %2.")
-            .arg(numeral(commit.members.size()), listWords(added, m_names));
+            .arg(numeral(commit.resultingVoters.size()), listWords(added, m_names));
     return phrase("News", "The %1 voters no longer include %2.")
-        .arg(numeral(commit.members.size()),
-             listWords(commit.formerVoters - commit.members, m_names));
+        .arg(numeral(commit.resultingVoters.size()),
+             listWords(commit.formerVoters - commit.resultingVoters, m_names));
 }
 
 /// Says what a committed configuration changes. If the title names another entry of the same
 /// commit, the configuration is named first.
 std::string CaptionWriter::configChangeWords(const fact::Committed &commit) const
 {
-    using Type = fact::EntryName::Type;
+    using Type = fact::EntrySummary::Type;
     std::string result =
         m_step.find<fact::Yielded>() != nullptr
             ? phrase("News", "%1 is no voter now, and steps down.").arg(actorName())
             : votersWords(commit);
-    if (commit.entry.type == Type::Members || commit.members.empty())
+    if (commit.entry.type == Type::NewConfig || commit.resultingVoters.empty())
         return result;
-    const fact::EntryName configuration{Type::Members, {}, {}, {}, commit.newLearners};
+    const fact::EntrySummary configuration{Type::NewConfig, {}, {}, {}, commit.newLearners};
     return followedBy(phrase("News", "So is %1.").arg(nounOf(configuration, m_names)),
-                      commit.members == commit.formerVoters ? std::string() : result);
+                      commit.resultingVoters == commit.formerVoters ? std::string() : result);
 }
 
 std::string CaptionWriter::reasonOf(const fact::Committed &commit) const
 {
-    if (commit.entry.type == fact::EntryName::Type::Housekeeping)
+    if (commit.entry.type == fact::EntrySummary::Type::EtcdHousekeeping)
         return phrase("News", "It logs its version and its members' addresses.");
-    if (m_step.find<fact::Yielded>() != nullptr || !commit.members.empty())
+    if (m_step.find<fact::Yielded>() != nullptr || !commit.resultingVoters.empty())
         return configChangeWords(commit);
-    if (commit.hasOlder && commit.countedTerm == commit.term)
+    if (commit.includesOlderTerm && commit.countedEntryTerm == commit.term)
         return phrase("News", "An entry of term %1 commits the older ones too.")
             .arg(numeral(commit.term));
-    if (commit.countsNoop && commit.commands == 0)
+    if (commit.countsNoop && commit.commandCount == 0)
         return onlyIfStatingGeneralRule(phrase("News", "A leader begins with this empty entry."));
-    if (commit.counted.empty() || !(statesGeneralRule() || commit.quorum.members().isJoint()))
+    if (commit.countedServers.empty()
+        || !(statesGeneralRule() || commit.quorum.members().isJoint()))
         return {};
-    const std::string count = serverCountWords(commit.quorum, commit.counted);
-    if (!commit.down.empty() && (commit.down & commit.counted).empty()
+    const std::string count = serverCountWords(commit.quorum, commit.countedServers);
+    if (!commit.downVoters.empty() && (commit.downVoters & commit.countedServers).empty()
         && commit.quorum.newVoters.empty())
-        return phrase("News", "%1 are enough, even with %2 down.").arg(count, names(commit.down));
+        return phrase("News", "%1 are enough, even with %2 down.")
+            .arg(count, names(commit.downVoters));
     if (m_step.find<fact::Appended>() != nullptr) // after the joint configuration
         return followedBy(phrase("News", "%1 confirmed it.").arg(count),
                           phrase("News", "%1 appends the new one.").arg(actorName()));
@@ -163,19 +165,23 @@ News CaptionWriter::captionFor(const fact::Committed &last) const
     fact::Committed commit = last;
     for (auto each = m_titleFacts.rbegin() + 1; each != m_titleFacts.rend(); ++each) {
         const auto &earlier = std::get<fact::Committed>((*each)->body);
-        if (commit.commands == 0 && earlier.commands > 0)
+        if (commit.commandCount == 0 && earlier.commandCount > 0)
             commit.entry = earlier.entry;
         commit.from = earlier.from;
-        commit.commands += earlier.commands;
-        commit.hasOlder = earlier.hasOlder;
-        commit.formerVoters = earlier.members.empty() ? commit.formerVoters : earlier.formerVoters;
-        commit.newLearners = commit.members.empty() ? earlier.newLearners : commit.newLearners;
-        commit.members = commit.members.empty() ? earlier.members : commit.members;
+        commit.commandCount += earlier.commandCount;
+        commit.includesOlderTerm = earlier.includesOlderTerm;
+        commit.formerVoters =
+            earlier.resultingVoters.empty() ? commit.formerVoters : earlier.formerVoters;
+        commit.newLearners =
+            commit.resultingVoters.empty() ? earlier.newLearners : commit.newLearners;
+        commit.resultingVoters =
+            commit.resultingVoters.empty() ? earlier.resultingVoters : commit.resultingVoters;
     }
-    if (commit.commands > 1)
+    if (commit.commandCount > 1)
         return {phrase("News", "%1 commands are committed, up to %2.")
-                    .arg(numeral(commit.commands), nounOf(commit.entry, m_names)),
-                commit.hasOlder || !commit.members.empty() ? reasonOf(commit) : std::string()};
+                    .arg(numeral(commit.commandCount), nounOf(commit.entry, m_names)),
+                commit.includesOlderTerm || !commit.resultingVoters.empty() ? reasonOf(commit)
+                                                                            : std::string()};
     return {asSentence(phrase("News", "%1 is committed").arg(nounOf(commit.entry, m_names))),
             reasonOf(commit)};
 }
@@ -187,7 +193,7 @@ News CaptionWriter::captionFor(const fact::Recommitted &commit) const
         phrase("News", "That index was committed before.")};
 }
 
-News CaptionWriter::captionFor(const fact::Learned &learned) const
+News CaptionWriter::captionFor(const fact::LearnedCommit &learned) const
 {
     return {singularOrPlural(phrase("News", "%1 learns that %2 is committed."),
                              phrase("News", "%1 learn that %2 is committed."))
@@ -196,14 +202,14 @@ News CaptionWriter::captionFor(const fact::Learned &learned) const
                 phrase("News", "A later message from %1 says so.").arg(name(learned.leader)))};
 }
 
-News CaptionWriter::captionFor(const fact::Kept &kept) const
+News CaptionWriter::captionFor(const fact::KeptEntries &kept) const
 {
     return {phrase("News", "%1 keeps %2.")
                 .arg(actorName(), diskEntriesWords(kept.index.next(), kept.lastIndex)),
             phrase("News", "A late message deletes nothing without a conflict.")};
 }
 
-News CaptionWriter::captionFor(const fact::Rejected &rejected) const
+News CaptionWriter::captionFor(const fact::RejectedStaleLeader &rejected) const
 {
     return {singularOrPlural(phrase("News", "%1 rejects %2 as leader."),
                              phrase("News", "%1 reject %2 as leader."))
@@ -211,16 +217,16 @@ News CaptionWriter::captionFor(const fact::Rejected &rejected) const
             phrase("News", "Term %1 has begun.").arg(numeral(rejected.currentTerm))};
 }
 
-std::string CaptionWriter::reasonOf(const fact::Refused &refused)
+std::string CaptionWriter::reasonOf(const fact::FailedConsistencyCheck &refused)
 {
-    const Phrase why = refused.ownTerm == Term{}
+    const Phrase why = refused.followerTermAtPrevIndex == Term{}
                            ? phrase("News", "Entry %1 is missing there.")
                            : phrase("News", "Entry %1 has term %2 there, not %3.");
-    return why.arg(numeral(refused.prevLogIndex), numeral(refused.ownTerm),
+    return why.arg(numeral(refused.prevLogIndex), numeral(refused.followerTermAtPrevIndex),
                    numeral(refused.prevLogTerm));
 }
 
-News CaptionWriter::captionFor(const fact::Refused &refused) const
+News CaptionWriter::captionFor(const fact::FailedConsistencyCheck &refused) const
 {
     const Phrase what = refused.isHeartbeat && m_hasBuiltInServers
                             ? phrase("News", "a heartbeat from %1")
@@ -230,31 +236,31 @@ News CaptionWriter::captionFor(const fact::Refused &refused) const
             reasonOf(refused)};
 }
 
-std::string conflictHintWords(const fact::WentBack &lowered, const std::string &follower)
+std::string conflictHintWords(const fact::LoweredNextIndex &lowered, const std::string &follower)
 {
-    if (lowered.hintIndex == Index{})
+    if (lowered.conflictHintIndex == Index{})
         return {};
-    if (lowered.to != lowered.hintIndex) {
-        if (lowered.hintTerm == Term{} || lowered.to == lowered.matchIndex.next())
+    if (lowered.to != lowered.conflictHintIndex) {
+        if (lowered.conflictHintTerm == Term{} || lowered.to == lowered.matchIndex.next())
             return {}; // matchIndex has stopped the leader
         return phrase("News",
                       "%1 has hinted at term %2, which ends at entry %3 in the leader's log.")
-            .arg(follower, numeral(lowered.hintTerm), numeral(lowered.to.previous()));
+            .arg(follower, numeral(lowered.conflictHintTerm), numeral(lowered.to.previous()));
     }
-    if (lowered.hintTerm != Term{})
+    if (lowered.conflictHintTerm != Term{})
         return phrase("News", "%1 has hinted that its term %2 begins at entry %3.")
-            .arg(follower, numeral(lowered.hintTerm), numeral(lowered.hintIndex));
-    if (lowered.hintIndex == Index{1})
+            .arg(follower, numeral(lowered.conflictHintTerm), numeral(lowered.conflictHintIndex));
+    if (lowered.conflictHintIndex == Index{1})
         return phrase("News", "%1 has hinted that its log is empty.").arg(follower);
     return phrase("News", "%1 has hinted that its log ends at entry %2.")
-        .arg(follower, numeral(lowered.hintIndex.previous()));
+        .arg(follower, numeral(lowered.conflictHintIndex.previous()));
 }
 
-News CaptionWriter::captionFor(const fact::WentBack &lowered) const
+News CaptionWriter::captionFor(const fact::LoweredNextIndex &lowered) const
 {
     NodeSet all;
     for (const StoryFact *each : m_titleFacts)
-        all.insert(std::get<fact::WentBack>(each->body).follower);
+        all.insert(std::get<fact::LoweredNextIndex>(each->body).follower);
     const std::string hint = conflictHintWords(
         lowered, all.size() > 1 ? std::string(phrase("News", "Each")) : name(lowered.follower));
     return {phrase("News", "%1 goes back to entry %2 for %3.")
@@ -264,11 +270,11 @@ News CaptionWriter::captionFor(const fact::WentBack &lowered) const
                 : hint};
 }
 
-std::string CaptionWriter::reasonOf(const fact::Deleted &deleted) const
+std::string CaptionWriter::reasonOf(const fact::DeletedEntries &deleted) const
 {
-    if (deleted.safeCopy != Index{} && deleted.from == deleted.to)
+    if (deleted.committedCopyIndex != Index{} && deleted.from == deleted.to)
         return phrase("News", "A second copy is committed as entry %1.")
-            .arg(numeral(deleted.safeCopy));
+            .arg(numeral(deleted.committedCopyIndex));
     if (!deleted.leader.isServer() || deleted.newTerm == Term{}
         || deleted.newTerm == deleted.entry.term)
         return {};
@@ -278,13 +284,13 @@ std::string CaptionWriter::reasonOf(const fact::Deleted &deleted) const
         .arg(name(deleted.leader), numeral(deleted.newTerm));
 }
 
-News CaptionWriter::captionFor(const fact::Deleted &deleted) const
+News CaptionWriter::captionFor(const fact::DeletedEntries &deleted) const
 {
     NodeSet caughtUpServers;
     for (const StoryFact &one : m_step.facts)
-        if (one.isTold() && one.as<fact::CaughtUp>())
+        if (one.isCaptioned() && one.as<fact::CaughtUp>())
             caughtUpServers.insert(one.who);
-    if (caughtUpServers == m_actors && hasOneActor() && deleted.safeCopy != Index{}
+    if (caughtUpServers == m_actors && hasOneActor() && deleted.committedCopyIndex != Index{}
         && deleted.leader.isServer())
         return {
             phrase("News", "%1 deletes %2 and catches up with %3.") // the reason names no leader
@@ -301,9 +307,10 @@ News CaptionWriter::captionFor(const fact::Deleted &deleted) const
 News CaptionWriter::captionFor(const fact::CaughtUp &caughtUp) const
 {
     const std::string entries = diskEntriesWords(caughtUp.from, caughtUp.to);
-    if (!caughtUp.isLevel || caughtUp.isUncounted)
+    if (!caughtUp.matchesLeaderLog || caughtUp.isUncommittedOlderTerm)
         return {storedEntriesTitle(entries),
-                caughtUp.isUncounted && caughtUp.isLevel ? olderTermRuleWords() : std::string()};
+                caughtUp.isUncommittedOlderTerm && caughtUp.matchesLeaderLog ? olderTermRuleWords()
+                                                                             : std::string()};
     if (!serversStillSaving().empty())
         return {storedEntriesTitle(entries),
                 phrase("News", "%1 has sent the missing entries.").arg(name(caughtUp.leader))};
@@ -313,7 +320,7 @@ News CaptionWriter::captionFor(const fact::CaughtUp &caughtUp) const
         phrase("News", "%1 has sent the missing %2.").arg(name(caughtUp.leader), entries)};
 }
 
-News CaptionWriter::captionFor(const fact::Installed &installed) const
+News CaptionWriter::captionFor(const fact::InstalledSnapshot &installed) const
 {
     return {
         phrase("News", "%1 installs a snapshot from %2.").arg(actorName(), name(installed.leader)),

@@ -7,7 +7,7 @@ namespace flotilla {
 namespace {
 
 /// Returns a clause on what the server does. Its places are the other server, the term and the index.
-Phrase breachClause(const fact::Breach &breach)
+Phrase breachClause(const fact::RuleBreach &breach)
 {
     Phrase forgotten = phrase("News", "it has forgotten its vote for %1");
     switch (breach.rule) {
@@ -15,10 +15,10 @@ Phrase breachClause(const fact::Breach &breach)
     case Rule::PersistTerm:
         return forgotten;
     case Rule::SaveFirst:
-        return breach.other.isServer() ? forgotten
-                                       : phrase("News", "confirming comes before saving");
+        return breach.otherServer.isServer() ? forgotten
+                                             : phrase("News", "confirming comes before saving");
     case Rule::RefuseDamaged:
-        return breach.other.isServer() ? forgotten : phrase("News", "its file was damaged");
+        return breach.otherServer.isServer() ? forgotten : phrase("News", "its file was damaged");
     case Rule::UpToDate:
         return phrase("News", "the log of %1 is behind");
     case Rule::OneVote:
@@ -63,17 +63,17 @@ Phrase breachClause(const fact::Breach &breach)
 } // namespace
 
 /// Names the server that is meant, unless the title is about that server alone.
-std::string CaptionWriter::ruleBreachWords(const fact::Breach &breach) const
+std::string CaptionWriter::ruleBreachWords(const fact::RuleBreach &breach) const
 {
     NodeId last;
     for (const StoryFact &one : m_step.facts)
-        if (one.as<fact::Breach>() && one.isTold())
+        if (one.as<fact::RuleBreach>() && one.isCaptioned())
             last = one.who;
-    const std::string words =
-        breachClause(breach).arg(name(breach.other), numeral(breach.term), numeral(breach.index));
+    const std::string words = breachClause(breach).arg(name(breach.otherServer),
+                                                       numeral(breach.term), numeral(breach.index));
     const bool isOfAll = breach.rule == Rule::UpToDate || breach.rule == Rule::RandomTimeouts
                          || breach.rule == Rule::HeartbeatReset
-                         || (breach.rule == Rule::SaveFirst && !breach.other.isServer());
+                         || (breach.rule == Rule::SaveFirst && !breach.otherServer.isServer());
     const StoryFact &titleFact = *m_titleFacts.back();
     const bool isNamed = hasOneActor() && !titleFact.as<fact::Committed>()
                          && (m_titleFacts.size() == 1 || !titleFact.as<fact::Voted>());
@@ -82,9 +82,10 @@ std::string CaptionWriter::ruleBreachWords(const fact::Breach &breach) const
         .arg(words, name(last));
 }
 
-News CaptionWriter::captionFor(const fact::Breach &breach) const
+News CaptionWriter::captionFor(const fact::RuleBreach &breach) const
 {
-    return {phrase("News", "%1 accepts a message from %2.").arg(actorName(), name(breach.other))};
+    return {
+        phrase("News", "%1 accepts a message from %2.").arg(actorName(), name(breach.otherServer))};
 }
 
 News CaptionWriter::captionFor(const fact::Violated &violated)

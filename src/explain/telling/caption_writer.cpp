@@ -7,19 +7,19 @@
 
 namespace flotilla {
 
-std::string nounOf(const fact::EntryName &entry)
+std::string nounOf(const fact::EntrySummary &entry)
 {
-    using Type = fact::EntryName::Type;
+    using Type = fact::EntrySummary::Type;
     switch (entry.type) {
     case Type::Command:
         return commandNoun(entry.command.asCommand());
     case Type::Noop:
         return phrase("News", "the no-op");
-    case Type::Joint:
+    case Type::JointConfig:
         return phrase("News", "the joint configuration");
-    case Type::Members:
+    case Type::NewConfig:
         return phrase("News", "the new configuration");
-    case Type::Housekeeping:
+    case Type::EtcdHousekeeping:
         return phrase("News", "the housekeeping of etcd");
     case Type::Unknown:
         break;
@@ -27,19 +27,19 @@ std::string nounOf(const fact::EntryName &entry)
     return diskEntriesWords(entry.index, entry.index);
 }
 
-std::string nounOf(const fact::EntryName &entry, const Names &names)
+std::string nounOf(const fact::EntrySummary &entry, const Names &names)
 {
-    if (entry.learners.empty())
+    if (entry.addedLearners.empty())
         return nounOf(entry);
-    return (entry.learners.size() == 1 ? phrase("News", "the entry for the learner %1")
-                                       : phrase("News", "the entry for the learners %1"))
-        .arg(listWords(entry.learners, names));
+    return (entry.addedLearners.size() == 1 ? phrase("News", "the entry for the learner %1")
+                                            : phrase("News", "the entry for the learners %1"))
+        .arg(listWords(entry.addedLearners, names));
 }
 
-std::string nounOf(const fact::Deleted &deleted)
+std::string nounOf(const fact::DeletedEntries &deleted)
 {
     const bool isNamed =
-        deleted.from == deleted.to && deleted.entry.type == fact::EntryName::Type::Command;
+        deleted.from == deleted.to && deleted.entry.type == fact::EntrySummary::Type::Command;
     return isNamed ? nounOf(deleted.entry) : diskEntriesWords(deleted.from, deleted.to);
 }
 
@@ -59,9 +59,9 @@ CaptionWriter::CaptionWriter(const StoryStep &step, const Timeline &timeline,
       m_serverCount(timeline.options(step.first().moment).size()),
       m_hasBuiltInServers(timeline.traits() == ServerTraits{}), m_captionOptions(captionOptions)
 {
-    const StoryFact &lead = step.lead();
+    const StoryFact &titleFact = step.titleFact();
     for (const StoryFact &fact : step.facts) {
-        if (fact.body.index() != lead.body.index() || !fact.isTold())
+        if (fact.body.index() != titleFact.body.index() || !fact.isCaptioned())
             continue;
         m_titleFacts.push_back(&fact);
         if (fact.who.isServer())
@@ -73,13 +73,13 @@ News CaptionWriter::write() const
 {
     const StoryFact &last = *m_titleFacts.back();
     News news = std::visit([this](const auto &body) { return this->captionFor(body); }, last.body);
-    const auto *fromFormerLeader = m_step.find<fact::Outlived>();
-    if (last.depth == StoryFact::Depth::Title && !last.as<fact::Acted>()
+    const auto *fromFormerLeader = m_step.find<fact::FromFormerLeader>();
+    if (last.captionDepth == StoryFact::CaptionDepth::TitleOnly && !last.as<fact::GenericAction>()
         && !last.as<fact::Violated>())
         news.detail.clear();
-    else if (const auto *breach = m_step.find<fact::Breach>())
+    else if (const auto *breach = m_step.find<fact::RuleBreach>())
         news.detail = ruleBreachWords(*breach);
-    else if (fromFormerLeader != nullptr && m_step.find<fact::Deleted>() == nullptr)
+    else if (fromFormerLeader != nullptr && m_step.find<fact::DeletedEntries>() == nullptr)
         news.detail = phrase("News", "%1 sent the message while it still led.")
                           .arg(name(fromFormerLeader->leader));
     news.title = followedBy(concessionWords(), news.title);
@@ -93,7 +93,7 @@ std::string CaptionWriter::concessionWords() const
         return {};
     NodeSet losers;
     for (const StoryFact &one : m_step.facts)
-        if (one.isTold() && one.as<fact::Conceded>())
+        if (one.isCaptioned() && one.as<fact::Conceded>())
             losers.insert(one.who);
     return (losers.size() == 1 ? phrase("News", "%1 gives up and follows %2.")
                                : phrase("News", "%1 give up and follow %2."))

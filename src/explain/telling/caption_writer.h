@@ -10,16 +10,16 @@
 namespace flotilla {
 
 /// Returns a command, "the no-op", "the joint configuration" or "entry 7".
-[[nodiscard]] std::string nounOf(const fact::EntryName &entry);
+[[nodiscard]] std::string nounOf(const fact::EntrySummary &entry);
 /// The same, but it names the learners that the entry adds.
-[[nodiscard]] std::string nounOf(const fact::EntryName &entry, const Names &names);
+[[nodiscard]] std::string nounOf(const fact::EntrySummary &entry, const Names &names);
 /// Returns a command, or "entries 2 to 4".
-[[nodiscard]] std::string nounOf(const fact::Deleted &deleted);
+[[nodiscard]] std::string nounOf(const fact::DeletedEntries &deleted);
 /// Returns "3 of 5" for these servers, or one such count for each set of voters.
 [[nodiscard]] std::string countWords(const fact::Quorum &quorum, NodeSet some);
 
 /// Returns the sentence about a follower's hint; "" if the leader has used none.
-[[nodiscard]] std::string conflictHintWords(const fact::WentBack &lowered,
+[[nodiscard]] std::string conflictHintWords(const fact::LoweredNextIndex &lowered,
                                             const std::string &follower);
 
 /// some: must not be empty.
@@ -57,7 +57,7 @@ private:
     /// True if this is the first step of its kind, in a run in which the general rules hold.
     [[nodiscard]] bool statesGeneralRule() const
     {
-        return m_titleFacts.front()->depth == StoryFact::Depth::Rule;
+        return m_titleFacts.front()->captionDepth == StoryFact::CaptionDepth::WithGeneralRule;
     }
     /// Returns a general rule if teaches(), and else "".
     [[nodiscard]] std::string onlyIfStatingGeneralRule(std::string words) const;
@@ -66,23 +66,23 @@ private:
     [[nodiscard]] static News captionFor(const auto &) { return {}; }
 
     // caption_elections.cpp
-    [[nodiscard]] News captionFor(const fact::Stood &candidacy) const;
+    [[nodiscard]] News captionFor(const fact::StartedElection &candidacy) const;
     [[nodiscard]] News captionFor(const fact::Voted &last) const;
     [[nodiscard]] News captionFor(const fact::Elected &elected) const;
     [[nodiscard]] News captionFor(const fact::Yielded &yielded) const;
-    [[nodiscard]] News captionFor(const fact::Handover &handover) const;
-    [[nodiscard]] News captionFor(const fact::GaveUp &givenUp) const;
-    [[nodiscard]] std::string reasonOf(const fact::Stood &candidacy) const;
+    [[nodiscard]] News captionFor(const fact::StartedTransfer &handover) const;
+    [[nodiscard]] News captionFor(const fact::AbortedChangeOrTransfer &givenUp) const;
+    [[nodiscard]] std::string reasonOf(const fact::StartedElection &candidacy) const;
     [[nodiscard]] std::string reasonOf(const fact::Elected &elected) const;
     [[nodiscard]] std::string reasonOf(const fact::Yielded &yielded) const;
     [[nodiscard]] News withActionAfterStepDown(News steppingDown) const;
     /// True if the caption says that an action has caused the election. A lesson only arranges it.
-    [[nodiscard]] bool mentionsForcedTimeout(const fact::Stood &candidacy) const
+    [[nodiscard]] bool mentionsForcedTimeout(const fact::StartedElection &candidacy) const
     {
-        return candidacy.cause == fact::Stood::Cause::Action && m_hasBuiltInServers
+        return candidacy.cause == fact::StartedElection::Cause::Action && m_hasBuiltInServers
                && !m_captionOptions.isLesson;
     }
-    [[nodiscard]] std::string unreachableWords(const fact::Stood &last) const;
+    [[nodiscard]] std::string unreachableWords(const fact::StartedElection &last) const;
     [[nodiscard]] std::string lostVoteWords() const;
     [[nodiscard]] std::string electionDefeatWords() const;
     [[nodiscard]] std::string voteRefusalWords(const StoryFact &refusal) const;
@@ -95,20 +95,20 @@ private:
     [[nodiscard]] News captionFor(const fact::Stored &stored) const;
     [[nodiscard]] News captionFor(const fact::Committed &last) const;
     [[nodiscard]] News captionFor(const fact::Recommitted &commit) const;
-    [[nodiscard]] News captionFor(const fact::Learned &learned) const;
-    [[nodiscard]] News captionFor(const fact::Kept &kept) const;
-    [[nodiscard]] News captionFor(const fact::Rejected &rejected) const;
-    [[nodiscard]] News captionFor(const fact::Refused &refused) const;
-    [[nodiscard]] News captionFor(const fact::WentBack &lowered) const;
-    [[nodiscard]] News captionFor(const fact::Deleted &deleted) const;
+    [[nodiscard]] News captionFor(const fact::LearnedCommit &learned) const;
+    [[nodiscard]] News captionFor(const fact::KeptEntries &kept) const;
+    [[nodiscard]] News captionFor(const fact::RejectedStaleLeader &rejected) const;
+    [[nodiscard]] News captionFor(const fact::FailedConsistencyCheck &refused) const;
+    [[nodiscard]] News captionFor(const fact::LoweredNextIndex &lowered) const;
+    [[nodiscard]] News captionFor(const fact::DeletedEntries &deleted) const;
     [[nodiscard]] News captionFor(const fact::CaughtUp &caughtUp) const;
-    [[nodiscard]] News captionFor(const fact::Installed &installed) const;
+    [[nodiscard]] News captionFor(const fact::InstalledSnapshot &installed) const;
     [[nodiscard]] News captionFor(const fact::Compacted &compacted) const;
     [[nodiscard]] std::string reasonOf(const fact::Appended &appended) const;
     [[nodiscard]] std::string reasonOf(const fact::Stored &stored) const;
     [[nodiscard]] std::string reasonOf(const fact::Committed &commit) const;
-    [[nodiscard]] std::string reasonOf(const fact::Deleted &deleted) const;
-    [[nodiscard]] static std::string reasonOf(const fact::Refused &refused);
+    [[nodiscard]] std::string reasonOf(const fact::DeletedEntries &deleted) const;
+    [[nodiscard]] static std::string reasonOf(const fact::FailedConsistencyCheck &refused);
     [[nodiscard]] std::string configChangeWords(const fact::Committed &commit) const;
     [[nodiscard]] std::string votersWords(const fact::Committed &commit) const;
     /// Returns the servers of the step whose new entries are not saved yet.
@@ -116,40 +116,40 @@ private:
     [[nodiscard]] std::string storedEntriesTitle(const std::string &what) const;
 
     // caption_clients.cpp
-    [[nodiscard]] News captionFor(const fact::Sent &sent) const;
+    [[nodiscard]] News captionFor(const fact::SentCommand &sent) const;
     [[nodiscard]] News captionFor(const fact::Redirected &redirected) const;
-    [[nodiscard]] News captionFor(const fact::Repeated &repeated) const;
-    [[nodiscard]] News captionFor(const fact::Read &read) const;
+    [[nodiscard]] News captionFor(const fact::DuplicateCommand &repeated) const;
+    [[nodiscard]] News captionFor(const fact::AcceptedRead &read) const;
     [[nodiscard]] News captionFor(const fact::Answered &answered) const;
     [[nodiscard]] std::string queuedCommandsWords(const fact::Answered &answered) const;
     [[nodiscard]] News resultCaptionOf(const fact::Answered &answered) const;
-    [[nodiscard]] std::string reasonOf(const fact::Sent &sent) const;
+    [[nodiscard]] std::string reasonOf(const fact::SentCommand &sent) const;
 
     // caption_faults.cpp
     [[nodiscard]] News captionFor(const fact::Health &health) const;
-    [[nodiscard]] News captionFor(const fact::Network &network) const;
-    [[nodiscard]] News captionFor(const fact::Stalled &failedRetries) const;
+    [[nodiscard]] News captionFor(const fact::NetworkChange &network) const;
+    [[nodiscard]] News captionFor(const fact::FailedRetries &failedRetries) const;
     [[nodiscard]] std::string titleOf(const fact::Health &health) const;
-    [[nodiscard]] std::string titleOf(const fact::Network &network) const;
+    [[nodiscard]] std::string titleOf(const fact::NetworkChange &network) const;
     [[nodiscard]] std::string reasonOf(const fact::Health &health) const;
-    [[nodiscard]] std::string reasonOf(const fact::Network &network) const;
+    [[nodiscard]] std::string reasonOf(const fact::NetworkChange &network) const;
     [[nodiscard]] std::string crashEffectWords(const fact::Health &health) const;
-    [[nodiscard]] std::string noLeaderWords(const fact::Stalled &failedRetries) const;
+    [[nodiscard]] std::string noLeaderWords(const fact::FailedRetries &failedRetries) const;
     [[nodiscard]] std::string lostStateWords() const;
     [[nodiscard]] std::string majorityOutlookWords() const;
     /// Says why no majority can work. `outlook` must lack one.
-    [[nodiscard]] std::string noMajorityWords(const fact::Outlook &outlook) const;
-    [[nodiscard]] std::string titleOf(const fact::Stalled &failedRetries) const;
-    [[nodiscard]] std::string reasonOf(const fact::Stalled &failedRetries) const;
+    [[nodiscard]] std::string noMajorityWords(const fact::MajorityOutlook &outlook) const;
+    [[nodiscard]] std::string titleOf(const fact::FailedRetries &failedRetries) const;
+    [[nodiscard]] std::string reasonOf(const fact::FailedRetries &failedRetries) const;
 
     // caption_rules.cpp
-    [[nodiscard]] News captionFor(const fact::Breach &breach) const;
+    [[nodiscard]] News captionFor(const fact::RuleBreach &breach) const;
     [[nodiscard]] static News captionFor(const fact::Violated &violated);
-    [[nodiscard]] std::string ruleBreachWords(const fact::Breach &breach) const;
+    [[nodiscard]] std::string ruleBreachWords(const fact::RuleBreach &breach) const;
 
     // caption_actions.cpp
-    [[nodiscard]] News captionFor(const fact::Acted &acted) const;
-    [[nodiscard]] News droppedMessagesCaption(const fact::Acted &last) const;
+    [[nodiscard]] News captionFor(const fact::GenericAction &acted) const;
+    [[nodiscard]] News droppedMessagesCaption(const fact::GenericAction &last) const;
 
     const StoryStep &m_step;
     const Timeline &m_timeline;

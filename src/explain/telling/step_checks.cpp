@@ -40,10 +40,10 @@ public:
 
     void operator()(const auto &) {} // its sentence is the whole reason
 
-    void operator()(const fact::Stood &it)
+    void operator()(const fact::StartedElection &it)
     {
-        if (it.isPreVote || it.cause == fact::Stood::Cause::Transfer
-            || it.cause == fact::Stood::Cause::PreVote)
+        if (it.isPreVote || it.cause == fact::StartedElection::Cause::Transfer
+            || it.cause == fact::StartedElection::Cause::PreVote)
             return;
         setQuestion(phrase("News", "Why did %1 start an election?").arg(m_actorName));
         addCondition(true, phrase("News", "Its election timer expired."), {}, "§5.2");
@@ -58,7 +58,7 @@ public:
     void operator()(const fact::Voted &it)
     {
         using Answer = fact::Voted::Answer;
-        if (!it.isByTheRules || it.answer == Answer::HearsLeader || it.answer == Answer::Removed)
+        if (!it.matchesFigure2 || it.answer == Answer::HearsLeader || it.answer == Answer::Removed)
             return;
         const bool isGranted = it.answer == Answer::Granted;
         setQuestion((isGranted ? phrase("News", "Why did %1 say yes to %2?")
@@ -90,11 +90,11 @@ public:
         if (!isGranted)
             addConsequence(phrase("News", "So it refuses."), "RequestVote", "§5.2");
         else
-            addConsequence(it.isSavedFirst
+            addConsequence(it.isSavedBeforeReply
                                ? phrase("News", "So it saves its vote, and then replies.")
                                : phrase("News", "So it grants its vote."),
                            "RequestVote", "§5.2");
-        if (it.answer == Answer::AlreadyVoted && it.isSavedFirst)
+        if (it.answer == Answer::AlreadyVoted && it.isSavedBeforeReply)
             addNote(phrase("News", "A vote is saved before it is sent, so it outlasts a restart."));
         addNote(
             phrase("News", "A granted vote restarts the election timer. A refused one does not."));
@@ -102,14 +102,14 @@ public:
 
     void operator()(const fact::Elected &it)
     {
-        if (!isMajorityOf(it.quorum.members(), it.counted))
+        if (!isMajorityOf(it.quorum.members(), it.countedServers))
             return;
         setQuestion(phrase("News", "Why was %1 elected?").arg(m_actorName));
         addCondition(
             true,
             phrase("News",
                    "The votes of a majority have arrived. It does not wait for the others."),
-            countValues(it.quorum, it.counted), "§5.2");
+            countValues(it.quorum, it.countedServers), "§5.2");
         addConsequence(
             phrase(
                 "News",
@@ -121,10 +121,10 @@ public:
                                   "It appends a no-op. Only the commit of an entry of its own "
                                   "term shows which older entries are committed."),
                            {}, "§8");
-        if (!it.olderLeaders.empty() && it.isSafe)
+        if (!it.staleLeaders.empty() && it.assumptionsHold)
             addNote(followedBy(
                 phrase("News", "Still acting as leader of an older term: %1.")
-                    .arg(listWords(it.olderLeaders, m_names)),
+                    .arg(listWords(it.staleLeaders, m_names)),
                 phrase("News", "That is no split brain. Voters in the new term refuse an older "
                                "leader, so it cannot commit what it appends from now on.")));
     }
@@ -137,7 +137,7 @@ public:
         addCondition(true, phrase("News", "It has seen a higher term."),
                      termValues(it.newTerm, it.term), "§5.1");
         addConsequence(phrase("News", "So it takes that term, and gives up its role."), {}, "§5.1");
-        if (it.isByOutsider)
+        if (it.isCausedByNonMember)
             addNote(phrase("News", "%1 is no member, so it gets no heartbeats. Pre-vote with "
                                    "check-quorum protects a leader from its elections.")
                         .arg(m_names.of(it.sender)));
@@ -180,29 +180,29 @@ public:
 
     void operator()(const fact::Committed &it)
     {
-        if (!isMajorityOf(it.quorum.members(), it.counted) || it.countedTerm != it.term)
+        if (!isMajorityOf(it.quorum.members(), it.countedServers) || it.countedEntryTerm != it.term)
             return;
         const std::string index = numeral(it.index);
         setQuestion(phrase("News", "Why is %1 committed?").arg(nounOf(it.entry, m_names)));
         addCondition(true,
                      phrase("News", "%1 knows that a majority has entry %2 (matchIndex).")
                          .arg(m_actorName, index),
-                     countValues(it.quorum, it.counted), "§5.3");
+                     countValues(it.quorum, it.countedServers), "§5.3");
         addCondition(
             true,
             followedBy(
                 phrase("News", "Entry %1 is of the leader's own term.").arg(index),
                 phrase("News", "Raft never commits an older term's entry by counting its copies.")),
-            termValues(it.countedTerm, it.term), "§5.4.2");
+            termValues(it.countedEntryTerm, it.term), "§5.4.2");
         addConsequence(phrase("News", "It commits that entry, and all before it."),
                        "commitIndex " + index, "§5.3");
         addNote(phrase("News", "Followers learn of a commit only by a later AppendEntries."));
-        if (it.isSafe)
+        if (it.assumptionsHold)
             addNote(phrase("News",
                            "Every later leader will have these entries, whichever servers crash."));
     }
 
-    void operator()(const fact::Learned &it)
+    void operator()(const fact::LearnedCommit &it)
     {
         setQuestion(
             phrase("News", "Why can %1 apply %2?").arg(m_actorName, nounOf(it.entry, m_names)));
@@ -213,7 +213,7 @@ public:
             appendEntriesRule(5), "§5.3");
     }
 
-    void operator()(const fact::Rejected &it)
+    void operator()(const fact::RejectedStaleLeader &it)
     {
         setQuestion(
             phrase("News", "Why did %1 say no to %2?").arg(m_actorName, m_names.of(it.leader)));
@@ -221,23 +221,23 @@ public:
         addConsequence(phrase("News", "So it refuses."), appendEntriesRule(1), "§5.1");
     }
 
-    void operator()(const fact::Refused &it)
+    void operator()(const fact::FailedConsistencyCheck &it)
     {
         setQuestion(
             phrase("News", "Why did %1 say no to %2?").arg(m_actorName, m_names.of(it.leader)));
         addTermCondition(it.term, it.currentTerm);
         addCondition(false,
-                     it.ownTerm == Term{}
+                     it.followerTermAtPrevIndex == Term{}
                          ? phrase("News", "Its log ends at index %1.").arg(numeral(it.lastIndex))
                          : phrase("News", "Its entry %1 has term %2.")
-                               .arg(numeral(it.prevLogIndex), numeral(it.ownTerm)),
+                               .arg(numeral(it.prevLogIndex), numeral(it.followerTermAtPrevIndex)),
                      prevLogValues(it.prevLogIndex, it.prevLogTerm), "§5.3");
         addConsequence(phrase("News", "So it refuses."), appendEntriesRule(2), "§5.3");
         if (it.isHeartbeat)
             addNote(phrase("News", "A heartbeat checks the log too."));
     }
 
-    void operator()(const fact::WentBack &it)
+    void operator()(const fact::LoweredNextIndex &it)
     {
         setQuestion(phrase("News", "Why did %1 go back?").arg(m_actorName));
         addCondition(false,
@@ -253,7 +253,7 @@ public:
             "nextIndex " + numeral(it.to) + ", matchIndex " + numeral(it.matchIndex), "§5.3");
     }
 
-    void operator()(const fact::Deleted &it)
+    void operator()(const fact::DeletedEntries &it)
     {
         if (it.newTerm == Term{} || it.newTerm == it.entry.term)
             return;
@@ -268,7 +268,7 @@ public:
             appendEntriesRule(3), "§5.3");
     }
 
-    void operator()(const fact::Kept &it)
+    void operator()(const fact::KeptEntries &it)
     {
         setQuestion(phrase("News", "Why did %1 delete nothing?").arg(m_actorName));
         addCondition(true, phrase("News", "No entry of the message conflicts with its log."),
@@ -282,7 +282,7 @@ public:
 
     void operator()(const fact::Redirected &it)
     {
-        if (it.isHandingOver)
+        if (it.isTransferringLeadership)
             return;
         setQuestion(phrase("News", "Why did %1 not take the command?").arg(m_actorName));
         addCondition(false, phrase("News", "It is not the leader."), {}, "§8");
@@ -369,22 +369,23 @@ int exampleScore(const StoryFact &one)
 /// Returns the first of the best examples of a step's deed, so that it stays while others join.
 const StoryFact &exampleFactOf(const StoryStep &step)
 {
-    const StoryFact &lead = step.lead();
+    const StoryFact &titleFact = step.titleFact();
     const StoryFact *first = nullptr;
     for (const StoryFact &one : step.facts) {
-        if (one.deed() != lead.deed() || lead.as<fact::Committed>())
+        if (one.groupKey() != titleFact.groupKey() || titleFact.as<fact::Committed>())
             continue;
         if (first == nullptr || exampleScore(one) > exampleScore(*first))
             first = &one;
     }
     // If all votes are refused, the title is about the last one.
-    return first == nullptr || (lead.as<fact::Voted>() && exampleScore(*first) == 0) ? lead
-                                                                                     : *first;
+    return first == nullptr || (titleFact.as<fact::Voted>() && exampleScore(*first) == 0)
+               ? titleFact
+               : *first;
 }
 
 bool hasSameOutcome(const StoryFact &one, const StoryFact &other)
 {
-    if (one.deed() != other.deed() || one.who == other.who)
+    if (one.groupKey() != other.groupKey() || one.who == other.who)
         return false;
     if (const auto *vote = one.as<fact::Voted>()) {
         const auto &second = std::get<fact::Voted>(other.body);
@@ -402,19 +403,19 @@ StepChecks checksOf(const StoryStep &step, const Timeline &timeline)
     using Kind = StepChecks::Line::Kind;
     const StoryFact &example = exampleFactOf(step);
     StepChecks checks{{}, {}, example.moment, example.who};
-    const auto *breach = step.find<fact::Breach>();
+    const auto *breach = step.find<fact::RuleBreach>();
     // The conditions are those of our servers, for a real message.
-    if (timeline.traits() == ServerTraits{} && example.depth != StoryFact::Depth::Title
-        && breach == nullptr) {
+    if (timeline.traits() == ServerTraits{}
+        && example.captionDepth != StoryFact::CaptionDepth::TitleOnly && breach == nullptr) {
         std::visit(CheckLister(example, timeline, checks), example.body);
         // A former leader handles the message as a follower.
         const auto nextMainFact = std::ranges::find_if(step.facts, [](const StoryFact &one) {
-            return one.isTold() && !one.isCompanion() && !one.as<fact::Yielded>();
+            return one.isCaptioned() && !one.isSupporting() && !one.as<fact::Yielded>();
         });
         if (example.as<fact::Yielded>() && nextMainFact != step.facts.end())
             std::visit(CheckLister(*nextMainFact, timeline, checks), nextMainFact->body);
     }
-    if (const auto *lastCommand = step.find<fact::AtStake>();
+    if (const auto *lastCommand = step.find<fact::LeadersLastCommand>();
         lastCommand && lastCommand->isCommitted && !checks.lines.empty())
         checks.lines.push_back({Kind::Note, phrase("News", "A crash cannot undo a commit.")});
     if (checks.lines.empty()) {

@@ -106,7 +106,7 @@ void StepClock::updateShownStep(const Timeline &ahead)
         || m_shownHeadline.steps > ahead.story().stepCount())
         return;
     StoryStep whole = ahead.story().step(m_shownHeadline.steps - 1);
-    whole.rounds = m_shownHeadline.step->rounds;
+    whole.failedTries = m_shownHeadline.step->failedTries;
     if (HeadlineText text = headlineTextOf(ahead, std::move(whole));
         newsOf(*text.step, ahead) != newsOf(*m_shownHeadline.step, ahead))
         show(std::move(text));

@@ -53,7 +53,7 @@ std::optional<Moment> idleRoundIn(const Timeline &timeline, std::uint64_t from, 
 /// Rounds that change nothing keep their caption for as long as they last.
 bool isSummaryStep(const std::optional<StoryStep> &step)
 {
-    return step && step->first().as<fact::Stalled>();
+    return step && step->first().as<fact::FailedRetries>();
 }
 
 std::optional<StoryStep> stepNumbered(const Timeline &timeline, std::size_t number)
@@ -81,19 +81,19 @@ StepEnd endForStep(const Timeline &timeline, const StoryStep &step, StoryPlace f
             StepEnd::Text::TellsStep,
             headlineChangesAt,
             step.number + 1 < timeline.story().stepCount()
-                || timeline.frontier() - step.last().at >= kStepLinger};
+                || timeline.frontier() - step.last().at >= kStepStaysOpenFor};
 }
 
 } // namespace
 
 bool hasCaptionedFactAt(const Timeline &timeline, std::uint64_t moment)
 {
-    bool isTold = false;
+    bool isCaptioned = false;
     timeline.story().forEachFrom(moment, [&](const StoryFact &one) {
-        isTold = one.moment == moment && one.isTold();
-        return one.moment == moment && !isTold;
+        isCaptioned = one.moment == moment && one.isCaptioned();
+        return one.moment == moment && !isCaptioned;
     });
-    return isTold;
+    return isCaptioned;
 }
 
 StoryPlace placeAfter(const Timeline &timeline, std::uint64_t moment, Instant at)
@@ -113,8 +113,8 @@ StoryStep stepAsKnownAt(const Timeline &timeline, StoryStep step, std::uint64_t 
 {
     while (step.facts.size() > 1 && step.last().moment > moment)
         step.facts.pop_back();
-    if (step.rounds > 0 && timeline.story().stepsUpTo(moment) <= step.number + 1)
-        step.rounds = 0; // they are counted once they are over
+    if (step.failedTries > 0 && timeline.story().stepsUpTo(moment) <= step.number + 1)
+        step.failedTries = 0; // they are counted once they are over
     return step;
 }
 
@@ -126,7 +126,7 @@ std::optional<StoryStep> stepShownAt(const Timeline &timeline, StoryPlace place)
     // An action may move the time, so its moment is later than its facts.
     const bool isRightAfter =
         step->last().moment == place.moment && timeline.moment(place.moment).at >= place.at;
-    if (place.at - step->last().at >= kStepLinger && !isRightAfter)
+    if (place.at - step->last().at >= kStepStaysOpenFor && !isRightAfter)
         return std::nullopt;
     if (step->first().as<fact::Committed>())
         return stepAsKnownAt(timeline, *std::move(step), place.moment);
@@ -148,13 +148,13 @@ std::optional<StepEnd> nextStepEnd(const Timeline &timeline, StoryPlace from, Ga
                                            : rounds == IdleHeartbeatPacing::PassAsOne;
     if (next && (isSoon || isSummaryStep(shown)))
         return endForStep(timeline, *next, from, gait);
-    const bool showsState = isSummaryStep(shown) || from.at - since >= kStepLinger;
+    const bool showsState = isSummaryStep(shown) || from.at - since >= kStepStaysOpenFor;
     const bool wantsLast = rounds == IdleHeartbeatPacing::PassAsOne && showsState;
     const std::uint64_t idleEnd = std::min(next ? next->first().moment : timeline.end(),
                                            from.moment + kMostIdleMomentsSearched);
     if (const auto round = next && wantsLast ? std::nullopt
                                              : idleRoundIn(timeline, from.moment + 1, idleEnd,
-                                                           since + kStepLinger, wantsLast)) {
+                                                           since + kStepStaysOpenFor, wantsLast)) {
         const bool isQuiet =
             gait == Gait::Step || timeline.frontier() - since >= kLongestCaptionGap;
         const bool mayEndLater =

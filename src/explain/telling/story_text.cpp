@@ -18,7 +18,8 @@ namespace {
 /// The asides at the end of a step do not move its time.
 Instant lastCaptionedTime(const StoryStep &step)
 {
-    return std::ranges::find_if(step.facts.rbegin(), step.facts.rend(), &StoryFact::isTold)->at;
+    return std::ranges::find_if(step.facts.rbegin(), step.facts.rend(), &StoryFact::isCaptioned)
+        ->at;
 }
 
 } // namespace

@@ -70,7 +70,7 @@ QString bookmarkNoteOf(const Snapshot &snapshot)
         const bool isJustPassed = bookmark.place && !snapshot.isStepping && snapshot.playsSteps()
                                   && !(here < bookmark.place->point())
                                   && bookmark.place->steps == snapshot.news.steps
-                                  && here.at - bookmark.place->at < kStepLinger;
+                                  && here.at - bookmark.place->at < kStepStaysOpenFor;
         if (snapshot.playing ? isJustPassed : bookmark.isAt(here))
             captions << bookmark.mark.caption.simplified();
     }

@@ -22,16 +22,18 @@ constexpr qint64 kSearchSliceMillis = 8;
 /// Returns the term of the server that did it, or else that of the working leader.
 Term termOfStep(const StoryStep &step, const Timeline &timeline)
 {
-    const StoryFact &lead = step.lead();
-    if (const auto *stood = lead.as<fact::Stood>())
+    const StoryFact &titleFact = step.titleFact();
+    if (const auto *stood = titleFact.as<fact::StartedElection>())
         return stood->term;
-    if (const auto *elected = lead.as<fact::Elected>())
+    if (const auto *elected = titleFact.as<fact::Elected>())
         return elected->term;
-    if (lead.who.isServer() && lead.moment >= timeline.first() && lead.moment < timeline.end())
-        if (const Moment moment = timeline.moment(lead.moment); moment.who == lead.who)
+    if (titleFact.who.isServer() && titleFact.moment >= timeline.first()
+        && titleFact.moment < timeline.end())
+        if (const Moment moment = timeline.moment(titleFact.moment); moment.who == titleFact.who)
             return moment.term;
     const RunStory &story = timeline.story();
-    return story.reigns().size() > 0 ? story.reigns()[story.reignAt(lead.moment)].term : Term{};
+    return story.reigns().size() > 0 ? story.reigns()[story.reignIndexAt(titleFact.moment)].term
+                                     : Term{};
 }
 
 /// Returns the first and the last moment of a step. A result begins with the replies that led to it,
@@ -43,9 +45,10 @@ std::pair<std::uint64_t, std::uint64_t> momentRangeOfStep(const Timeline &timeli
     const StoryStep step = story.step(number);
     std::uint64_t first = step.first().moment;
     std::uint64_t last = step.last().moment;
-    if (number > 0 && (step.lead().as<fact::Committed>() || step.lead().as<fact::Elected>()))
+    if (number > 0
+        && (step.titleFact().as<fact::Committed>() || step.titleFact().as<fact::Elected>()))
         first = std::min(first, story.step(number - 1).last().moment + 1);
-    if (step.first().as<fact::Stalled>())
+    if (step.first().as<fact::FailedRetries>())
         last = std::max(last + 1, number + 1 < story.stepCount()
                                       ? story.step(number + 1).first().moment
                                       : timeline.end())
@@ -62,16 +65,16 @@ void forEachStepFrom(const RunStory &story, std::size_t first, const Visit &visi
     std::size_t begun = moment > 0 ? story.stepsUpTo(moment - 1) : 0;
     StoryStep step{{}, first};
     const auto finish = [&] { // only the story knows the count of rounds
-        return visit(step.first().as<fact::Stalled>() ? story.step(step.number) : step);
+        return visit(step.first().as<fact::FailedRetries>() ? story.step(step.number) : step);
     };
     bool continues = true;
     story.forEachFrom(moment, [&](const StoryFact &one) {
-        begun += one.part == StoryFact::Part::Opens ? 1 : 0;
+        begun += one.stepRole == StoryFact::StepRole::OpensStep ? 1 : 0;
         if (begun > step.number + 1) {
             continues = finish();
             step = {{}, step.number + 1};
         }
-        if (begun > first && one.isTold())
+        if (begun > first && one.isCaptioned())
             step.facts.push_back(one);
         return continues;
     });
@@ -233,11 +236,11 @@ const StoryRow &StoryModel::captionRowOf(std::size_t step) const
     if (!m_captionCache.contains(step)) {
         const StoryStep facts = stepAsShown(step);
         const News news = newsOfStep(facts);
-        if (facts.first().as<fact::Stalled>() && facts.rounds == 0)
+        if (facts.first().as<fact::FailedRetries>() && facts.failedTries == 0)
             m_stepsAwaitingRetryCount.insert(step);
-        const auto kind = facts.lead().as<fact::Violated>()  ? StoryRow::Kind::Violation
-                          : facts.lead().as<fact::Elected>() ? StoryRow::Kind::Election
-                                                             : StoryRow::Kind::Step;
+        const auto kind = facts.titleFact().as<fact::Violated>()  ? StoryRow::Kind::Violation
+                          : facts.titleFact().as<fact::Elected>() ? StoryRow::Kind::Election
+                                                                  : StoryRow::Kind::Step;
         auto row = std::make_unique<StoryRow>(
             StoryRow{kind, step, facts.last().at, termOfStep(facts, m_timeline),
                      QString::fromStdString(news.title), QString::fromStdString(news.detail)});

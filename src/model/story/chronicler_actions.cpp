@@ -15,12 +15,12 @@ bool isOneOf(const Action &action)
 }
 
 /// Returns nothing for an action whose effects are facts.
-std::optional<fact::Acted::Kind> kindOfAction(const Action &action)
+std::optional<fact::GenericAction::Kind> kindOfAction(const Action &action)
 {
-    using Kind = fact::Acted::Kind;
+    using Kind = fact::GenericAction::Kind;
     using namespace act;
     if (const auto *set = std::get_if<Set>(&action); set && !set->change.rulesOff.empty())
-        return Kind::Rule;
+        return Kind::DisablesRule;
     if (isOneOf<Set, Advance, Timers, Reseed, Settle>(action))
         return Kind::Timers;
     if (isOneOf<Drop>(action))
@@ -31,23 +31,24 @@ std::optional<fact::Acted::Kind> kindOfAction(const Action &action)
     return std::nullopt;
 }
 
-fact::Acted::Cargo cargoOf(const Message &message)
+fact::GenericAction::MessageContent messageContentOf(const Message &message)
 {
-    using Cargo = fact::Acted::Cargo;
+    using MessageContent = fact::GenericAction::MessageContent;
     if (isHeartbeat(message))
-        return Cargo::Heartbeats;
+        return MessageContent::Heartbeats;
     if (std::holds_alternative<AppendEntries>(message.body))
-        return Cargo::Entries;
+        return MessageContent::Entries;
     if (const auto *vote = std::get_if<RequestVoteReply>(&message.body);
         vote && vote->voteGranted && !vote->preVote)
-        return Cargo::Votes;
-    return std::holds_alternative<ClientReply>(message.body) ? Cargo::Answers : Cargo::Mixed;
+        return MessageContent::Votes;
+    return std::holds_alternative<ClientReply>(message.body) ? MessageContent::Answers
+                                                             : MessageContent::Mixed;
 }
 
 /// Removes the options that alter none of these settings. Returns true if it has removed some, and
 /// others remain.
 template <typename Change, typename Settings>
-bool keepWhatChanges(Change &change, const std::vector<Settings> &before)
+bool removeUnchangedOptions(Change &change, const std::vector<Settings> &before)
 {
     bool hasRemoved = false;
     bool hasKept = false;
@@ -71,31 +72,31 @@ bool keepWhatChanges(Change &change, const std::vector<Settings> &before)
 
 } // namespace
 
-bool Chronicler::isOfAutopilot() const
+bool Chronicler::isAutopilotAction() const
 {
-    return m_turn.isAction && m_author == Author::Autopilot;
+    return m_turn.isAction && m_nextActionAuthor == Author::Autopilot;
 }
 
-void Chronicler::takeAction(const what::Act &event)
+void Chronicler::handleAction(const what::Act &event)
 {
-    m_turn.followsAction = std::exchange(m_actedAt, m_now) == m_now;
-    m_action = event.action;
+    m_turn.hasSameTimeAsLastAction = std::exchange(m_lastActionAt, m_now) == m_now;
+    m_lastAction = event.action;
     m_turn.isAction = true;
-    if (const auto *submit = std::get_if<act::Submit>(m_action.get());
+    if (const auto *submit = std::get_if<act::Submit>(m_lastAction.get());
         submit && submit->client.isClient())
-        ++m_clients.at(submit->client.clientPlace()).queued;
-    if (!m_action || isActing<act::Submit, act::Propose, act::AddClient>())
+        ++m_clients.at(submit->client.clientPlace()).queuedCommands;
+    if (!m_lastAction || isCurrentActionOneOf<act::Submit, act::Propose, act::AddClient>())
         return;
     m_turn.mayChangeLeader = true;
-    if (const auto *transfer = std::get_if<act::Transfer>(m_action.get())) {
-        const Duration limit =
-            showsAll() ? optionsOf(transfer->from).electionTimeoutMax : Duration{};
-        add(transfer->from, fact::Handover{transfer->to, limit});
-    } else if (const auto kind = kindOfAction(*m_action)) {
-        add({}, fact::Acted{.kind = *kind,
-                            .text = event.text,
-                            .isByHand = m_author == Author::User,
-                            .voters = requestedVoters()});
+    if (const auto *transfer = std::get_if<act::Transfer>(m_lastAction.get())) {
+        const Duration timeout =
+            hasBuiltInServers() ? optionsOf(transfer->from).electionTimeoutMax : Duration{};
+        add(transfer->from, fact::StartedTransfer{transfer->to, timeout});
+    } else if (const auto kind = kindOfAction(*m_lastAction)) {
+        add({}, fact::GenericAction{.kind = *kind,
+                                    .text = event.text,
+                                    .isByUser = m_nextActionAuthor == Author::User,
+                                    .requestedVoters = requestedVoters()});
     }
 }
 
@@ -103,114 +104,119 @@ void Chronicler::takeAction(const what::Act &event)
 NodeSet Chronicler::requestedVoters() const
 {
     NodeSet voters;
-    if (const auto *reconfig = std::get_if<act::Reconfig>(m_action.get()))
+    if (const auto *reconfig = std::get_if<act::Reconfig>(m_lastAction.get()))
         for (const NodeId id : reconfig->voters)
             voters.insert(id);
-    if (const auto *learner = std::get_if<act::Learner>(m_action.get());
+    if (const auto *learner = std::get_if<act::Learner>(m_lastAction.get());
         learner && learner->how == act::Learner::How::Promote)
         voters = latestQuorum().voters | only(learner->server);
     return voters;
 }
 
-void Chronicler::countForAction(const Message &message)
+void Chronicler::countAffectedMessage(const Message &message)
 {
-    auto *acted = pending<fact::Acted>();
+    auto *acted = findInTurn<fact::GenericAction>();
     if (acted == nullptr)
         return;
-    const bool isFirst = acted->messages++ == 0;
+    const bool isFirst = acted->messageCount++ == 0;
     acted->sender = isFirst || acted->sender == message.from ? message.from : NodeId{};
-    acted->cargo =
-        isFirst || acted->cargo == cargoOf(message) ? cargoOf(message) : fact::Acted::Cargo::Mixed;
+    acted->messageContent = isFirst || acted->messageContent == messageContentOf(message)
+                                ? messageContentOf(message)
+                                : fact::GenericAction::MessageContent::Mixed;
     if (message.from.isServer() && !server(message.from).up && !isHeartbeat(message))
         acted->isSenderDown = true;
 }
 
-void Chronicler::takeForgery(const Message &message)
+void Chronicler::handleInjectedMessage(const Message &message)
 {
     m_turn.isForged = message.from.isServer();
-    if (auto *acted = pending<fact::Acted>(); acted && m_turn.isForged)
-        acted->kind = fact::Acted::Kind::Forgery;
-    if (auto *sent = pending<fact::Sent>()) // of an external client
+    if (auto *acted = findInTurn<fact::GenericAction>(); acted && m_turn.isForged)
+        acted->kind = fact::GenericAction::Kind::Forgery;
+    if (auto *sent = findInTurn<fact::SentCommand>()) // of an external client
         sent->to = message.to;
 }
 
 /// True if a crash takes its server's messages along: in a lesson, and when a click crashes a leader
 /// before it has sent a new entry. The window writes that drop with ids and without a receiver.
-bool Chronicler::isPartOfCrash(const fact::Acted &acted) const
+bool Chronicler::isPartOfCrash(const fact::GenericAction &acted) const
 {
-    const StoryMemory::LastStep &step = memory().step;
+    const StoryMemory::LastStep &lastStep = memory().lastStep;
     const StoryFact crash{{}, m_now, {}, {}, fact::Health{fact::Health::Change::Crash}};
-    if (step.deed != crash.deed() || !acted.sender.isServer() || step.doers != only(acted.sender))
+    if (lastStep.groupKey != crash.groupKey() || !acted.sender.isServer()
+        || lastStep.actors != only(acted.sender))
         return false;
-    return m_author == Author::Lesson
+    return m_nextActionAuthor == Author::Lesson
            || acted.text.starts_with("drop from=" + server(acted.sender).name
                                      + " type=AppendEntries id=");
 }
 
 /// The user sees each of their own actions. Of a script, those are left out that only arrange the
 /// messages of another step.
-bool Chronicler::isWorthAStep(const fact::Acted &acted) const
+bool Chronicler::isWorthAStep(const fact::GenericAction &acted) const
 {
-    const StoryMemory::LastStep &step = memory().step;
+    const StoryMemory::LastStep &lastStep = memory().lastStep;
     if (isPartOfCrash(acted))
         return false;
-    if (isActing<act::Compact, act::Reconfig, act::Learner>() && m_facts.size() > 1)
+    if (isCurrentActionOneOf<act::Compact, act::Reconfig, act::Learner>() && m_turnFacts.size() > 1)
         return false; // its effect is told
-    if (isActing<act::Inject>())
-        return acted.kind == fact::Acted::Kind::Forgery;
-    if (acted.isByHand
-        || (isActing<act::Drop>() && acted.isSenderDown && m_author != Author::Lesson))
+    if (isCurrentActionOneOf<act::Inject>())
+        return acted.kind == fact::GenericAction::Kind::Forgery;
+    if (acted.isByUser
+        || (isCurrentActionOneOf<act::Drop>() && acted.isSenderDown
+            && m_nextActionAuthor != Author::Lesson))
         return true;
-    if (isActing<act::Drop, act::Duplicate>()
-        && (acted.messages == 0 || acted.cargo == fact::Acted::Cargo::Heartbeats))
+    if (isCurrentActionOneOf<act::Drop, act::Duplicate>()
+        && (acted.messageCount == 0
+            || acted.messageContent == fact::GenericAction::MessageContent::Heartbeats))
         return false;
-    if (isActing<act::Drop, act::Duplicate, act::Delay>())
-        return !m_turn.followsAction || StoryFact{0, m_now, {}, {}, acted}.deed() == step.deed;
-    if (const auto *net = std::get_if<act::Net>(m_action.get()); net && !net->change.loss)
-        return net->manual != m_links.isManual() || m_now > Instant{};
-    return !isActing<act::Heartbeat, act::Compact, act::Reseed>();
+    if (isCurrentActionOneOf<act::Drop, act::Duplicate, act::Delay>())
+        return !m_turn.hasSameTimeAsLastAction
+               || StoryFact{0, m_now, {}, {}, acted}.groupKey() == lastStep.groupKey;
+    if (const auto *net = std::get_if<act::Net>(m_lastAction.get()); net && !net->change.loss)
+        return net->manual != m_linksBeforeAction.isManual() || m_now > Instant{};
+    return !isCurrentActionOneOf<act::Heartbeat, act::Compact, act::Reseed>();
 }
 
-std::string Chronicler::changesOfAction() const
+std::string Chronicler::effectiveActionText() const
 {
     const auto textOf = [this](auto action, const auto &before) {
-        return keepWhatChanges(action.change, before) ? actionText(action, m_scene.names)
-                                                      : std::string();
+        return removeUnchangedOptions(action.change, before) ? actionText(action, m_scene.names)
+                                                             : std::string();
     };
-    if (const auto *set = std::get_if<act::Set>(m_action.get())) {
+    if (const auto *set = std::get_if<act::Set>(m_lastAction.get())) {
         std::vector<RaftOptions> named;
         for (const NodeId id : set->servers)
-            if (id.value < m_options.size())
-                named.push_back(m_options[id.value]);
-        return textOf(*set, named.empty() ? m_options : named);
+            if (id.value < m_optionsBeforeAction.size())
+                named.push_back(m_optionsBeforeAction[id.value]);
+        return textOf(*set, named.empty() ? m_optionsBeforeAction : named);
     }
-    if (const auto *link = std::get_if<act::NetLink>(m_action.get()))
-        return textOf(*link, std::vector{m_links.traits(link->from, link->to),
-                                         m_links.traits(link->to, link->from)});
-    const auto *net = std::get_if<act::Net>(m_action.get());
+    if (const auto *link = std::get_if<act::NetLink>(m_lastAction.get()))
+        return textOf(*link, std::vector{m_linksBeforeAction.traits(link->from, link->to),
+                                         m_linksBeforeAction.traits(link->to, link->from)});
+    const auto *net = std::get_if<act::Net>(m_lastAction.get());
     if (net == nullptr)
         return {};
     std::vector<LinkTraits> all;
     const std::vector<NodeId> endpoints = m_scene.names.all();
     for (const NodeId from : endpoints)
         for (const NodeId to : endpoints)
-            all.push_back(m_links.traits(from, to));
+            all.push_back(m_linksBeforeAction.traits(from, to));
     return textOf(*net, all);
 }
 
-void Chronicler::endTurnOfAction()
+void Chronicler::finishActionFacts()
 {
-    if (auto *acted = pending<fact::Acted>())
-        acted->changes = changesOfAction();
-    for (StoryFact &one : m_facts)
-        if (const auto *acted = one.as<fact::Acted>(); acted && !isWorthAStep(*acted))
-            one.part = StoryFact::Part::Aside;
-    if (isActing<act::SetLink, act::Isolate, act::Heal, act::Partition>())
-        compareLinks();
+    if (auto *acted = findInTurn<fact::GenericAction>())
+        acted->textWithoutUnchangedOptions = effectiveActionText();
+    for (StoryFact &one : m_turnFacts)
+        if (const auto *acted = one.as<fact::GenericAction>(); acted && !isWorthAStep(*acted))
+            one.stepRole = StoryFact::StepRole::Uncaptioned;
+    if (isCurrentActionOneOf<act::SetLink, act::Isolate, act::Heal, act::Partition>())
+        recordLinkChanges();
     if (!m_turn.mayChangeLeader)
         return;
-    m_links = m_scene.links;
-    m_options = m_scene.options;
+    m_linksBeforeAction = m_scene.links;
+    m_optionsBeforeAction = m_scene.options;
 }
 
 } // namespace flotilla

@@ -1,6 +1,6 @@
 #include "model/durations.h"
 #include "model/story/chronicler.h"
-#include "model/story/vacancy.h"
+#include "model/story/leaderless_period.h"
 #include "model/working_leader.h"
 
 #include <algorithm>
@@ -11,7 +11,7 @@ namespace flotilla {
 namespace {
 
 /// Returns nothing if the run does not show why a vote was not given.
-std::optional<fact::Voted::Answer> answerBy(Verdict verdict)
+std::optional<fact::Voted::Answer> voteAnswerOf(Verdict verdict)
 {
     using Answer = fact::Voted::Answer;
     for (const auto &[known, answer] : {std::pair(Verdict::Granted, Answer::Granted),
@@ -25,14 +25,16 @@ std::optional<fact::Voted::Answer> answerBy(Verdict verdict)
     return std::nullopt;
 }
 
-fact::Stalled lostVotesOf(NodeSet candidates, const Ballot &ballot)
+fact::FailedRetries droppedVoteRetriesOf(NodeSet candidates, const TermVotes &termVotes)
 {
-    fact::Stalled stall{
-        .cause = fact::Stalled::Cause::Lost, .candidates = candidates, .term = ballot.term};
+    fact::FailedRetries failedRetries{.cause = fact::FailedRetries::Cause::VotesDropped,
+                                      .candidates = candidates,
+                                      .term = termVotes.term};
     candidates.forEach([&](NodeId one) {
-        stall.lost = stall.lost | (ballot.of(one).given & ballot.of(one).lost);
+        failedRetries.droppedVoters =
+            failedRetries.droppedVoters | (termVotes.of(one).granted & termVotes.of(one).dropped);
     });
-    return stall;
+    return failedRetries;
 }
 
 /// True if the last configuration in a server's log is committed, and lacks the other server.
@@ -47,10 +49,10 @@ bool isRemovedIn(const ServerView &server, NodeId other)
 
 bool Chronicler::reachesMajority(NodeId id) const
 {
-    return quorumOf(server(id), server(id).status).isMetBy(contacts(id));
+    return quorumOf(server(id), server(id).status).isMetBy(reachableFrom(id));
 }
 
-bool Chronicler::isUnanswered(const ServerView &leader) const
+bool Chronicler::cannotGetReplies(const ServerView &leader) const
 {
     const fact::Quorum quorum = quorumOf(leader, leader.status);
     return quorum.isMetBy(acceptingReceiversOf(leader, m_scene.servers, m_scene.links))
@@ -58,7 +60,7 @@ bool Chronicler::isUnanswered(const ServerView &leader) const
 }
 
 /// True while the side that can decide has something to decide: a leader, an entry or an answer.
-bool Chronicler::isMajorityAtWork() const
+bool Chronicler::hasMajorityPendingWork() const
 {
     if (!workingLeader().isServer())
         return !runningAmong(m_scene.servers)
@@ -71,353 +73,381 @@ bool Chronicler::isMajorityAtWork() const
               });
 }
 
-void Chronicler::takeRole(const Change &change)
+void Chronicler::recordRoleChange(const ServerEventContext &change)
 {
-    const Status &was = change.was;
-    const Status &is = change.is;
+    const Status &before = change.before;
+    const Status &after = change.after;
     if (change.message<TimeoutNow>())
-        m_turn.handsOver = change.sender();
+        m_turn.transferringLeader = change.sender();
     if (const auto *reply = change.message<RequestVoteReply>(); reply && reply->preVote)
-        m_turn.hasPreVotes = true;
-    const bool isNewTerm = is.currentTerm != was.currentTerm;
-    if (!isNewTerm && is.role == was.role && !std::holds_alternative<what::PreTimeout>(change.body))
+        m_turn.hasPreVoteReply = true;
+    const bool isNewTerm = after.currentTerm != before.currentTerm;
+    if (!isNewTerm && after.role == before.role
+        && !std::holds_alternative<what::PreTimeout>(change.body))
         return;
     m_turn.mayChangeLeader = true;
     const NodeId id = change.server.id;
     // Other programs may change role and term in two steps.
     const bool isNewCandidacy =
-        isNewTerm || (is.votedFor == id && memory().of(id).lastCandidacy != is.currentTerm);
-    if (is.role == Role::Leader)
-        takeVictory(change);
-    else if (is.role == Role::PreCandidate || (is.role == Role::Candidate && isNewCandidacy))
-        takeCandidacy(change);
-    else if (is.role == Role::Follower
-             && (was.role == Role::Leader || was.role == Role::Candidate
-                 || (was.role == Role::PreCandidate && change.sender().isServer())))
-        takeYield(change);
+        isNewTerm
+        || (after.votedFor == id && memory().of(id).lastCandidacyTerm != after.currentTerm);
+    if (after.role == Role::Leader)
+        recordElectionWin(change);
+    else if (after.role == Role::PreCandidate || (after.role == Role::Candidate && isNewCandidacy))
+        recordCandidacy(change);
+    else if (after.role == Role::Follower
+             && (before.role == Role::Leader || before.role == Role::Candidate
+                 || (before.role == Role::PreCandidate && change.sender().isServer())))
+        recordStepDown(change);
 }
 
-void Chronicler::followTimer(const Change &change)
+void Chronicler::trackLeaderContact(const ServerEventContext &change)
 {
-    Heard &heard = m_heard.at(change.server.id.value);
+    LeaderContact &contact = m_leaderContacts.at(change.server.id.value);
     const bool isCurrent =
-        change.received && change.received->message->term == change.is.currentTerm;
-    if (change.is.currentTerm != change.was.currentTerm || change.is.role != Role::Follower)
-        heard = {};
-    if (!isCurrent || change.is.role != Role::Follower)
+        change.received && change.received->message->term == change.after.currentTerm;
+    if (change.after.currentTerm != change.before.currentTerm
+        || change.after.role != Role::Follower)
+        contact = {};
+    if (!isCurrent || change.after.role != Role::Follower)
         return;
     if (isOfLeader(*change.received->message))
-        heard = {change.sender(), m_now};
+        contact = {change.sender(), m_now};
     else if (change.received->verdict == Verdict::Granted && !isPreVote(*change.received->message))
-        heard.at = m_now;
+        contact.at = m_now;
 }
 
 /// A leader gives up without an event of its own, so it is told with the next message.
-void Chronicler::followTransfer(const Change &change)
+void Chronicler::checkTransferTimeout(const ServerEventContext &change)
 {
     const StoryMemory::Transfer &transfer = memory().transfer;
-    if (transfer.leader == change.server.id && m_now >= transfer.until && showsAll()
-        && change.received && change.was.role == Role::Leader && change.is.role == Role::Leader
-        && !pending<fact::GaveUp>() && !pending<fact::Handover>())
-        add(transfer.leader, fact::GaveUp{transfer.to, true});
+    if (transfer.leader == change.server.id && m_now >= transfer.until && hasBuiltInServers()
+        && change.received && change.before.role == Role::Leader
+        && change.after.role == Role::Leader && !findInTurn<fact::AbortedChangeOrTransfer>()
+        && !findInTurn<fact::StartedTransfer>())
+        add(transfer.leader, fact::AbortedChangeOrTransfer{transfer.to, true});
 }
 
-fact::Stood::Cause Chronicler::causeOfCandidacy() const
+fact::StartedElection::Cause Chronicler::causeOfCandidacy() const
 {
-    using Cause = fact::Stood::Cause;
-    if (m_turn.handsOver.isServer())
+    using Cause = fact::StartedElection::Cause;
+    if (m_turn.transferringLeader.isServer())
         return Cause::Transfer;
-    if (m_turn.hasPreVotes)
+    if (m_turn.hasPreVoteReply)
         return Cause::PreVote;
-    if ((m_turn.isAction && isActing<act::Timeout>()) || isActing<act::Settle>())
+    if ((m_turn.isAction && isCurrentActionOneOf<act::Timeout>())
+        || isCurrentActionOneOf<act::Settle>())
         return Cause::Action;
-    return showsAll() ? Cause::Timer : Cause::Unknown;
+    return hasBuiltInServers() ? Cause::Timer : Cause::Unknown;
 }
 
-fact::Stood Chronicler::candidacyOf(const Change &change) const
+fact::StartedElection Chronicler::candidacyOf(const ServerEventContext &change) const
 {
     const NodeId id = change.server.id;
-    const bool isPreVote = change.is.role == Role::PreCandidate;
-    fact::Stood stood{.term = isPreVote ? change.is.currentTerm.next() : change.is.currentTerm,
-                      .isPreVote = isPreVote,
-                      .cause = causeOfCandidacy(),
-                      .leader = m_turn.handsOver,
-                      .contacts = contacts(id),
-                      .quorum = quorumOf(change.server, change.is),
-                      .receivers = receiversOf(id, m_scene.servers, m_scene.links)};
-    const Ballot &before = memory().ballotOf(change.was.currentTerm);
+    const bool isPreVote = change.after.role == Role::PreCandidate;
+    fact::StartedElection candidacy{.term = isPreVote ? change.after.currentTerm.next()
+                                                      : change.after.currentTerm,
+                                    .isPreVote = isPreVote,
+                                    .cause = causeOfCandidacy(),
+                                    .leader = m_turn.transferringLeader,
+                                    .reachableServers = reachableFrom(id),
+                                    .quorum = quorumOf(change.server, change.after),
+                                    .receivers = receiversOf(id, m_scene.servers, m_scene.links)};
+    const TermVotes &before = memory().votesOf(change.before.currentTerm);
     const auto wasSplit = [&](NodeId one) {
-        return !splittersOf(one, before).empty() && !isBehindItsRivals(one, before);
+        return !splitVoteRivalsOf(one, before).empty() && !wouldLoseByLogAnyway(one, before);
     };
-    stood.followsSplit = before.winners.empty() && memory().ballotOf(stood.term).winners.empty()
-                         && !allServers().where(wasSplit).empty();
-    const Heard &heard = m_heard.at(id.value);
-    if (stood.cause != fact::Stood::Cause::Timer || !heard.leader.isServer()
-        || heard.at <= memory().of(id).timerMovedAt || isOff(id, Rule::HeartbeatReset))
-        return stood;
-    stood.silence = m_now - heard.at;
-    if (server(heard.leader).leads() && canAct(server(heard.leader), m_scene.options))
-        stood.leader = heard.leader;
-    return stood;
+    candidacy.followsSplitVote = before.winners.empty()
+                                 && memory().votesOf(candidacy.term).winners.empty()
+                                 && !allServers().where(wasSplit).empty();
+    const LeaderContact &contact = m_leaderContacts.at(id.value);
+    if (candidacy.cause != fact::StartedElection::Cause::Timer || !contact.leader.isServer()
+        || contact.at <= memory().of(id).electionTimerDisturbedAt
+        || isRuleOff(id, Rule::HeartbeatReset))
+        return candidacy;
+    candidacy.timeSinceLeaderContact = m_now - contact.at;
+    if (server(contact.leader).leads() && canAct(server(contact.leader), m_scene.options))
+        candidacy.leader = contact.leader;
+    return candidacy;
 }
 
-fact::Stalled Chronicler::splitOf(const Ballot &ballot) const
+fact::FailedRetries Chronicler::splitVoteRetriesOf(const TermVotes &termVotes) const
 {
     const NodeSet rivals =
-        allServers().where([&](NodeId id) { return ballot.of(id).given.contains(id); });
+        allServers().where([&](NodeId id) { return termVotes.of(id).granted.contains(id); });
     std::set<Duration> limits;
     rivals.forEach([&](NodeId id) {
         limits.insert(optionsOf(id).electionTimeoutMin);
-        if (!isOff(id, Rule::RandomTimeouts))
+        if (!isRuleOff(id, Rule::RandomTimeouts))
             limits.insert(optionsOf(id).electionTimeoutMax);
     });
-    return {.cause = fact::Stalled::Cause::Split,
-            .term = ballot.term,
-            .hasEqualTimeouts = showsAll() && rivals.size() > 1 && limits.size() == 1};
+    return {.cause = fact::FailedRetries::Cause::SplitVote,
+            .term = termVotes.term,
+            .hasEqualTimeouts = hasBuiltInServers() && rivals.size() > 1 && limits.size() == 1};
 }
 
 /// Returns nothing unless the candidacy follows tries that the story has told, and that have failed.
-std::optional<fact::Stalled> Chronicler::repeatOf(const Change &change,
-                                                  const fact::Stood &stood) const
+std::optional<fact::FailedRetries>
+Chronicler::failedRetriesOf(const ServerEventContext &change,
+                            const fact::StartedElection &candidacy) const
 {
     const NodeId id = change.server.id;
-    if (!stood.quorum.isMetBy(stood.contacts))
-        return hopelessRepeatOf(id, stood);
-    const ElectionRounds rounds = memory().elections.with(id, stood);
-    if (!rounds.areFolded())
+    if (!candidacy.quorum.isMetBy(candidacy.reachableServers))
+        return cutOffRetriesOf(id, candidacy);
+    const ElectionRounds rounds = memory().elections.withCandidacy(id, candidacy);
+    if (!rounds.areSummarised())
         return std::nullopt;
     if (!workingLeader().isServer() || !showsOutages(traits()))
-        return failureOfRound(change, stood, rounds);
-    if (change.was.role == Role::Follower || stood.cause == fact::Stood::Cause::PreVote)
+        return whyLastRoundFailed(change, candidacy, rounds);
+    if (change.before.role == Role::Follower
+        || candidacy.cause == fact::StartedElection::Cause::PreVote)
         return std::nullopt;
-    return fact::Stalled{
-        .cause = fact::Stalled::Cause::Led, .candidates = only(id), .leader = workingLeader()};
+    return fact::FailedRetries{.cause = fact::FailedRetries::Cause::LeaderExists,
+                               .candidates = only(id),
+                               .leader = workingLeader()};
 }
 
-/// Works like repeatOf(), for a candidate that reaches no majority.
-std::optional<fact::Stalled> Chronicler::hopelessRepeatOf(NodeId candidate,
-                                                          const fact::Stood &stood) const
+/// Works like failedRetriesOf(), for a candidate that reaches no majority.
+std::optional<fact::FailedRetries>
+Chronicler::cutOffRetriesOf(NodeId candidate, const fact::StartedElection &candidacy) const
 {
-    const NodeSet tried = memory().hopeless & stood.contacts;
+    const NodeSet tried = memory().cutOffCandidates & candidacy.reachableServers;
     const auto isOvertaken = [&](NodeId other) {
-        return !stood.isPreVote && memory().of(other).lastTry < stood.term;
+        return !candidacy.isPreVote
+               && memory().of(other).lastCandidacyOrPreVoteTerm < candidacy.term;
     };
     if (!tried.contains(candidate) && tried.where(isOvertaken).empty()
-        && !memory().stalledHopeless.contains(candidate))
+        && !memory().summarisedCutOffServers.contains(candidate))
         return std::nullopt;
-    return fact::Stalled{.cause = fact::Stalled::Cause::Alone,
-                         .contacts = stood.contacts,
-                         .quorum = stood.quorum,
-                         .candidates = tried | only(candidate),
-                         .unanswered = stood.quorum.isMetBy(stood.receivers) ? candidate : NodeId{},
-                         .isContactElectable = !(ableServers() & stood.contacts).empty()};
+    return fact::FailedRetries{
+        .cause = fact::FailedRetries::Cause::CutOff,
+        .reachableServers = candidacy.reachableServers,
+        .quorum = candidacy.quorum,
+        .candidates = tried | only(candidate),
+        .serverLackingReplies =
+            candidacy.quorum.isMetBy(candidacy.receivers) ? candidate : NodeId{},
+        .reachesElectableServer = !(serversWithMajority() & candidacy.reachableServers).empty()};
 }
 
 /// Says why the round of elections before this candidacy has brought no leader.
-fact::Stalled Chronicler::failureOfRound(const Change &change, const fact::Stood &stood,
-                                         ElectionRounds rounds) const
+fact::FailedRetries Chronicler::whyLastRoundFailed(const ServerEventContext &change,
+                                                   const fact::StartedElection &candidacy,
+                                                   ElectionRounds rounds) const
 {
-    using Cause = fact::Stalled::Cause;
-    if (deepest() == StoryFact::Depth::Rule && prospect() == Prospect::CannotCommit)
-        return stallByShortage();
-    const Ballot &before = memory().ballotOf(change.was.currentTerm);
-    if (stood.followsSplit)
-        return splitOf(before);
-    if (change.was.role == Role::Candidate && showsAll())
+    using Cause = fact::FailedRetries::Cause;
+    if (maxCaptionDepth() == StoryFact::CaptionDepth::WithGeneralRule
+        && prospect() == Prospect::CannotCommit)
+        return noMajorityRetries();
+    const TermVotes &before = memory().votesOf(change.before.currentTerm);
+    if (candidacy.followsSplitVote)
+        return splitVoteRetriesOf(before);
+    if (change.before.role == Role::Candidate && hasBuiltInServers())
         rounds.noteDefeat(withMissingVotes(defeatOf(change), change));
     const auto hasLostMajority = [&](NodeId one) {
-        const Ballot::Candidacy &votes = before.of(one);
-        return stood.quorum.isMetBy(votes.given) && !stood.quorum.isMetBy(votes.given - votes.lost);
+        const TermVotes::CandidateVotes &votes = before.of(one);
+        return candidacy.quorum.isMetBy(votes.granted)
+               && !candidacy.quorum.isMetBy(votes.granted - votes.dropped);
     };
     if (const NodeSet losers = allServers().where(hasLostMajority);
         before.winners.empty() && !losers.empty())
-        return lostVotesOf(losers, before);
-    const fact::NotElected &mishap = rounds.mishap;
-    if (mishap.term == Term{} || mishap.term.next() < change.was.currentTerm)
-        return {m_scene.links.isManual() && stood.isPreVote ? Cause::Held : Cause::NoWinner};
-    if (mishap.isHeld)
-        return {Cause::Held};
+        return droppedVoteRetriesOf(losers, before);
+    const fact::NotElected &lastNetworkDefeat = rounds.lastNetworkDefeat;
+    if (lastNetworkDefeat.term == Term{}
+        || lastNetworkDefeat.term.next() < change.before.currentTerm)
+        return {m_scene.links.isManual() && candidacy.isPreVote ? Cause::MessagesHeld
+                                                                : Cause::NoWinner};
+    if (lastNetworkDefeat.areMessagesHeld)
+        return {Cause::MessagesHeld};
     // On a slow network, the votes can be split before any refusal shows it.
-    const Ballot &failed = memory().ballotOf(mishap.term);
+    const TermVotes &failed = memory().votesOf(lastNetworkDefeat.term);
     const auto couldWin = [&](NodeId one) {
         return quorumOf(server(one), server(one).status)
-            .isMetBy(failed.of(one).given | (allServers() - failed.voters()));
+            .isMetBy(failed.of(one).granted | (allServers() - failed.voters()));
     };
     if (failed.winners.empty() && allServers().where(couldWin).empty())
-        return splitOf(failed);
-    if (!mishap.down.empty()) // That was before the restart with which these rounds began.
+        return splitVoteRetriesOf(failed);
+    if (!lastNetworkDefeat.downVoters
+             .empty()) // That was before the restart with which these rounds began.
         return {Cause::NoWinner};
-    const bool isLate = mishap.reason == fact::NotElected::Reason::Late;
-    return {.cause = isLate ? Cause::Late : Cause::Lost, .term = mishap.term};
+    const bool isLate = lastNetworkDefeat.reason == fact::NotElected::Reason::VotesLate;
+    return {.cause = isLate ? Cause::VotesLate : Cause::VotesDropped,
+            .term = lastNetworkDefeat.term};
 }
 
 /// A cut-off candidate is left out while the majority has something to decide.
-void Chronicler::takeCandidacy(const Change &change)
+void Chronicler::recordCandidacy(const ServerEventContext &change)
 {
     const NodeId id = change.server.id;
-    const fact::Stood stood = candidacyOf(change);
-    const bool isHopeless = !stood.quorum.isMetBy(stood.contacts);
-    const bool isForced = stood.cause == fact::Stood::Cause::Action;
+    const fact::StartedElection candidacy = candidacyOf(change);
+    const bool isCutOff = !candidacy.quorum.isMetBy(candidacy.reachableServers);
+    const bool isForced = candidacy.cause == fact::StartedElection::Cause::Action;
     // Even a hopeless election deposes a leader that it reaches.
     const bool reachesLeader =
-        !stood.isPreVote
-        && !stood.contacts.where([this](NodeId one) { return server(one).leads(); }).empty();
-    const bool isBeside = isHopeless && !reachesLeader && isMajorityAtWork();
-    const ElectionRounds rounds = memory().elections.with(id, stood);
-    const auto repeat = repeatOf(change, stood);
-    const bool isTold = isForced || (!isBeside && !repeat);
-    add(id, stood, isTold);
-    if (change.was.role == Role::Candidate && stood.cause != fact::Stood::Cause::Transfer
-        && (showsAll() || memory().of(id).lastCandidacy == change.was.currentTerm))
-        add(id, withMissingVotes(defeatOf(change), change), isTold);
-    if (isTold)
-        return checkCandidacy(id, stood, m_heard.at(id.value).leader);
-    if (!repeat || isBeside)
+        !candidacy.isPreVote
+        && !candidacy.reachableServers.where([this](NodeId one) { return server(one).leads(); })
+                .empty();
+    const bool isSideIssue = isCutOff && !reachesLeader && hasMajorityPendingWork();
+    const ElectionRounds rounds = memory().elections.withCandidacy(id, candidacy);
+    const auto repeat = failedRetriesOf(change, candidacy);
+    const bool isCaptioned = isForced || (!isSideIssue && !repeat);
+    add(id, candidacy, isCaptioned);
+    if (change.before.role == Role::Candidate
+        && candidacy.cause != fact::StartedElection::Cause::Transfer
+        && (hasBuiltInServers() || memory().of(id).lastCandidacyTerm == change.before.currentTerm))
+        add(id, withMissingVotes(defeatOf(change), change), isCaptioned);
+    if (isCaptioned)
+        return checkCandidacyRules(id, candidacy, m_leaderContacts.at(id.value).leader);
+    if (!repeat || isSideIssue)
         return;
-    if (isHopeless)
-        addRound(id, *repeat, memory().stalledHopeless.contains(id));
+    if (isCutOff)
+        addFailedRetry(id, *repeat, memory().summarisedCutOffServers.contains(id));
     else if (rounds.count > memory().elections.count)
-        addRound(id, *repeat, rounds.isStalled);
+        addFailedRetry(id, *repeat, rounds.hasSummaryStep);
 }
 
 /// Returns the rivals that have competed for the same voters, if no candidate can still get a
 /// majority, and the votes that nobody got would not have elected this one.
-NodeSet Chronicler::splittersOf(NodeId candidate, const Ballot &ballot) const
+NodeSet Chronicler::splitVoteRivalsOf(NodeId candidate, const TermVotes &termVotes) const
 {
-    const Ballot::Candidacy &own = ballot.of(candidate);
-    if (own.contested.empty())
+    const TermVotes::CandidateVotes &own = termVotes.of(candidate);
+    if (own.votedForRival.empty())
         return {};
     const auto isEnough = [this](NodeId id, NodeSet votes) {
         return quorumOf(server(id), server(id).status).isMetBy(votes);
     };
     const auto canWin = [&](NodeId id) {
-        const NodeSet undecided = allServers() - ballot.voters() - ballot.of(id).refused;
-        return !ballot.of(id).given.empty()
-               && isEnough(id, ballot.of(id).given | undecided.where([&](NodeId voter) {
+        const NodeSet undecided = allServers() - termVotes.voters() - termVotes.of(id).refused;
+        return !termVotes.of(id).granted.empty()
+               && isEnough(id, termVotes.of(id).granted | undecided.where([&](NodeId voter) {
                       return server(voter).up && carriesMessages(m_scene.links, id, voter);
                   }));
     };
-    const NodeSet unused = own.refused - ballot.voters();
-    if (!isEnough(candidate, own.given | own.contested) || isEnough(candidate, own.given | unused)
-        || !allServers().where(canWin).empty())
+    const NodeSet unused = own.refused - termVotes.voters();
+    if (!isEnough(candidate, own.granted | own.votedForRival)
+        || isEnough(candidate, own.granted | unused) || !allServers().where(canWin).empty())
         return {};
     return (allServers() - only(candidate)).where([&](NodeId other) {
-        return !(ballot.of(other).given & own.contested).empty();
+        return !(termVotes.of(other).granted & own.votedForRival).empty();
     });
 }
 
 /// True if a candidate needed voters that had voted for a rival, and would have refused it anyway.
-bool Chronicler::isBehindItsRivals(NodeId candidate, const Ballot &ballot) const
+bool Chronicler::wouldLoseByLogAnyway(NodeId candidate, const TermVotes &termVotes) const
 {
-    const Ballot::Candidacy &own = ballot.of(candidate);
-    return !isOff(candidate, Rule::UpToDate)
+    const TermVotes::CandidateVotes &own = termVotes.of(candidate);
+    return !isRuleOff(candidate, Rule::UpToDate)
            && !quorumOf(server(candidate), server(candidate).status)
-                   .isMetBy(own.given | (own.contested - own.outranked));
+                   .isMetBy(own.granted | (own.votedForRival - own.rivalVotersWithNewerLog));
 }
 
 /// Adds to a defeat what became of the votes that the candidate has lacked.
-fact::NotElected Chronicler::withMissingVotes(fact::NotElected defeat, const Change &change) const
+fact::NotElected Chronicler::withMissingVotes(fact::NotElected defeat,
+                                              const ServerEventContext &change) const
 {
     using Reason = fact::NotElected::Reason;
     const NodeId id = change.server.id;
-    const Ballot &ballot = memory().ballotOf(defeat.term);
-    const Ballot::Candidacy &own = ballot.of(id);
-    const NodeSet down = own.down & defeat.others;
-    const NodeSet dropped = defeat.others - own.down;
+    const TermVotes &termVotes = memory().votesOf(defeat.term);
+    const TermVotes::CandidateVotes &own = termVotes.of(id);
+    const NodeSet down = own.droppedWhileDown & defeat.responsibleServers;
+    const NodeSet dropped = defeat.responsibleServers - own.droppedWhileDown;
     const bool isDownDecisive =
-        !quorumOf(change.server, change.was).isMetBy(allServers() - own.refused - down);
-    if (defeat.reason == Reason::Lost && (dropped.empty() || isDownDecisive))
-        defeat.down = down;
-    defeat.isHeld = defeat.reason == Reason::Late && m_scene.links.isManual();
-    defeat.isBehind = defeat.reason == Reason::Split && isBehindItsRivals(id, ballot);
+        !quorumOf(change.server, change.before).isMetBy(allServers() - own.refused - down);
+    if (defeat.reason == Reason::VotesDropped && (dropped.empty() || isDownDecisive))
+        defeat.downVoters = down;
+    defeat.areMessagesHeld = defeat.reason == Reason::VotesLate && m_scene.links.isManual();
+    defeat.isLogBehind = defeat.reason == Reason::SplitVote && wouldLoseByLogAnyway(id, termVotes);
     return defeat;
 }
 
-fact::NotElected Chronicler::defeatOf(const Change &change) const
+fact::NotElected Chronicler::defeatOf(const ServerEventContext &change) const
 {
     using Reason = fact::NotElected::Reason;
     const NodeId id = change.server.id;
-    const Ballot &ballot = memory().ballotOf(change.was.currentTerm);
-    const Ballot::Candidacy &own = ballot.of(id);
-    const fact::Quorum quorum = quorumOf(change.server, change.was);
-    const NodeSet counted = change.was.votesGranted | only(id);
-    const NodeSet leaders = ballot.winners.where([&](NodeId winner) {
-        return server(winner).leads() && server(winner).status.currentTerm == ballot.term;
+    const TermVotes &termVotes = memory().votesOf(change.before.currentTerm);
+    const TermVotes::CandidateVotes &own = termVotes.of(id);
+    const fact::Quorum quorum = quorumOf(change.server, change.before);
+    const NodeSet counted = change.before.votesGranted | only(id);
+    const NodeSet leaders = termVotes.winners.where([&](NodeId winner) {
+        return server(winner).leads() && server(winner).status.currentTerm == termVotes.term;
     });
     const auto leavesOut = [&](NodeId leader) {
-        return showsAll() && !server(leader).status.peers.contains(id);
+        return hasBuiltInServers() && !server(leader).status.peers.contains(id);
     };
     const auto because = [&](Reason reason, NodeSet others = {}) {
-        return fact::NotElected{change.was.currentTerm, reason, counted, others,
+        return fact::NotElected{change.before.currentTerm, reason, counted, others,
                                 !leaders.empty() && leaders.where(leavesOut) == leaders};
     };
     const NodeSet winners = (allServers() - only(id)).where([&](NodeId other) {
-        return ballot.winners.contains(other)
-               || (quorum.isMetBy(ballot.of(other).given) && !quorum.isMetBy(own.given));
+        return termVotes.winners.contains(other)
+               || (quorum.isMetBy(termVotes.of(other).granted) && !quorum.isMetBy(own.granted));
     });
-    const NodeSet possible = contacts(id) | counted;
+    const NodeSet possible = reachableFrom(id) | counted;
     if (!traits().showsMessages)
         return because(Reason::Unknown);
     if (quorum.isMetBy(counted))
-        return because(showsAll() ? Reason::Unsaved : Reason::Unknown);
+        return because(hasBuiltInServers() ? Reason::OwnVoteUnsaved : Reason::Unknown);
     if (!quorum.isMetBy(possible))
         return because(Reason::Unreachable);
     if (!winners.empty())
         return because(Reason::Outvoted, winners);
-    if (const NodeSet ahead = own.ahead - own.given; !quorum.isMetBy(possible - ahead))
+    if (const NodeSet ahead = own.refusedForLog - own.granted; !quorum.isMetBy(possible - ahead))
         return because(Reason::LogBehind, ahead);
-    if (const NodeSet splitters = splittersOf(id, ballot); !splitters.empty())
-        return because(Reason::Split, splitters);
-    if (const NodeSet refused = own.refused - own.given; !quorum.isMetBy(possible - refused))
+    if (const NodeSet splitters = splitVoteRivalsOf(id, termVotes); !splitters.empty())
+        return because(Reason::SplitVote, splitters);
+    if (const NodeSet refused = own.refused - own.granted; !quorum.isMetBy(possible - refused))
         return because(Reason::Refused, refused);
-    if (const NodeSet lost = own.lost - counted - own.refused;
-        !(lost & (possible | own.given)).empty() && !quorum.isMetBy(counted | (own.given - lost)))
-        return because(Reason::Lost, lost);
-    return because(showsAll() ? Reason::Late : Reason::Unknown);
+    if (const NodeSet lost = own.dropped - counted - own.refused;
+        !(lost & (possible | own.granted)).empty()
+        && !quorum.isMetBy(counted | (own.granted - lost)))
+        return because(Reason::VotesDropped, lost);
+    return because(hasBuiltInServers() ? Reason::VotesLate : Reason::Unknown);
 }
 
 /// A recording does not show when a leader was cut off, so it has no evidence of the wait.
-void Chronicler::takeWait(NodeId winner, fact::Elected &elected) const
+void Chronicler::fillInTimeWithoutLeader(NodeId winner, fact::Elected &elected) const
 {
-    const Series<Reign> &reigns = m_book.reigns();
+    const Series<Reign> &reigns = m_builder.reigns();
     if (reigns.back().isLed() || reigns.size() < 2 || !traits().showsCrashes
-        || !showsOutages(traits()) || elected.isStranded)
+        || !showsOutages(traits()) || elected.lacksMajority)
         return;
-    const std::size_t begin = vacancyBegin(reigns, reigns.size() - 1);
-    if (memory().lastCommit > reigns[begin].moment)
+    const std::size_t begin = firstLeaderlessReignIndex(reigns, reigns.size() - 1);
+    if (memory().lastCommitMoment > reigns[begin].moment)
         return;
-    elected.former = reigns[begin - 1].leader;
-    elected.waited = m_now - reigns[begin].from;
-    if (elected.former != winner && memory().of(elected.former).lastChange <= reigns[begin].moment)
-        elected.loss = reigns[begin].loss;
+    elected.formerLeader = reigns[begin - 1].leader;
+    elected.timeWithoutLeader = m_now - reigns[begin].from;
+    if (elected.formerLeader != winner
+        && memory().of(elected.formerLeader).lastFaultOrWinMoment <= reigns[begin].moment)
+        elected.formerLeaderLoss = reigns[begin].formerLeaderLoss;
 }
 
-void Chronicler::takeVictory(const Change &change)
+void Chronicler::recordElectionWin(const ServerEventContext &change)
 {
     const NodeId id = change.server.id;
-    fact::Elected elected{change.is.currentTerm, only(id), quorumOf(change.server, change.is)};
-    if (change.was.role == Role::Candidate && change.was.currentTerm == elected.term)
-        elected.counted = elected.counted | change.was.votesGranted;
+    fact::Elected elected{change.after.currentTerm, only(id),
+                          quorumOf(change.server, change.after)};
+    if (change.before.role == Role::Candidate && change.before.currentTerm == elected.term)
+        elected.countedServers = elected.countedServers | change.before.votesGranted;
     if (const auto *reply = change.message<RequestVoteReply>();
         reply && reply->voteGranted && change.received->message->term == elected.term)
-        elected.counted.insert(change.sender());
-    if (!elected.quorum.isMetBy(elected.counted) && optionsOf(id).broken.empty() && memory().isSafe)
-        elected.counted = {}; // the run does not show all votes
-    if (showsAll())           // a recording may lack the end of a leadership
-        elected.olderLeaders = allServers().where([&](NodeId other) {
+        elected.countedServers.insert(change.sender());
+    if (!elected.quorum.isMetBy(elected.countedServers) && optionsOf(id).broken.empty()
+        && memory().assumptionsHold)
+        elected.countedServers = {}; // the run does not show all votes
+    if (hasBuiltInServers())         // a recording may lack the end of a leadership
+        elected.staleLeaders = allServers().where([&](NodeId other) {
             return server(other).leads() && !server(other).paused
                    && server(other).status.currentTerm < elected.term;
         });
-    elected.isSafe = isSafe();
-    elected.followsFold = memory().elections.areFolded();
-    elected.isStranded = showsAll()
-                         && !elected.quorum.isMetBy(
-                             reachableSupportersOf(change.server, m_scene.servers, m_scene.links));
-    if (const auto members = change.server.log.membersAt(change.is.lastLogIndex);
-        members && showsAll() && !members->configuration.isJoint())
+    elected.assumptionsHold = assumptionsHold();
+    elected.followsSummarisedElections = memory().elections.areSummarised();
+    elected.lacksMajority = hasBuiltInServers()
+                            && !elected.quorum.isMetBy(reachableSupportersOf(
+                                change.server, m_scene.servers, m_scene.links));
+    if (const auto members = change.server.log.membersAt(change.after.lastLogIndex);
+        members && hasBuiltInServers() && !members->configuration.isJoint())
         elected.learners = members->configuration.learners;
     const Log &log = change.server.log;
-    const Index last = change.is.lastLogIndex;
+    const Index last = change.after.lastLogIndex;
     const auto hasLast = [&](NodeId one) {
         return server(one).log.mayHold(last, log.hashAt(last));
     };
@@ -425,29 +455,29 @@ void Chronicler::takeVictory(const Change &change)
     const auto hasMore = [last](const ServerView &one) {
         return one.up && one.log.lastIndex() > last;
     };
-    elected.olderEntryWaits = showsAll() && !optionsOf(id).noop && !elected.isStranded
-                              && !isOff(id, Rule::CurrentTermCommit) && !isActing<act::Settle>()
-                              && last > change.is.commitIndex && log.has(last)
-                              && log.termAt(last) < elected.term
-                              && elected.quorum.isMetBy(allServers().where(hasLast))
-                              && std::ranges::none_of(m_scene.servers, hasMore);
-    elected.isOlderCommitted = elected.olderEntryWaits && last <= memory().committed;
-    elected.isUnanswered = elected.isStranded && isUnanswered(change.server);
-    takeWait(id, elected);
-    const bool hasBreach = pending<fact::Breach>() != nullptr;
+    elected.hasPendingOlderEntry =
+        hasBuiltInServers() && !optionsOf(id).noop && !elected.lacksMajority
+        && !isRuleOff(id, Rule::CurrentTermCommit) && !isCurrentActionOneOf<act::Settle>()
+        && last > change.after.commitIndex && log.has(last) && log.termAt(last) < elected.term
+        && elected.quorum.isMetBy(allServers().where(hasLast))
+        && std::ranges::none_of(m_scene.servers, hasMore);
+    elected.isOlderEntryCommitted = elected.hasPendingOlderEntry && last <= memory().committed;
+    elected.cannotGetReplies = elected.lacksMajority && cannotGetReplies(change.server);
+    fillInTimeWithoutLeader(id, elected);
+    const bool hasBreach = findInTurn<fact::RuleBreach>() != nullptr;
     add(id, elected);
     if (hasBreach) // the vote that it should not have counted has decided
-        std::iter_swap(m_facts.end() - 1, m_facts.end() - 2);
-    else if (change.is.lastLogIndex > change.is.commitIndex)
+        std::iter_swap(m_turnFacts.end() - 1, m_turnFacts.end() - 2);
+    else if (change.after.lastLogIndex > change.after.commitIndex)
         addBreach(id, {Rule::Noop});
-    checkCount(change, elected.counted, elected.quorum);
+    checkMajorityRules(change, elected.countedServers, elected.quorum);
 }
 
-void Chronicler::takeYield(const Change &change)
+void Chronicler::recordStepDown(const ServerEventContext &change)
 {
     using Cause = fact::Yielded::Cause;
-    fact::Yielded yielded{change.was.role == Role::Leader, change.was.currentTerm,
-                          change.is.currentTerm, Cause::Unknown, change.sender()};
+    fact::Yielded yielded{change.before.role == Role::Leader, change.before.currentTerm,
+                          change.after.currentTerm, Cause::Unknown, change.sender()};
     const auto *stepDown = std::get_if<what::StepDown>(&change.body);
     if (yielded.newTerm > yielded.term)
         yielded.cause = Cause::HigherTerm;
@@ -458,80 +488,81 @@ void Chronicler::takeYield(const Change &change)
     else if (const auto *reply = change.message<RequestVoteReply>(); reply && reply->removed)
         yielded.cause = Cause::Removed;
     // A leader that has missed commits may have missed a new member too.
-    yielded.isByOutsider = yielded.wasLeader && showsAll() && change.message<RequestVote>()
-                           && !m_turn.isForged && change.was.commitIndex >= memory().committed
-                           && isRemovedIn(change.server, yielded.sender)
-                           && server(yielded.sender).up;
+    yielded.isCausedByNonMember =
+        yielded.wasLeader && hasBuiltInServers() && change.message<RequestVote>()
+        && !m_turn.isForged && change.before.commitIndex >= memory().committed
+        && isRemovedIn(change.server, yielded.sender) && server(yielded.sender).up;
     // The vote in the next election tells that a candidate has given up, unless it was about to win.
-    const NodeSet given = memory().ballotOf(yielded.term).of(change.server.id).given;
-    const bool wasWinning =
-        change.was.role == Role::Candidate && quorumOf(change.server, change.was).isMetBy(given);
-    const bool isRound = (memory().elections.areFolded() && yielded.cause != Cause::Leader)
+    const NodeSet granted = memory().votesOf(yielded.term).of(change.server.id).granted;
+    const bool wasWinning = change.before.role == Role::Candidate
+                            && quorumOf(change.server, change.before).isMetBy(granted);
+    const bool isRound = (memory().elections.areSummarised() && yielded.cause != Cause::Leader)
                          || !reachesMajority(change.server.id);
     add(change.server.id, yielded,
         yielded.wasLeader || (!isRound && (wasWinning || !change.message<RequestVote>())));
 }
 
-void Chronicler::takeVote(const Change &change, const RequestVote &request)
+void Chronicler::recordVote(const ServerEventContext &change, const RequestVote &request)
 {
     const Message &message = *change.received->message;
     const Verdict verdict = change.received->verdict;
-    const Status &was = change.was;
+    const Status &before = change.before;
     const NodeId id = change.server.id;
     const bool isGiven = !request.preVote && verdict == Verdict::Plain
-                         && change.is.votedFor == message.from && was.votedFor != message.from;
-    const auto answer = answerBy(isGiven ? Verdict::Granted : verdict);
+                         && change.after.votedFor == message.from
+                         && before.votedFor != message.from;
+    const auto answer = voteAnswerOf(isGiven ? Verdict::Granted : verdict);
     if (!answer)
         return;
     const RuleSet off = optionsOf(id).broken;
     const DiskRef &disk = change.server.disk;
     const NodeId votedFor =
-        was.currentTerm == message.term ? was.votedFor.value_or(NodeId{}) : NodeId{};
+        before.currentTerm == message.term ? before.votedFor.value_or(NodeId{}) : NodeId{};
     fact::Voted vote{.candidate = message.from,
                      .term = message.term,
                      .isPreVote = request.preVote,
                      .answer = *answer,
-                     .isByTheRules = verdictOnVote(message, was, change.server.log) == verdict,
-                     .isSavedFirst = showsAll() && !off.contains(Rule::PersistVote)
-                                     && !off.contains(Rule::PersistTerm)
-                                     && !off.contains(Rule::SaveFirst)
-                                     && !(disk && disk->options.hasCache()),
-                     .currentTerm = was.currentTerm,
+                     .matchesFigure2 = verdictOnVote(message, before, change.server.log) == verdict,
+                     .isSavedBeforeReply = hasBuiltInServers() && !off.contains(Rule::PersistVote)
+                                           && !off.contains(Rule::PersistTerm)
+                                           && !off.contains(Rule::SaveFirst)
+                                           && !(disk && disk->options.hasCache()),
+                     .currentTerm = before.currentTerm,
                      .votedFor = votedFor,
-                     .lastLogIndex = was.lastLogIndex,
-                     .lastLogTerm = was.lastLogTerm,
+                     .lastLogIndex = before.lastLogIndex,
+                     .lastLogTerm = before.lastLogTerm,
                      .candidateLogIndex = request.lastLogIndex,
                      .candidateLogTerm = request.lastLogTerm};
     const ServerView &candidate = server(message.from);
     const Term term = candidate.status.currentTerm;
     const bool isAwaited =
         candidate.up
-        && (request.preVote || memory().ballotOf(message.term).winners.empty()
+        && (request.preVote || memory().votesOf(message.term).winners.empty()
             || *answer == fact::Voted::Answer::Granted)
         && votedFor != candidate.id
         && candidate.status.role == (request.preVote ? Role::PreCandidate : Role::Candidate)
         && message.term == (request.preVote ? term.next() : term);
-    const bool isTold =
-        isAwaited && reachesMajority(candidate.id) && !memory().elections.areFolded();
-    add(id, vote, isTold || m_turn.isForged);
-    const std::size_t place = m_facts.size() - 1;
-    checkVote(id, vote);
-    if (m_facts.size() > place + 1)
-        m_facts[place].part = StoryFact::Part::Joins;
+    const bool isCaptioned =
+        isAwaited && reachesMajority(candidate.id) && !memory().elections.areSummarised();
+    add(id, vote, isCaptioned || m_turn.isForged);
+    const std::size_t place = m_turnFacts.size() - 1;
+    checkVoteRules(id, vote);
+    if (m_turnFacts.size() > place + 1)
+        m_turnFacts[place].stepRole = StoryFact::StepRole::JoinsStep;
 }
 
-void Chronicler::takeVoteLost(const what::Drop &drop)
+void Chronicler::recordDroppedVote(const what::Drop &drop)
 {
     const Message &message = *drop.message;
     if (!message.from.isServer() || !message.to.isServer() || isPreVote(message))
         return;
     if (std::holds_alternative<RequestVote>(message.body))
         add(message.from,
-            fact::VoteLost{message.term, message.to, drop.reason == DropReason::Crash}, false);
+            fact::VoteDropped{message.term, message.to, drop.reason == DropReason::Crash}, false);
     else if (const auto *reply = std::get_if<RequestVoteReply>(&message.body);
              reply && reply->voteGranted)
-        add(message.to, fact::VoteLost{message.term, message.from},
-            pending<fact::Voted>() != nullptr);
+        add(message.to, fact::VoteDropped{message.term, message.from},
+            findInTurn<fact::Voted>() != nullptr);
 }
 
 } // namespace flotilla

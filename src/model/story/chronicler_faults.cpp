@@ -11,7 +11,7 @@ namespace {
 
 /// Counts the links that are up in one table and cut in the other, and names the first one.
 std::uint32_t countLinks(const Names &names, const LinkTable &up, const LinkTable &cut,
-                         fact::Network &network)
+                         fact::NetworkChange &network)
 {
     const auto differs = [&](NodeId a, NodeId b) {
         return a != b && up.isUp(a, b) && !cut.isUp(a, b);
@@ -44,16 +44,17 @@ bool isCommittedMember(NodeId id, const std::vector<ServerView> &servers, Index 
 }
 
 /// Returns all that two failures in a row have cost.
-std::optional<fact::Forgot> sumOf(std::optional<fact::Forgot> earlier, const Status &now,
-                                  const std::optional<fact::Forgot> &later)
+std::optional<fact::LostState> combinedLostState(std::optional<fact::LostState> earlier,
+                                                 const Status &now,
+                                                 const std::optional<fact::LostState> &later)
 {
     if (!earlier)
         return later;
     earlier->lastIndex = now.lastLogIndex;
     if (!later)
         return earlier;
-    fact::Forgot sum = *later;
-    sum.lostTo = std::max(sum.lostTo, earlier->lostTo);
+    fact::LostState sum = *later;
+    sum.lostUpToIndex = std::max(sum.lostUpToIndex, earlier->lostUpToIndex);
     sum.lostTerm = std::max(sum.lostTerm, earlier->lostTerm);
     return sum;
 }
@@ -61,7 +62,7 @@ std::optional<fact::Forgot> sumOf(std::optional<fact::Forgot> earlier, const Sta
 } // namespace
 
 /// A leader of an older term does not decide, since it may have missed the removal.
-bool Chronicler::isMember(const Change &change) const
+bool Chronicler::isMember(const ServerEventContext &change) const
 {
     const NodeId id = change.server.id;
     const ServerView &newest = mostUpToDate(m_scene.servers);
@@ -72,21 +73,22 @@ bool Chronicler::isMember(const Change &change) const
            || isCommittedMember(id, m_scene.servers, memory().committed);
 }
 
-std::optional<fact::Health::Change> Chronicler::healthChangeOf(const Change &change) const
+std::optional<fact::Health::Change>
+Chronicler::healthChangeOf(const ServerEventContext &change) const
 {
     using To = fact::Health::Change;
     const auto crash = [&](const what::Crash &) {
         if (!traits().showsCrashes)
-            return To::Silence;
+            return To::StopsReplying;
         return isMember(change) ? To::Crash : To::Stop;
     };
     const auto restart = [&](const what::Restart &) {
         if (!traits().showsCrashes)
-            return To::Reply;
-        if (isActing<act::Rebuild>() && showsAll())
+            return To::RepliesAgain;
+        if (isCurrentActionOneOf<act::Rebuild>() && hasBuiltInServers())
             return To::Rebuild;
-        return traits().startsAfterAdding && change.is.currentTerm == Term{} ? To::Start
-                                                                             : To::Restart;
+        return traits().startsAfterAdding && change.after.currentTerm == Term{} ? To::Start
+                                                                                : To::Restart;
     };
     const auto create = [&](const what::Create &) {
         return change.server.up ? std::optional(To::Start) : std::nullopt;
@@ -96,56 +98,57 @@ std::optional<fact::Health::Change> Chronicler::healthChangeOf(const Change &cha
                  [](const what::Resume &) { return To::Resume; },
                  [](const what::PowerFailure &) { return To::PowerFailure; },
                  [](const what::Damage &) { return To::Damage; },
-                 [](const what::RestartRefused &) { return To::StaysDown; },
+                 [](const what::RestartRefused &) { return To::RestartRefused; },
                  [](const auto &) { return std::nullopt; }},
         change.body);
 }
 
-std::optional<fact::Forgot> Chronicler::lossOf(const Change &change) const
+std::optional<fact::LostState> Chronicler::lostStateOf(const ServerEventContext &change) const
 {
-    using Cause = fact::Forgot::Cause;
-    const Status &was = change.was;
-    const Status &is = change.is;
-    if (!showsAll() || isActing<act::Rebuild>())
+    using Cause = fact::LostState::Cause;
+    const Status &before = change.before;
+    const Status &after = change.after;
+    if (!hasBuiltInServers() || isCurrentActionOneOf<act::Rebuild>())
         return std::nullopt;
-    fact::Forgot forgot{Cause::Unsaved, is.lastLogIndex, is.currentTerm,
-                        is.votedFor.value_or(NodeId{})};
+    fact::LostState lostState{Cause::Unsaved, after.lastLogIndex, after.currentTerm,
+                              after.votedFor.value_or(NodeId{})};
     // The saved log may also be longer, or end in a later term, if a deletion was not saved.
-    if (was.lastLogIndex != is.lastLogIndex || was.lastLogTerm != is.lastLogTerm)
-        forgot.lostTo = was.lastLogIndex;
-    if (is.currentTerm < was.currentTerm
-        || (is.currentTerm == was.currentTerm && was.votedFor && !is.votedFor))
-        forgot.lostTerm = was.currentTerm;
-    if (forgot.lostTo == Index{} && forgot.lostTerm == Term{})
+    if (before.lastLogIndex != after.lastLogIndex || before.lastLogTerm != after.lastLogTerm)
+        lostState.lostUpToIndex = before.lastLogIndex;
+    if (after.currentTerm < before.currentTerm
+        || (after.currentTerm == before.currentTerm && before.votedFor && !after.votedFor))
+        lostState.lostTerm = before.currentTerm;
+    if (lostState.lostUpToIndex == Index{} && lostState.lostTerm == Term{})
         return std::nullopt;
     const NodeId id = change.server.id;
     const auto *outage = std::get_if<what::PowerFailure>(&change.body);
-    const bool skipsVote = isOff(id, Rule::PersistVote) || isOff(id, Rule::PersistTerm);
+    const bool skipsVote = isRuleOff(id, Rule::PersistVote) || isRuleOff(id, Rule::PersistTerm);
     if (std::holds_alternative<what::Damage>(change.body) || memory().of(id).isDamaged)
-        forgot.cause = Cause::Damage;
+        lostState.cause = Cause::Damage;
     else if (outage != nullptr && outage->losesCache)
-        forgot.cause = Cause::Cache;
-    else if (isOff(id, Rule::SaveFirst) || (skipsVote && forgot.lostTerm != Term{}))
-        forgot.cause = Cause::Rule;
-    return forgot;
+        lostState.cause = Cause::WriteCache;
+    else if (isRuleOff(id, Rule::SaveFirst) || (skipsVote && lostState.lostTerm != Term{}))
+        lostState.cause = Cause::DisabledRule;
+    return lostState;
 }
 
-void Chronicler::takeStake(const ServerView &leader)
+void Chronicler::recordLeadersLastCommand(const ServerView &leader)
 {
-    constexpr std::size_t kFurthest = 8; // an older command is on nobody's mind
+    constexpr std::size_t kMostEntriesSearched = 8; // an older command is on nobody's mind
     Index at = leader.log.lastIndex();
-    for (std::size_t back = 0; back < kFurthest && leader.log.has(at); ++back, at = at.previous()) {
-        const auto entry = fact::EntryName::of(leader.log, at);
-        if (entry.type != fact::EntryName::Type::Command)
+    for (std::size_t back = 0; back < kMostEntriesSearched && leader.log.has(at);
+         ++back, at = at.previous()) {
+        const auto entry = fact::EntrySummary::of(leader.log, at);
+        if (entry.type != fact::EntrySummary::Type::Command)
             continue;
-        if (isSafe())
-            add(leader.id, fact::AtStake{entry, at <= memory().committed});
+        if (assumptionsHold())
+            add(leader.id, fact::LeadersLastCommand{entry, at <= memory().committed});
         return;
     }
 }
 
 /// Returns false if the event is not about the health of its server.
-bool Chronicler::takeHealth(const Change &change)
+bool Chronicler::recordHealthChange(const ServerEventContext &change)
 {
     using To = fact::Health::Change;
     const auto to = healthChangeOf(change);
@@ -153,35 +156,36 @@ bool Chronicler::takeHealth(const Change &change)
         return false;
     const NodeId id = change.server.id;
     m_turn.mayChangeLeader = true;
-    m_heard.at(id.value) = {};
-    const Failure before = std::exchange(m_failures.at(id.value), {});
-    const Failure failure{before.wasLeader || workingLeader() == id,
-                          before.wasCandidate
-                              || (*to == To::Crash && change.was.role == Role::Candidate),
-                          sumOf(before.forgot, change.is, lossOf(change))};
+    m_leaderContacts.at(id.value) = {};
+    const PendingFailureEffects before = std::exchange(m_pendingFailureEffects.at(id.value), {});
+    const PendingFailureEffects failure{
+        before.wasLeader || workingLeader() == id,
+        before.wasCandidate || (*to == To::Crash && change.before.role == Role::Candidate),
+        combinedLostState(before.lostState, change.after, lostStateOf(change))};
     // A power failure includes a crash, and a restart the cut at the damage of its file.
     const bool isCrash = *to == To::Crash || *to == To::Stop;
-    if ((isCrash && isActing<act::PowerFail>())
-        || (*to == To::Damage && isActing<act::Restart>() && isOff(id, Rule::RefuseDamaged))) {
-        m_failures.at(id.value) = failure;
+    if ((isCrash && isCurrentActionOneOf<act::PowerFail>())
+        || (*to == To::Damage && isCurrentActionOneOf<act::Restart>()
+            && isRuleOff(id, Rule::RefuseDamaged))) {
+        m_pendingFailureEffects.at(id.value) = failure;
         return true;
     }
     add(id, fact::Health{*to, failure.wasLeader, failure.wasCandidate});
-    if (failure.forgot)
-        add(id, *failure.forgot);
+    if (failure.lostState)
+        add(id, *failure.lostState);
     if (failure.wasLeader && (isCrash || *to == To::PowerFailure))
-        takeStake(change.server);
+        recordLeadersLastCommand(change.server);
     if (*to == To::Restart && memory().of(id).isDamaged)
         addBreach(id, {Rule::RefuseDamaged});
     return true;
 }
 
-NodeSet Chronicler::ableServers() const
+NodeSet Chronicler::serversWithMajority() const
 {
     return runningAmong(m_scene.servers).where([this](NodeId id) {
         const Configuration members = configurationOf(server(id), m_scene.servers);
         return (members.allVoters().contains(id) || server(id).leads())
-               && isMajorityOf(members, contacts(id));
+               && isMajorityOf(members, reachableFrom(id));
     });
 }
 
@@ -201,65 +205,72 @@ Prospect Chronicler::prospect() const
         {m_scene.servers, m_scene.links, options, m_scene.firstVoters, memory().requestedVoters});
 }
 
-fact::Outlook Chronicler::shortage() const
+fact::MajorityOutlook Chronicler::noMajorityOutlook() const
 {
-    using State = fact::Outlook::State;
-    fact::Outlook outlook{State::TooFew, runningAmong(m_scene.servers), latestQuorum()};
+    using State = fact::MajorityOutlook::State;
+    fact::MajorityOutlook outlook{State::TooFewRunning, runningAmong(m_scene.servers),
+                                  latestQuorum()};
     if (outlook.quorum.isMetBy(outlook.running))
-        outlook.state = ableServers().empty() ? State::Divided : State::Outdated;
+        outlook.state = serversWithMajority().empty() ? State::Partitioned : State::LogsOutdated;
     return outlook;
 }
 
-fact::Stalled Chronicler::stallByShortage() const
+fact::FailedRetries Chronicler::noMajorityRetries() const
 {
-    using Cause = fact::Stalled::Cause;
-    using State = fact::Outlook::State;
-    const fact::Outlook outlook = shortage();
-    fact::Stalled stall{
-        .cause = Cause::TooFew, .contacts = outlook.running, .quorum = outlook.quorum};
-    if (outlook.state != State::TooFew)
-        stall.cause = outlook.state == State::Divided ? Cause::NoMajority : Cause::Outdated;
-    return stall;
+    using Cause = fact::FailedRetries::Cause;
+    using State = fact::MajorityOutlook::State;
+    const fact::MajorityOutlook outlook = noMajorityOutlook();
+    fact::FailedRetries failedRetries{.cause = Cause::TooFewRunning,
+                                      .reachableServers = outlook.running,
+                                      .quorum = outlook.quorum};
+    if (outlook.state != State::TooFewRunning)
+        failedRetries.cause =
+            outlook.state == State::Partitioned ? Cause::NoMajority : Cause::LogsOutdated;
+    return failedRetries;
 }
 
-void Chronicler::takeOutlook()
+void Chronicler::recordMajorityOutlook()
 {
-    using State = fact::Outlook::State;
-    const auto *health = pending<fact::Health>();
-    const auto *network = pending<fact::Network>();
+    using State = fact::MajorityOutlook::State;
+    const auto *health = findInTurn<fact::Health>();
+    const auto *network = findInTurn<fact::NetworkChange>();
     const bool changesLinks =
-        network != nullptr || (m_turn.isAction && isActing<act::Net, act::NetLink>());
+        network != nullptr || (m_turn.isAction && isCurrentActionOneOf<act::Net, act::NetLink>());
     if ((health == nullptr && !changesLinks) || !traits().showsCrashes)
         return;
     const Prospect future = prospect();
-    fact::Outlook outlook{State::Uncertain, runningAmong(m_scene.servers), latestQuorum()};
-    bool isNews = health != nullptr; // An uncertain outlook keeps its caption from claiming more.
+    fact::MajorityOutlook outlook{State::Uncertain, runningAmong(m_scene.servers), latestQuorum()};
+    bool isWorthReporting =
+        health != nullptr; // An uncertain outlook keeps its caption from claiming more.
     if (future == Prospect::CannotCommit) {
-        outlook = shortage();
+        outlook = noMajorityOutlook();
         // Of links, it is said only when it changes, and when a repair is not enough.
-        isNews = isNews || !memory().lacksMajority || (network != nullptr && network->healed > 0);
+        isWorthReporting = isWorthReporting || !memory().lacksMajority
+                           || (network != nullptr && network->healedLinkCount > 0);
     } else if (future == Prospect::CanCommit) {
         outlook.state = State::Restored;
-        isNews = memory().lacksMajority && showsOutages(traits())
-                 && (health == nullptr || health->isReturn());
+        isWorthReporting = memory().lacksMajority && showsOutages(traits())
+                           && (health == nullptr || health->isRunningAfterwards());
     }
-    if (!isNews)
+    if (!isWorthReporting)
         return;
     // In a trace, later deeds of the same instant may be in this turn.
     const auto last =
-        std::ranges::find_if(m_facts.rbegin(), m_facts.rend(), [](const StoryFact &one) {
-            return one.as<fact::Health>() || one.as<fact::Network>() || one.as<fact::Acted>();
+        std::ranges::find_if(m_turnFacts.rbegin(), m_turnFacts.rend(), [](const StoryFact &one) {
+            return one.as<fact::Health>() || one.as<fact::NetworkChange>()
+                   || one.as<fact::GenericAction>();
         });
-    m_facts.insert(last.base(), {0, m_now, {}, StoryFact::Part::Joins, outlook});
+    m_turnFacts.insert(last.base(), {0, m_now, {}, StoryFact::StepRole::JoinsStep, outlook});
 }
 
-void Chronicler::compareLinks()
+void Chronicler::recordLinkChanges()
 {
-    fact::Network network;
-    network.isWhole = countLinks(m_scene.names, LinkTable(), m_scene.links, network) == 0;
-    network.healed = countLinks(m_scene.names, m_scene.links, m_links, network);
-    network.cut = countLinks(m_scene.names, m_links, m_scene.links, network);
-    if (network.cut + network.healed == 0)
+    fact::NetworkChange network;
+    network.isFullyHealed = countLinks(m_scene.names, LinkTable(), m_scene.links, network) == 0;
+    network.healedLinkCount =
+        countLinks(m_scene.names, m_scene.links, m_linksBeforeAction, network);
+    network.cutLinkCount = countLinks(m_scene.names, m_linksBeforeAction, m_scene.links, network);
+    if (network.cutLinkCount + network.healedLinkCount == 0)
         return;
     ClusterView view;
     view.servers = m_scene.servers;
@@ -269,12 +280,12 @@ void Chronicler::compareLinks()
         return server(id).up || isCommittedMember(id, m_scene.servers, memory().committed);
     });
     view.members.learners = view.members.learners | named;
-    view.links = m_links;
+    view.links = m_linksBeforeAction;
     const std::vector<NodeSet> before = partitionOf(view);
     view.links = m_scene.links;
     if (std::vector<NodeSet> sides = partitionOf(view); sides != before)
         network.sides = std::move(sides);
-    const NodeSet able = prospect() == Prospect::CanCommit ? ableServers() : NodeSet();
+    const NodeSet able = prospect() == Prospect::CanCommit ? serversWithMajority() : NodeSet();
     const Configuration latest = latestQuorum().members();
     const auto agrees = [&](NodeId id) {
         const Configuration members = configurationOf(server(id), m_scene.servers);
@@ -282,9 +293,9 @@ void Chronicler::compareLinks()
     };
     for (const NodeSet side : network.sides)
         if (!able.empty() && (side & able).where(agrees) == able)
-            network.majority = side;
+            network.majoritySide = side;
     if (workingLeader().isServer() && !reachesMajority(workingLeader()))
-        network.stranded = workingLeader();
+        network.cutOffLeader = workingLeader();
     add({}, std::move(network));
 }
 

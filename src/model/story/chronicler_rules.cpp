@@ -7,18 +7,20 @@
 namespace flotilla {
 
 /// heard: the leader whose messages it has got in its term, if any.
-void Chronicler::checkCandidacy(NodeId id, const fact::Stood &stood, NodeId heard)
+void Chronicler::checkCandidacyRules(NodeId id, const fact::StartedElection &candidacy,
+                                     NodeId lastLeader)
 {
-    if (stood.cause != fact::Stood::Cause::Timer)
+    if (candidacy.cause != fact::StartedElection::Cause::Timer)
         return;
-    const bool hasRival = memory().step.at == m_now && !memory().step.doers.empty();
-    if (heard.isServer() && heard == workingLeader() && stood.contacts.contains(heard))
-        addBreach(id, {Rule::HeartbeatReset, heard});
+    const bool hasRival = memory().lastStep.at == m_now && !memory().lastStep.actors.empty();
+    if (lastLeader.isServer() && lastLeader == workingLeader()
+        && candidacy.reachableServers.contains(lastLeader))
+        addBreach(id, {Rule::HeartbeatReset, lastLeader});
     else if (hasRival)
         addBreach(id, {Rule::RandomTimeouts});
 }
 
-void Chronicler::checkVote(NodeId id, const fact::Voted &vote)
+void Chronicler::checkVoteRules(NodeId id, const fact::Voted &vote)
 {
     if (vote.answer != fact::Voted::Answer::Granted || vote.isPreVote)
         return;
@@ -27,24 +29,25 @@ void Chronicler::checkVote(NodeId id, const fact::Voted &vote)
     if (endOf(vote.lastLogTerm, vote.lastLogIndex)
         > endOf(vote.candidateLogTerm, vote.candidateLogIndex))
         return addBreach(id, {Rule::UpToDate, vote.candidate});
-    const Ballot &ballot = memory().ballotOf(vote.term);
+    const TermVotes &termVotes = memory().votesOf(vote.term);
     NodeId earlier;
     (allServers() - only(vote.candidate)).forEach([&](NodeId rival) {
-        earlier = ballot.of(rival).forgotten.contains(id) ? rival : earlier;
+        earlier = termVotes.of(rival).votersThatLostVote.contains(id) ? rival : earlier;
     });
     for (const Rule rule :
          {Rule::PersistTerm, Rule::PersistVote, Rule::SaveFirst, Rule::RefuseDamaged})
-        if (earlier.isServer() && isOff(id, rule))
+        if (earlier.isServer() && isRuleOff(id, rule))
             return addBreach(id, {rule, earlier, vote.term});
 }
 
 /// Of an election or a commit.
-void Chronicler::checkCount(const Change &change, NodeSet counted, const fact::Quorum &quorum)
+void Chronicler::checkMajorityRules(const ServerEventContext &change, NodeSet counted,
+                                    const fact::Quorum &quorum)
 {
     const NodeId id = change.server.id;
     if (counted.empty())
         return;
-    const auto members = change.server.log.membersAt(change.was.lastLogIndex);
+    const auto members = change.server.log.membersAt(change.before.lastLogIndex);
     if (!isMajorityOf(quorum.members(), counted) && quorum.isMetBy(counted))
         addBreach(id, {Rule::Majority});
     else if (members && members->configuration.isJoint()
@@ -52,26 +55,28 @@ void Chronicler::checkCount(const Change &change, NodeSet counted, const fact::Q
         addBreach(id, {Rule::JointMajorities});
 }
 
-void Chronicler::checkReply(const Change &change)
+void Chronicler::checkReplyRules(const ServerEventContext &change)
 {
     const NodeId id = change.server.id;
-    const Status &was = change.was;
+    const Status &before = change.before;
     const NodeId sender = change.sender();
     if (optionsOf(id).broken.empty() || !sender.isServer())
         return;
     const Term term = change.received->message->term;
     const auto *vote = change.message<RequestVoteReply>();
-    const bool isVote = vote && vote->voteGranted && !vote->preVote && was.role == Role::Candidate;
-    const bool isCopy = change.message<AppendEntriesReply>() && was.role == Role::Leader
-                        && change.is.matchIndex.at(sender.value) > was.matchIndex.at(sender.value);
-    if ((isVote || isCopy) && term < was.currentTerm)
+    const bool isVote =
+        vote && vote->voteGranted && !vote->preVote && before.role == Role::Candidate;
+    const bool isCopy =
+        change.message<AppendEntriesReply>() && before.role == Role::Leader
+        && change.after.matchIndex.at(sender.value) > before.matchIndex.at(sender.value);
+    if ((isVote || isCopy) && term < before.currentTerm)
         addBreach(id, {Rule::IgnoreStale, sender, term});
-    else if (isVote && term == was.currentTerm && was.votesGranted.contains(sender))
+    else if (isVote && term == before.currentTerm && before.votesGranted.contains(sender))
         addBreach(id, {Rule::CountOnce, sender, term});
 }
 
 /// The follower has accepted the message.
-void Chronicler::checkEntries(const Change &change, const AppendEntries &request)
+void Chronicler::checkFollowerRules(const ServerEventContext &change, const AppendEntries &request)
 {
     const NodeId id = change.server.id;
     if (optionsOf(id).broken.empty())
@@ -79,33 +84,34 @@ void Chronicler::checkEntries(const Change &change, const AppendEntries &request
     const Log &log = change.server.log;
     const NodeId leader = change.sender();
     const Index end = request.prevLogIndex.plus(request.entries.size());
-    const auto *deleted = pending<fact::Deleted>();
-    const bool hasStored = pending<fact::Stored>() || pending<fact::CaughtUp>();
+    const auto *deleted = findInTurn<fact::DeletedEntries>();
+    const bool hasStored = findInTurn<fact::Stored>() || findInTurn<fact::CaughtUp>();
     const bool hasOwnEnd =
-        end < log.lastIndex() && change.is.lastLogTerm != change.received->message->term;
+        end < log.lastIndex() && change.after.lastLogTerm != change.received->message->term;
     if (log.has(request.prevLogIndex) && log.termAt(request.prevLogIndex) != request.prevLogTerm)
         addBreach(id, {Rule::PrevLogTerm, leader, log.termAt(request.prevLogIndex),
                        request.prevLogIndex});
     else if (deleted != nullptr && deleted->newTerm == Term{})
         addBreach(id, {Rule::KeepMatching, leader, {}, deleted->from});
-    else if (change.is.commitIndex > std::max(end, change.was.commitIndex))
-        addBreach(id, {Rule::LastNewEntry, leader, {}, change.is.commitIndex});
-    else if (hasOwnEnd && isOff(id, Rule::AckChecked))
+    else if (change.after.commitIndex > std::max(end, change.before.commitIndex))
+        addBreach(id, {Rule::LastNewEntry, leader, {}, change.after.commitIndex});
+    else if (hasOwnEnd && isRuleOff(id, Rule::AckChecked))
         addBreach(id, {Rule::AckChecked, leader, {}, log.lastIndex()});
     else if (hasStored)
         addBreach(id, {Rule::SaveFirst});
 }
 
-void Chronicler::checkAppend(const Change &change, Index at)
+void Chronicler::checkLeaderAppendRules(const ServerEventContext &change, Index at)
 {
     const NodeId id = change.server.id;
     const Log &log = change.server.log;
     const Entry &entry = log.at(at);
-    if (entry.configuration() && log.termAt(change.is.commitIndex) != change.is.currentTerm)
+    if (entry.configuration() && log.termAt(change.after.commitIndex) != change.after.currentTerm)
         return addBreach(id, {Rule::CommitFirst});
-    if (!isOff(id, Rule::Sessions) || !entry.fromClient())
+    if (!isRuleOff(id, Rule::Sessions) || !entry.fromClient())
         return;
-    if (const Index copy = earlierCopyIn(log, at.previous(), *entry.command); copy != Index{})
+    if (const Index copy = earlierIndexOfCommand(log, at.previous(), *entry.command);
+        copy != Index{})
         addBreach(id, {.rule = Rule::Sessions, .index = copy});
 }
 

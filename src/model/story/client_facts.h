@@ -9,9 +9,9 @@
 namespace flotilla::fact {
 
 /// A client sends a command.
-struct Sent {
+struct SentCommand {
     static constexpr const char *kName = "send";
-    enum class Cause { New, Queued, Silence, NoLeader, AskedBefore };
+    enum class Cause { New, Queued, AnswerTimeout, NoLeader, NamedLeaderTried };
     friend constexpr auto namesOf(Cause)
     {
         return std::array{"new", "queued", "silence", "noLeader", "askedBefore"};
@@ -23,8 +23,8 @@ struct Sent {
     NodeId to = {};
     Cause cause = {};
     Obstacle obstacle = {};
-    NodeId other = {};      ///< the server that was silent, knew no leader, or was asked before
-    bool isRoutine = false; ///< it is the autopilot's
+    NodeId triedServer = {}; ///< the server that was silent, knew no leader, or was asked before
+    bool isAutopilotCommand = false; ///< it is the autopilot's
 
     static void fields(auto &it, auto &&visit)
     {
@@ -32,8 +32,8 @@ struct Sent {
         visit("to", it.to);
         visit("cause", it.cause);
         visit("obstacle", it.obstacle);
-        visit("other", it.other);
-        visit("routine", it.isRoutine);
+        visit("other", it.triedServer);
+        visit("routine", it.isAutopilotCommand);
     }
 };
 
@@ -41,23 +41,23 @@ struct Redirected {
     static constexpr const char *kName = "redirect";
 
     NodeId client = {};
-    NodeId leader = {};      ///< NodeId{} if it names none
-    bool isOutdated = false; ///< that server does not lead any more
-    bool isHandingOver = false;
-    bool isLost = false; ///< the reply is dropped as it leaves
+    NodeId leader = {};            ///< NodeId{} if it names none
+    bool isLeaderOutdated = false; ///< that server does not lead any more
+    bool isTransferringLeadership = false;
+    bool isReplyDropped = false; ///< the reply is dropped as it leaves
 
     static void fields(auto &it, auto &&visit)
     {
         visit("client", it.client);
         visit("leader", it.leader);
-        visit("outdated", it.isOutdated);
-        visit("handingOver", it.isHandingOver);
-        visit("lost", it.isLost);
+        visit("outdated", it.isLeaderOutdated);
+        visit("handingOver", it.isTransferringLeadership);
+        visit("lost", it.isReplyDropped);
     }
 };
 
 /// A leader knows a client's command already.
-struct Repeated {
+struct DuplicateCommand {
     static constexpr const char *kName = "repeat";
 
     NodeId client = {};
@@ -71,20 +71,20 @@ struct Repeated {
 };
 
 /// A leader takes a read that does not go through its log.
-struct Read {
+struct AcceptedRead {
     static constexpr const char *kName = "read";
-    enum class Way { Round, AtOnce, AfterCommit };
-    friend constexpr auto namesOf(Way) { return std::array{"round", "atOnce", "afterCommit"}; }
+    enum class Method { AfterHeartbeatRound, AtOnce, AfterCommit };
+    friend constexpr auto namesOf(Method) { return std::array{"round", "atOnce", "afterCommit"}; }
 
     NodeId client = {};
     Excerpt command = {};
-    Way way = {};
+    Method method = {};
 
     static void fields(auto &it, auto &&visit)
     {
         visit("client", it.client);
         visit("command", it.command);
-        visit("way", it.way);
+        visit("way", it.method);
     }
 };
 
@@ -98,10 +98,10 @@ struct Answered {
 
     Excerpt command = {};
     Kind result = {};
-    Excerpt value = {};          ///< of a read
-    Duration took = {};          ///< 0 if that is not known
-    bool hasMore = false;        ///< other commands are open
-    std::uint64_t op = 0;        ///< the serial number of the command
+    Excerpt value = {};           ///< of a read
+    Duration latency = {};        ///< 0 if that is not known
+    bool hasMoreCommands = false; ///< other commands are open
+    std::uint64_t op = 0;         ///< the serial number of the command
     bool isInLongSeries = false; ///< So many commands follow each other that they are told briefly.
 
     static void fields(auto &it, auto &&visit)
@@ -109,8 +109,8 @@ struct Answered {
         visit("command", it.command);
         visit("result", it.result);
         visit("value", it.value);
-        visit("took", it.took);
-        visit("more", it.hasMore);
+        visit("took", it.latency);
+        visit("more", it.hasMoreCommands);
         visit("_op", it.op);
         visit("_long", it.isInLongSeries);
     }

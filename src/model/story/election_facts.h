@@ -8,7 +8,7 @@
 namespace flotilla::fact {
 
 /// A server becomes a candidate or a pre-candidate.
-struct Stood {
+struct StartedElection {
     static constexpr const char *kName = "candidate";
     enum class Cause { Unknown, Timer, Action, Transfer, PreVote };
     friend constexpr auto namesOf(Cause)
@@ -19,10 +19,11 @@ struct Stood {
     Term term = {}; ///< of the election
     bool isPreVote = false;
     Cause cause = {};
-    NodeId leader = {};        ///< that hands over, or that still leads although it is not heard
-    Duration silence = {};     ///< since the last message of its leader; 0 if that is not known
-    bool followsSplit = false; ///< the votes of the term before were split
-    NodeSet contacts = {};
+    NodeId leader = {}; ///< that hands over, or that still leads although it is not heard
+    Duration timeSinceLeaderContact =
+        {};                        ///< since the last message of its leader; 0 if that is not known
+    bool followsSplitVote = false; ///< the votes of the term before were split
+    NodeSet reachableServers = {};
     Quorum quorum = {};
     NodeSet receivers = {}; ///< as of receiversOf()
 
@@ -32,9 +33,9 @@ struct Stood {
         visit("preVote", it.isPreVote);
         visit("cause", it.cause);
         visit("leader", it.leader);
-        visit("silence", it.silence);
-        visit("afterSplit", it.followsSplit);
-        visit("contacts", it.contacts);
+        visit("silence", it.timeSinceLeaderContact);
+        visit("afterSplit", it.followsSplitVote);
+        visit("contacts", it.reachableServers);
         Quorum::fields(it.quorum, visit);
         visit("_receivers", it.receivers);
     }
@@ -45,14 +46,14 @@ struct NotElected {
     static constexpr const char *kName = "notElected";
     enum class Reason {
         Unknown,
-        Unsaved,
+        OwnVoteUnsaved,
         Unreachable,
         Outvoted,
-        Split,
+        SplitVote,
         LogBehind,
         Refused,
-        Lost,
-        Late
+        VotesDropped,
+        VotesLate
     };
     friend constexpr auto namesOf(Reason)
     {
@@ -62,31 +63,31 @@ struct NotElected {
 
     Term term = {};
     Reason reason = {};
-    NodeSet counted = {};
-    NodeSet others =
+    NodeSet countedServers = {};
+    NodeSet responsibleServers =
         {}; ///< by the reason: the rivals, those that refused, or whose votes were lost
-    bool isOutside = false; ///< it is no member by the configuration of the term's leader
+    bool isNonMember = false; ///< it is no member by the configuration of the term's leader
     /// Lost: the voters that it has lacked because they were down. If this is empty, the network
     /// has dropped a request or a vote.
-    NodeSet down = {};
-    bool isHeld = false;   ///< Late: messages are delivered only by hand.
-    bool isBehind = false; ///< Split: its log would have cost it the votes that its rivals got.
+    NodeSet downVoters = {};
+    bool areMessagesHeld = false; ///< Late: messages are delivered only by hand.
+    bool isLogBehind = false; ///< Split: its log would have cost it the votes that its rivals got.
 
     static void fields(auto &it, auto &&visit)
     {
         visit("term", it.term);
         visit("reason", it.reason);
-        visit("counted", it.counted);
-        visit("others", it.others);
-        visit("outside", it.isOutside);
-        visit("_down", it.down);
-        visit("_held", it.isHeld);
-        visit("_behind", it.isBehind);
+        visit("counted", it.countedServers);
+        visit("others", it.responsibleServers);
+        visit("outside", it.isNonMember);
+        visit("_down", it.downVoters);
+        visit("_held", it.areMessagesHeld);
+        visit("_behind", it.isLogBehind);
     }
 };
 
 /// A candidate's RequestVote, or a vote for it, is dropped.
-struct VoteLost {
+struct VoteDropped {
     static constexpr const char *kName = "voteLost";
 
     Term term = {};
@@ -115,10 +116,10 @@ struct Voted {
     Term term = {};
     bool isPreVote = false;
     Answer answer = {};
-    bool isByTheRules = false; ///< Figure 2 gives the same answer
-    bool isSavedFirst = false; ///< a vote is on the disk before it is sent
-    Term currentTerm = {};     ///< before the request
-    NodeId votedFor = {};      ///< in the request's term, before it
+    bool matchesFigure2 = false;     ///< Figure 2 gives the same answer
+    bool isSavedBeforeReply = false; ///< a vote is on the disk before it is sent
+    Term currentTerm = {};           ///< before the request
+    NodeId votedFor = {};            ///< in the request's term, before it
     Index lastLogIndex = {};
     Term lastLogTerm = {};
     Index candidateLogIndex = {};
@@ -130,8 +131,8 @@ struct Voted {
         visit("term", it.term);
         visit("preVote", it.isPreVote);
         visit("answer", it.answer);
-        visit("byTheRules", it.isByTheRules);
-        visit("savedFirst", it.isSavedFirst);
+        visit("byTheRules", it.matchesFigure2);
+        visit("savedFirst", it.isSavedBeforeReply);
         visit("currentTerm", it.currentTerm);
         visit("votedFor", it.votedFor);
         visit("lastLogIndex", it.lastLogIndex);
@@ -145,39 +146,40 @@ struct Elected {
     static constexpr const char *kName = "elected";
 
     Term term = {};
-    NodeSet counted = {}; ///< empty if the run does not show them
+    NodeSet countedServers = {}; ///< empty if the run does not show them
     Quorum quorum = {};
     bool appendsNoop = false;
-    NodeId former = {};   ///< the last working leader, if the run shows the wait since
-    LeaderLoss loss = {}; ///< None if more has happened to `former` since
-    Duration waited = {};
-    NodeSet olderLeaders = {}; ///< they still act as leaders of earlier terms
-    bool isSafe = false;       ///< Raft's assumptions have held so far
-    bool isStranded = false;   ///< no majority within its reach accepts its term
-    NodeSet learners = {};     ///< of its configuration; a new leader promotes none of them
-    bool followsFold = false;  ///< elections have repeated, so no step has told its votes
+    NodeId formerLeader = {};         ///< the last working leader, if the run shows the wait since
+    LeaderLoss formerLeaderLoss = {}; ///< None if more has happened to `former` since
+    Duration timeWithoutLeader = {};
+    NodeSet staleLeaders = {};    ///< they still act as leaders of earlier terms
+    bool assumptionsHold = false; ///< Raft's assumptions have held so far
+    bool lacksMajority = false;   ///< no majority within its reach accepts its term
+    NodeSet learners = {};        ///< of its configuration; a new leader promotes none of them
+    bool followsSummarisedElections =
+        false; ///< elections have repeated, so no step has told its votes
     /// A majority has its last entry, which is beyond its commitIndex, and it appends no no-op.
-    bool olderEntryWaits = false;
-    bool isOlderCommitted = false; ///< an earlier leader has committed that entry
-    bool isUnanswered = false;     ///< it is stranded only because answers cannot return
+    bool hasPendingOlderEntry = false;
+    bool isOlderEntryCommitted = false; ///< an earlier leader has committed that entry
+    bool cannotGetReplies = false;      ///< it is stranded only because answers cannot return
 
     static void fields(auto &it, auto &&visit)
     {
         visit("term", it.term);
-        visit("counted", it.counted);
+        visit("counted", it.countedServers);
         Quorum::fields(it.quorum, visit);
         visit("noop", it.appendsNoop);
-        visit("former", it.former);
-        visit("loss", it.loss);
-        visit("waited", it.waited);
-        visit("olderLeaders", it.olderLeaders);
-        visit("safe", it.isSafe);
-        visit("stranded", it.isStranded);
+        visit("former", it.formerLeader);
+        visit("loss", it.formerLeaderLoss);
+        visit("waited", it.timeWithoutLeader);
+        visit("olderLeaders", it.staleLeaders);
+        visit("safe", it.assumptionsHold);
+        visit("stranded", it.lacksMajority);
         visit("learners", it.learners);
-        visit("followsFold", it.followsFold);
-        visit("olderWaits", it.olderEntryWaits);
-        visit("_olderCommitted", it.isOlderCommitted);
-        visit("_unanswered", it.isUnanswered);
+        visit("followsFold", it.followsSummarisedElections);
+        visit("olderWaits", it.hasPendingOlderEntry);
+        visit("_olderCommitted", it.isOlderEntryCommitted);
+        visit("_unanswered", it.cannotGetReplies);
     }
 };
 
@@ -194,8 +196,8 @@ struct Yielded {
     Term term = {}; ///< its own, before
     Term newTerm = {};
     Cause cause = {};
-    NodeId sender = {};        ///< of the message that showed it
-    bool isByOutsider = false; ///< the sender asks a leader for its vote, and is no member
+    NodeId sender = {};               ///< of the message that showed it
+    bool isCausedByNonMember = false; ///< the sender asks a leader for its vote, and is no member
 
     static void fields(auto &it, auto &&visit)
     {
@@ -204,7 +206,7 @@ struct Yielded {
         visit("newTerm", it.newTerm);
         visit("cause", it.cause);
         visit("sender", it.sender);
-        visit("outsider", it.isByOutsider);
+        visit("outsider", it.isCausedByNonMember);
     }
 };
 
@@ -218,29 +220,29 @@ struct Conceded {
 };
 
 /// A leader begins to transfer its leadership.
-struct Handover {
+struct StartedTransfer {
     static constexpr const char *kName = "handOver";
 
     NodeId to = {};
-    Duration limit = {}; ///< after which it gives up
+    Duration timeout = {}; ///< after which it gives up
 
     static void fields(auto &it, auto &&visit)
     {
         visit("to", it.to);
-        visit("limit", it.limit);
+        visit("limit", it.timeout);
     }
 };
 
 /// A leader ends a change of members, or a transfer of its leadership.
-struct GaveUp {
+struct AbortedChangeOrTransfer {
     static constexpr const char *kName = "giveUp";
 
-    NodeId silent = {};
+    NodeId unresponsiveServer = {};
     bool isTransfer = false;
 
     static void fields(auto &it, auto &&visit)
     {
-        visit("silent", it.silent);
+        visit("silent", it.unresponsiveServer);
         visit("transfer", it.isTransfer);
     }
 };

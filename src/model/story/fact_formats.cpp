@@ -15,21 +15,21 @@ namespace {
 // A fact is a row of numbers, and most of them are as in the last fact of its kind. So a mask says
 // which of the first ones differ, and only the differences follow.
 
-constexpr std::size_t kCompared = 64;
-constexpr std::size_t kLongestNumber = 10;
-using FactRow = std::array<std::uint64_t, kCompared>;
+constexpr std::size_t kMostDeltaCodedNumbers = 64;
+constexpr std::size_t kMostBytesPerNumber = 10;
+using FactRow = std::array<std::uint64_t, kMostDeltaCodedNumbers>;
 
 void writeFactRow(timeline::ByteWriter &out, const std::vector<std::uint64_t> &numbers,
                   FactRow &last)
 {
     std::uint64_t mask = 0;
-    for (std::size_t i = 0; i < std::min(numbers.size(), kCompared); ++i)
+    for (std::size_t i = 0; i < std::min(numbers.size(), kMostDeltaCodedNumbers); ++i)
         if (numbers[i] != last.at(i))
             mask |= std::uint64_t{1} << i;
-    out.need((numbers.size() + 1) * kLongestNumber);
+    out.need((numbers.size() + 1) * kMostBytesPerNumber);
     out.number(mask);
     for (std::size_t i = 0; i < numbers.size(); ++i)
-        if (i >= kCompared)
+        if (i >= kMostDeltaCodedNumbers)
             out.number(numbers[i]);
         else if (numbers[i] != last.at(i))
             out.signedNumber(
@@ -45,18 +45,18 @@ public:
 
     [[nodiscard]] std::uint64_t number()
     {
-        if (m_place == kCompared)
+        if (m_position == kMostDeltaCodedNumbers)
             return m_in.number();
-        if (((m_mask >> m_place) & 1U) != 0)
-            m_last.at(m_place) += static_cast<std::uint64_t>(m_in.signedNumber());
-        return m_last.at(m_place++);
+        if (((m_mask >> m_position) & 1U) != 0)
+            m_last.at(m_position) += static_cast<std::uint64_t>(m_in.signedNumber());
+        return m_last.at(m_position++);
     }
 
 private:
     timeline::ByteReader &m_in;
     FactRow &m_last;
     std::uint64_t m_mask;
-    std::size_t m_place = 0;
+    std::size_t m_position = 0;
 };
 
 template <typename Value>
@@ -98,7 +98,7 @@ void unpackValue(FactRowReader &in, Value &value)
 }
 
 /// Returns the place of a text in a list, to which it is added if it is new.
-std::size_t placeAmong(std::vector<CommandPtr> &texts, const CommandPtr &text)
+std::size_t findOrAddText(std::vector<CommandPtr> &texts, const CommandPtr &text)
 {
     for (std::size_t place = 0; place < texts.size(); ++place)
         if (texts[place]->hash == text->hash && texts[place]->text == text->text)
@@ -123,7 +123,7 @@ std::string beginningForJson(std::string_view shown, bool mayHaveQuotes)
 }
 
 template <typename Value>
-bool isLeftOut(const Value &value)
+bool isOmittedFromJson(const Value &value)
 {
     if constexpr (std::is_same_v<Value, bool> || std::is_same_v<Value, NodeId>)
         return value == Value{};
@@ -163,33 +163,33 @@ PackedFacts packFacts(const std::vector<StoryFact> &facts)
     timeline::ByteWriter out;
     std::vector<FactRow> last(std::variant_size_v<FactBody>);
     std::vector<std::uint64_t> numbers;
-    std::vector<CommandPtr> wholes;
+    std::vector<CommandPtr> fullTexts;
     const auto pack = [&]<typename Value>(const char *, const Value &value) {
         if constexpr (std::is_same_v<Value, fact::Excerpt>) {
             packValue(numbers, value.text);
             if (hasEllipsis(value.text))
-                packValue(numbers, placeAmong(wholes, value.whole));
+                packValue(numbers, findOrAddText(fullTexts, value.fullText));
         } else {
             packValue(numbers, value);
         }
     };
     std::uint64_t moment = 0;
     Instant at;
-    out.need(kLongestNumber);
+    out.need(kMostBytesPerNumber);
     out.number(facts.size());
     for (const StoryFact &fact : facts) {
-        out.need(3 * kLongestNumber);
+        out.need(3 * kMostBytesPerNumber);
         out.number(fact.moment - std::exchange(moment, fact.moment));
         out.number(static_cast<std::uint64_t>((fact.at - std::exchange(at, fact.at)).micros));
         out.number(fact.body.index());
         numbers.clear();
         packValue(numbers, fact.who);
-        packValue(numbers, fact.part);
-        packValue(numbers, fact.depth);
+        packValue(numbers, fact.stepRole);
+        packValue(numbers, fact.captionDepth);
         std::visit([&]<typename Body>(const Body &body) { Body::fields(body, pack); }, fact.body);
         writeFactRow(out, numbers, last[fact.body.index()]);
     }
-    return {out.upTo(out.at()), std::move(wholes)};
+    return {out.upTo(out.at()), std::move(fullTexts)};
 }
 
 std::vector<StoryFact> unpackFacts(const PackedFacts &packed)
@@ -210,14 +210,14 @@ std::vector<StoryFact> unpackFacts(const PackedFacts &packed)
             if constexpr (std::is_same_v<Value, fact::Excerpt>) {
                 unpackValue(row, value.text);
                 if (hasEllipsis(value.text))
-                    value.whole = packed.wholes.at(static_cast<std::size_t>(row.number()));
+                    value.fullText = packed.fullTexts.at(static_cast<std::size_t>(row.number()));
             } else {
                 unpackValue(row, value);
             }
         };
         unpackValue(row, fact.who);
-        unpackValue(row, fact.part);
-        unpackValue(row, fact.depth);
+        unpackValue(row, fact.stepRole);
+        unpackValue(row, fact.captionDepth);
         std::visit([&]<typename Body>(Body &body) { Body::fields(body, unpack); }, fact.body);
     }
     return facts;
@@ -231,7 +231,7 @@ void writeFact(JsonWriter &json, const StoryFact &fact, const Names &names)
         if constexpr (std::is_same_v<Value, fact::Excerpt>) {
             if (!value.text.empty())
                 json.field(key, beginningForJson(value.text, key == "command"));
-        } else if (!isLeftOut(value)) {
+        } else if (!isOmittedFromJson(value)) {
             writeFactValue(json.key(key), value, names);
         }
     };

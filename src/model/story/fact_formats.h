@@ -13,7 +13,7 @@ class JsonWriter;
 /// Facts as a story keeps them in memory. They are never stored in a file.
 struct PackedFacts {
     std::vector<std::uint8_t> bytes;
-    std::vector<CommandPtr> wholes; ///< of their excerpts
+    std::vector<CommandPtr> fullTexts; ///< of their excerpts
 };
 
 [[nodiscard]] PackedFacts packFacts(const std::vector<StoryFact> &facts);

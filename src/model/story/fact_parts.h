@@ -32,8 +32,8 @@ struct Quorum {
 
 /// A command or a value in a fact. A long text is shared, so that facts stay small.
 struct Excerpt {
-    std::string text = {}; ///< as of shownCommand() or shortenedText(), with kShownCharacters
-    CommandPtr whole = {}; ///< null if nothing is left out
+    std::string text = {};    ///< as of shownCommand() or shortenedText(), with kShownCharacters
+    CommandPtr fullText = {}; ///< null if nothing is left out
 
     [[nodiscard]] static Excerpt ofCommand(const CommandPtr &command);
     [[nodiscard]] static Excerpt ofValue(const std::string &value);
@@ -43,8 +43,8 @@ struct Excerpt {
 };
 
 /// An entry, as far as a sentence needs it.
-struct EntryName {
-    enum class Type { Unknown, Noop, Command, Joint, Members, Housekeeping };
+struct EntrySummary {
+    enum class Type { Unknown, Noop, Command, JointConfig, NewConfig, EtcdHousekeeping };
     friend constexpr auto namesOf(Type)
     {
         return std::array{"unknown", "noop", "command", "joint", "members", "housekeeping"};
@@ -54,9 +54,10 @@ struct EntryName {
     Index index;
     Term term;
     Excerpt command;
-    NodeSet learners = {}; ///< that a configuration adds, if it is no part of a change of voters
+    NodeSet addedLearners =
+        {}; ///< that a configuration adds, if it is no part of a change of voters
 
-    [[nodiscard]] static EntryName of(const Log &log, Index at);
+    [[nodiscard]] static EntrySummary of(const Log &log, Index at);
 
     static void fields(auto &it, auto &&visit)
     {
@@ -64,7 +65,7 @@ struct EntryName {
         visit("entryIndex", it.index);
         visit("entryTerm", it.term);
         visit("command", it.command);
-        visit("learners", it.learners);
+        visit("learners", it.addedLearners);
     }
 };
 

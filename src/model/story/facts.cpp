@@ -30,7 +30,7 @@ fact::Excerpt fact::Excerpt::ofCommand(const CommandPtr &command)
 {
     Excerpt excerpt{command ? shownCommand(command->text, kShownCharacters) : std::string()};
     if (hasEllipsis(excerpt.text))
-        excerpt.whole = command;
+        excerpt.fullText = command;
     return excerpt;
 }
 
@@ -38,32 +38,32 @@ fact::Excerpt fact::Excerpt::ofValue(const std::string &value)
 {
     Excerpt excerpt{shortenedText(value, kShownCharacters)};
     if (hasEllipsis(excerpt.text))
-        excerpt.whole = makeCommand(value);
+        excerpt.fullText = makeCommand(value);
     return excerpt;
 }
 
 std::string fact::Excerpt::asCommand() const
 {
-    return whole ? shownCommand(whole->text) : text;
+    return fullText ? shownCommand(fullText->text) : text;
 }
 
 std::string fact::Excerpt::asValue() const
 {
-    return whole ? shortenedText(whole->text) : text;
+    return fullText ? shortenedText(fullText->text) : text;
 }
 
-fact::EntryName fact::EntryName::of(const Log &log, Index at)
+fact::EntrySummary fact::EntrySummary::of(const Log &log, Index at)
 {
     if (!log.has(at))
         return {Type::Unknown, at, {}, {}};
     const Entry &entry = log.at(at);
     if (const auto members = entry.configuration()) {
         if (members->isJoint())
-            return {Type::Joint, at, entry.term, {}};
+            return {Type::JointConfig, at, entry.term, {}};
         const auto earlier = log.membersAt(at.previous());
         const Configuration old = earlier ? earlier->configuration : Configuration{members->voters};
         const bool keepsVoters = !old.isJoint() && old.voters == members->voters;
-        return {Type::Members,
+        return {Type::NewConfig,
                 at,
                 entry.term,
                 {},
@@ -73,13 +73,13 @@ fact::EntryName fact::EntryName::of(const Log &log, Index at)
             Excerpt::ofCommand(entry.command)};
 }
 
-bool StoryFact::isCompanion() const
+bool StoryFact::isSupporting() const
 {
-    static const std::size_t kLast = FactBody(fact::Breach{}).index();
-    return body.index() <= kLast;
+    static const std::size_t kLastSupportingKind = FactBody(fact::RuleBreach{}).index();
+    return body.index() <= kLastSupportingKind;
 }
 
-std::uint64_t StoryFact::deed() const
+std::uint64_t StoryFact::groupKey() const
 {
     const auto of = [this](auto... parts) {
         std::uint64_t hash = combine(1, body.index());
@@ -89,51 +89,53 @@ std::uint64_t StoryFact::deed() const
     using namespace fact;
     return std::visit(
         Overload{[&](const Compacted &it) { return of(it.index.value); },
-                 [&](const Breach &it) {
-                     return of(who.value, it.rule, it.other.value, it.term.value, it.index.value);
+                 [&](const RuleBreach &it) {
+                     return of(who.value, it.rule, it.otherServer.value, it.term.value,
+                               it.index.value);
                  },
-                 [&](const Acted &it) {
-                     return it.kind == Acted::Kind::Drop ? of(at.micros, it.isByHand)
-                                                         : of(moment, 0, 0);
+                 [&](const GenericAction &it) {
+                     return it.kind == GenericAction::Kind::Drop ? of(at.micros, it.isByUser)
+                                                                 : of(moment, 0, 0);
                  },
-                 [&](const Stalled &it) {
+                 [&](const FailedRetries &it) {
                      if (who.isClient())
                          return of(who.value, it.cause);
-                     return it.cause == Stalled::Cause::Alone ? of(it.contacts.bits())
-                                                              : of(it.leader.value, 0, 0);
+                     return it.cause == FailedRetries::Cause::CutOff
+                                ? of(it.reachableServers.bits())
+                                : of(it.leader.value, 0, 0);
                  },
-                 [&](const Learned &it) { return of(it.leader.value, it.entry.index.value); },
-                 [&](const Rejected &it) {
+                 [&](const LearnedCommit &it) { return of(it.leader.value, it.entry.index.value); },
+                 [&](const RejectedStaleLeader &it) {
                      return of(it.leader.value, it.term.value, it.currentTerm.value);
                  },
                  [&](const Stored &it) { return of(it.term.value, it.leader.value); },
                  [&](const CaughtUp &it) {
-                     return of(it.leader.value, it.from.value, it.to.value, it.isLevel);
+                     return of(it.leader.value, it.from.value, it.to.value, it.matchesLeaderLog);
                  },
-                 [&](const WentBack &it) {
-                     return of(who.value, it.from.value, it.to.value, it.hintTerm.value,
-                               it.hintIndex.value);
+                 [&](const LoweredNextIndex &it) {
+                     return of(who.value, it.from.value, it.to.value, it.conflictHintTerm.value,
+                               it.conflictHintIndex.value);
                  },
                  [&](const Appended &it) { return of(who.value, at.micros, it.entry.type); },
                  [&](const Voted &it) { return of(it.term.value, it.isPreVote); },
-                 [&](const Stood &it) {
+                 [&](const StartedElection &it) {
                      return of(it.term.value, it.isPreVote, it.cause,
-                               it.quorum.isMetBy(it.contacts));
+                               it.quorum.isMetBy(it.reachableServers));
                  },
                  [&](const Yielded &it) {
                      return it.wasLeader ? of(who.value, moment)
                                          : of(it.term.value, it.newTerm.value, it.cause);
                  },
-                 [&](const Refused &it) {
+                 [&](const FailedConsistencyCheck &it) {
                      return of(it.leader.value, it.term.value, it.prevLogIndex.value,
-                               it.ownTerm.value, it.isHeartbeat);
+                               it.followerTermAtPrevIndex.value, it.isHeartbeat);
                  },
-                 [&](const Deleted &it) {
+                 [&](const DeletedEntries &it) {
                      return of(it.leader.value, it.from.value, it.to.value, it.entry.term.value,
                                it.newTerm.value);
                  },
                  [&](const Committed &it) {
-                     if (it.entry.type == EntryName::Type::Housekeeping)
+                     if (it.entry.type == EntrySummary::Type::EtcdHousekeeping)
                          return of(who.value, it.term.value);
                      return of(who.value, it.term.value, at.micros, it.quorum.voters.bits(),
                                it.quorum.newVoters.bits());

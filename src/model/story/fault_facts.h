@@ -11,41 +11,42 @@
 namespace flotilla::fact {
 
 /// An action that has no fact of its own.
-struct Acted {
+struct GenericAction {
     static constexpr const char *kName = "action";
-    enum class Kind { Other, Rule, Timers, Drop, Forgery };
+    enum class Kind { Other, DisablesRule, Timers, Drop, Forgery };
     friend constexpr auto namesOf(Kind)
     {
         return std::array{"other", "rule", "timers", "drop", "forgery"};
     }
-    enum class Cargo { Mixed, Heartbeats, Entries, Votes, Answers };
-    friend constexpr auto namesOf(Cargo)
+    enum class MessageContent { Mixed, Heartbeats, Entries, Votes, Answers };
+    friend constexpr auto namesOf(MessageContent)
     {
         return std::array{"mixed", "heartbeats", "entries", "votes", "answers"};
     }
 
     Kind kind = {};
-    std::string text = {};      ///< in the scenario language
-    bool isByHand = false;      ///< the user has done it, and not a script
-    std::uint32_t messages = 0; ///< that it drops or duplicates
-    NodeId sender = {};         ///< of all of them, if they have one
-    Cargo cargo = {};           ///< of all of them
-    std::string changes =
+    std::string text = {};              ///< in the scenario language
+    bool isByUser = false;              ///< the user has done it, and not a script
+    std::uint32_t messageCount = 0;     ///< that it drops or duplicates
+    NodeId sender = {};                 ///< of all of them, if they have one
+    MessageContent messageContent = {}; ///< of all of them
+    std::string textWithoutUnchangedOptions =
         {}; ///< `text` without the settings that stay as they are; "" if that is the same
     bool isSenderDown = false; ///< of one of the messages that is no heartbeat
-    NodeSet voters = {};       ///< The voters that it asks the leader for; empty for other actions.
+    NodeSet requestedVoters =
+        {}; ///< The voters that it asks the leader for; empty for other actions.
 
     static void fields(auto &it, auto &&visit)
     {
         visit("what", it.kind);
         visit("text", it.text);
-        visit("byHand", it.isByHand);
-        visit("messages", it.messages);
+        visit("byHand", it.isByUser);
+        visit("messages", it.messageCount);
         visit("sender", it.sender);
-        visit("cargo", it.cargo);
-        visit("changes", it.changes);
+        visit("cargo", it.messageContent);
+        visit("changes", it.textWithoutUnchangedOptions);
         visit("_senderDown", it.isSenderDown);
-        visit("_voters", it.voters);
+        visit("_voters", it.requestedVoters);
     }
 };
 
@@ -55,13 +56,13 @@ struct Health {
     enum class Change {
         Crash,
         Stop,
-        Silence,
+        StopsReplying,
         PowerFailure,
         Damage,
         Pause,
-        StaysDown,
+        RestartRefused,
         Restart,
-        Reply,
+        RepliesAgain,
         Rebuild,
         Start,
         Resume
@@ -77,7 +78,7 @@ struct Health {
     bool wasCandidate = false; ///< until this crash or power failure
 
     /// True if the server runs afterwards.
-    [[nodiscard]] bool isReturn() const { return change >= Change::Restart; }
+    [[nodiscard]] bool isRunningAfterwards() const { return change >= Change::Restart; }
 
     static void fields(auto &it, auto &&visit)
     {
@@ -88,9 +89,9 @@ struct Health {
 };
 
 /// A server loses a part of its state by a failure.
-struct Forgot {
+struct LostState {
     static constexpr const char *kName = "forget";
-    enum class Cause { Unsaved, Cache, Damage, Rule };
+    enum class Cause { Unsaved, WriteCache, Damage, DisabledRule };
     friend constexpr auto namesOf(Cause)
     {
         return std::array{"unsaved", "cache", "damage", "rule"};
@@ -100,8 +101,8 @@ struct Forgot {
     Index lastIndex = {}; ///< afterwards, as are term and votedFor
     Term term = {};
     NodeId votedFor = {};
-    Index lostTo = {};  ///< the end of its log before, if it has lost a part of it
-    Term lostTerm = {}; ///< its term before, if it has lost that term or the vote in it
+    Index lostUpToIndex = {}; ///< the end of its log before, if it has lost a part of it
+    Term lostTerm = {};       ///< its term before, if it has lost that term or the vote in it
 
     static void fields(auto &it, auto &&visit)
     {
@@ -109,62 +110,62 @@ struct Forgot {
         visit("lastIndex", it.lastIndex);
         visit("term", it.term);
         visit("votedFor", it.votedFor);
-        visit("lostTo", it.lostTo);
+        visit("lostTo", it.lostUpToIndex);
         visit("lostTerm", it.lostTerm);
     }
 };
 
 /// The last command in the log of a leader that fails.
-struct AtStake {
+struct LeadersLastCommand {
     static constexpr const char *kName = "atStake";
 
-    EntryName entry = {};
+    EntrySummary entry = {};
     bool isCommitted = false;
 
     static void fields(auto &it, auto &&visit)
     {
-        EntryName::fields(it.entry, visit);
+        EntrySummary::fields(it.entry, visit);
         visit("committed", it.isCommitted);
     }
 };
 
 /// Links are cut or healed.
-struct Network {
+struct NetworkChange {
     static constexpr const char *kName = "network";
 
     std::vector<NodeSet> sides = {}; ///< of a partition that is new
-    NodeSet majority = {}; ///< the only side that has one, if the servers agree on the voters
-    std::uint32_t cut = 0; ///< links; both directions are one
-    std::uint32_t healed = 0;
+    NodeSet majoritySide = {}; ///< the only side that has one, if the servers agree on the voters
+    std::uint32_t cutLinkCount = 0; ///< links; both directions are one
+    std::uint32_t healedLinkCount = 0;
     NodeId from = {}; ///< of the first one that is cut, or else healed
     NodeId to = {};
     bool isOneWay = false;
-    bool isWhole = false; ///< no link is cut any more
-    NodeId stranded = {}; ///< the leader that has lost its majority by it
+    bool isFullyHealed = false; ///< no link is cut any more
+    NodeId cutOffLeader = {};   ///< the leader that has lost its majority by it
 
     static void fields(auto &it, auto &&visit)
     {
         visit("sides", it.sides);
-        visit("majority", it.majority);
-        visit("cut", it.cut);
-        visit("healed", it.healed);
+        visit("majority", it.majoritySide);
+        visit("cut", it.cutLinkCount);
+        visit("healed", it.healedLinkCount);
         visit("from", it.from);
         visit("to", it.to);
         visit("oneWay", it.isOneWay);
-        visit("whole", it.isWhole);
-        visit("stranded", it.stranded);
+        visit("whole", it.isFullyHealed);
+        visit("stranded", it.cutOffLeader);
     }
 };
 
 /// Says after a fault or a repair whether a majority can work (model/prospect.h).
-struct Outlook {
+struct MajorityOutlook {
     static constexpr const char *kName = "outlook";
     enum class State {
         Restored,
-        Uncertain, ///< The caption claims nothing.
-        TooFew,    ///< Too few voters run.
-        Divided,   ///< Enough voters run, but no voter can exchange messages with a majority.
-        Outdated   ///< Only servers whose logs are behind reach a majority.
+        Uncertain,     ///< The caption claims nothing.
+        TooFewRunning, ///< Too few voters run.
+        Partitioned,   ///< Enough voters run, but no voter can exchange messages with a majority.
+        LogsOutdated   ///< Only servers whose logs are behind reach a majority.
     };
     friend constexpr auto namesOf(State)
     {
@@ -175,7 +176,7 @@ struct Outlook {
     NodeSet running = {};
     Quorum quorum = {};
 
-    [[nodiscard]] bool lacksMajority() const { return state >= State::TooFew; }
+    [[nodiscard]] bool lacksMajority() const { return state >= State::TooFewRunning; }
 
     static void fields(auto &it, auto &&visit)
     {
@@ -186,19 +187,19 @@ struct Outlook {
 };
 
 /// Elections, or the requests of a client, repeat without a result.
-struct Stalled {
+struct FailedRetries {
     static constexpr const char *kName = "stall";
     enum class Cause {
-        Alone,
-        Led,
-        Split,
-        Late,
-        Lost,
-        Held,
+        CutOff,
+        LeaderExists,
+        SplitVote,
+        VotesLate,
+        VotesDropped,
+        MessagesHeld,
         NoWinner,
-        TooFew,
+        TooFewRunning,
         NoMajority,
-        Outdated,
+        LogsOutdated,
         NoLeader,
         NoAnswer
     };
@@ -209,53 +210,53 @@ struct Stalled {
     }
 
     Cause cause = {};
-    Excerpt command = {};  ///< of a client
-    NodeSet contacts = {}; ///< Alone: those of the candidate; else the running servers.
+    Excerpt command = {};          ///< of a client
+    NodeSet reachableServers = {}; ///< Alone: those of the candidate; else the running servers.
     Quorum quorum = {};
     NodeSet candidates = {}; ///< Alone, Led: those that have tried; Lost: whom the vote was for
     NodeId leader = {};      ///< Led: the working one
     Term term = {};          ///< Split, Late, Lost: in which that happened to the votes
     /// The rounds since its step began, until another step begins. RetryCounter has the total.
     std::uint32_t rounds = 0;
-    NodeSet lost = {}; ///< Lost: the servers whose votes for `candidates` were dropped
+    NodeSet droppedVoters = {}; ///< Lost: the servers whose votes for `candidates` were dropped
     /// Alone: the candidate; NoLeader: a leader. Its messages get to a majority, but too few answers can return.
-    NodeId unanswered = {};
-    bool preventsElection = false; ///< that leader's heartbeats get to all running voters
-    bool hasEqualTimeouts = false; ///< Split: the candidates have the same fixed timeout
+    NodeId serverLackingReplies = {};
+    bool heartbeatsPreventElection = false; ///< that leader's heartbeats get to all running voters
+    bool hasEqualTimeouts = false;          ///< Split: the candidates have the same fixed timeout
     /// Alone: one of the contacts has a majority, by other links or another configuration.
-    bool isContactElectable = false;
+    bool reachesElectableServer = false;
 
     static void fields(auto &it, auto &&visit)
     {
         visit("cause", it.cause);
         visit("command", it.command);
-        visit("contacts", it.contacts);
+        visit("contacts", it.reachableServers);
         Quorum::fields(it.quorum, visit);
         visit("candidates", it.candidates);
         visit("leader", it.leader);
         visit("term", it.term);
         visit("rounds", it.rounds);
-        visit("lost", it.lost);
-        visit("_unanswered", it.unanswered);
-        visit("_preventsElection", it.preventsElection);
+        visit("lost", it.droppedVoters);
+        visit("_unanswered", it.serverLackingReplies);
+        visit("_preventsElection", it.heartbeatsPreventElection);
         visit("_equalTimeouts", it.hasEqualTimeouts);
-        visit("_contactElectable", it.isContactElectable);
+        visit("_contactElectable", it.reachesElectableServer);
     }
 };
 
 /// A server does what a rule would have prevented if it were on.
-struct Breach {
+struct RuleBreach {
     static constexpr const char *kName = "breach";
 
     Rule rule = {};
-    NodeId other = {}; ///< whom the deed is about, if anyone
+    NodeId otherServer = {}; ///< whom the deed is about, if anyone
     Term term = {};
     Index index = {};
 
     static void fields(auto &it, auto &&visit)
     {
         visit("rule", it.rule);
-        visit("other", it.other);
+        visit("other", it.otherServer);
         visit("term", it.term);
         visit("index", it.index);
     }

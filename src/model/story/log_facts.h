@@ -9,35 +9,35 @@ namespace flotilla::fact {
 struct Appended {
     static constexpr const char *kName = "append";
 
-    EntryName entry = {};
-    NodeSet contacts = {}; ///< as of reachableSupportersOf()
+    EntrySummary entry = {};
+    NodeSet reachableServers = {}; ///< as of reachableSupportersOf()
     Quorum quorum = {};
-    bool isRoutine = false; ///< the autopilot has proposed it
-    NodeSet receivers = {}; ///< as of acceptingReceiversOf()
-    NodeSet learners = {};  ///< The learners among the receivers.
+    bool isAutopilotCommand = false; ///< the autopilot has proposed it
+    NodeSet receivers = {};          ///< as of acceptingReceiversOf()
+    NodeSet learners = {};           ///< The learners among the receivers.
 
     static void fields(auto &it, auto &&visit)
     {
-        EntryName::fields(it.entry, visit);
-        visit("contacts", it.contacts);
+        EntrySummary::fields(it.entry, visit);
+        visit("contacts", it.reachableServers);
         Quorum::fields(it.quorum, visit);
-        visit("routine", it.isRoutine);
+        visit("routine", it.isAutopilotCommand);
         visit("_receivers", it.receivers);
         visit("_storingLearners", it.learners);
     }
 };
 
 /// A message with new entries for a follower is dropped.
-struct EntriesLost {
+struct EntriesDropped {
     static constexpr const char *kName = "entriesLost";
 
-    Index index = {};          ///< of the last one
-    std::uint32_t message = 0; ///< its id
+    Index index = {};            ///< of the last one
+    std::uint32_t messageId = 0; ///< its id
 
     static void fields(auto &it, auto &&visit)
     {
         visit("index", it.index);
-        visit("message", it.message);
+        visit("message", it.messageId);
     }
 };
 
@@ -50,11 +50,12 @@ struct Stored {
     Index prevLogIndex = {};
     Term prevLogTerm = {};
     Index from = {};
-    EntryName entry = {};     ///< the last one
-    bool isResent = false;    ///< an earlier message with the first one was dropped
-    bool isUncounted = false; ///< the entry is of an older term, so its copies decide nothing
-    Term currentTerm = {};    ///< before the message
-    bool isSaving = false;    ///< its disk is slow, so the entries are not saved yet
+    EntrySummary entry = {}; ///< the last one
+    bool isResent = false;   ///< an earlier message with the first one was dropped
+    bool isUncommittedOlderTerm =
+        false;             ///< the entry is of an older term, so its copies decide nothing
+    Term currentTerm = {}; ///< before the message
+    bool isSaving = false; ///< its disk is slow, so the entries are not saved yet
 
     static void fields(auto &it, auto &&visit)
     {
@@ -63,9 +64,9 @@ struct Stored {
         visit("prevLogIndex", it.prevLogIndex);
         visit("prevLogTerm", it.prevLogTerm);
         visit("from", it.from);
-        EntryName::fields(it.entry, visit);
+        EntrySummary::fields(it.entry, visit);
         visit("resent", it.isResent);
-        visit("uncounted", it.isUncounted);
+        visit("uncounted", it.isUncommittedOlderTerm);
         visit("currentTerm", it.currentTerm);
         visit("_saving", it.isSaving);
     }
@@ -78,17 +79,17 @@ struct CaughtUp {
     NodeId leader = {};
     Index from = {};
     Index to = {};
-    bool isLevel = false;     ///< its log is the working leader's now
-    bool isUncounted = false; ///< as of Stored, for the last entry
-    bool isSaving = false;    ///< as of Stored
+    bool matchesLeaderLog = false;       ///< its log is the working leader's now
+    bool isUncommittedOlderTerm = false; ///< as of Stored, for the last entry
+    bool isSaving = false;               ///< as of Stored
 
     static void fields(auto &it, auto &&visit)
     {
         visit("leader", it.leader);
         visit("from", it.from);
         visit("to", it.to);
-        visit("level", it.isLevel);
-        visit("uncounted", it.isUncounted);
+        visit("level", it.matchesLeaderLog);
+        visit("uncounted", it.isUncommittedOlderTerm);
         visit("_saving", it.isSaving);
     }
 };
@@ -96,23 +97,23 @@ struct CaughtUp {
 struct Committed {
     static constexpr const char *kName = "commit";
 
-    Index from = {};      ///< the first entry that no leader had committed
-    Index index = {};     ///< the entry whose copies it counted
-    NodeSet counted = {}; ///< empty if the run does not show them
+    Index from = {};             ///< the first entry that no leader had committed
+    Index index = {};            ///< the entry whose copies it counted
+    NodeSet countedServers = {}; ///< empty if the run does not show them
     Quorum quorum = {};
-    Term term = {};        ///< of the leader
-    Term countedTerm = {}; ///< of the entry at `index`
+    Term term = {};             ///< of the leader
+    Term countedEntryTerm = {}; ///< of the entry at `index`
     bool countsNoop = false;
-    std::uint32_t commands = 0; ///< among the entries
-    EntryName entry = {};       ///< the last command; without one, the entry at `index`
-    bool hasOlder = false;      ///< the entry at `from` is of an older term
-    NodeSet members = {};       ///< the voters, if the entries end a change of members
+    std::uint32_t commandCount = 0; ///< among the entries
+    EntrySummary entry = {};        ///< the last command; without one, the entry at `index`
+    bool includesOlderTerm = false; ///< the entry at `from` is of an older term
+    NodeSet resultingVoters = {};   ///< the voters, if the entries end a change of members
     NodeSet formerVoters =
-        {};            ///< then those before that change; empty if the log does not show them
-    NodeSet down = {}; ///< the voters that are down
+        {};                  ///< then those before that change; empty if the log does not show them
+    NodeSet downVoters = {}; ///< the voters that are down
     bool isInLedger = false;
-    bool isSafe = false;         ///< Raft's assumptions have held so far
-    bool hasMore = false;        ///< other commands are under way
+    bool assumptionsHold = false; ///< Raft's assumptions have held so far
+    bool hasMoreCommands = false; ///< other commands are under way
     bool isInLongSeries = false; ///< So many commands follow each other that they are told briefly.
     NodeSet newLearners = {};    ///< The learners that the configuration among the entries adds.
 
@@ -120,20 +121,20 @@ struct Committed {
     {
         visit("from", it.from);
         visit("index", it.index);
-        visit("counted", it.counted);
+        visit("counted", it.countedServers);
         Quorum::fields(it.quorum, visit);
         visit("term", it.term);
-        visit("countedTerm", it.countedTerm);
+        visit("countedTerm", it.countedEntryTerm);
         visit("noop", it.countsNoop);
-        visit("commands", it.commands);
-        EntryName::fields(it.entry, visit);
-        visit("older", it.hasOlder);
-        visit("members", it.members);
+        visit("commands", it.commandCount);
+        EntrySummary::fields(it.entry, visit);
+        visit("older", it.includesOlderTerm);
+        visit("members", it.resultingVoters);
         visit("formerVoters", it.formerVoters);
-        visit("down", it.down);
+        visit("down", it.downVoters);
         visit("ledger", it.isInLedger);
-        visit("safe", it.isSafe);
-        visit("more", it.hasMore);
+        visit("safe", it.assumptionsHold);
+        visit("more", it.hasMoreCommands);
         visit("_long", it.isInLongSeries);
         visit("_newLearners", it.newLearners);
     }
@@ -145,38 +146,38 @@ struct Recommitted {
 
     Term term = {};
     Index index = {};
-    NodeSet counted = {};
+    NodeSet countedServers = {};
     Quorum quorum = {};
 
     static void fields(auto &it, auto &&visit)
     {
         visit("term", it.term);
         visit("index", it.index);
-        visit("counted", it.counted);
+        visit("counted", it.countedServers);
         Quorum::fields(it.quorum, visit);
     }
 };
 
 /// A follower learns that a command is committed.
-struct Learned {
+struct LearnedCommit {
     static constexpr const char *kName = "learn";
 
     NodeId leader = {};
     Index leaderCommit = {};
     Index commitIndex = {};
-    EntryName entry = {}; ///< the last command up to there
+    EntrySummary entry = {}; ///< the last command up to there
 
     static void fields(auto &it, auto &&visit)
     {
         visit("leader", it.leader);
         visit("leaderCommit", it.leaderCommit);
         visit("commitIndex", it.commitIndex);
-        EntryName::fields(it.entry, visit);
+        EntrySummary::fields(it.entry, visit);
     }
 };
 
 /// An AppendEntries ends before the follower's log does, and deletes nothing.
-struct Kept {
+struct KeptEntries {
     static constexpr const char *kName = "keep";
 
     NodeId leader = {};
@@ -192,7 +193,7 @@ struct Kept {
 };
 
 /// A server refuses the AppendEntries of an older term.
-struct Rejected {
+struct RejectedStaleLeader {
     static constexpr const char *kName = "reject";
 
     NodeId leader = {};
@@ -208,14 +209,14 @@ struct Rejected {
 };
 
 /// The consistency check of an AppendEntries fails.
-struct Refused {
+struct FailedConsistencyCheck {
     static constexpr const char *kName = "refuse";
 
     NodeId leader = {};
     Term term = {};
     Index prevLogIndex = {};
     Term prevLogTerm = {};
-    Term ownTerm = {}; ///< of its entry there; 0 if it has none
+    Term followerTermAtPrevIndex = {}; ///< of its entry there; 0 if it has none
     Index lastIndex = {};
     bool isHeartbeat = false;
     Term currentTerm = {}; ///< before the message
@@ -226,7 +227,7 @@ struct Refused {
         visit("term", it.term);
         visit("prevLogIndex", it.prevLogIndex);
         visit("prevLogTerm", it.prevLogTerm);
-        visit("ownTerm", it.ownTerm);
+        visit("ownTerm", it.followerTermAtPrevIndex);
         visit("lastIndex", it.lastIndex);
         visit("heartbeat", it.isHeartbeat);
         visit("currentTerm", it.currentTerm);
@@ -234,7 +235,7 @@ struct Refused {
 };
 
 /// A leader lowers the nextIndex of a follower.
-struct WentBack {
+struct LoweredNextIndex {
     static constexpr const char *kName = "goBack";
 
     NodeId follower = {};
@@ -242,8 +243,8 @@ struct WentBack {
     Index to = {};
     Index matchIndex = {};
     // The refusal's Conflict, if it has let the leader skip entries; otherwise 0.
-    Index hintIndex = {};
-    Term hintTerm = {};
+    Index conflictHintIndex = {};
+    Term conflictHintTerm = {};
 
     static void fields(auto &it, auto &&visit)
     {
@@ -251,35 +252,36 @@ struct WentBack {
         visit("from", it.from);
         visit("to", it.to);
         visit("matchIndex", it.matchIndex);
-        visit("hintIndex", it.hintIndex);
-        visit("hintTerm", it.hintTerm);
+        visit("hintIndex", it.conflictHintIndex);
+        visit("hintTerm", it.conflictHintTerm);
     }
 };
 
-struct Deleted {
+struct DeletedEntries {
     static constexpr const char *kName = "delete";
 
     NodeId leader = {}; ///< NodeId{} if the cause is not known
     Index from = {};
     Index to = {};
-    EntryName entry = {};        ///< the first one
+    EntrySummary entry = {};     ///< the first one
     Term newTerm = {};           ///< of the entry in its place; 0 if there is none
     bool wasUncommitted = false; ///< false also if that is not known
-    Index safeCopy = {}; ///< a committed entry that has the same command; 0 if there is none
+    Index committedCopyIndex =
+        {}; ///< a committed entry that has the same command; 0 if there is none
 
     static void fields(auto &it, auto &&visit)
     {
         visit("leader", it.leader);
         visit("from", it.from);
         visit("to", it.to);
-        EntryName::fields(it.entry, visit);
+        EntrySummary::fields(it.entry, visit);
         visit("newTerm", it.newTerm);
         visit("uncommitted", it.wasUncommitted);
-        visit("safeCopy", it.safeCopy);
+        visit("safeCopy", it.committedCopyIndex);
     }
 };
 
-struct Installed {
+struct InstalledSnapshot {
     static constexpr const char *kName = "install";
 
     NodeId leader = {};
@@ -301,7 +303,7 @@ struct Compacted {
 };
 
 /// The message that a follower has just acted on is from a server that no longer leads its term.
-struct Outlived {
+struct FromFormerLeader {
     static constexpr const char *kName = "formerLeader";
 
     NodeId leader = {};

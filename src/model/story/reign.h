@@ -8,7 +8,7 @@
 namespace flotilla {
 
 /// How a leader has stopped working.
-enum class LeaderLoss { None, Crash, Pause, StepDown, Majority };
+enum class LeaderLoss { None, Crash, Pause, StepDown, LostMajority };
 [[nodiscard]] constexpr auto namesOf(LeaderLoss)
 {
     return std::array{"none", "crash", "pause", "stepDown", "majority"};
@@ -21,7 +21,7 @@ struct Reign {
     Instant from;
     NodeId leader = {}; ///< NodeId{} if none works
     Term term = {};
-    LeaderLoss loss = LeaderLoss::None; ///< of the leader before
+    LeaderLoss formerLeaderLoss = LeaderLoss::None; ///< of the leader before
 
     [[nodiscard]] bool isLed() const { return leader.isServer(); }
 };

@@ -9,61 +9,65 @@ enum class CountEffect { None, Adds, Ends };
 
 CountEffect effectOnRequests(const RetryCount &count, const StoryFact &fact)
 {
-    const auto *sent = fact.as<fact::Sent>();
+    const auto *sent = fact.as<fact::SentCommand>();
     if (fact.who != count.client || (sent == nullptr && fact.as<fact::Answered>() == nullptr))
         return CountEffect::None;
-    const bool isRetry = sent != nullptr && sent->cause != fact::Sent::Cause::New
-                         && sent->cause != fact::Sent::Cause::Queued;
-    return isRetry && !fact.isTold() ? CountEffect::Adds : CountEffect::Ends;
+    const bool isRetry = sent != nullptr && sent->cause != fact::SentCommand::Cause::New
+                         && sent->cause != fact::SentCommand::Cause::Queued;
+    return isRetry && !fact.isCaptioned() ? CountEffect::Adds : CountEffect::Ends;
 }
 
 CountEffect effectOnElections(const RetryCount &count, const StoryFact &fact, bool beginsRound)
 {
     using Kind = RetryCount::Kind;
-    const auto *stood = fact.as<fact::Stood>();
-    if (stood == nullptr)
+    const auto *candidacy = fact.as<fact::StartedElection>();
+    if (candidacy == nullptr)
         return CountEffect::None;
-    const bool isHopeless = !stood->quorum.isMetBy(stood->contacts);
-    const bool isCounted =
-        count.kind == Kind::Rounds
-            ? !isHopeless
-            : count.servers.contains(fact.who) && (isHopeless || count.kind == Kind::OfCandidate);
+    const bool isCutOff = !candidacy->quorum.isMetBy(candidacy->reachableServers);
+    const bool isCounted = count.kind == Kind::LeaderlessRounds
+                               ? !isCutOff
+                               : count.servers.contains(fact.who)
+                                     && (isCutOff || count.kind == Kind::ElectionsUnderLeader);
     if (!isCounted)
         return CountEffect::None;
-    if (fact.isTold())
+    if (fact.isCaptioned())
         return CountEffect::Ends;
-    const bool isNewTry =
-        count.kind == Kind::Rounds ? beginsRound : stood->cause != fact::Stood::Cause::PreVote;
+    const bool isNewTry = count.kind == Kind::LeaderlessRounds
+                              ? beginsRound
+                              : candidacy->cause != fact::StartedElection::Cause::PreVote;
     return isNewTry ? CountEffect::Adds : CountEffect::None;
 }
 
-RetryCount firstCountOf(const StoryFact &fact, const fact::Stalled &stall, std::size_t step)
+RetryCount firstCountOf(const StoryFact &fact, const fact::FailedRetries &failedRetries,
+                        std::size_t step)
 {
     using Kind = RetryCount::Kind;
-    RetryCount count{.step = step, .kind = Kind::Rounds, .lastMoment = fact.moment};
+    RetryCount count{.step = step, .kind = Kind::LeaderlessRounds, .lastMoment = fact.moment};
     if (fact.who.isClient()) {
-        count.kind = Kind::Requests;
+        count.kind = Kind::ClientRequests;
         count.client = fact.who;
-    } else if (stall.cause == fact::Stalled::Cause::Alone) {
-        count.kind = Kind::Hopeless;
-        count.servers = stall.isContactElectable ? stall.candidates : stall.contacts;
-    } else if (stall.cause == fact::Stalled::Cause::Led) {
-        count.kind = Kind::OfCandidate;
-        count.servers = stall.candidates;
+    } else if (failedRetries.cause == fact::FailedRetries::Cause::CutOff) {
+        count.kind = Kind::CutOffElections;
+        count.servers = failedRetries.reachesElectableServer ? failedRetries.candidates
+                                                             : failedRetries.reachableServers;
+    } else if (failedRetries.cause == fact::FailedRetries::Cause::LeaderExists) {
+        count.kind = Kind::ElectionsUnderLeader;
+        count.servers = failedRetries.candidates;
     }
     return count;
 }
 
 } // namespace
 
-void RetryCounter::take(const StoryFact &fact, std::size_t step, bool beginsRound)
+void RetryCounter::record(const StoryFact &fact, std::size_t step, bool beginsRound)
 {
-    if (const auto *stall = fact.as<fact::Stalled>(); stall && fact.part == StoryFact::Part::Opens)
-        return begin(fact, *stall, step);
+    if (const auto *failedRetries = fact.as<fact::FailedRetries>();
+        failedRetries && fact.stepRole == StoryFact::StepRole::OpensStep)
+        return beginCount(fact, *failedRetries, step);
     for (RetryCount &count : m_counts) {
         if (count.isFinal)
             continue;
-        const CountEffect effect = count.kind == RetryCount::Kind::Requests
+        const CountEffect effect = count.kind == RetryCount::Kind::ClientRequests
                                        ? effectOnRequests(count, fact)
                                        : effectOnElections(count, fact, beginsRound);
         count.isFinal = effect == CountEffect::Ends;
@@ -75,9 +79,10 @@ void RetryCounter::take(const StoryFact &fact, std::size_t step, bool beginsRoun
 }
 
 /// The try that causes the step comes before it, so an earlier count has to give that try up.
-void RetryCounter::begin(const StoryFact &fact, const fact::Stalled &stall, std::size_t step)
+void RetryCounter::beginCount(const StoryFact &fact, const fact::FailedRetries &failedRetries,
+                              std::size_t step)
 {
-    const RetryCount next = firstCountOf(fact, stall, step);
+    const RetryCount next = firstCountOf(fact, failedRetries, step);
     for (RetryCount &count : m_counts) {
         const bool overlaps = count.kind == next.kind && count.client == next.client
                               && (next.servers.empty() || !(count.servers & next.servers).empty());
@@ -90,19 +95,19 @@ void RetryCounter::begin(const StoryFact &fact, const fact::Stalled &stall, std:
     m_counts.push_back(next);
 }
 
-void RetryCounter::endAtChange()
+void RetryCounter::endAllExceptCutOff()
 {
     for (RetryCount &count : m_counts)
-        count.isFinal = count.isFinal || count.kind != RetryCount::Kind::Hopeless;
+        count.isFinal = count.isFinal || count.kind != RetryCount::Kind::CutOffElections;
 }
 
-void RetryCounter::end(RetryCount::Kind kind)
+void RetryCounter::endCounts(RetryCount::Kind kind)
 {
     for (RetryCount &count : m_counts)
         count.isFinal = count.isFinal || count.kind == kind;
 }
 
-void RetryCounter::forgetFinal()
+void RetryCounter::removeFinalCounts()
 {
     std::erase_if(m_counts, [](const RetryCount &count) { return count.isFinal; });
 }

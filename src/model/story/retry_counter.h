@@ -7,19 +7,19 @@
 
 namespace flotilla {
 
-/// The number of failed tries that one step with a fact::Stalled stands for.
+/// The number of failed tries that one step with a fact::FailedRetries stands for.
 struct RetryCount {
     enum class Kind {
-        Requests,    ///< The retries of one client.
-        Hopeless,    ///< The elections of servers that reach no majority.
-        OfCandidate, ///< The elections of one server while another one leads.
-        Rounds       ///< The rounds of elections without a leader; rivals share a round.
+        ClientRequests,       ///< The retries of one client.
+        CutOffElections,      ///< The elections of servers that reach no majority.
+        ElectionsUnderLeader, ///< The elections of one server while another one leads.
+        LeaderlessRounds      ///< The rounds of elections without a leader; rivals share a round.
     };
 
     std::size_t step = 0;
     Kind kind = {};
-    NodeId client = {};   ///< Set only for Kind::Requests.
-    NodeSet servers = {}; ///< Set only for Kind::Hopeless and Kind::OfCandidate.
+    NodeId client = {};   ///< Set only for Kind::ClientRequests.
+    NodeSet servers = {}; ///< Set only for Kind::CutOffElections and Kind::ElectionsUnderLeader.
     std::uint32_t tries = 1;
     std::uint64_t lastMoment = 0; ///< The moment of the last try.
     bool isFinal = false;
@@ -31,18 +31,19 @@ class RetryCounter {
 public:
     /// Takes the next fact of the story, which belongs to `step` or follows it. `beginsRound` is
     /// true if the fact is the first candidacy of a round of elections.
-    void take(const StoryFact &fact, std::size_t step, bool beginsRound);
+    void record(const StoryFact &fact, std::size_t step, bool beginsRound);
     /// Ends the counts that a fault, an action or a change of leader ends. Servers without a
     /// majority are not affected by those.
-    void endAtChange();
-    void end(RetryCount::Kind kind);
+    void endAllExceptCutOff();
+    void endCounts(RetryCount::Kind kind);
 
-    /// Returns the counts that continue, and those that have ended since forgetFinal().
+    /// Returns the counts that continue, and those that have ended since removeFinalCounts().
     [[nodiscard]] const std::vector<RetryCount> &counts() const { return m_counts; }
-    void forgetFinal();
+    void removeFinalCounts();
 
 private:
-    void begin(const StoryFact &fact, const fact::Stalled &stall, std::size_t step);
+    void beginCount(const StoryFact &fact, const fact::FailedRetries &failedRetries,
+                    std::size_t step);
 
     std::vector<RetryCount> m_counts;
 };

@@ -17,16 +17,17 @@ struct StoryMemory;
 
 /// A server that does the same deed so much later does not join a step. After so much run time
 /// without a step, the headline of a still picture tells the state.
-inline constexpr Duration kStepLinger = Duration::millis(50);
+inline constexpr Duration kStepStaysOpenFor = Duration::millis(50);
 
 /// Facts that a teacher would tell in one sentence, in order. There is at least one.
 struct StoryStep {
     std::vector<StoryFact> facts;
-    std::size_t number = 0;   ///< from 0
-    std::uint32_t rounds = 0; ///< The tries of a fact::Stalled once they are over; else 0.
+    std::size_t number = 0; ///< from 0
+    std::uint32_t failedTries =
+        0; ///< The tries of a fact::FailedRetries once they are over; else 0.
 
     /// Returns the fact that gives the title.
-    [[nodiscard]] const StoryFact &lead() const;
+    [[nodiscard]] const StoryFact &titleFact() const;
     [[nodiscard]] const StoryFact &first() const { return facts.front(); }
     [[nodiscard]] const StoryFact &last() const { return facts.back(); }
     /// Returns its last fact of a kind, or nullptr. Asides do not count.
@@ -34,14 +35,14 @@ struct StoryStep {
     [[nodiscard]] const Body *find() const
     {
         for (auto fact = facts.rbegin(); fact != facts.rend(); ++fact)
-            if (const Body *body = fact->as<Body>(); body && fact->isTold())
+            if (const Body *body = fact->as<Body>(); body && fact->isCaptioned())
                 return body;
         return nullptr;
     }
 };
 
 /// The time from the first sending of a client's command to its answer.
-struct AnsweredWait {
+struct AnsweredClientWait {
     Instant from;
     Instant to;
 
@@ -54,11 +55,11 @@ struct AnsweredWait {
 class RunStory {
 public:
     /// Returns false to stop.
-    using Visit = std::function<bool(const StoryFact &)>;
+    using Visitor = std::function<bool(const StoryFact &)>;
     /// Visits the facts from a moment on, in order.
-    void forEachFrom(std::uint64_t moment, const Visit &visit) const;
+    void forEachFrom(std::uint64_t moment, const Visitor &visit) const;
     /// Visits the facts up to a moment, the latest first.
-    void forEachBackFrom(std::uint64_t moment, const Visit &visit) const;
+    void forEachBackFrom(std::uint64_t moment, const Visitor &visit) const;
 
     [[nodiscard]] std::size_t stepCount() const { return m_stepCount; }
     /// Returns the number of steps that have begun by a moment.
@@ -66,29 +67,32 @@ public:
     /// Returns a step without its asides. number: below stepCount().
     [[nodiscard]] StoryStep step(std::size_t number) const;
     /// Visits all steps of a run that has ended. Asides go with the next step, unless they are the
-    /// rounds of a fact::Stalled or the last elections.
+    /// rounds of a fact::FailedRetries or the last elections.
     void forEachStep(const std::function<void(const StoryStep &)> &visit) const;
 
-    /// Returns the count of a step with a fact::Stalled, or nullptr for another step.
+    /// Returns the count of a step with a fact::FailedRetries, or nullptr for another step.
     [[nodiscard]] const RetryCount *retryCountOf(std::size_t step) const;
 
     /// Returns the fact with which an index was first committed, if that was in this run.
-    [[nodiscard]] std::optional<StoryFact> commitOf(Index at) const;
+    [[nodiscard]] std::optional<StoryFact> firstCommitFactOf(Index at) const;
 
     [[nodiscard]] const Series<Reign>::Published &reigns() const { return m_reigns; }
     /// Returns the place in reigns(), which must not be empty, of the one after a moment.
-    [[nodiscard]] std::size_t reignAt(std::uint64_t moment) const;
+    [[nodiscard]] std::size_t reignIndexAt(std::uint64_t moment) const;
 
     /// Returns the waits of clients, in the order of their ends. To save memory, some are omitted
     /// (see AnsweredWait::kOmissionWindow).
-    [[nodiscard]] const Series<AnsweredWait>::Published &waits() const { return m_waits; }
+    [[nodiscard]] const Series<AnsweredClientWait>::Published &answeredWaits() const
+    {
+        return m_answeredWaits;
+    }
     /// Returns when the oldest command without an answer was first sent; never if there is none.
-    [[nodiscard]] Instant oldestOpenWait() const { return m_oldestOpenWait; }
+    [[nodiscard]] Instant oldestOpenWaitStart() const { return m_oldestOpenWaitStart; }
 
     [[nodiscard]] std::size_t bytes() const { return m_bytes; }
 
 private:
-    friend class StoryBook;
+    friend class StoryBuilder;
 
     struct Page {
         std::uint64_t firstMoment = 0;
@@ -107,15 +111,15 @@ private:
     [[nodiscard]] std::size_t stepsBeforePage(std::size_t number) const;
     /// room: takes the facts if they have to be unpacked.
     [[nodiscard]] const std::vector<StoryFact> &page(std::size_t number,
-                                                     std::vector<StoryFact> &room) const;
+                                                     std::vector<StoryFact> &buffer) const;
 
     Pages::Published m_pages;
-    std::vector<StoryFact> m_open;
+    std::vector<StoryFact> m_openPage;
     std::vector<RetryCount> m_openRetries;
-    std::shared_ptr<const StoryMemory> m_firstMemory;
+    std::shared_ptr<const StoryMemory> m_initialMemory;
     Series<Reign>::Published m_reigns;
-    Series<AnsweredWait>::Published m_waits;
-    Instant m_oldestOpenWait = Instant::never();
+    Series<AnsweredClientWait>::Published m_answeredWaits;
+    Instant m_oldestOpenWaitStart = Instant::never();
     std::size_t m_stepCount = 0;
     std::size_t m_bytes = 0;
 };

@@ -9,68 +9,72 @@ namespace flotilla {
 namespace {
 
 /// Each kind of fact is a topic, and some have a second one.
-enum Topic : std::size_t {
+enum RuleTopic : std::size_t {
     NoopCommit = std::variant_size_v<FactBody>,
-    CommitWithout,
+    CommitWithVotersDown,
     PreVoting,
-    CheckingHeartbeat,
+    RefusedHeartbeat,
     OlderEntryWaits,
     OlderEntryCommitted,
-    FirstHealth
+    FirstHealthChange
 };
 
-std::size_t topicOf(const StoryFact &one)
+std::size_t ruleTopicOf(const StoryFact &one)
 {
-    if (const auto *commit = one.as<fact::Committed>(); commit && commit->commands == 0)
+    if (const auto *commit = one.as<fact::Committed>(); commit && commit->commandCount == 0)
         return NoopCommit;
-    if (const auto *commit = one.as<fact::Committed>(); commit && !commit->down.empty())
-        return CommitWithout;
+    if (const auto *commit = one.as<fact::Committed>(); commit && !commit->downVoters.empty())
+        return CommitWithVotersDown;
     if (const auto *vote = one.as<fact::Voted>(); vote && vote->isPreVote)
         return PreVoting;
-    if (const auto *refused = one.as<fact::Refused>(); refused && refused->isHeartbeat)
-        return CheckingHeartbeat;
-    if (const auto *elected = one.as<fact::Elected>(); elected && elected->olderEntryWaits)
-        return elected->isOlderCommitted ? OlderEntryCommitted : OlderEntryWaits;
+    if (const auto *refused = one.as<fact::FailedConsistencyCheck>();
+        refused && refused->isHeartbeat)
+        return RefusedHeartbeat;
+    if (const auto *elected = one.as<fact::Elected>(); elected && elected->hasPendingOlderEntry)
+        return elected->isOlderEntryCommitted ? OlderEntryCommitted : OlderEntryWaits;
     if (const auto *health = one.as<fact::Health>())
-        return FirstHealth + static_cast<std::size_t>(health->change);
+        return FirstHealthChange + static_cast<std::size_t>(health->change);
     return one.body.index();
 }
 
 /// A server that has lost its votes can give them again.
-void forgetVotes(std::vector<Ballot> &ballots, NodeId voter, const fact::Forgot &forgot)
+void forgetVotes(std::vector<TermVotes> &votesByTerm, NodeId voter,
+                 const fact::LostState &lostState)
 {
-    for (Ballot &ballot : ballots) {
-        if (ballot.term < forgot.term || (ballot.term == forgot.term && forgot.votedFor.isServer()))
+    for (TermVotes &termVotes : votesByTerm) {
+        if (termVotes.term < lostState.term
+            || (termVotes.term == lostState.term && lostState.votedFor.isServer()))
             continue;
-        for (Ballot::Candidacy &candidate : ballot.candidates) {
-            if (candidate.given.contains(voter))
-                candidate.forgotten.insert(voter);
-            candidate.given.erase(voter);
+        for (TermVotes::CandidateVotes &candidate : termVotes.candidates) {
+            if (candidate.granted.contains(voter))
+                candidate.votersThatLostVote.insert(voter);
+            candidate.granted.erase(voter);
         }
     }
 }
 
 } // namespace
 
-NodeSet Ballot::voters() const
+NodeSet TermVotes::voters() const
 {
     NodeSet all;
-    for (const Candidacy &candidate : candidates)
-        all = all | candidate.given;
+    for (const CandidateVotes &candidate : candidates)
+        all = all | candidate.granted;
     return all;
 }
 
-ElectionRounds ElectionRounds::with(NodeId candidate, const fact::Stood &stood) const
+ElectionRounds ElectionRounds::withCandidacy(NodeId candidate,
+                                             const fact::StartedElection &candidacy) const
 {
-    using Cause = fact::Stood::Cause;
-    if (stood.cause == Cause::Action || stood.cause == Cause::Transfer)
-        return {1, stood.term, only(candidate)};
-    if (stood.cause == Cause::PreVote) // its round has begun with the pre-vote
+    using Cause = fact::StartedElection::Cause;
+    if (candidacy.cause == Cause::Action || candidacy.cause == Cause::Transfer)
+        return {1, candidacy.term, only(candidate)};
+    if (candidacy.cause == Cause::PreVote) // its round has begun with the pre-vote
         return *this;
     ElectionRounds next = *this;
-    if (stood.term > term || candidates.contains(candidate)) {
+    if (candidacy.term > term || candidates.contains(candidate)) {
         ++next.count;
-        next.term = std::max(term, stood.term);
+        next.term = std::max(term, candidacy.term);
         next.candidates = {};
     }
     next.candidates.insert(candidate);
@@ -80,84 +84,87 @@ ElectionRounds ElectionRounds::with(NodeId candidate, const fact::Stood &stood) 
 void ElectionRounds::noteDefeat(const fact::NotElected &defeat)
 {
     using Reason = fact::NotElected::Reason;
-    if (defeat.reason == Reason::Late || defeat.reason == Reason::Lost)
-        mishap = defeat;
+    if (defeat.reason == Reason::VotesLate || defeat.reason == Reason::VotesDropped)
+        lastNetworkDefeat = defeat;
 }
 
-bool ElectionRounds::isNews(fact::Stalled::Cause cause) const
+bool ElectionRounds::isNewCause(fact::FailedRetries::Cause cause) const
 {
-    using Cause = fact::Stalled::Cause;
-    return (cause == Cause::Late || cause == Cause::Lost || cause == Cause::Held)
-           && !toldCauses.test(static_cast<std::size_t>(cause));
+    using Cause = fact::FailedRetries::Cause;
+    return (cause == Cause::VotesLate || cause == Cause::VotesDropped
+            || cause == Cause::MessagesHeld)
+           && !captionedCauses.test(static_cast<std::size_t>(cause));
 }
 
-const Ballot &StoryMemory::ballotOf(Term term) const
+const TermVotes &StoryMemory::votesOf(Term term) const
 {
-    static const Ballot kEmpty;
-    const auto found = std::ranges::find(ballots, term, &Ballot::term);
-    return found == ballots.end() ? kEmpty : *found;
+    static const TermVotes kEmpty;
+    const auto found = std::ranges::find(votesByTerm, term, &TermVotes::term);
+    return found == votesByTerm.end() ? kEmpty : *found;
 }
 
-Ballot &StoryMemory::openBallot(Term term)
+TermVotes &StoryMemory::findOrAddVotes(Term term)
 {
-    constexpr std::size_t kMostBallots = 48;
-    if (const auto found = std::ranges::find(ballots, term, &Ballot::term); found != ballots.end())
+    constexpr std::size_t kMostRememberedTerms = 48;
+    if (const auto found = std::ranges::find(votesByTerm, term, &TermVotes::term);
+        found != votesByTerm.end())
         return *found;
-    if (ballots.size() < kMostBallots)
-        return ballots.emplace_back(Ballot{term});
+    if (votesByTerm.size() < kMostRememberedTerms)
+        return votesByTerm.emplace_back(TermVotes{term});
     // A cut-off candidate runs through many terms that nobody asks about again.
-    const auto worth = [this](const Ballot &ballot) {
-        return std::tuple(std::ranges::count(servers, ballot.term, &Server::lastCandidacy) > 0,
-                          ballot.voters().size() > 1, ballot.term);
+    const auto worth = [this](const TermVotes &termVotes) {
+        return std::tuple(std::ranges::count(servers, termVotes.term, &Server::lastCandidacyTerm)
+                              > 0,
+                          termVotes.voters().size() > 1, termVotes.term);
     };
-    return *std::ranges::min_element(ballots, {}, worth) = Ballot{term};
+    return *std::ranges::min_element(votesByTerm, {}, worth) = TermVotes{term};
 }
 
-bool StoryMemory::hasTaught(const StoryFact &fact) const
+bool StoryMemory::hasStatedRuleFor(const StoryFact &fact) const
 {
-    return m_taught.test(topicOf(fact));
+    return m_factKindsWithRuleStated.test(ruleTopicOf(fact));
 }
 
 void StoryMemory::remember(const StoryFact &fact)
 {
-    if (fact.isTold())
+    if (fact.isCaptioned())
         rememberStep(fact);
     const std::uint32_t roundsBefore = elections.count;
-    rememberOfElections(fact);
-    retries.take(fact, steps - 1, elections.count > roundsBefore);
-    rememberOfLogs(fact);
-    rememberOfClients(fact);
-    rememberOfFaults(fact);
+    rememberElectionFact(fact);
+    retries.record(fact, stepCount - 1, elections.count > roundsBefore);
+    rememberLogFact(fact);
+    rememberClientFact(fact);
+    rememberFaultFact(fact);
 }
 
 void StoryMemory::rememberStep(const StoryFact &fact)
 {
-    if (fact.part == StoryFact::Part::Opens) {
-        step = {.isOfClient = fact.who.isClient()};
-        ++steps;
+    if (fact.stepRole == StoryFact::StepRole::OpensStep) {
+        lastStep = {.isClientStep = fact.who.isClient()};
+        ++stepCount;
     }
-    if (fact.body.index() >= step.weight) {
-        step.weight = fact.body.index();
-        step.deed = fact.deed();
+    if (fact.body.index() >= lastStep.titlePriority) {
+        lastStep.titlePriority = fact.body.index();
+        lastStep.groupKey = fact.groupKey();
     }
     if (fact.who.isServer())
-        step.doers.insert(fact.who);
-    step.at = fact.at;
-    if (fact.depth == StoryFact::Depth::Rule)
-        m_taught.set(topicOf(fact));
+        lastStep.actors.insert(fact.who);
+    lastStep.at = fact.at;
+    if (fact.captionDepth == StoryFact::CaptionDepth::WithGeneralRule)
+        m_factKindsWithRuleStated.set(ruleTopicOf(fact));
 }
 
-void StoryMemory::beginRounds()
+void StoryMemory::resetElectionRounds()
 {
     elections = {};
     clients = {};
-    retries.endAtChange();
+    retries.endAllExceptCutOff();
 }
 
-void StoryMemory::forgetHopeless()
+void StoryMemory::resetCutOffCandidates()
 {
-    hopeless = stalledHopeless = {};
-    retries.end(RetryCount::Kind::Hopeless);
+    cutOffCandidates = summarisedCutOffServers = {};
+    retries.endCounts(RetryCount::Kind::CutOffElections);
 }
 
 void StoryMemory::rememberVote(NodeId voter, const fact::Voted &vote)
@@ -165,128 +172,132 @@ void StoryMemory::rememberVote(NodeId voter, const fact::Voted &vote)
     using Answer = fact::Voted::Answer;
     if (vote.isPreVote)
         return;
-    Ballot::Candidacy &candidate = openBallot(vote.term).candidates.at(vote.candidate.value);
-    candidate.asked.insert(voter);
-    (vote.answer == Answer::Granted ? candidate.given : candidate.refused).insert(voter);
+    TermVotes::CandidateVotes &candidate =
+        findOrAddVotes(vote.term).candidates.at(vote.candidate.value);
+    candidate.responded.insert(voter);
+    (vote.answer == Answer::Granted ? candidate.granted : candidate.refused).insert(voter);
     if (vote.answer == Answer::AlreadyVoted) {
-        candidate.contested.insert(voter);
+        candidate.votedForRival.insert(voter);
         if (endOf(vote.lastLogTerm, vote.lastLogIndex)
             > endOf(vote.candidateLogTerm, vote.candidateLogIndex))
-            candidate.outranked.insert(voter);
+            candidate.rivalVotersWithNewerLog.insert(voter);
     }
     if (vote.answer == Answer::LogBehind)
-        candidate.ahead.insert(voter);
+        candidate.refusedForLog.insert(voter);
 }
 
-void StoryMemory::rememberCandidacy(const StoryFact &fact, const fact::Stood &stood)
+void StoryMemory::rememberCandidacy(const StoryFact &fact, const fact::StartedElection &candidacy)
 {
-    if (stood.quorum.isMetBy(stood.contacts))
-        elections = elections.with(fact.who, stood);
-    else if (fact.isTold())
-        hopeless.insert(fact.who);
-    if (!fact.isTold())
-        ++step.untoldRounds;
-    servers.at(fact.who.value).lastTry = stood.term;
-    if (stood.isPreVote)
+    if (candidacy.quorum.isMetBy(candidacy.reachableServers))
+        elections = elections.withCandidacy(fact.who, candidacy);
+    else if (fact.isCaptioned())
+        cutOffCandidates.insert(fact.who);
+    if (!fact.isCaptioned())
+        ++lastStep.uncaptionedRetryCount;
+    servers.at(fact.who.value).lastCandidacyOrPreVoteTerm = candidacy.term;
+    if (candidacy.isPreVote)
         return;
-    servers.at(fact.who.value).lastCandidacy = stood.term;
-    openBallot(stood.term).candidates.at(fact.who.value).given.insert(fact.who);
+    servers.at(fact.who.value).lastCandidacyTerm = candidacy.term;
+    findOrAddVotes(candidacy.term).candidates.at(fact.who.value).granted.insert(fact.who);
 }
 
-void StoryMemory::rememberOfElections(const StoryFact &fact)
+void StoryMemory::rememberElectionFact(const StoryFact &fact)
 {
     const NodeId who = fact.who;
-    if (const auto *stood = fact.as<fact::Stood>()) {
-        rememberCandidacy(fact, *stood);
+    if (const auto *candidacy = fact.as<fact::StartedElection>()) {
+        rememberCandidacy(fact, *candidacy);
     } else if (const auto *defeat = fact.as<fact::NotElected>()) {
         if (elections.count > 1) // the first round follows something else
             elections.noteDefeat(*defeat);
     } else if (const auto *vote = fact.as<fact::Voted>()) {
         rememberVote(who, *vote);
-        elections.isStalled = elections.isStalled && !fact.isTold();
-    } else if (const auto *lost = fact.as<fact::VoteLost>()) {
-        Ballot::Candidacy &candidate = openBallot(lost->term).candidates.at(who.value);
-        candidate.lost.insert(lost->voter);
+        elections.hasSummaryStep = elections.hasSummaryStep && !fact.isCaptioned();
+    } else if (const auto *lost = fact.as<fact::VoteDropped>()) {
+        TermVotes::CandidateVotes &candidate = findOrAddVotes(lost->term).candidates.at(who.value);
+        candidate.dropped.insert(lost->voter);
         if (lost->isVoterDown)
-            candidate.down.insert(lost->voter);
+            candidate.droppedWhileDown.insert(lost->voter);
     } else if (const auto *elected = fact.as<fact::Elected>()) {
-        openBallot(elected->term).winners.insert(who);
+        findOrAddVotes(elected->term).winners.insert(who);
         for (Server &server : servers) {
-            server.lacking = {};
-            server.lost = {};
+            server.refusedPrevLogIndex = {};
+            server.lastDroppedEntries = {};
         }
-        servers.at(who.value).lastChange = fact.moment;
-        isBusy = lacksMajority = false;
+        servers.at(who.value).lastFaultOrWinMoment = fact.moment;
+        isInLongSeries = lacksMajority = false;
         requestedVoters = {};
         transfer = {};
-        beginRounds();
+        resetElectionRounds();
     } else if (const auto *yielded = fact.as<fact::Yielded>(); yielded && yielded->wasLeader) {
-        beginRounds();
-    } else if (yielded && yielded->cause == fact::Yielded::Cause::Leader && fact.isTold()) {
+        resetElectionRounds();
+    } else if (yielded && yielded->cause == fact::Yielded::Cause::Leader && fact.isCaptioned()) {
         elections = {};
-        retries.end(RetryCount::Kind::Rounds);
-    } else if (const auto *handover = fact.as<fact::Handover>()) {
-        transfer = {who, handover->to, fact.at + handover->limit};
-    } else if (const auto *givenUp = fact.as<fact::GaveUp>(); givenUp && givenUp->isTransfer) {
+        retries.endCounts(RetryCount::Kind::LeaderlessRounds);
+    } else if (const auto *handover = fact.as<fact::StartedTransfer>()) {
+        transfer = {who, handover->to, fact.at + handover->timeout};
+    } else if (const auto *givenUp = fact.as<fact::AbortedChangeOrTransfer>();
+               givenUp && givenUp->isTransfer) {
         transfer = {};
     } else if (givenUp) {
         requestedVoters = {};
     }
 }
 
-void StoryMemory::rememberOfLogs(const StoryFact &fact)
+void StoryMemory::rememberLogFact(const StoryFact &fact)
 {
     if (!fact.who.isServer())
         return;
     Server &server = servers.at(fact.who.value);
     if (const auto *commit = fact.as<fact::Committed>()) {
         committed = commit->index;
-        lastCommit = fact.moment;
-        isBusy = commit->hasMore && commit->isInLongSeries;
-        commitsInRow = commit->hasMore ? commitsInRow + commit->commands : 0;
+        lastCommitMoment = fact.moment;
+        isInLongSeries = commit->hasMoreCommands && commit->isInLongSeries;
+        consecutiveCommitCount =
+            commit->hasMoreCommands ? consecutiveCommitCount + commit->commandCount : 0;
         lacksMajority = false;
     } else if (const auto *appended = fact.as<fact::Appended>()) {
-        isRoutine = appended->isRoutine;
+        isAutopilotCommand = appended->isAutopilotCommand;
         if (requestedVoters == appended->quorum.voters
             || requestedVoters == appended->quorum.newVoters)
             requestedVoters = {};
-    } else if (const auto *lost = fact.as<fact::EntriesLost>()) {
-        server.lost = *lost;
-    } else if (const auto *refused = fact.as<fact::Refused>()) {
-        server.lastRefusal = fact.deed();
-        if (fact.depth != StoryFact::Depth::Title) // else the message was made up
-            server.lacking = refused->prevLogIndex;
-    } else if (fact.as<fact::Rejected>()) {
-        server.lastRefusal = fact.deed();
-    } else if (fact.as<fact::CaughtUp>() || fact.as<fact::Installed>()) {
-        server.lacking = {};
-        server.lastRefusal = 0;
+    } else if (const auto *lost = fact.as<fact::EntriesDropped>()) {
+        server.lastDroppedEntries = *lost;
+    } else if (const auto *refused = fact.as<fact::FailedConsistencyCheck>()) {
+        server.lastRefusalKey = fact.groupKey();
+        if (fact.captionDepth != StoryFact::CaptionDepth::TitleOnly) // else the message was made up
+            server.refusedPrevLogIndex = refused->prevLogIndex;
+    } else if (fact.as<fact::RejectedStaleLeader>()) {
+        server.lastRefusalKey = fact.groupKey();
+    } else if (fact.as<fact::CaughtUp>() || fact.as<fact::InstalledSnapshot>()) {
+        server.refusedPrevLogIndex = {};
+        server.lastRefusalKey = 0;
     }
 }
 
-void StoryMemory::rememberOfClients(const StoryFact &fact)
+void StoryMemory::rememberClientFact(const StoryFact &fact)
 {
-    if (const auto *sent = fact.as<fact::Sent>()) {
-        ClientRounds &client = clients.at(fact.who.clientPlace());
-        if (sent->cause == fact::Sent::Cause::New)
-            isRoutine = sent->isRoutine;
-        if (sent->cause == fact::Sent::Cause::New || sent->cause == fact::Sent::Cause::Queued)
+    if (const auto *sent = fact.as<fact::SentCommand>()) {
+        ClientRetries &client = clients.at(fact.who.clientPlace());
+        if (sent->cause == fact::SentCommand::Cause::New)
+            isAutopilotCommand = sent->isAutopilotCommand;
+        if (sent->cause == fact::SentCommand::Cause::New
+            || sent->cause == fact::SentCommand::Cause::Queued)
             client = {};
         else
-            ++(fact.isTold() ? client.retries : step.untoldRounds);
+            ++(fact.isCaptioned() ? client.captionedRetries : lastStep.uncaptionedRetryCount);
     } else if (const auto *redirected = fact.as<fact::Redirected>()) {
-        ClientRounds &client = clients.at(redirected->client.clientPlace());
+        ClientRetries &client = clients.at(redirected->client.clientPlace());
         if (redirected->leader.isServer())
-            client.namedLeaders.insert(redirected->leader);
+            client.leadersNamedInRedirects.insert(redirected->leader);
         else
-            client.wasTurnedAway = true;
-    } else if (const auto *repeated = fact.as<fact::Repeated>()) {
-        clients.at(repeated->client.clientPlace()).wasRepeated = true;
-    } else if (const auto *read = fact.as<fact::Read>()) {
-        clients.at(read->client.clientPlace()).wasRepeated = true;
+            client.gotNoLeaderReply = true;
+    } else if (const auto *repeated = fact.as<fact::DuplicateCommand>()) {
+        clients.at(repeated->client.clientPlace()).hasReadOrDuplicateFact = true;
+    } else if (const auto *read = fact.as<fact::AcceptedRead>()) {
+        clients.at(read->client.clientPlace()).hasReadOrDuplicateFact = true;
     } else if (const auto *answered = fact.as<fact::Answered>()) {
-        isBusy = answered->hasMore && answered->isInLongSeries;
-        answersInRow = answered->hasMore ? answersInRow + 1 : 0;
+        isInLongSeries = answered->hasMoreCommands && answered->isInLongSeries;
+        consecutiveAnswerCount = answered->hasMoreCommands ? consecutiveAnswerCount + 1 : 0;
     }
 }
 
@@ -294,72 +305,75 @@ void StoryMemory::rememberHealth(const StoryFact &fact, const fact::Health &heal
 {
     using Change = fact::Health::Change;
     Server &server = servers.at(fact.who.value);
-    if (!health.isReturn() || health.change == Change::Resume)
-        server.lastChange = fact.moment;
-    server.timerMovedAt = fact.at;
+    if (!health.isRunningAfterwards() || health.change == Change::Resume)
+        server.lastFaultOrWinMoment = fact.moment;
+    server.electionTimerDisturbedAt = fact.at;
     if (health.change == Change::Damage)
         server.isDamaged = true;
-    else if (health.isReturn())
+    else if (health.isRunningAfterwards())
         server.isDamaged = false;
-    isSafe = isSafe && !server.isDamaged;
-    m_taught.reset(CommitWithout);
+    assumptionsHold = assumptionsHold && !server.isDamaged;
+    m_factKindsWithRuleStated.reset(CommitWithVotersDown);
 }
 
-void StoryMemory::rememberAction(const StoryFact &fact, const fact::Acted &acted)
+void StoryMemory::rememberAction(const StoryFact &fact, const fact::GenericAction &acted)
 {
-    using Kind = fact::Acted::Kind;
-    isSafe = isSafe && acted.kind != Kind::Forgery && acted.kind != Kind::Rule;
-    if (acted.kind == Kind::Timers || acted.kind == Kind::Rule)
+    using Kind = fact::GenericAction::Kind;
+    assumptionsHold =
+        assumptionsHold && acted.kind != Kind::Forgery && acted.kind != Kind::DisablesRule;
+    if (acted.kind == Kind::Timers || acted.kind == Kind::DisablesRule)
         for (Server &server : servers)
-            server.timerMovedAt = fact.at;
+            server.electionTimerDisturbedAt = fact.at;
     if (acted.kind == Kind::Timers)
         transfer = {};
-    if (!acted.voters.empty())
-        requestedVoters = acted.voters;
-    if (fact.isTold())
-        beginRounds();
+    if (!acted.requestedVoters.empty())
+        requestedVoters = acted.requestedVoters;
+    if (fact.isCaptioned())
+        resetElectionRounds();
 }
 
-void StoryMemory::rememberStall(const StoryFact &fact, const fact::Stalled &stall)
+void StoryMemory::rememberFailedRetries(const StoryFact &fact,
+                                        const fact::FailedRetries &failedRetries)
 {
-    step.rounds = stall.rounds;
-    elections.toldCauses.set(static_cast<std::size_t>(stall.cause));
+    lastStep.rounds = failedRetries.rounds;
+    elections.captionedCauses.set(static_cast<std::size_t>(failedRetries.cause));
     if (fact.who.isClient())
-        clients.at(fact.who.clientPlace()).isStalled = true;
-    else if (stall.cause == fact::Stalled::Cause::Alone)
-        stalledHopeless = stalledHopeless | stall.contacts;
+        clients.at(fact.who.clientPlace()).hasSummaryStep = true;
+    else if (failedRetries.cause == fact::FailedRetries::Cause::CutOff)
+        summarisedCutOffServers = summarisedCutOffServers | failedRetries.reachableServers;
     else
-        elections.isStalled = true;
+        elections.hasSummaryStep = true;
 }
 
-void StoryMemory::rememberOfFaults(const StoryFact &fact)
+void StoryMemory::rememberFaultFact(const StoryFact &fact)
 {
-    if (fact.as<fact::Health>() || fact.as<fact::Network>()) {
-        const auto *network = fact.as<fact::Network>();
-        if (network != nullptr ? network->healed > 0 : fact.as<fact::Health>()->isReturn())
-            forgetHopeless();
-        isBusy = false;
-        beginRounds();
+    if (fact.as<fact::Health>() || fact.as<fact::NetworkChange>()) {
+        const auto *network = fact.as<fact::NetworkChange>();
+        if (network != nullptr ? network->healedLinkCount > 0
+                               : fact.as<fact::Health>()->isRunningAfterwards())
+            resetCutOffCandidates();
+        isInLongSeries = false;
+        resetElectionRounds();
     }
     if (const auto *health = fact.as<fact::Health>()) {
         rememberHealth(fact, *health);
-    } else if (const auto *forgot = fact.as<fact::Forgot>()) {
-        if (forgot->lostTerm != Term{})
-            forgetVotes(ballots, fact.who, *forgot);
-        isSafe = isSafe && forgot->cause == fact::Forgot::Cause::Unsaved;
-    } else if (const auto *acted = fact.as<fact::Acted>()) {
+    } else if (const auto *lostState = fact.as<fact::LostState>()) {
+        if (lostState->lostTerm != Term{})
+            forgetVotes(votesByTerm, fact.who, *lostState);
+        assumptionsHold = assumptionsHold && lostState->cause == fact::LostState::Cause::Unsaved;
+    } else if (const auto *acted = fact.as<fact::GenericAction>()) {
         rememberAction(fact, *acted);
-    } else if (const auto *outlook = fact.as<fact::Outlook>()) {
-        const bool isRestored = outlook->state == fact::Outlook::State::Restored;
+    } else if (const auto *outlook = fact.as<fact::MajorityOutlook>()) {
+        const bool isRestored = outlook->state == fact::MajorityOutlook::State::Restored;
         lacksMajority = outlook->lacksMajority() || (lacksMajority && !isRestored);
         if (isRestored)
-            forgetHopeless();
-    } else if (const auto *stall = fact.as<fact::Stalled>()) {
-        rememberStall(fact, *stall);
-    } else if (fact.as<fact::Breach>()) {
-        servers.at(fact.who.value).lastBreach = fact.deed();
+            resetCutOffCandidates();
+    } else if (const auto *failedRetries = fact.as<fact::FailedRetries>()) {
+        rememberFailedRetries(fact, *failedRetries);
+    } else if (fact.as<fact::RuleBreach>()) {
+        servers.at(fact.who.value).lastBreachKey = fact.groupKey();
     } else if (fact.as<fact::Violated>()) {
-        isSafe = false;
+        assumptionsHold = false;
     }
 }
 

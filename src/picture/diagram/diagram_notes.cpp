@@ -27,11 +27,11 @@ QString healthNote(const fact::Health &health)
     case Change::PowerFailure:
         return Text::tr("loses power");
     case Change::Damage:
-    case Change::StaysDown:
+    case Change::RestartRefused:
         return Text::tr("file damaged");
-    case Change::Silence:
+    case Change::StopsReplying:
         return Text::tr("does not reply");
-    case Change::Reply:
+    case Change::RepliesAgain:
         return Text::tr("replies again");
     case Change::Pause:
         return Text::tr("pauses");
@@ -48,26 +48,27 @@ QString healthNote(const fact::Health &health)
 
 QString electionNote(const QString &name, const fact::Elected &elected)
 {
-    if (elected.counted.empty())
+    if (elected.countedServers.empty())
         return Text::tr("%1 elected").arg(name);
     return Text::tr("%1 elected: %2 votes")
-        .arg(name, QString::fromStdString(talliesWords(elected.quorum.tallies(elected.counted))));
+        .arg(name,
+             QString::fromStdString(talliesWords(elected.quorum.tallies(elected.countedServers))));
 }
 
 QString commitNote(const fact::Committed &commit)
 {
-    using Type = fact::EntryName::Type;
+    using Type = fact::EntrySummary::Type;
     if (commit.from != commit.index || commit.entry.type == Type::Unknown
-        || commit.entry.type == Type::Housekeeping)
+        || commit.entry.type == Type::EtcdHousekeeping)
         return Text::tr("committed up to entry %1").arg(commit.index.value);
     if (commit.entry.type == Type::Command)
         return Text::tr("%1 committed").arg(QString::fromStdString(nounOf(commit.entry)));
     return commit.countsNoop ? Text::tr("no-op committed") : Text::tr("members committed");
 }
 
-QString deletionNote(const fact::Deleted &deleted)
+QString deletionNote(const fact::DeletedEntries &deleted)
 {
-    const bool isNamed = deleted.from == deleted.to && deleted.safeCopy == Index{};
+    const bool isNamed = deleted.from == deleted.to && deleted.committedCopyIndex == Index{};
     return Text::tr("deletes %1")
         .arg(QString::fromStdString(isNamed ? nounOf(deleted.entry)
                                             : diskEntriesWords(deleted.from, deleted.to)));
@@ -104,7 +105,7 @@ void addClientNotes(std::vector<DiagramNote> &notes, const Timeline &timeline, s
         notes.push_back({NoteKind::Client, now.id, commandText(now.command)});
 }
 
-QString networkNote(const Names &names, const fact::Network &network)
+QString networkNote(const Names &names, const fact::NetworkChange &network)
 {
     if (!network.sides.empty()) {
         QStringList lists;
@@ -112,12 +113,12 @@ QString networkNote(const Names &names, const fact::Network &network)
             lists << QString::fromStdString(names.of(side, " "));
         return Text::tr("partition: %1").arg(lists.join(QStringLiteral(" | ")));
     }
-    if (network.cut == 0)
-        return network.isWhole ? Text::tr("network healed") : Text::tr("partly healed");
+    if (network.cutLinkCount == 0)
+        return network.isFullyHealed ? Text::tr("network healed") : Text::tr("partly healed");
     const std::string link =
         names.of(network.from) + (network.isOneWay ? "→" : "–") + names.of(network.to);
-    return network.cut == 1 ? Text::tr("link %1 cut").arg(QString::fromStdString(link))
-                            : Text::tr("%1 links cut").arg(network.cut);
+    return network.cutLinkCount == 1 ? Text::tr("link %1 cut").arg(QString::fromStdString(link))
+                                     : Text::tr("%1 links cut").arg(network.cutLinkCount);
 }
 
 void addNote(std::vector<DiagramNote> &notes, const StoryFact &one, const Names &names)
@@ -126,27 +127,28 @@ void addNote(std::vector<DiagramNote> &notes, const StoryFact &one, const Names 
     const auto add = [&](NoteKind kind, const QString &text) {
         notes.push_back({kind, one.who, text});
     };
-    std::visit(Overload{[&](const Health &it) {
-                            add(it.isReturn() ? NoteKind::Plain : NoteKind::Fault, healthNote(it));
-                        },
-                        [&](const Stood &it) {
-                            if (it.cause != Stood::Cause::Transfer
-                                && it.cause != Stood::Cause::PreVote)
-                                add(NoteKind::Plain, Text::tr("timeout"));
-                        },
-                        [&](const Yielded &it) {
-                            if (it.wasLeader)
-                                add(NoteKind::Plain, Text::tr("steps down"));
-                        },
-                        [&](const Elected &it) {
-                            add(NoteKind::Elected,
-                                electionNote(QString::fromStdString(names.of(one.who)), it));
-                        },
-                        [&](const Committed &it) { add(NoteKind::Commit, commitNote(it)); },
-                        [&](const Deleted &it) { add(NoteKind::Deleted, deletionNote(it)); },
-                        [&](const Network &it) { add(NoteKind::Network, networkNote(names, it)); },
-                        [](const auto &) {}},
-               one.body);
+    std::visit(
+        Overload{
+            [&](const Health &it) {
+                add(it.isRunningAfterwards() ? NoteKind::Plain : NoteKind::Fault, healthNote(it));
+            },
+            [&](const StartedElection &it) {
+                if (it.cause != StartedElection::Cause::Transfer
+                    && it.cause != StartedElection::Cause::PreVote)
+                    add(NoteKind::Plain, Text::tr("timeout"));
+            },
+            [&](const Yielded &it) {
+                if (it.wasLeader)
+                    add(NoteKind::Plain, Text::tr("steps down"));
+            },
+            [&](const Elected &it) {
+                add(NoteKind::Elected, electionNote(QString::fromStdString(names.of(one.who)), it));
+            },
+            [&](const Committed &it) { add(NoteKind::Commit, commitNote(it)); },
+            [&](const DeletedEntries &it) { add(NoteKind::Deleted, deletionNote(it)); },
+            [&](const NetworkChange &it) { add(NoteKind::Network, networkNote(names, it)); },
+            [](const auto &) {}},
+        one.body);
 }
 
 /// A leader that is paused or cut off may still be there when the wait begins.

@@ -9,18 +9,18 @@
 namespace flotilla {
 
 /// Groups facts into steps, and keeps them for a RunStory.
-class StoryBook {
+class StoryBuilder {
 public:
-    explicit StoryBook(StoryMemory first);
+    explicit StoryBuilder(StoryMemory initialMemory);
     /// Continues the story `before` right after `moment`, whose time is `at`.
-    StoryBook(const RunStory &before, std::uint64_t moment, Instant at);
+    StoryBuilder(const RunStory &before, std::uint64_t moment, Instant at);
 
     /// Adds the facts of one event or action, and empties the list. most: that their captions may say.
-    void add(std::vector<StoryFact> &facts, StoryFact::Depth most);
+    void add(std::vector<StoryFact> &facts, StoryFact::CaptionDepth maxDepth);
     void add(const Reign &reign);
-    void add(const AnsweredWait &wait);
-    /// Sets the value of RunStory::oldestOpenWait().
-    void setOldestOpenWait(Instant since);
+    void add(const AnsweredClientWait &wait);
+    /// Sets the value of RunStory::oldestOpenWaitStart().
+    void setOldestOpenWaitStart(Instant since);
 
     [[nodiscard]] const StoryMemory &memory() const { return m_memory; }
     [[nodiscard]] const Series<Reign> &reigns() const { return m_reigns; }
@@ -28,17 +28,17 @@ public:
 
 private:
     [[nodiscard]] bool continuesStep(const StoryFact &next) const;
-    void write(StoryFact fact);
+    void append(StoryFact fact);
 
-    std::shared_ptr<const StoryMemory> m_firstMemory;
+    std::shared_ptr<const StoryMemory> m_initialMemory;
     StoryMemory m_memory;
     RunStory::Pages m_pages;
-    std::vector<StoryFact> m_open;
+    std::vector<StoryFact> m_openPage;
     Series<Reign> m_reigns;
-    Series<AnsweredWait> m_waits;
-    Instant m_oldestOpenWait = Instant::never();
+    Series<AnsweredClientWait> m_answeredWaits;
+    Instant m_oldestOpenWaitStart = Instant::never();
     std::size_t m_pageBytes = 0;
-    std::shared_ptr<const RunStory> m_published; ///< null after a change
+    std::shared_ptr<const RunStory> m_cachedPublishedStory; ///< null after a change
 };
 
 } // namespace flotilla
