@@ -64,7 +64,7 @@ std::vector<HeldLock::Waiting> waitingIn(const std::string &json)
     scan.array([&](std::size_t) {
         HeldLock::Waiting &waiting = all.emplace_back();
         scan.object([&](std::string_view key) {
-            std::string value = scan.anything();
+            std::string value = scan.valueAsText();
             if (key == "fn")
                 waiting.place.function = std::move(value);
             else if (key == "lock")
@@ -93,7 +93,7 @@ private:
     void classify();
     std::optional<std::int64_t> number();
     std::optional<std::int64_t> index();
-    std::size_t id() { return m_ids.numberOf(m_scan.anything()); }
+    std::size_t id() { return m_ids.numberOf(m_scan.valueAsText()); }
     std::vector<Entry> entries();
     RecordedLog logChange();
     ScannedLine::Indexes indexes();
@@ -112,7 +112,7 @@ private:
 
 std::optional<std::int64_t> KeyScan::number()
 {
-    const std::string text = m_scan.anything();
+    const std::string text = m_scan.valueAsText();
     const auto value = wholeNumberIn(text);
     if (!value && text != "null")
         m_scan.fail(phrase("Recording", "expected a whole number, not %1").arg(text.substr(0, 40)));
@@ -135,7 +135,7 @@ std::vector<Entry> KeyScan::entries()
         m_scan.array([&](std::size_t place) {
             if (place == 0)
                 entry.term = Term{static_cast<std::uint64_t>(notNegative(number()).value_or(0))};
-            else if (std::string text = m_scan.anything(); place == 1 && !text.empty())
+            else if (std::string text = m_scan.valueAsText(); place == 1 && !text.empty())
                 entry.command = makeCommand(std::move(text));
         });
     });
@@ -194,7 +194,7 @@ void KeyScan::request()
         else if (key == "entries")
             request.entries = entries();
         else if (key == "pre" || key == "yes") // a flag in RequestVote asks for a pre-vote
-            m_isPreVote = m_scan.anything() == "true";
+            m_isPreVote = m_scan.valueAsText() == "true";
         else
             m_scan.skip();
     });
@@ -208,8 +208,8 @@ RecordedReply KeyScan::reply()
         if (key == "term")
             reply.term = number();
         else if (key == "other")
-            reply.other = m_scan.anything();
-        else if (const std::string value = m_scan.anything();
+            reply.other = m_scan.valueAsText();
+        else if (const std::string value = m_scan.valueAsText();
                  key == "yes" && (value == "true" || value == "false"))
             reply.yes = value == "true";
     });
@@ -249,7 +249,7 @@ void KeyScan::takeState(std::string_view key)
 void KeyScan::takeEvent(std::string_view key)
 {
     if (key == "ev")
-        m_event = m_scan.anything();
+        m_event = m_scan.valueAsText();
     else if (key == "n")
         m_result.line.server = id();
     else if (key == "t")
@@ -273,7 +273,7 @@ void KeyScan::takeEvent(std::string_view key)
 /// A value of another type than expected counts as missing, since the key may be the program's own.
 void KeyScan::takeOptional(std::string_view key)
 {
-    std::string value = m_scan.anything();
+    std::string value = m_scan.valueAsText();
     ScannedExtras &extras = m_result.extras;
     const std::array<std::pair<std::string_view, std::string *>, 10> texts{
         {{"fn", &m_step.place.function},
@@ -387,7 +387,7 @@ bool isForeignEvent(std::string_view text)
     std::string event;
     scan.object([&](std::string_view key) {
         if (key == "ev")
-            event = scan.anything();
+            event = scan.valueAsText();
         else
             scan.skip();
     });

@@ -12,12 +12,12 @@ namespace flotilla {
 
 namespace {
 
-constexpr int kMostJsonDepth = 32;
-constexpr int kMostTolerantDepth = 512;
+constexpr int kMostStrictJsonDepth = 32;
+constexpr int kMostTolerantJsonDepth = 512;
 constexpr std::size_t kUnicodeEscapeLength = 6;
 
 /// Returns the UTF-16 unit of the \uXXXX that the text begins with.
-std::optional<char32_t> escapedUnit(std::string_view text)
+std::optional<char32_t> parseUnicodeEscape(std::string_view text)
 {
     if (text.size() < kUnicodeEscapeLength || !text.starts_with("\\u"))
         return std::nullopt;
@@ -75,7 +75,7 @@ void JsonReader::expect(char c)
         failAtColumn(phrase("Json", "expected %1").arg(std::string(1, c)));
 }
 
-bool JsonReader::takeNull()
+bool JsonReader::consumeNull()
 {
     if (peek() != 'n' || !m_line.substr(m_at).starts_with("null"))
         return false;
@@ -93,7 +93,7 @@ bool JsonReader::enter(char bracket)
     if (peek() != bracket)
         failAtColumn(
             phrase("Json", "expected %1").arg(std::string(isObject ? "an object" : "a list")));
-    else if (m_depth == (m_isStrict ? kMostJsonDepth : kMostTolerantDepth))
+    else if (m_depth == (m_isStrict ? kMostStrictJsonDepth : kMostTolerantJsonDepth))
         failHere(phrase("Json", "objects and lists are nested too deeply"));
     if (!take(bracket) || take(isObject ? '}' : ']'))
         return false;
@@ -114,7 +114,7 @@ bool JsonReader::hasMore(char bracket)
 std::int64_t JsonReader::number()
 {
     std::int64_t value = 0;
-    if (failed() || takeNull())
+    if (failed() || consumeNull())
         return value;
     const auto [stop, error] =
         std::from_chars(m_line.data() + m_at, m_line.data() + m_line.size(), value);
@@ -150,7 +150,7 @@ std::uint64_t JsonReader::unsignedNumber()
 
 bool JsonReader::flag()
 {
-    if (failed() || takeNull())
+    if (failed() || consumeNull())
         return false;
     const std::string_view rest = m_line.substr(m_at);
     const bool isTrue = rest.starts_with("true");
@@ -165,7 +165,7 @@ bool JsonReader::flag()
 std::string_view JsonReader::rawText()
 {
     if (!take('"')) {
-        if (m_isStrict || !takeNull())
+        if (m_isStrict || !consumeNull())
             expect('"');
         return {};
     }
@@ -184,7 +184,7 @@ std::string_view JsonReader::rawText()
     }
     const bool isClosed = end < m_line.size();
     if (m_isStrict ? !isPlain : hasEscapes && isClosed)
-        checkCharacters();
+        checkStringCharacters();
     if (m_isStrict && failed())
         return {};
     m_at = std::min(end + 1, m_line.size());
@@ -194,7 +194,7 @@ std::string_view JsonReader::rawText()
     return failed() ? std::string_view() : m_line.substr(begin, end - begin);
 }
 
-void JsonReader::checkCharacters()
+void JsonReader::checkStringCharacters()
 {
     while (!failed() && m_at < m_line.size() && m_line[m_at] != '"') {
         if (m_line[m_at] == '\\')
@@ -217,13 +217,14 @@ void JsonReader::checkEscape()
     }
     if (letter != 'u')
         return failHere(phrase("Json", "unknown escape sequence; for a backslash write \\\\"));
-    const auto unit = escapedUnit(m_line.substr(m_at));
+    const auto unit = parseUnicodeEscape(m_line.substr(m_at));
     if (!unit)
         return failHere(phrase("Json", "\\u needs four hexadecimal digits"));
     if (isHighSurrogate(*unit))
         m_at += kUnicodeEscapeLength;
     // A low surrogate must follow a high one, and may follow nothing else.
-    if (isHighSurrogate(*unit) != isLowSurrogate(escapedUnit(m_line.substr(m_at)).value_or(0)))
+    if (isHighSurrogate(*unit)
+        != isLowSurrogate(parseUnicodeEscape(m_line.substr(m_at)).value_or(0)))
         return failHere(
             phrase("Json", "this \\u has one half of a surrogate pair; write both halves"));
     m_at += kUnicodeEscapeLength;
@@ -233,7 +234,7 @@ std::string JsonReader::unescaped(std::string_view raw)
 {
     std::string out(raw.substr(0, raw.find('\\')));
     const auto takeUnit = [&raw] {
-        const char32_t unit = escapedUnit(raw).value_or(0);
+        const char32_t unit = parseUnicodeEscape(raw).value_or(0);
         raw.remove_prefix(kUnicodeEscapeLength);
         return unit;
     };
@@ -254,7 +255,7 @@ std::string JsonReader::unescaped(std::string_view raw)
     return out;
 }
 
-std::string JsonReader::anything()
+std::string JsonReader::valueAsText()
 {
     if (peek() == '"')
         return text();
@@ -282,7 +283,7 @@ void JsonReader::skip()
 
 void JsonReader::finish()
 {
-    m_isComplete = !failed();
+    m_isValueComplete = !failed();
     if (peek() == '\0' && (!m_isStrict || m_at == m_line.size()))
         return;
     failAtColumn(
@@ -310,12 +311,12 @@ void JsonReader::failHere(const std::string &problem)
 bool JsonReader::isCutOff() const
 {
     // The longest token that can be cut in two is an escaped pair of surrogates.
-    constexpr std::size_t kLongestPiece = 2 * kUnicodeEscapeLength - 1;
+    constexpr std::size_t kLongestPartialToken = 2 * kUnicodeEscapeLength - 1;
     const std::size_t rest = m_line.size() - m_at;
     if (!m_isStrict)
         return failed() && rest == 0;
-    return failed() && m_at > 0 && !m_isComplete
-           && (rest == 0 || (rest <= kLongestPiece && !m_line.ends_with('}')));
+    return failed() && m_at > 0 && !m_isValueComplete
+           && (rest == 0 || (rest <= kLongestPartialToken && !m_line.ends_with('}')));
 }
 
 } // namespace flotilla

@@ -47,7 +47,7 @@ public:
     std::string text() { return unescaped(rawText()); }
     bool flag();
     /// Returns the characters of a string, or any other value as it is written.
-    std::string anything();
+    std::string valueAsText();
     void skip();
     /// Fails unless the line ends here.
     void finish();
@@ -69,13 +69,13 @@ private:
     /// Returns a string as it is written, without its quotes.
     std::string_view rawText();
     [[nodiscard]] static std::string unescaped(std::string_view raw);
-    void checkCharacters();
+    void checkStringCharacters();
     void checkEscape();
     /// Skips blanks and returns the next character; 0 at the end and after an error.
     char peek();
     bool take(char c);
     void expect(char c);
-    bool takeNull();
+    bool consumeNull();
     void failAtColumn(const std::string &problem);
     /// Names the column in strict mode only.
     void failHere(const std::string &problem);
@@ -84,7 +84,7 @@ private:
     bool m_isStrict;
     std::size_t m_at = 0;
     int m_depth = 0;
-    bool m_isComplete = false; ///< finish() was reached without an error
+    bool m_isValueComplete = false; ///< finish() was reached without an error
     std::string m_problem;
 };
 

@@ -38,21 +38,21 @@ JsonWriter &JsonWriter::value(std::string_view text)
     // Most strings are short and need no escapes. They are appended in one piece.
     std::array<char, 64> quoted{};
     if (text.size() + 2 > quoted.size())
-        return escaped(text);
+        return writeEscapedString(text);
     char *end = quoted.data();
     *end++ = '"';
     for (const char c : text) {
         if (!isPlainJson(c))
-            return escaped(text);
+            return writeEscapedString(text);
         *end++ = c;
     }
     *end++ = '"';
-    return token({quoted.data(), end});
+    return writeToken({quoted.data(), end});
 }
 
-JsonWriter &JsonWriter::escaped(std::string_view text)
+JsonWriter &JsonWriter::writeEscapedString(std::string_view text)
 {
-    token("\"");
+    writeToken("\"");
     while (!text.empty()) {
         const std::size_t length = utf8Length(text);
         if (isPlainJson(text.front()))

@@ -27,10 +27,11 @@ public:
     JsonWriter &value(Number number)
     {
         if constexpr (std::is_same_v<Number, bool>) {
-            return token(number ? "true" : "false");
+            return writeToken(number ? "true" : "false");
         } else {
             std::array<char, 24> digits{};
-            return token({digits.data(), std::to_chars(digits.data(), &digits.back(), number).ptr});
+            return writeToken(
+                {digits.data(), std::to_chars(digits.data(), &digits.back(), number).ptr});
         }
     }
     /// Writes the key of the next value.
@@ -55,13 +56,13 @@ public:
     template <typename Write>
     JsonWriter &object(const Write &writeFields)
     {
-        return enclose('{', writeFields, '}');
+        return writeEnclosed('{', writeFields, '}');
     }
     /// Writes an array; writeItems() writes its content.
     template <typename Write>
     JsonWriter &array(const Write &writeItems)
     {
-        return enclose('[', writeItems, ']');
+        return writeEnclosed('[', writeItems, ']');
     }
 
 private:
@@ -71,18 +72,18 @@ private:
         return last != ':' && last != '{' && last != '[' && last != ',' && last != '\n';
     }
     /// Appends JSON as it is, after a comma if a value precedes it.
-    JsonWriter &token(std::string_view json)
+    JsonWriter &writeToken(std::string_view json)
     {
         if (needsComma())
             m_out += ',';
         m_out += json;
         return *this;
     }
-    JsonWriter &escaped(std::string_view text);
+    JsonWriter &writeEscapedString(std::string_view text);
     template <typename Write>
-    JsonWriter &enclose(char open, const Write &writeContent, char close)
+    JsonWriter &writeEnclosed(char open, const Write &writeContent, char close)
     {
-        token({&open, 1});
+        writeToken({&open, 1});
         writeContent();
         m_out += close;
         return *this;

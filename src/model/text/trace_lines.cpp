@@ -15,22 +15,22 @@ CutLine firstLine(std::string_view text)
 
 Result<Done> TextLines::rewind()
 {
-    m_at = 0;
+    m_offset = 0;
     return Done{};
 }
 
 Result<std::optional<std::string_view>> TextLines::next()
 {
-    if (m_at == m_text.size())
+    if (m_offset == m_text.size())
         return std::optional<std::string_view>();
-    const CutLine cut = firstLine(m_text.substr(m_at));
-    m_at += cut.length;
+    const CutLine cut = firstLine(m_text.substr(m_offset));
+    m_offset += cut.length;
     return std::optional(cut.line);
 }
 
 double TextLines::share() const
 {
-    return m_text.empty() ? 1 : static_cast<double>(m_at) / static_cast<double>(m_text.size());
+    return m_text.empty() ? 1 : static_cast<double>(m_offset) / static_cast<double>(m_text.size());
 }
 
 } // namespace flotilla

@@ -39,7 +39,7 @@ public:
 
 private:
     std::string_view m_text;
-    std::size_t m_at = 0;
+    std::size_t m_offset = 0;
 };
 
 } // namespace flotilla
