@@ -44,7 +44,7 @@ void printDetailRows(const std::vector<FindingDetail> &rows)
 
 void printFinding(const RecordedFinding &finding, bool withDetails)
 {
-    say(stdout, findingLine(finding));
+    say(stdout, compilerStyleFindingLine(finding));
     if (!withDetails)
         return;
     if (finding.kind != RecordedFinding::Kind::Setup)
@@ -67,7 +67,7 @@ std::size_t printFailure(const Diagnosis &diagnosis, const FailureChain &failure
     if (!failure.failureOutputLine.empty())
         say(stdout, "  The test printed: " + failure.failureOutputLine);
     printDetailRows(failure.causalSteps);
-    say(stdout, "  " + verdictWords(failure) + (causes > 0 ? ':' : '.'));
+    say(stdout, "  " + causeHeadingWords(failure) + (causes > 0 ? ':' : '.'));
     if (causes > 0)
         printFinding(diagnosis.findings.front(), true);
     if (!failure.lastRpcExchanges.empty())
@@ -97,7 +97,7 @@ void printTest(const RecordedTest &test, std::set<std::string> &alreadyPrinted)
         if (place >= printed)
             printFinding(finding, diagnosis.failure || !earlier.contains(key));
     }
-    if (const std::string rules = leftOutWords(diagnosis);
+    if (const std::string rules = leftOutRulesWords(diagnosis);
         !rules.empty() && alreadyPrinted.insert(rules).second)
         say(stdout, "  Not checked, or only in part: " + rules);
     if (!diagnosis.finalStateText.empty())

@@ -112,7 +112,7 @@ QList<RecordedTest> checkRun(const QDir &folder, bool hasFailed)
 
 std::string ruleAndSourceLocation(const RecordedFinding &finding)
 {
-    return joinedWords({finding.rule, placeWords(finding.place)}) + " ("
+    return joinedWords({finding.rule, sourcePlaceWords(finding.place)}) + " ("
            + findingKindWords(finding.kind) + ')';
 }
 
@@ -122,7 +122,7 @@ std::string failureGroupKey(const Diagnosis &worst, const std::string &printed)
     // If the test's words are understood, a finding that does not explain them is not the reason.
     const bool areFindingsUnrelated =
         worst.hasUnexplainedFailure()
-        && complaintIn(worst.output).kind != TestComplaint::Kind::Unknown;
+        && parseComplaint(worst.output).kind != TestComplaint::Kind::Unknown;
     for (const RecordedFinding &finding : worst.findings)
         if (finding.kind != RecordedFinding::Kind::Setup
             && (!areFindingsUnrelated || finding.id == "no-leader" || finding.id == "entry-stuck"))
@@ -217,18 +217,20 @@ void CommandRepeater::finishRun(int number, const QProcess &process)
     const std::string printed =
         !hasFailed
             ? std::string()
-            : complaintIn(isBlamed ? diagnosis.output : readOutputTail(folder).toStdString()).line;
+            : parseComplaint(isBlamed ? diagnosis.output : readOutputTail(folder).toStdString())
+                  .line;
     if (hasFailed)
         m_failedRunsByCause[failureGroupKey(isBlamed ? diagnosis : Diagnosis(), printed)].push_back(
             number);
-    say(stdout, folder.path().toStdString() + ": "
-                    + (hasFailed ? "the command failed" : "the command succeeded")
-                    + (diagnosis.findings.empty() ? std::string()
-                                                  : "; " + worst.name.toStdString()
-                                                        + (diagnosis.hasUnexplainedFailure()
-                                                               ? ": no cause found; also found: "
-                                                               : ": ")
-                                                        + findingLine(diagnosis.findings.front())));
+    say(stdout,
+        folder.path().toStdString() + ": "
+            + (hasFailed ? "the command failed" : "the command succeeded")
+            + (diagnosis.findings.empty()
+                   ? std::string()
+                   : "; " + worst.name.toStdString()
+                         + (diagnosis.hasUnexplainedFailure() ? ": no cause found; also found: "
+                                                              : ": ")
+                         + compilerStyleFindingLine(diagnosis.findings.front())));
     if (!printed.empty())
         say(stdout, "    It printed: " + printed);
     std::fflush(stdout);

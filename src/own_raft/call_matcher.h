@@ -8,8 +8,8 @@
 namespace flotilla {
 
 /// The same for a request where it is sent and where it is handled.
-using RequestAddress = std::array<std::int64_t, 10>;
-[[nodiscard]] RequestAddress addressOf(std::uint8_t to, const RecordedRequest &request);
+using RequestMatchKey = std::array<std::int64_t, 10>;
+[[nodiscard]] RequestMatchKey matchKeyOf(std::uint8_t to, const RecordedRequest &request);
 
 /// Finds for every request where it was handled and what came back, and links these steps. Messages
 /// have no numbers of their own, so equal requests are told apart by which of their calls returns

@@ -21,30 +21,30 @@ TestComplaint::Kind kindOfComplaint(std::string_view line)
          {"all goroutines are asleep", Hang},
          {"test took longer than", Hang},
          {"expected one leader, got none", NoLeader},
-         {"(>1) leaders", WrongLeader},
-         {"claims to be leader", WrongLeader},
-         {"servers disagree on term", Terms},
-         {"term changed too often", Terms},
-         {"rejected Start()", Terms},
-         {"Start() failed", Terms},
+         {"(>1) leaders", IllegitimateLeader},
+         {"claims to be leader", IllegitimateLeader},
+         {"servers disagree on term", TermDisagreement},
+         {"term changed too often", TermDisagreement},
+         {"rejected Start()", TermDisagreement},
+         {"Start() failed", TermDisagreement},
          {"failed to reach agreement", NoAgreement},
          {"decided for index", NoAgreement},
-         {"apply out of order", Order},
-         {"apply error: commit index", Differs},
-         {"committed values do not match", Differs},
-         {"committed for index", Differs},
+         {"apply out of order", ApplyOutOfOrder},
+         {"apply error: commit index", AppliedMismatch},
+         {"committed values do not match", AppliedMismatch},
+         {"committed for index", AppliedMismatch},
          {"committed but no majority", EarlyCommit},
          {"some have committed before Start", EarlyCommit},
          {": got index ", StartIndex},
          {": expected index ", StartIndex},
          {": unexpected index ", StartIndex},
-         {"many RPC", Traffic},
-         {"many or few RPCs", Traffic},
+         {"many RPC", TooManyOrTooFewRpcs},
+         {"many or few RPCs", TooManyOrTooFewRpcs},
          {"snapshot decode error", Snapshot},
          {"nil snapshot", Snapshot},
          {"snapshot doesn't match", Snapshot},
-         {"Log size too large", LogSize},
-         {"logs were not trimmed", LogSize}});
+         {"Log size too large", LogTooLarge},
+         {"logs were not trimmed", LogTooLarge}});
     for (const auto &[words, kind] : kWords)
         if (line.find(words) != std::string_view::npos)
             return kind;
@@ -54,7 +54,7 @@ TestComplaint::Kind kindOfComplaint(std::string_view line)
 }
 
 /// Higher says more about a failure; 0 says nothing.
-int weightOfOutput(std::string_view line)
+int outputLineRelevance(std::string_view line)
 {
     if (const TestComplaint::Kind kind = kindOfComplaint(line);
         kind != TestComplaint::Kind::Unknown)
@@ -78,7 +78,7 @@ std::string_view takeOutputLine(std::string_view &rest)
     return cut.line.substr(std::min(cut.line.find_first_not_of(" \t"), cut.line.size()));
 }
 
-std::optional<std::int64_t> numberBehind(std::string_view line, std::string_view words)
+std::optional<std::int64_t> numberAfterPrefix(std::string_view line, std::string_view words)
 {
     const std::size_t at = line.find(words);
     if (at == std::string_view::npos)
@@ -91,24 +91,24 @@ std::optional<std::int64_t> numberBehind(std::string_view line, std::string_view
 
 } // namespace
 
-TestComplaint complaintIn(const std::string &output)
+TestComplaint parseComplaint(const std::string &output)
 {
     std::string_view best;
     int highest = 0;
     for (std::string_view rest = output; !rest.empty();) {
         const std::string_view line = takeOutputLine(rest);
         // A crash ends a test, and other lines lead up to the failure.
-        const int weight = weightOfOutput(line);
+        const int weight = outputLineRelevance(line);
         if (weight > highest || (weight == highest && weight < 4)) {
             best = line;
             highest = weight;
         }
     }
     TestComplaint complaint{
-        kindOfComplaint(best), std::string(best), numberBehind(best, "server "), {}, {}};
+        kindOfComplaint(best), std::string(best), numberAfterPrefix(best, "server "), {}, {}};
     for (const char *words :
          {"commit index=", "match: index ", "for index ", ", got ", "out of order "})
-        complaint.index = complaint.index ? complaint.index : numberBehind(best, words);
+        complaint.index = complaint.index ? complaint.index : numberAfterPrefix(best, words);
     const std::size_t begin = best.find("one(");
     const std::size_t end = best.rfind(") failed");
     if (begin < end && end != std::string_view::npos)
@@ -116,7 +116,7 @@ TestComplaint complaintIn(const std::string &output)
     return complaint;
 }
 
-std::string lineWith(const std::string &output, const char *text)
+std::string firstLineContaining(const std::string &output, const char *text)
 {
     for (std::string_view rest = output; !rest.empty();)
         if (const std::string_view line = takeOutputLine(rest);

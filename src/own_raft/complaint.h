@@ -14,16 +14,16 @@ struct TestComplaint {
         Race,
         Hang,
         NoLeader,
-        WrongLeader, ///< two in a term, or one without a majority
-        Terms,       ///< they differ, or change without need
+        IllegitimateLeader, ///< two in a term, or one without a majority
+        TermDisagreement,   ///< they differ, or change without need
         NoAgreement,
-        Differs, ///< servers have applied different commands
-        Order,   ///< on applyCh
+        AppliedMismatch, ///< servers have applied different commands
+        ApplyOutOfOrder, ///< on applyCh
         EarlyCommit,
         StartIndex,
-        Traffic,
+        TooManyOrTooFewRpcs,
         Snapshot,
-        LogSize
+        LogTooLarge
     };
 
     Kind kind = Kind::Unknown;
@@ -33,8 +33,8 @@ struct TestComplaint {
     std::string command; ///< that the test waits for; "" if it does not tell
 };
 
-[[nodiscard]] TestComplaint complaintIn(const std::string &output);
+[[nodiscard]] TestComplaint parseComplaint(const std::string &output);
 /// Returns the first line that has a text, without the blanks before it; "" if there is none.
-[[nodiscard]] std::string lineWith(const std::string &output, const char *text);
+[[nodiscard]] std::string firstLineContaining(const std::string &output, const char *text);
 
 } // namespace flotilla

@@ -1,11 +1,11 @@
 #include "own_raft/diagnose.h"
 
 #include "model/text/phrases.h"
-#include "own_raft/account.h"
 #include "own_raft/failure_chain.h"
 #include "own_raft/log_safety.h"
 #include "own_raft/message_check.h"
 #include "own_raft/printed_stacks.h"
+#include "own_raft/progress_analysis.h"
 #include "own_raft/progress_watch.h"
 #include "own_raft/rule_judge.h"
 #include "own_raft/setup_check.h"
@@ -24,13 +24,13 @@ constexpr std::int64_t kCleanUpMicros = 300'000;
 
 } // namespace
 
-std::size_t lastStepOfTest(const RaftRecording &recording)
+std::size_t lastStepBeforeShutdown(const RaftRecording &recording)
 {
     const std::vector<RecordedStep> &steps = recording.steps;
     std::vector<std::size_t> kills(recording.servers(), 0); // kNone: it runs
     for (std::size_t at = 0; at < steps.size(); ++at) {
         std::size_t &kill = kills[steps[at].server];
-        if (steps[at].kind == RecordedStep::Kind::Make)
+        if (steps[at].kind == RecordedStep::Kind::Start)
             kill = RecordedStep::kNone;
         else if (steps[at].kind == RecordedStep::Kind::Kill && kill == RecordedStep::kNone)
             kill = at;
@@ -50,11 +50,11 @@ Diagnosis diagnose(const RaftRecording &recording)
     Diagnosis diagnosis;
     diagnosis.result = recording.result;
     diagnosis.output = recording.output;
-    if (evidence.hasFailed())
+    if (evidence.hasTestFailed())
         diagnosis.failure.emplace().failureOutputLine = evidence.complaint.line;
     if (recording.steps.empty()) {
         diagnosis.finalStateText = phrase("Recording", "The recording has no events.");
-        for (const SetupNote &note : recording.setupNotes)
+        for (const RecorderSetupMistake &note : recording.setupMistakes)
             if (diagnosis.finalStateText.find(note.text)
                 == std::string::npos) // each server has said it
                 diagnosis.finalStateText += ' ' + note.text + '.';
@@ -66,47 +66,47 @@ Diagnosis diagnose(const RaftRecording &recording)
     RuleJudge judge(evidence);
     LogSafety safety(evidence);
     ProgressWatch progress(evidence);
-    Account account(evidence, judge);
-    const std::size_t end = lastStepOfTest(recording);
+    ProgressAnalysis analysis(evidence, judge);
+    const std::size_t end = lastStepBeforeShutdown(recording);
     const bool isStopped = recording.steps[end].kind == RecordedStep::Kind::Kill;
     const auto finish = [&] {
         progress.finish(end, isStopped);
         diagnosis.finalStateText =
-            account.finish(end, isStopped ? recording.steps[end].micros : recording.endMicros);
+            analysis.finish(end, isStopped ? recording.steps[end].micros : recording.endMicros);
     };
     for (std::size_t at = 0; at < recording.steps.size(); ++at) {
         const RecordedStep &step = recording.steps[at];
-        evidence.now = at;
+        evidence.currentStep = at;
         if (at == end && isStopped)
             finish();
         const RecordedServer &now = evidence.cluster.at(step.server);
-        if (step.kind != RecordedStep::Kind::Make && !now.isUp)
+        if (step.kind != RecordedStep::Kind::Start && !now.isUp)
             continue; // a program that was told to stop may go on for a while
         std::optional<RecordedServer> before;
-        if (step.isSection() || step.kind == RecordedStep::Kind::Make
+        if (step.isLockedSection() || step.kind == RecordedStep::Kind::Start
             || step.kind == RecordedStep::Kind::Kill) {
             before = now;
-            evidence.cluster.take(step);
+            evidence.cluster.applyStep(step);
         }
-        const JudgedStep judged{at, step, before ? *before : now, now,
-                                recording.names[step.server]};
-        judge.take(judged);
-        safety.take(judged);
+        const StepWithServerStates judged{at, step, before ? *before : now, now,
+                                          recording.names[step.server]};
+        judge.checkStep(judged);
+        safety.checkStep(judged);
         if (diagnosis.finalStateText.empty()) {
-            progress.take(judged);
-            account.take(judged);
+            progress.checkStep(judged);
+            analysis.recordStep(judged);
         }
     }
     if (!isStopped)
         finish();
     checkPrintedStacks(evidence);
     ExplainedFailure explained;
-    if (evidence.hasFailed()) {
-        explained = explainFailure(evidence, account.stalls(), end);
+    if (evidence.hasTestFailed()) {
+        explained = explainFailure(evidence, analysis.stalls(), end);
         diagnosis.failure = std::move(explained.chain);
     }
-    diagnosis.findings = evidence.findings.sorted(explained.cause);
-    diagnosis.skippedRules = evidence.leftOut();
+    diagnosis.findings = evidence.findings.sortedFindings(explained.cause);
+    diagnosis.skippedRules = evidence.rulesNotFullyChecked();
     return diagnosis;
 }
 

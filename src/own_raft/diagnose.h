@@ -13,7 +13,7 @@ namespace flotilla {
 
 /// Returns the step at which the test begins to stop all servers; the last step if it does not.
 /// The recording must have steps.
-[[nodiscard]] std::size_t lastStepOfTest(const RaftRecording &recording);
+[[nodiscard]] std::size_t lastStepBeforeShutdown(const RaftRecording &recording);
 
 /// True if a user should look at the first test before the second.
 [[nodiscard]] bool isWorse(const Diagnosis &a, const Diagnosis &b);

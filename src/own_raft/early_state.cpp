@@ -14,20 +14,21 @@ constexpr int kMostStepsInSection = 256;
 constexpr std::int64_t kSectionPauseMicros = 50'000;
 
 /// True if a request carries the first entries that a section appends to the sender's log.
-bool carriesAppended(const RecordedRequest &request, const RecordedLog &change,
-                     const RecordedServer &sender)
+bool carriesAppendedEntries(const RecordedRequest &request, const RecordedLogChange &change,
+                            const RecordedServer &sender)
 {
     const std::int64_t last = sender.lastIndex();
-    const std::int64_t beyond = request.lastNew() - last;
-    if (change.from > last + 1 || beyond < 1 || beyond > request.count
-        || request.lastNew() >= change.from + std::ssize(change.entries))
+    const std::int64_t beyond = request.lastNewIndex() - last;
+    if (change.from > last + 1 || beyond < 1 || beyond > request.entryCount
+        || request.lastNewIndex() >= change.from + std::ssize(change.entries))
         return false;
     const Entry &appended =
-        change.entries[static_cast<std::size_t>(request.lastNew() - change.from)];
+        change.entries[static_cast<std::size_t>(request.lastNewIndex() - change.from)];
     return !request.entries || (!request.entries->empty() && request.entries->back() == appended);
 }
 
-void takeCandidacy(RecordedStep &early, const RecordedStep &section, const RecordedServer &sender)
+void copyCandidateChanges(RecordedStep &early, const RecordedStep &section,
+                          const RecordedServer &sender)
 {
     const Role role = section.role.value_or(sender.role);
     if (role == Role::Follower) // the program has no role for a candidate, or has given up
@@ -37,17 +38,17 @@ void takeCandidacy(RecordedStep &early, const RecordedStep &section, const Recor
     early.role = Role::Candidate;
 }
 
-void takeLeadership(RecordedStep &early, const RecordedStep &section, std::size_t call,
-                    const RecordedRequest &request, const RecordedServer &sender)
+void copyLeaderChanges(RecordedStep &early, const RecordedStep &section, std::size_t call,
+                       const RecordedRequest &request, const RecordedServer &sender)
 {
-    if (section.role.value_or(sender.role) != Role::Leader || section.snapshot)
+    if (section.role.value_or(sender.role) != Role::Leader || section.snapshotIndex)
         return;
     if (sender.role != Role::Leader) {
         early.term = section.term;
         early.role = Role::Leader;
         early.next = section.next;
     }
-    if (section.log && carriesAppended(request, *section.log, sender))
+    if (section.log && carriesAppendedEntries(request, *section.log, sender))
         early.log = section.log;
     const bool hasLaterReply = section.callStep != RecordedStep::kNone && section.callStep >= call;
     if (!hasLaterReply && request.commit > sender.commit && request.commit == section.commit) {
@@ -58,33 +59,34 @@ void takeLeadership(RecordedStep &early, const RecordedStep &section, std::size_
 
 } // namespace
 
-const RecordedStep *sectionAround(const RaftRecording &recording, std::size_t call)
+const RecordedStep *lockedSectionAroundCall(const RaftRecording &recording, std::size_t call)
 {
     const RecordedStep &sent = recording.steps[call];
-    const RequestAddress address = addressOf(sent.to, sent.request);
+    const RequestMatchKey matchKey = matchKeyOf(sent.to, sent.request);
     std::int64_t active = sent.micros;
-    std::size_t next = sent.nextOwn;
+    std::size_t next = sent.nextStepOfSameServer;
     for (int seen = 0; next != RecordedStep::kNone && seen < kMostStepsInSection; ++seen) {
         const RecordedStep &step = recording.steps[next];
-        next = step.nextOwn;
+        next = step.nextStepOfSameServer;
         if (step.kind == RecordedStep::Kind::Alive)
             continue;
-        const bool hasWaited = step.kind == RecordedStep::Kind::Back
-                               || step.kind == RecordedStep::Kind::Held || step.endsHold;
+        const bool hasWaited = step.kind == RecordedStep::Kind::Return
+                               || step.kind == RecordedStep::Kind::LockHeld
+                               || step.endsLongLockHold;
         const bool isNextRound =
-            step.kind == RecordedStep::Kind::Call && addressOf(step.to, step.request) == address;
-        if (step.kind == RecordedStep::Kind::Kill || step.kind == RecordedStep::Kind::Make
+            step.kind == RecordedStep::Kind::Call && matchKeyOf(step.to, step.request) == matchKey;
+        if (step.kind == RecordedStep::Kind::Kill || step.kind == RecordedStep::Kind::Start
             || isNextRound || (!hasWaited && step.micros - active > kSectionPauseMicros))
             return nullptr;
-        if (step.isSection() && (step.term || step.role || step.log || step.commit))
+        if (step.isLockedSection() && (step.term || step.role || step.log || step.commit))
             return &step;
         active = step.micros;
     }
     return nullptr;
 }
 
-std::optional<RecordedStep> earlyStateOf(const RaftRecording &recording, std::size_t call,
-                                         const RecordedServer &sender)
+std::optional<RecordedStep> stateChangeBeforeCall(const RaftRecording &recording, std::size_t call,
+                                                  const RecordedServer &sender)
 {
     const RecordedStep &sent = recording.steps[call];
     const RecordedRequest &request = sent.request;
@@ -92,10 +94,10 @@ std::optional<RecordedStep> earlyStateOf(const RaftRecording &recording, std::si
     const bool isVote = request.kind == RequestKind::Vote;
     const bool isAhead = isVote ? term > sender.term
                                 : sender.role != Role::Leader || request.commit > sender.commit
-                                      || request.lastNew() > sender.lastIndex();
+                                      || request.lastNewIndex() > sender.lastIndex();
     if (!isAhead || request.kind == RequestKind::Other)
         return std::nullopt;
-    const RecordedStep *section = sectionAround(recording, call);
+    const RecordedStep *section = lockedSectionAroundCall(recording, call);
     if (section == nullptr || section->term.value_or(sender.term) != term)
         return std::nullopt;
     RecordedStep early;
@@ -103,9 +105,9 @@ std::optional<RecordedStep> earlyStateOf(const RaftRecording &recording, std::si
     early.server = sent.server;
     early.place = section->place;
     if (isVote)
-        takeCandidacy(early, *section, sender);
+        copyCandidateChanges(early, *section, sender);
     else
-        takeLeadership(early, *section, call, request, sender);
+        copyLeaderChanges(early, *section, call, request, sender);
     if (!early.role && !early.log && !early.commit)
         return std::nullopt;
     return early;

@@ -1,7 +1,7 @@
 #include "own_raft/failure_chain.h"
 
 #include "model/text/phrases.h"
-#include "own_raft/failure_leads.h"
+#include "own_raft/cause_rules.h"
 #include "own_raft/finding_words.h"
 #include "own_raft/last_exchanges.h"
 
@@ -16,58 +16,69 @@ namespace flotilla {
 namespace {
 
 /// A test notices within this time what it complains about at once.
-constexpr std::int64_t kNoticeMicros = 3'000'000;
+constexpr std::int64_t kComplaintDelayMicros = 3'000'000;
 constexpr std::size_t kMostChainFindings = 5;
 
 /// What is to be explained, from a step on.
-struct Trouble : Circumstances {
-    std::size_t since = 0;
-    std::size_t middle = 0; ///< of a stall: a fault that has ended before does not explain the rest
+struct FailureSymptom : ProblemScope {
+    std::size_t sinceStep = 0;
+    std::size_t middleStep =
+        0; ///< of a stall: a fault that has ended before does not explain the rest
 };
 
-struct Suspect {
-    const Occurrence *found = nullptr;
+struct SuspectedCause {
+    const FindingOccurrence *found = nullptr;
     bool isCertain = false;
 };
 
-bool refusesDueVote(const Evidence &evidence, std::size_t at)
+bool refusesUpToDateCandidate(const Evidence &evidence, std::size_t at)
 {
-    const RecordedStep &got = evidence.step(at);
-    const auto own = evidence.history.before(got.server, at).logEnd();
-    return got.kind == RecordedStep::Kind::Got && got.request.kind == RequestKind::Vote
-           && got.yes() == false && own && got.request.logEnd() >= own;
+    const RecordedStep &handler = evidence.step(at);
+    const auto own = evidence.history.before(handler.server, at).logEnd();
+    return handler.kind == RecordedStep::Kind::Handler && handler.request.kind == RequestKind::Vote
+           && handler.accepted() == false && own && handler.request.logEnd() >= own;
 }
 
-bool isTied(const Evidence &evidence, const Occurrence &found, const Trouble &trouble,
-            unsigned ties)
+bool meetsCauseConditions(const Evidence &evidence, const FindingOccurrence &found,
+                          const FailureSymptom &symptom, unsigned conditions)
 {
-    const bool isPair = (found.server == trouble.server && found.peer == trouble.peer)
-                        || (found.server == trouble.peer && found.peer == trouble.server);
-    const auto holds = [ties](unsigned bit, bool isTrue) { return (ties & bit) == 0 || isTrue; };
-    return found.finding.step <= trouble.until && holds(tie::kDuring, found.until >= trouble.since)
-           && holds(tie::kAtServer, trouble.server < 0 || found.server == trouble.server)
-           && holds(tie::kPeer, found.server == trouble.peer) && holds(tie::kPair, isPair)
-           && holds(tie::kNamed, found.server == trouble.server)
-           && holds(tie::kNoHint, found.finding.isCertainProgramBug())
-           && holds(tie::kTerm, found.term == trouble.term)
-           && holds(tie::kEntries, found.entries.overlaps(trouble.entries))
-           && holds(tie::kVotes, found.request == RequestKind::Vote)
-           && holds(tie::kAppends, found.request != RequestKind::Vote)
-           && holds(tie::kDueVote, refusesDueVote(evidence, found.finding.step));
+    const bool isPair = (found.server == symptom.server && found.peer == symptom.peer)
+                        || (found.server == symptom.peer && found.peer == symptom.server);
+    const auto holds = [conditions](unsigned bit, bool isTrue) {
+        return (conditions & bit) == 0 || isTrue;
+    };
+    return found.finding.step <= symptom.untilStep
+           && holds(cause_condition::kOverlapsInTime, found.untilStep >= symptom.sinceStep)
+           && holds(cause_condition::kBrokenBySymptomServer,
+                    symptom.server < 0 || found.server == symptom.server)
+           && holds(cause_condition::kBrokenByPeer, found.server == symptom.peer)
+           && holds(cause_condition::kBrokenBetweenServerAndPeer, isPair)
+           && holds(cause_condition::kBrokenByNamedServer, found.server == symptom.server)
+           && holds(cause_condition::kFindingIsProgramFault, found.finding.isCertainProgramBug())
+           && holds(cause_condition::kSameTerm, found.term == symptom.term)
+           && holds(cause_condition::kSameEntries, found.entries.overlaps(symptom.entries))
+           && holds(cause_condition::kAboutVoteRequest, found.request == RequestKind::Vote)
+           && holds(cause_condition::kNotAboutVoteRequest, found.request != RequestKind::Vote)
+           && holds(cause_condition::kRefusesUpToDateLog,
+                    refusesUpToDateCandidate(evidence, found.finding.step));
 }
 
 /// Returns the first lead that is certain, or else the first possible one.
-Suspect suspectOf(const Evidence &evidence, const std::vector<Lead> &leads, const Trouble &trouble)
+SuspectedCause findSuspectedCause(const Evidence &evidence,
+                                  const std::vector<CauseRule> &causeRules,
+                                  const FailureSymptom &symptom)
 {
-    Suspect possible;
-    for (const Lead &lead : leads) {
-        const Occurrence *first = nullptr;
-        for (const Occurrence *found : evidence.findings.of(lead.rule)) {
-            if (!isTied(evidence, *found, trouble, lead.ties))
+    SuspectedCause possible;
+    for (const CauseRule &causeRule : causeRules) {
+        const FindingOccurrence *first = nullptr;
+        for (const FindingOccurrence *found : evidence.findings.occurrencesOf(causeRule.rule)) {
+            if (!meetsCauseConditions(evidence, *found, symptom, causeRule.conditions))
                 continue;
-            if (found->finding.isCertainProgramBug() && (lead.ties & tie::kWeak) == 0) {
+            if (found->finding.isCertainProgramBug()
+                && (causeRule.conditions & cause_condition::kOnlyPossibleCause) == 0) {
                 first = first ? first : found;
-                if ((lead.ties & tie::kDuring) == 0 || found->until >= trouble.middle)
+                if ((causeRule.conditions & cause_condition::kOverlapsInTime) == 0
+                    || found->untilStep >= symptom.middleStep)
                     return {first, true};
             }
             if (!possible.found
@@ -80,48 +91,52 @@ Suspect suspectOf(const Evidence &evidence, const std::vector<Lead> &leads, cons
 }
 
 /// Returns the earliest fault that has led to another one; nullptr if there is none.
-const Occurrence *causeBehind(const Evidence &evidence, const Occurrence &effect)
+const FindingOccurrence *earliestCauseOf(const Evidence &evidence, const FindingOccurrence &effect)
 {
-    const Trouble trouble{static_cast<const Circumstances &>(effect), effect.finding.step};
-    const Occurrence *earliest = nullptr;
-    for (const Lead &lead : leadsOf(effect.rule))
-        for (const Occurrence *found : evidence.findings.of(lead.rule))
-            if (found->finding.isCertainProgramBug() && isTied(evidence, *found, trouble, lead.ties)
+    const FailureSymptom symptom{static_cast<const ProblemScope &>(effect), effect.finding.step};
+    const FindingOccurrence *earliest = nullptr;
+    for (const CauseRule &causeRule : causeRulesOf(effect.rule))
+        for (const FindingOccurrence *found : evidence.findings.occurrencesOf(causeRule.rule))
+            if (found->finding.isCertainProgramBug()
+                && meetsCauseConditions(evidence, *found, symptom, causeRule.conditions)
                 && (found->rule != effect.rule || found->finding.step < effect.finding.step)
                 && (!earliest || found->finding.step < earliest->finding.step))
                 earliest = found;
     return earliest;
 }
 
-Trouble troubleIn(const Evidence &evidence, std::size_t end)
+FailureSymptom symptomOfComplaint(const Evidence &evidence, std::size_t end)
 {
     const TestComplaint &complaint = evidence.complaint;
     const std::vector<std::string> &names = evidence.recording.names;
-    Trouble trouble;
-    trouble.until = evidence.recording.steps.size() - 1;
-    trouble.since = end;
-    while (trouble.since > 0
-           && evidence.step(end).micros - evidence.step(trouble.since - 1).micros < kNoticeMicros)
-        --trouble.since;
-    if (const auto named = std::ranges::find(names, 'S' + ruleText(complaint.server.value_or(-1)));
+    FailureSymptom symptom;
+    symptom.untilStep = evidence.recording.steps.size() - 1;
+    symptom.sinceStep = end;
+    while (symptom.sinceStep > 0
+           && evidence.step(end).micros - evidence.step(symptom.sinceStep - 1).micros
+                  < kComplaintDelayMicros)
+        --symptom.sinceStep;
+    if (const auto named =
+            std::ranges::find(names, 'S' + integerText(complaint.server.value_or(-1)));
         named != names.end())
-        trouble.server = named - names.begin();
-    trouble.entries = {complaint.index.value_or(1),
+        symptom.server = named - names.begin();
+    symptom.entries = {complaint.index.value_or(1),
                        complaint.index.value_or(std::numeric_limits<std::int64_t>::max())};
-    return trouble;
+    return symptom;
 }
 
 /// True if a point at which the cluster has stopped can be what the test complains about.
 bool fitsComplaint(Stall::Kind stall, TestComplaint::Kind complaint)
 {
     using enum TestComplaint::Kind;
-    if (complaint == NoLeader || complaint == Terms)
-        return stall == Stall::Kind::NoLeader || stall == Stall::Kind::Unstable
-               || stall == Stall::Kind::Done;
+    if (complaint == NoLeader || complaint == TermDisagreement)
+        return stall == Stall::Kind::NoLeader || stall == Stall::Kind::UnstableLeader
+               || stall == Stall::Kind::AllApplied;
     return complaint == NoAgreement || complaint == Hang || complaint == Unknown;
 }
 
-void addLink(const Evidence &evidence, FailureChain &chain, FindingDetail link, bool isCertain)
+void appendChainLink(const Evidence &evidence, FailureChain &chain, FindingDetail link,
+                     bool isCertain)
 {
     for (const char *article : {"A ", "The ", "Several ", "Followers ", "Election "})
         if (link.text.starts_with(article))
@@ -133,40 +148,43 @@ void addLink(const Evidence &evidence, FailureChain &chain, FindingDetail link, 
     chain.causalSteps.push_back(std::move(link));
 }
 
-void addStall(const Evidence &evidence, FailureChain &chain, const Stall &stall,
-              const Occurrence *cause)
+void appendStallLinks(const Evidence &evidence, FailureChain &chain, const Stall &stall,
+                      const FindingOccurrence *cause)
 {
-    bool isCertain =
-        evidence.complaint.kind != TestComplaint::Kind::Unknown && (cause || !stall.mayBeCutOff);
-    for (const FindingDetail &link : stall.links)
-        addLink(evidence, chain, link, std::exchange(isCertain, true));
-    if (stall.elections.empty() || (cause && cause->request != RequestKind::Vote))
+    bool isCertain = evidence.complaint.kind != TestComplaint::Kind::Unknown
+                     && (cause || !stall.mayPeerBeDisconnected);
+    for (const FindingDetail &link : stall.reasons)
+        appendChainLink(evidence, chain, link, std::exchange(isCertain, true));
+    if (stall.failedElections.empty() || (cause && cause->request != RequestKind::Vote))
         return;
-    auto election = std::prev(stall.elections.end());
+    auto election = std::prev(stall.failedElections.end());
     if (cause) {
         const RecordedStep &step = evidence.step(cause->finding.step);
         const bool isVoter =
-            step.kind == RecordedStep::Kind::Got || step.gotStep < cause->finding.step;
-        if (const auto own = stall.elections.find(
+            step.kind == RecordedStep::Kind::Handler || step.handlerStep < cause->finding.step;
+        if (const auto own = stall.failedElections.find(
                 {step.request.term.value_or(cause->term), isVoter ? cause->peer : cause->server});
-            own != stall.elections.end())
+            own != stall.failedElections.end())
             election = own;
     }
-    addLink(evidence, chain, election->second, true);
+    appendChainLink(evidence, chain, election->second, true);
 }
 
-void addFindings(const Evidence &evidence, ExplainedFailure &result, const Suspect &suspect)
+void appendFindingLinks(const Evidence &evidence, ExplainedFailure &result,
+                        const SuspectedCause &suspect)
 {
-    const Occurrence *found = suspect.found;
-    const bool isCertain = suspect.isCertain && !isPattern(found->rule) && !found->restsOnTime;
+    const FindingOccurrence *found = suspect.found;
+    const bool isCertain = suspect.isCertain && !isPatternRatherThanViolation(found->rule)
+                           && !found->mayBeCausedByLoad;
     for (std::size_t count = 0; found && count < kMostChainFindings; ++count) {
         const RecordedFinding &finding = found->finding;
-        addLink(evidence, result.chain,
-                {finding.step, joinedWords({finding.text, placeWords(finding.place)}, " · ")},
-                isCertain || count > 0);
+        appendChainLink(
+            evidence, result.chain,
+            {finding.step, joinedWords({finding.text, sourcePlaceWords(finding.place)}, " · ")},
+            isCertain || count > 0);
         const bool isRepeated = result.cause && result.cause->rule == found->rule;
         result.cause = found;
-        found = isRepeated ? nullptr : causeBehind(evidence, *found);
+        found = isRepeated ? nullptr : earliestCauseOf(evidence, *found);
     }
     if (result.cause)
         result.chain.certainty =
@@ -181,16 +199,16 @@ ExplainedFailure explainFailure(const Evidence &evidence, const std::vector<Stal
                                 std::size_t end)
 {
     const TestComplaint &complaint = evidence.complaint;
-    const Trouble trouble = troubleIn(evidence, end);
-    Suspect suspect = suspectOf(evidence, leadsOf(complaint.kind), trouble);
+    const FailureSymptom symptom = symptomOfComplaint(evidence, end);
+    SuspectedCause suspect = findSuspectedCause(evidence, causeRulesOf(complaint.kind), symptom);
     const Stall *chosen = nullptr;
     for (const Stall &stall : stalls) {
         if (suspect.isCertain || !fitsComplaint(stall.kind, complaint.kind))
             continue;
-        Trouble stopped{static_cast<const Circumstances &>(stall), stall.since};
-        stopped.until = trouble.until;
-        stopped.middle = std::midpoint(stall.since, end);
-        const Suspect own = suspectOf(evidence, leadsOf(stall.kind), stopped);
+        FailureSymptom stopped{static_cast<const ProblemScope &>(stall), stall.sinceStep};
+        stopped.untilStep = symptom.untilStep;
+        stopped.middleStep = std::midpoint(stall.sinceStep, end);
+        const SuspectedCause own = findSuspectedCause(evidence, causeRulesOf(stall.kind), stopped);
         if (own.isCertain || (!suspect.found && (own.found || !chosen))) {
             suspect = own;
             chosen = &stall;
@@ -199,14 +217,14 @@ ExplainedFailure explainFailure(const Evidence &evidence, const std::vector<Stal
     ExplainedFailure result;
     result.chain.failureOutputLine = complaint.line;
     if (chosen)
-        addStall(evidence, result.chain, *chosen, suspect.found);
-    addFindings(evidence, result, suspect);
+        appendStallLinks(evidence, result.chain, *chosen, suspect.found);
+    appendFindingLinks(evidence, result, suspect);
     // The line of a crash does not tell how its values came about.
     if (result.chain.certainty != FailureChain::Certainty::Found
         || complaint.kind == TestComplaint::Kind::Crash)
-        result.chain.lastRpcExchanges =
-            lastExchanges(evidence, end,
-                          chosen && chosen->peer != chosen->server ? chosen->peer : trouble.server);
+        result.chain.lastRpcExchanges = lastRpcExchangeDetails(
+            evidence, end,
+            chosen && chosen->peer != chosen->server ? chosen->peer : symptom.server);
     return result;
 }
 

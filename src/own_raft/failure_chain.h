@@ -11,7 +11,7 @@ namespace flotilla {
 
 struct ExplainedFailure {
     FailureChain chain;
-    const Occurrence *cause = nullptr; ///< in Evidence::findings
+    const FindingOccurrence *cause = nullptr; ///< in Evidence::findings
 };
 
 /// Follows a test's complaint back to a broken rule. A rule is a cause only if it can have that effect

@@ -34,7 +34,7 @@ std::string findingKindWords(RecordedFinding::Kind kind)
     return phrase("Recording", "hint");
 }
 
-std::string linesWords(const SourceCodeLocation &place)
+std::string sourceLinesWords(const SourceCodeLocation &place)
 {
     if (place.lock.empty() || place.at.empty() || place.lock == place.at)
         return place.at.empty() ? place.lock : place.at;
@@ -44,9 +44,9 @@ std::string linesWords(const SourceCodeLocation &place)
     return isRange ? place.lock + '-' + place.at.substr(colon) : place.lock + " - " + place.at;
 }
 
-std::string placeWords(const SourceCodeLocation &place)
+std::string sourcePlaceWords(const SourceCodeLocation &place)
 {
-    const std::string lines = linesWords(place);
+    const std::string lines = sourceLinesWords(place);
     return place.function.empty() || lines.empty()
                ? lines + place.function
                : phrase("Recording", "%1 in %2").arg(lines, place.function);
@@ -66,10 +66,11 @@ std::string findingWords(const RecordedFinding &finding)
            + finding.paperSection + ')';
 }
 
-std::string findingLine(const RecordedFinding &finding)
+std::string compilerStyleFindingLine(const RecordedFinding &finding)
 {
     return joinedWords(
-        {linesWords(finding.place), findingKindWords(finding.kind), findingWords(finding)}, ": ");
+        {sourceLinesWords(finding.place), findingKindWords(finding.kind), findingWords(finding)},
+        ": ");
 }
 
 std::string adviceWords(const RecordedFinding &finding)
@@ -79,7 +80,7 @@ std::string adviceWords(const RecordedFinding &finding)
                : phrase("Recording", "Usual cause: %1").arg(finding.advice);
 }
 
-std::string leftOutWords(const Diagnosis &diagnosis)
+std::string leftOutRulesWords(const Diagnosis &diagnosis)
 {
     std::vector<std::string> groups;
     std::vector<std::string> names;
@@ -102,7 +103,7 @@ std::string leftOutWords(const Diagnosis &diagnosis)
     return joinedWords(groups, "; ");
 }
 
-std::string spanWords(std::int64_t micros)
+std::string recordedDurationWords(std::int64_t micros)
 {
     const Duration span{micros};
     return micros < 999'500 ? inMillis(span, micros < 950 ? 1 : 0) + " ms" : inSeconds(span) + " s";
@@ -120,10 +121,11 @@ std::string indexRangeWords(std::int64_t first, std::int64_t last)
         .arg(std::to_string(first), std::to_string(last));
 }
 
-std::vector<std::string> fieldWords(const RecordedRequest &request)
+std::vector<std::string> messageFieldWords(const RecordedRequest &request)
 {
-    const auto field = [](const char *name, std::optional<std::int64_t> value, std::int64_t shift) {
-        return value ? name + std::to_string(*value - shift) : std::string();
+    const auto field = [](const char *name, std::optional<std::int64_t> value,
+                          std::int64_t indexShift) {
+        return value ? name + std::to_string(*value - indexShift) : std::string();
     };
     const bool isAppend = request.kind == RequestKind::Append;
     const bool isVote = request.kind == RequestKind::Vote;
@@ -131,28 +133,29 @@ std::vector<std::string> fieldWords(const RecordedRequest &request)
             field(isAppend ? "prevLogIndex "
                   : isVote ? "lastLogIndex "
                            : "lastIncludedIndex ",
-                  request.ownIndex, 0),
+                  request.indexInProgramNumbering, 0),
             field("prevLogTerm ", request.prevTerm, 0),
             field(isVote ? "lastLogTerm " : "lastIncludedTerm ", request.lastTerm, 0),
-            request.count > 0  ? indexRangeWords(request.prevIndex + 1, request.lastNew())
-            : request.hasCount ? phrase("Recording", "no entries")
-                               : std::string(),
-            field("leaderCommit ", request.commit, request.shift)};
+            request.entryCount > 0  ? indexRangeWords(request.prevIndex + 1, request.lastNewIndex())
+            : request.hasEntryCount ? phrase("Recording", "no entries")
+                                    : std::string(),
+            field("leaderCommit ", request.commit, request.indexShift)};
 }
 
-std::vector<std::string> fieldWords(const RecordedReply &reply, RequestKind kind)
+std::vector<std::string> messageFieldWords(const RecordedReply &reply, RequestKind kind)
 {
     const std::string flag = kind == RequestKind::Vote ? "voteGranted " : "success ";
     return {reply.term ? "term " + std::to_string(*reply.term) : "",
-            reply.yes ? flag + (*reply.yes ? "true" : "false") : "", reply.other};
+            reply.accepted ? flag + (*reply.accepted ? "true" : "false") : "",
+            reply.extraFieldsText};
 }
 
 std::string requestWords(const RecordedRequest &request)
 {
-    return request.type + " (" + joinedWords(fieldWords(request)) + ')';
+    return request.rpcName + " (" + joinedWords(messageFieldWords(request)) + ')';
 }
 
-std::string verdictWords(const FailureChain &failure)
+std::string causeHeadingWords(const FailureChain &failure)
 {
     switch (failure.certainty) {
     case FailureChain::Certainty::Found:

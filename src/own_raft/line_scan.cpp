@@ -18,14 +18,14 @@ constexpr std::int64_t kMostMicros = 1'000'000'000'000'000;
 
 RequestKind kindOfRequest(const RecordedRequest &request)
 {
-    std::string name = request.type;
+    std::string name = request.rpcName;
     std::ranges::transform(name, name.begin(), [](char c) {
         return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c;
     });
     const auto has = [&](const char *word) { return name.find(word) != std::string::npos; };
     if (has("snapshot"))
         return RequestKind::Snapshot;
-    if (has("append") || has("heartbeat") || request.isPlaced())
+    if (has("append") || has("heartbeat") || request.hasPrevEntryAndEntryCount())
         return RequestKind::Append;
     return has("vote") && !has("pre") ? RequestKind::Vote : RequestKind::Other;
 }
@@ -57,12 +57,12 @@ std::optional<std::int64_t> notNegative(std::optional<std::int64_t> value)
     return value ? std::optional(std::max<std::int64_t>(*value, 0)) : std::nullopt;
 }
 
-std::vector<HeldLock::Waiting> waitingIn(const std::string &json)
+std::vector<LongLockHoldReport::Waiter> parseLockWaiters(const std::string &json)
 {
-    std::vector<HeldLock::Waiting> all;
+    std::vector<LongLockHoldReport::Waiter> all;
     JsonReader scan(json, JsonReader::Mode::Tolerant);
     scan.array([&](std::size_t) {
-        HeldLock::Waiting &waiting = all.emplace_back();
+        LongLockHoldReport::Waiter &waiting = all.emplace_back();
         scan.object([&](std::string_view key) {
             std::string value = scan.valueAsText();
             if (key == "fn")
@@ -73,218 +73,219 @@ std::vector<HeldLock::Waiting> waitingIn(const std::string &json)
                 waiting.count = wholeNumberIn(value).value_or(1);
         });
     });
-    return scan.failed() ? std::vector<HeldLock::Waiting>() : all;
+    return scan.failed() ? std::vector<LongLockHoldReport::Waiter>() : all;
 }
 
 /// Takes the keys of one line.
-class KeyScan {
+class RecordedLineScanner {
 public:
-    KeyScan(std::string_view text, ServerIds &ids)
-        : m_scan(text, JsonReader::Mode::Tolerant), m_ids(ids)
+    RecordedLineScanner(std::string_view text, ServerIdNumbering &ids)
+        : m_json(text, JsonReader::Mode::Tolerant), m_ids(ids)
     {
     }
 
-    LineScan take();
+    LineScanResult scanLine();
 
 private:
-    void takeEvent(std::string_view key);
-    void takeState(std::string_view key);
-    void takeOptional(std::string_view key);
-    void classify();
-    std::optional<std::int64_t> number();
-    std::optional<std::int64_t> index();
-    std::size_t id() { return m_ids.numberOf(m_scan.valueAsText()); }
-    std::vector<Entry> entries();
-    RecordedLog logChange();
-    ScannedLine::Indexes indexes();
-    void request();
-    RecordedReply reply();
+    void readEventKey(std::string_view key);
+    void readStateKey(std::string_view key);
+    void readOptionalKey(std::string_view key);
+    void classifyLine();
+    std::optional<std::int64_t> readNumber();
+    std::optional<std::int64_t> readIndex();
+    std::size_t readId() { return m_ids.numberOf(m_json.valueAsText()); }
+    std::vector<Entry> readEntries();
+    RecordedLogChange readLogChange();
+    ScannedLine::LogIndexesByServer readIndexesByServer();
+    void readRequest();
+    RecordedReply readReply();
 
-    JsonReader m_scan;
-    ServerIds &m_ids;
-    LineScan m_result;
+    JsonReader m_json;
+    ServerIdNumbering &m_ids;
+    LineScanResult m_result;
     RecordedStep &m_step = m_result.line.step;
-    std::string m_event;
-    HeldLock m_held;
+    std::string m_eventName;
+    LongLockHoldReport m_heldLock;
     std::optional<std::int64_t> m_heldSince;
     bool m_isPreVote = false;
 };
 
-std::optional<std::int64_t> KeyScan::number()
+std::optional<std::int64_t> RecordedLineScanner::readNumber()
 {
-    const std::string text = m_scan.valueAsText();
+    const std::string text = m_json.valueAsText();
     const auto value = wholeNumberIn(text);
     if (!value && text != "null")
-        m_scan.fail(phrase("Recording", "expected a whole number, not %1").arg(text.substr(0, 40)));
+        m_json.fail(phrase("Recording", "expected a whole number, not %1").arg(text.substr(0, 40)));
     return value;
 }
 
-std::optional<std::int64_t> KeyScan::index()
+std::optional<std::int64_t> RecordedLineScanner::readIndex()
 {
-    const auto value = number();
+    const auto value = readNumber();
     if (value > kMostRecordedIndex)
-        m_scan.fail(phrase("Recording", "the index %1 is too large").arg(std::to_string(*value)));
+        m_json.fail(phrase("Recording", "the index %1 is too large").arg(std::to_string(*value)));
     return value ? std::optional(std::max(*value, -kMostRecordedIndex)) : std::nullopt;
 }
 
-std::vector<Entry> KeyScan::entries()
+std::vector<Entry> RecordedLineScanner::readEntries()
 {
     std::vector<Entry> all;
-    m_scan.array([&](std::size_t) {
+    m_json.array([&](std::size_t) {
         Entry &entry = all.emplace_back();
-        m_scan.array([&](std::size_t place) {
+        m_json.array([&](std::size_t place) {
             if (place == 0)
-                entry.term = Term{static_cast<std::uint64_t>(notNegative(number()).value_or(0))};
-            else if (std::string text = m_scan.valueAsText(); place == 1 && !text.empty())
+                entry.term =
+                    Term{static_cast<std::uint64_t>(notNegative(readNumber()).value_or(0))};
+            else if (std::string text = m_json.valueAsText(); place == 1 && !text.empty())
                 entry.command = makeCommand(std::move(text));
         });
     });
     return all;
 }
 
-RecordedLog KeyScan::logChange()
+RecordedLogChange RecordedLineScanner::readLogChange()
 {
-    RecordedLog change;
-    m_scan.array([&](std::size_t place) {
+    RecordedLogChange change;
+    m_json.array([&](std::size_t place) {
         if (place == 0)
-            change.from = std::max<std::int64_t>(index().value_or(1), 1);
+            change.from = std::max<std::int64_t>(readIndex().value_or(1), 1);
         else if (place == 1)
-            change.entries = entries();
+            change.entries = readEntries();
         else
-            m_scan.skip();
+            m_json.skip();
     });
     return change;
 }
 
-ScannedLine::Indexes KeyScan::indexes()
+ScannedLine::LogIndexesByServer RecordedLineScanner::readIndexesByServer()
 {
-    ScannedLine::Indexes all;
-    m_scan.object([&](std::string_view key) {
-        if (const auto value = notNegative(index()))
+    ScannedLine::LogIndexesByServer all;
+    m_json.object([&](std::string_view key) {
+        if (const auto value = notNegative(readIndex()))
             all.emplace_back(m_ids.numberOf(std::string(key)), *value);
     });
     return all;
 }
 
-void KeyScan::request()
+void RecordedLineScanner::readRequest()
 {
     RecordedRequest &request = m_step.request;
-    const auto takeIndex = [this](std::int64_t &value, bool &isKnown) {
-        const auto read = index();
+    const auto readIndexInto = [this](std::int64_t &value, bool &isKnown) {
+        const auto read = readIndex();
         value = read.value_or(0);
         isKnown = isKnown || read;
     };
-    m_scan.object([&](std::string_view key) {
+    m_json.object([&](std::string_view key) {
         if (key == "from")
-            request.from = static_cast<std::int64_t>(id());
+            request.from = static_cast<std::int64_t>(readId());
         else if (key == "term")
-            request.term = number();
+            request.term = readNumber();
         else if (key == "lastIndex")
-            takeIndex(request.lastIndex, request.hasIndex);
+            readIndexInto(request.lastIndex, request.hasLastOrPrevIndex);
         else if (key == "lastTerm")
-            request.lastTerm = number();
+            request.lastTerm = readNumber();
         else if (key == "prevIndex")
-            takeIndex(request.prevIndex, request.hasIndex);
+            readIndexInto(request.prevIndex, request.hasLastOrPrevIndex);
         else if (key == "prevTerm")
-            request.prevTerm = number();
+            request.prevTerm = readNumber();
         else if (key == "count")
-            takeIndex(request.count, request.hasCount);
+            readIndexInto(request.entryCount, request.hasEntryCount);
         else if (key == "commit")
-            request.commit = index();
+            request.commit = readIndex();
         else if (key == "entries")
-            request.entries = entries();
+            request.entries = readEntries();
         else if (key == "pre" || key == "yes") // a flag in RequestVote asks for a pre-vote
-            m_isPreVote = m_scan.valueAsText() == "true";
+            m_isPreVote = m_json.valueAsText() == "true";
         else
-            m_scan.skip();
+            m_json.skip();
     });
-    request.count = std::max<std::int64_t>(request.count, 0);
+    request.entryCount = std::max<std::int64_t>(request.entryCount, 0);
 }
 
-RecordedReply KeyScan::reply()
+RecordedReply RecordedLineScanner::readReply()
 {
     RecordedReply reply;
-    m_scan.object([&](std::string_view key) {
+    m_json.object([&](std::string_view key) {
         if (key == "term")
-            reply.term = number();
+            reply.term = readNumber();
         else if (key == "other")
-            reply.other = m_scan.valueAsText();
-        else if (const std::string value = m_scan.valueAsText();
+            reply.extraFieldsText = m_json.valueAsText();
+        else if (const std::string value = m_json.valueAsText();
                  key == "yes" && (value == "true" || value == "false"))
-            reply.yes = value == "true";
+            reply.accepted = value == "true";
     });
     return reply;
 }
 
-void KeyScan::takeState(std::string_view key)
+void RecordedLineScanner::readStateKey(std::string_view key)
 {
     if (key == "term")
-        m_step.term = notNegative(number());
+        m_step.term = notNegative(readNumber());
     else if (key == "vote")
-        m_step.vote = static_cast<std::int64_t>(id());
+        m_step.vote = static_cast<std::int64_t>(readId());
     else if (key == "commit")
-        m_step.commit = notNegative(number());
+        m_step.commit = notNegative(readNumber());
     else if (key == "applied")
-        m_step.applied = notNegative(number());
+        m_step.applied = notNegative(readNumber());
     else if (key == "snap")
-        m_step.snapshot = notNegative(index());
+        m_step.snapshotIndex = notNegative(readIndex());
     else if (key == "log")
-        m_step.log = logChange();
+        m_step.log = readLogChange();
     else if (key == "next")
-        m_result.line.next = indexes();
+        m_result.line.next = readIndexesByServer();
     else if (key == "match")
-        m_result.line.match = indexes();
+        m_result.line.match = readIndexesByServer();
     else if (key == "timer")
-        m_step.timer = m_scan.flag();
+        m_step.hasResetElectionTimer = m_json.flag();
     else if (key == "role") {
-        const std::string role = m_scan.text();
+        const std::string role = m_json.text();
         m_step.role = role == "Leader"      ? Role::Leader
                       : role == "Candidate" ? Role::Candidate
                                             : Role::Follower;
     } else {
-        takeOptional(key);
+        readOptionalKey(key);
     }
 }
 
-void KeyScan::takeEvent(std::string_view key)
+void RecordedLineScanner::readEventKey(std::string_view key)
 {
     if (key == "ev")
-        m_event = m_scan.valueAsText();
+        m_eventName = m_json.valueAsText();
     else if (key == "n")
-        m_result.line.server = id();
+        m_result.line.server = readId();
     else if (key == "t")
-        m_step.micros = std::clamp<std::int64_t>(number().value_or(0), 0, kMostMicros);
+        m_step.micros = std::clamp<std::int64_t>(readNumber().value_or(0), 0, kMostMicros);
     else if (key == "at")
-        m_step.place.at = m_scan.text();
+        m_step.place.at = m_json.text();
     else if (key == "id" || key == "re")
-        m_step.call = number().value_or(0);
+        m_step.call = readNumber().value_or(0);
     else if (key == "to")
-        m_result.line.to = id();
+        m_result.line.to = readId();
     else if (key == "type")
-        m_step.request.type = m_scan.text();
+        m_step.request.rpcName = m_json.text();
     else if (key == "msg")
-        request();
+        readRequest();
     else if (key == "reply")
-        m_step.reply = reply();
+        m_step.reply = readReply();
     else
-        takeState(key);
+        readStateKey(key);
 }
 
 /// A value of another type than expected counts as missing, since the key may be the program's own.
-void KeyScan::takeOptional(std::string_view key)
+void RecordedLineScanner::readOptionalKey(std::string_view key)
 {
-    std::string value = m_scan.valueAsText();
-    ScannedExtras &extras = m_result.extras;
+    std::string value = m_json.valueAsText();
+    NonStepFields &extras = m_result.extras;
     const std::array<std::pair<std::string_view, std::string *>, 10> texts{
         {{"fn", &m_step.place.function},
          {"lock", &m_step.place.lock},
          {"callers", &m_step.place.callers},
          {"text", &m_step.text},
-         {"blocked", &m_held.blocked},
-         {"in", &m_held.inFunction},
+         {"blocked", &m_heldLock.blockedOn},
+         {"in", &m_heldLock.holderFunction},
          {"schema", &extras.schema},
          {"test", &extras.test},
-         {"what", &extras.what},
+         {"what", &extras.untrustedRecordingPart},
          {"output", &extras.output}}};
     if (value == "null")
         return;
@@ -292,91 +293,92 @@ void KeyScan::takeOptional(std::string_view key)
         if (name == key)
             return text->swap(value);
     if (key == "h")
-        m_step.handler = wholeNumberIn(value).value_or(0);
+        m_step.handlerId = wholeNumberIn(value).value_or(0);
     else if (key == "index")
         m_step.index = std::clamp<std::int64_t>(wholeNumberIn(value).value_or(0), 0, kMostMicros);
     else if (key == "snapshot")
         m_step.isSnapshot = value == "true";
     else if (key == "saved")
-        m_step.saved = std::move(value);
+        m_step.savedSnapshotFingerprint = std::move(value);
     else if (key == "pid")
-        m_step.hasProcess = true;
+        m_step.writesAliveLines = true;
     else if (key == "fromZero")
-        m_step.isFromZero = value == "true";
+        m_step.hasZeroBasedLogIndexes = value == "true";
     else if (key == "late")
-        m_step.isLate = value == "true";
+        m_step.ranBeforeRecordingBegan = value == "true";
     else if (key == "panic")
         m_step.hasPanicked = value == "true";
     else if (key == "heldFor")
-        m_step.endsHold = true;
+        m_step.endsLongLockHold = true;
     else if (key == "shared")
-        m_held.isShared = value == "true";
+        m_heldLock.isReadLock = value == "true";
     else if (key == "since")
         m_heldSince = wholeNumberIn(value);
     else if (key == "waiting")
-        m_held.waiting = waitingIn(value);
+        m_heldLock.waiting = parseLockWaiters(value);
     else if (key == "servers")
         extras.servers = wholeNumberIn(value).value_or(0);
     else if (key == "began")
-        extras.began = wholeNumberIn(value);
+        extras.startUnixMicros = wholeNumberIn(value);
     else if (key == "failed" && (value == "true" || value == "false"))
         extras.failed = value == "true";
 }
 
-void KeyScan::classify()
+void RecordedLineScanner::classifyLine()
 {
     using Step = RecordedStep::Kind;
     using LineKind = ScannedLine::Kind;
     static constexpr std::array<std::pair<std::string_view, Step>, 10> kEvents{
-        {{"make", Step::Make},
+        {{"make", Step::Start},
          {"call", Step::Call},
-         {"got", Step::Got},
-         {"back", Step::Back},
+         {"got", Step::Handler},
+         {"back", Step::Return},
          {"st", Step::State},
          {"kill", Step::Kill},
          {"note", Step::Note},
          {"apply", Step::Apply},
-         {"held", Step::Held},
+         {"held", Step::LockHeld},
          {"alive", Step::Alive}}};
     ScannedLine &line = m_result.line;
     for (const auto &[name, kind] : kEvents) {
-        if (name == m_event) {
+        if (name == m_eventName) {
             line.kind = LineKind::Step;
             m_step.kind = kind;
         }
     }
-    if (m_event.empty() && !m_result.extras.schema.empty())
+    if (m_eventName.empty() && !m_result.extras.schema.empty())
         line.kind = LineKind::Header;
-    else if (m_event == "setup" && !m_step.text.empty())
+    else if (m_eventName == "setup" && !m_step.text.empty())
         line.kind = LineKind::Setup;
-    else if (m_event == "end" && m_result.extras.failed)
+    else if (m_eventName == "end" && m_result.extras.failed)
         line.kind = LineKind::End;
     if (line.kind != LineKind::Step)
         return;
     const bool isOptional = m_step.kind >= Step::Apply;
     const bool isWhole =
-        line.server != RecordedStep::kNone && (m_step.kind != Step::Held || m_heldSince);
+        line.server != RecordedStep::kNone && (m_step.kind != Step::LockHeld || m_heldSince);
     if (!isWhole && isOptional)
         line.kind = LineKind::Unknown;
     else if (!isWhole)
-        m_scan.fail(phrase("Recording", "the number of the server, \"n\", is missing"));
+        m_json.fail(phrase("Recording", "the number of the server, \"n\", is missing"));
 }
 
-LineScan KeyScan::take()
+LineScanResult RecordedLineScanner::scanLine()
 {
-    m_scan.object([this](std::string_view key) { takeEvent(key); });
-    m_scan.finish();
-    classify();
+    m_json.object([this](std::string_view key) { readEventKey(key); });
+    m_json.finish();
+    classifyLine();
     RecordedRequest &request = m_step.request;
     request.kind = kindOfRequest(request);
     if (m_isPreVote && request.kind == RequestKind::Vote)
         request.kind = RequestKind::Other;
-    if (m_step.kind == RecordedStep::Kind::Held && m_heldSince) {
-        m_held.micros = m_step.micros - std::clamp<std::int64_t>(*m_heldSince, 0, m_step.micros);
-        m_step.held = std::make_shared<const HeldLock>(std::move(m_held));
+    if (m_step.kind == RecordedStep::Kind::LockHeld && m_heldSince) {
+        m_heldLock.micros =
+            m_step.micros - std::clamp<std::int64_t>(*m_heldSince, 0, m_step.micros);
+        m_step.held = std::make_shared<const LongLockHoldReport>(std::move(m_heldLock));
     }
-    m_result.problem = m_scan.problem();
-    m_result.isCutOff = m_scan.isCutOff();
+    m_result.problem = m_json.problem();
+    m_result.isCutOff = m_json.isCutOff();
     return std::move(m_result);
 }
 
@@ -399,18 +401,18 @@ bool isForeignEvent(std::string_view text)
 
 } // namespace
 
-std::size_t ServerIds::numberOf(std::string id)
+std::size_t ServerIdNumbering::numberOf(std::string id)
 {
-    const auto [found, isNew] = m_numbers.try_emplace(id, m_all.size());
+    const auto [found, isNew] = m_numberById.try_emplace(id, m_idsByNumber.size());
     if (isNew)
-        m_all.push_back(std::move(id));
+        m_idsByNumber.push_back(std::move(id));
     return found->second;
 }
 
-LineScan scanRecordedLine(std::string_view text, ServerIds &ids)
+LineScanResult scanRecordedLine(std::string_view text, ServerIdNumbering &ids)
 {
-    LineScan scan = KeyScan(text, ids).take();
-    return !scan.problem.empty() && isForeignEvent(text) ? LineScan{} : std::move(scan);
+    LineScanResult scan = RecordedLineScanner(text, ids).scanLine();
+    return !scan.problem.empty() && isForeignEvent(text) ? LineScanResult{} : std::move(scan);
 }
 
 } // namespace flotilla

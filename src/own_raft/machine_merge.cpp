@@ -29,7 +29,7 @@ struct RequestStage {
     std::size_t stage = 0;
 
     /// True if the stage before it has yet to be merged.
-    [[nodiscard]] bool waits() const
+    [[nodiscard]] bool mustWait() const
     {
         if (!requests || stage == 0)
             return false;
@@ -38,10 +38,10 @@ struct RequestStage {
     }
 };
 
-using RequestTable = std::map<RequestAddress, EqualRequests>;
+using RequestTable = std::map<RequestMatchKey, EqualRequests>;
 
-std::vector<RequestStage> stagesOf(const std::vector<RecordedStep> &steps, std::size_t machine,
-                                   RequestTable &table)
+std::vector<RequestStage> requestStagesOf(const std::vector<RecordedStep> &steps,
+                                          std::size_t machine, RequestTable &table)
 {
     std::vector<RequestStage> stages;
     std::map<std::pair<std::uint8_t, std::int64_t>, EqualRequests *> calls;
@@ -49,10 +49,10 @@ std::vector<RequestStage> stagesOf(const std::vector<RecordedStep> &steps, std::
         RequestStage &own = stages.emplace_back();
         const std::pair call(step.server, step.call);
         if (step.kind == RecordedStep::Kind::Call)
-            own = {calls[call] = &table[addressOf(step.to, step.request)], 0};
-        else if (step.kind == RecordedStep::Kind::Got)
-            own = {&table[addressOf(step.server, step.request)], 1};
-        else if (step.kind == RecordedStep::Kind::Back && step.reply)
+            own = {calls[call] = &table[matchKeyOf(step.to, step.request)], 0};
+        else if (step.kind == RecordedStep::Kind::Handler)
+            own = {&table[matchKeyOf(step.server, step.request)], 1};
+        else if (step.kind == RecordedStep::Kind::Return && step.reply)
             own = {calls[call], 2};
         if (own.requests && own.requests->stages[own.stage].total == 0)
             own.requests->stages[own.stage] = {0, 0, machine, step.micros};
@@ -68,7 +68,7 @@ std::vector<std::int64_t> clockOffsets(const std::vector<MachineSteps> &machines
                                        const RequestTable &table)
 {
     std::map<std::pair<std::size_t, std::size_t>, std::int64_t> fastest; // by the two clocks
-    for (const auto &[address, requests] : table) {
+    for (const auto &[matchKey, requests] : table) {
         for (std::size_t stage = 1; stage < requests.stages.size(); ++stage) {
             const auto &from = requests.stages[stage - 1];
             const auto &to = requests.stages[stage];
@@ -82,7 +82,8 @@ std::vector<std::int64_t> clockOffsets(const std::vector<MachineSteps> &machines
     std::vector<std::optional<std::int64_t>> offsets(machines.size());
     for (std::size_t root = 0; root < machines.size(); ++root) {
         if (!offsets[root])
-            offsets[root] = std::clamp<std::int64_t>(machines[root].began, 0, INT64_MAX / 4);
+            offsets[root] =
+                std::clamp<std::int64_t>(machines[root].startUnixMicros, 0, INT64_MAX / 4);
         for (std::size_t round = 0; round < machines.size(); ++round) {
             for (const auto &[link, there] : fastest) {
                 const auto back = fastest.find({link.second, link.first});
@@ -106,7 +107,7 @@ std::vector<std::int64_t> clockOffsets(const std::vector<MachineSteps> &machines
 
 } // namespace
 
-std::vector<RecordedStep> mergeMachines(std::vector<MachineSteps> machines)
+std::vector<RecordedStep> mergeMachineSteps(std::vector<MachineSteps> machines)
 {
     if (machines.size() == 1)
         return std::move(machines.front().steps);
@@ -114,7 +115,7 @@ std::vector<RecordedStep> mergeMachines(std::vector<MachineSteps> machines)
     std::vector<std::vector<RequestStage>> stages;
     stages.reserve(machines.size());
     for (const MachineSteps &machine : machines)
-        stages.push_back(stagesOf(machine.steps, stages.size(), table));
+        stages.push_back(requestStagesOf(machine.steps, stages.size(), table));
     const std::vector<std::int64_t> offsets = clockOffsets(machines, table);
     std::vector<std::size_t> heads(machines.size());
     std::vector<RecordedStep> merged;
@@ -125,7 +126,7 @@ std::vector<RecordedStep> mergeMachines(std::vector<MachineSteps> machines)
             const std::size_t head = heads[machine];
             if (head == stages[machine].size())
                 continue;
-            const std::pair rank(stages[machine][head].waits(),
+            const std::pair rank(stages[machine][head].mustWait(),
                                  machines[machine].steps[head].micros + offsets[machine]);
             if (!best || rank < *best) {
                 best = rank;

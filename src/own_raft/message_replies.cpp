@@ -20,43 +20,44 @@ std::pair<std::string, std::string> changedFields(std::vector<std::string> sent,
     return {joinedWords(sent), joinedWords(arrived)};
 }
 
-void reportAltered(Evidence &evidence, std::size_t at)
+void reportAlteredMessage(Evidence &evidence, std::size_t at)
 {
-    const RecordedStep &got = evidence.step(at);
-    const RecordedStep &call = evidence.step(got.callStep);
-    const RecordedStep &back = evidence.step(call.backStep);
+    const RecordedStep &handler = evidence.step(at);
+    const RecordedStep &call = evidence.step(handler.callStep);
+    const RecordedStep &callReturn = evidence.step(call.returnStep);
     const auto withSender = [&](const RecordedRequest &request,
                                 std::optional<std::int64_t> sender) {
-        std::vector<std::string> fields = fieldWords(request);
+        std::vector<std::string> fields = messageFieldWords(request);
         const char *field = request.kind == RequestKind::Vote ? "candidateId " : "leaderId ";
         fields.push_back(sender ? field + evidence.name(*sender) : "");
         return fields;
     };
     auto changed = changedFields(withSender(call.request, call.request.from),
-                                 withSender(got.request, got.namedSender));
+                                 withSender(handler.request, handler.claimedSender));
     const bool isRequest = !changed.first.empty();
-    if (!isRequest && got.reply && back.reply)
-        changed = changedFields(fieldWords(*got.reply, got.request.kind),
-                                fieldWords(*back.reply, got.request.kind));
+    if (!isRequest && handler.reply && callReturn.reply)
+        changed = changedFields(messageFieldWords(*handler.reply, handler.request.kind),
+                                messageFieldWords(*callReturn.reply, handler.request.kind));
     if (changed.first.empty())
         return;
-    FindingExtras extras{{evidence.sending(got.callStep)}};
-    const std::string warning = lineWith(evidence.recording.output, "labgob error: lower-case");
+    FindingOptions extras{{evidence.sentRequestDetail(handler.callStep)}};
+    const std::string warning =
+        firstLineContaining(evidence.recording.output, "labgob error: lower-case");
     if (!warning.empty())
         extras.details.push_back({at, phrase("Recording", "The test printed: %1").arg(warning)});
-    extras.isUsual = call.place.at.find(".go:") != std::string::npos
-                     && (changed.second.ends_with(" 0") || changed.second.ends_with(" false")
-                         || !warning.empty());
-    extras.entries = {got.request.prevIndex,
-                      std::max(call.request.lastNew(), got.request.lastNew())};
-    evidence.report(RuleId::MessageAltered, isRequest ? got.callStep : at,
+    extras.fitsUsualCause = call.place.at.find(".go:") != std::string::npos
+                            && (changed.second.ends_with(" 0") || changed.second.ends_with(" false")
+                                || !warning.empty());
+    extras.entries = {handler.request.prevIndex,
+                      std::max(call.request.lastNewIndex(), handler.request.lastNewIndex())};
+    evidence.report(RuleId::MessageAltered, isRequest ? handler.callStep : at,
                     (isRequest ? phrase("Recording", "%1 sends %3, and %2 receives %4")
                                : phrase("Recording", "%2 replies %3, and %1 receives %4"))
-                        .arg(evidence.name(call.server), evidence.name(got.server), changed.first,
-                             changed.second),
+                        .arg(evidence.name(call.server), evidence.name(handler.server),
+                             changed.first, changed.second),
                     std::move(extras));
     if (isRequest)
-        evidence.excuse(at);
+        evidence.suppressFindingsAt(at);
 }
 
 /// "term: currentTerm, for leader to update itself" (Figure 2). Many handlers reply with the term that
@@ -64,47 +65,49 @@ void reportAltered(Evidence &evidence, std::size_t at)
 /// looks at it.
 void checkReplyTerm(Evidence &evidence, std::size_t at, std::int64_t term)
 {
-    const RecordedStep &got = evidence.step(at);
-    const std::int64_t before = evidence.history.before(got.server, at).term;
-    const std::int64_t asked = got.request.term.value_or(before);
-    const auto states = evidence.history.upTo(got.server, got.backStep);
-    if (states.empty() || states.back().step < evidence.history.after(got.server, at).step
+    const RecordedStep &handler = evidence.step(at);
+    const std::int64_t before = evidence.history.before(handler.server, at).term;
+    const std::int64_t asked = handler.request.term.value_or(before);
+    const auto states = evidence.history.statesSinceStart(handler.server, handler.returnStep);
+    if (states.empty() || states.back().step < evidence.history.after(handler.server, at).step
         || states.front().step > at)
         return;
     const bool isHigh = term > std::max({asked, before, states.back().term});
     const bool hidesTerm = asked < before && term <= asked;
-    if (!isHigh && !hidesTerm && (term >= std::max(asked, before) || !evidence.hasFailed()))
+    if (!isHigh && !hidesTerm && (term >= std::max(asked, before) || !evidence.hasTestFailed()))
         return;
     evidence.report(RuleId::ReplyFields, at,
                     phrase("Recording", "%1 answers %2 with term %3, and its currentTerm is %4")
-                        .arg(evidence.name(got.server), got.request.type, ruleText(term),
-                             ruleText(evidence.history.after(got.server, at).term)),
-                    {.details = {evidence.sending(got.callStep)},
-                     .isCertain = isHigh || (hidesTerm && !evidence.hasPassed()),
-                     .isUsual = term == 0 && before > 0});
+                        .arg(evidence.name(handler.server), handler.request.rpcName,
+                             integerText(term),
+                             integerText(evidence.history.after(handler.server, at).term)),
+                    {.details = {evidence.sentRequestDetail(handler.callStep)},
+                     .isCertain = isHigh || (hidesTerm && !evidence.hasTestPassed()),
+                     .fitsUsualCause = term == 0 && before > 0});
 }
 
 /// A handler that does what a request asks for has to say so.
 void checkReplyFlag(Evidence &evidence, std::size_t at)
 {
-    const RecordedStep &got = evidence.step(at);
-    const RecordedRequest &request = got.request;
-    const PastState &before = evidence.history.before(got.server, at);
-    const PastState &after = evidence.history.after(got.server, at);
+    const RecordedStep &handler = evidence.step(at);
+    const RecordedRequest &request = handler.request;
+    const PastState &before = evidence.history.before(handler.server, at);
+    const PastState &after = evidence.history.after(handler.server, at);
     const bool isVote = request.kind == RequestKind::Vote;
-    const bool hasDone = isVote ? after.vote == request.from && before.vote != after.vote
-                                      && request.logEnd() >= before.logEnd()
-                                : request.kind == RequestKind::Append && request.isPlaced()
-                                      && before.hasPrevious(request)
-                                      && after.lastIndex() > before.lastIndex();
-    if (got.yes() != false || !hasDone || after.term != request.term || !evidence.hasFailed())
+    const bool hasDone =
+        isVote ? after.vote == request.from && before.vote != after.vote
+                     && request.logEnd() >= before.logEnd()
+               : request.kind == RequestKind::Append && request.hasPrevEntryAndEntryCount()
+                     && before.mayHavePrevEntry(request) && after.lastIndex() > before.lastIndex();
+    if (handler.accepted() != false || !hasDone || after.term != request.term
+        || !evidence.hasTestFailed())
         return;
     evidence.report(
         RuleId::ReplyFields, at,
         (isVote ? phrase("Recording", "%1 sets votedFor to %2, and replies voteGranted false")
                 : phrase("Recording", "%1 stores the entries of %2, and replies success false"))
-            .arg(evidence.name(got.server), evidence.name(request.from.value_or(-1))),
-        {{evidence.sending(got.callStep)}});
+            .arg(evidence.name(handler.server), evidence.name(request.from.value_or(-1))),
+        {{evidence.sentRequestDetail(handler.callStep)}});
 }
 
 } // namespace
@@ -112,24 +115,25 @@ void checkReplyFlag(Evidence &evidence, std::size_t at)
 void checkRepliesAndTransit(Evidence &evidence)
 {
     for (std::size_t at = 0; at < evidence.recording.steps.size(); ++at) {
-        const RecordedStep &got = evidence.step(at);
-        if (got.kind != RecordedStep::Kind::Got || got.callStep == RecordedStep::kNone
-            || got.request.kind == RequestKind::Other)
+        const RecordedStep &handler = evidence.step(at);
+        if (handler.kind != RecordedStep::Kind::Handler || handler.callStep == RecordedStep::kNone
+            || handler.request.kind == RequestKind::Other)
             continue;
-        evidence.now = at;
-        if (got.isAltered) {
-            reportAltered(evidence, at);
-        } else if (got.isAnswered && got.reply == evidence.step(got.backStep).reply
-                   && !evidence.mayBeDisturbed(at)) {
-            if (got.reply->term)
-                checkReplyTerm(evidence, at, *got.reply->term);
+        evidence.currentStep = at;
+        if (handler.isAlteredInTransit) {
+            reportAlteredMessage(evidence, at);
+        } else if (handler.isAnswered && handler.reply == evidence.step(handler.returnStep).reply
+                   && !evidence.mayHandlerBeInterleaved(at)) {
+            if (handler.reply->term)
+                checkReplyTerm(evidence, at, *handler.reply->term);
             checkReplyFlag(evidence, at);
         }
     }
-    const std::string warning = lineWith(evidence.recording.output, "labgob error: lower-case");
-    evidence.now = evidence.recording.steps.size() - 1;
-    if (!warning.empty() && !evidence.hasFound(RuleId::MessageAltered))
-        evidence.report(RuleId::FieldName, 0,
+    const std::string warning =
+        firstLineContaining(evidence.recording.output, "labgob error: lower-case");
+    evidence.currentStep = evidence.recording.steps.size() - 1;
+    if (!warning.empty() && !evidence.hasFinding(RuleId::MessageAltered))
+        evidence.report(RuleId::UnexportedField, 0,
                         phrase("Recording", "A field is neither sent nor saved: %1").arg(warning),
                         {.place = SourceCodeLocation{}});
 }

@@ -16,7 +16,7 @@ namespace {
 /// A request is compared with at most this many states of its sender.
 constexpr std::size_t kMostSenderStates = 2000;
 /// The recorders report a section that lasts longer as held.
-constexpr std::int64_t kUnreportedSectionMicros = 500'000;
+constexpr std::int64_t kHeldLockThresholdMicros = 500'000;
 
 /// A request is made some time before it is sent, so a field is right if it fits any state that its
 /// sender has had in the term. A wrong field is a fault if it changes the receiver's answer. Otherwise
@@ -25,126 +25,133 @@ class RequestCheck {
 public:
     explicit RequestCheck(Evidence &evidence) : m_evidence(evidence), m_history(evidence.history) {}
 
-    void take(std::size_t at);
+    void checkCall(std::size_t at);
     void finish();
 
 private:
-    using Harm = RecordedFinding::Kind;
+    using Severity = RecordedFinding::Kind;
     static constexpr std::size_t kNone = RecordedStep::kNone;
 
     /// A request that is sent, with the states of its sender in its term.
-    struct Sent {
+    struct SentRequest {
         std::size_t at;
         const RecordedStep &call;
         std::span<const PastState> states;
-        const PastState &sender; ///< the last of them in the role that sends it
-        const RecordedStep *got; ///< nullptr unless it is handled as it was sent
+        const PastState &sender;     ///< the last of them in the role that sends it
+        const RecordedStep *handler; ///< nullptr unless it is handled as it was sent
     };
     /// A lastLogIndex that is not the candidate's last index.
-    struct OtherIndex {
+    struct LastIndexMismatch {
         std::size_t at;
         std::string text;
-        Harm harm;
+        Severity severity;
         IndexRange entries;
     };
 
-    void checkSender(std::size_t at, std::span<const PastState> states, const PastState *inTerm);
-    void checkVote(const Sent &sent);
-    [[nodiscard]] bool lacksPrevious(const Sent &sent) const;
-    void checkPrevious(const Sent &sent);
-    void checkCarried(const Sent &sent);
-    void checkSnapshot(const Sent &sent);
-    void report(std::size_t at, std::string text, Harm harm, IndexRange entries = {},
-                bool isUsual = false);
-    [[nodiscard]] std::string who(std::size_t at) const
+    void checkSenderRole(std::size_t at, std::span<const PastState> states,
+                         const PastState *firstInTerm);
+    void checkLastLogFields(const SentRequest &sent);
+    [[nodiscard]] bool isPrevIndexBeyondLog(const SentRequest &sent) const;
+    void checkPrevLogFields(const SentRequest &sent);
+    void checkEntriesAndCommit(const SentRequest &sent);
+    void checkSnapshotFields(const SentRequest &sent);
+    void report(std::size_t at, std::string text, Severity severity, IndexRange entries = {},
+                bool fitsUsualCause = false);
+    [[nodiscard]] std::string senderName(std::size_t at) const
     {
         return m_evidence.name(m_evidence.step(at).server);
     }
 
     Evidence &m_evidence;
     const StateHistory &m_history;
-    std::vector<OtherIndex> m_otherIndexes;
-    std::set<std::int64_t> m_offsets; ///< of lastLogIndex from the last index
-    bool m_isOffsetShared = false;    ///< a voter has counted in the same way
+    std::vector<LastIndexMismatch> m_lastIndexMismatches;
+    std::set<std::int64_t> m_lastIndexOffsets; ///< of lastLogIndex from the last index
+    bool m_doVotersShareOffset = false;        ///< a voter has counted in the same way
 };
 
-void RequestCheck::report(std::size_t at, std::string text, Harm harm, IndexRange entries,
-                          bool isUsual)
+void RequestCheck::report(std::size_t at, std::string text, Severity severity, IndexRange entries,
+                          bool fitsUsualCause)
 {
     const RecordedStep &call = m_evidence.step(at);
-    m_evidence.now = at;
-    if (harm != Harm::Hint)
-        m_evidence.excuse(call.gotStep);
-    else if (!m_evidence.hasFailed())
+    m_evidence.currentStep = at;
+    if (severity != Severity::Hint)
+        m_evidence.suppressFindingsAt(call.handlerStep);
+    else if (!m_evidence.hasTestFailed())
         return;
-    std::vector<FindingDetail> details{m_evidence.sending(at)};
-    if (call.gotStep != kNone && m_evidence.step(call.gotStep).yes()) {
-        const PastState &receiver = m_history.before(call.to, call.gotStep);
-        details.push_back(m_evidence.detail(
-            call.gotStep,
-            (m_evidence.step(call.gotStep).yes() == true
+    std::vector<FindingDetail> details{m_evidence.sentRequestDetail(at)};
+    if (call.handlerStep != kNone && m_evidence.step(call.handlerStep).accepted()) {
+        const PastState &receiver = m_history.before(call.to, call.handlerStep);
+        details.push_back(m_evidence.detailAt(
+            call.handlerStep,
+            (m_evidence.step(call.handlerStep).accepted() == true
                  ? phrase("Recording", "%1 accepts it; its own log ends at %2 in term %3")
                  : phrase("Recording", "%1 refuses it; its own log ends at %2 in term %3"))
-                .arg(m_evidence.name(call.to), ruleText(receiver.lastIndex()),
-                     ruleText(receiver.termAt(receiver.lastIndex())))));
+                .arg(m_evidence.name(call.to), integerText(receiver.lastIndex()),
+                     integerText(receiver.termAt(receiver.lastIndex())))));
     }
     m_evidence.report(RuleId::RequestFields, at, std::move(text),
-                      {.details = details, .kind = harm, .entries = entries, .isUsual = isUsual});
+                      {.details = details,
+                       .kind = severity,
+                       .entries = entries,
+                       .fitsUsualCause = fitsUsualCause});
 }
 
-void RequestCheck::take(std::size_t at)
+void RequestCheck::checkCall(std::size_t at)
 {
     const RecordedStep &call = m_evidence.step(at);
     const RecordedRequest &request = call.request;
     const bool isVote = request.kind == RequestKind::Vote;
-    const std::span<const PastState> all = m_history.upTo(call.server, at);
+    const std::span<const PastState> all = m_history.statesSinceStart(call.server, at);
     if (all.empty() || !request.term || request.kind == RequestKind::Other)
         return;
     const auto states = all.last(std::min(all.size(), kMostSenderStates));
     const PastState *sender = nullptr;
-    const PastState *inTerm = nullptr;
+    const PastState *firstInTerm = nullptr;
     std::size_t first = states.size();
     for (; first > 0 && states[first - 1].term >= *request.term; --first) {
         const PastState &state = states[first - 1];
         const bool sends = isVote ? state.role == Role::Candidate || !m_history.hasCandidates()
                                   : state.role == Role::Leader;
-        inTerm = state.term == request.term ? &state : inTerm;
+        firstInTerm = state.term == request.term ? &state : firstInTerm;
         sender = !sender && sends && state.term == request.term ? &state : sender;
     }
     if (!sender) {
         if (first > 0 || states.size() == all.size())
-            checkSender(at, states, inTerm);
+            checkSenderRole(at, states, firstInTerm);
         return;
     }
-    const RecordedStep *got = call.gotStep == kNone ? nullptr : &m_evidence.step(call.gotStep);
-    const Sent sent{at, call, states.subspan(first), *sender,
-                    got && !got->isAltered ? got : nullptr};
+    const RecordedStep *handler =
+        call.handlerStep == kNone ? nullptr : &m_evidence.step(call.handlerStep);
+    const SentRequest sent{at, call, states.subspan(first), *sender,
+                           handler && !handler->isAlteredInTransit ? handler : nullptr};
     if (request.from && request.from != call.server)
         return report(at,
                       phrase("Recording", "%1 sends %2 in the name of %3")
-                          .arg(who(at), request.type, m_evidence.name(*request.from)),
-                      isVote && got && got->vote == request.from ? Harm::Progress : Harm::Hint);
-    if (isVote && m_history.hasCandidates() && inTerm->role == Role::Follower
-        && m_evidence.hasFailed()
-        && (m_evidence.step(inTerm->step).kind == RecordedStep::Kind::Got || request.term == 0))
+                          .arg(senderName(at), request.rpcName, m_evidence.name(*request.from)),
+                      isVote && handler && handler->vote == request.from ? Severity::Progress
+                                                                         : Severity::Hint);
+    if (isVote && m_history.hasCandidates() && firstInTerm->role == Role::Follower
+        && m_evidence.hasTestFailed()
+        && (m_evidence.step(firstInTerm->step).kind == RecordedStep::Kind::Handler
+            || request.term == 0))
         return report(
             at,
             phrase("Recording", "%1 asks for votes in term %2, and has not increased currentTerm")
-                .arg(who(at), ruleText(*request.term)),
-            Harm::Progress);
-    if (!m_evidence.trusts(premise::kLog))
+                .arg(senderName(at), integerText(*request.term)),
+            Severity::Progress);
+    if (!m_evidence.trustsPremises(premise::kLog))
         return;
     if (isVote)
-        return checkVote(sent);
+        return checkLastLogFields(sent);
     if (request.kind == RequestKind::Snapshot)
-        return checkSnapshot(sent);
-    checkPrevious(sent);
-    checkCarried(sent);
+        return checkSnapshotFields(sent);
+    checkPrevLogFields(sent);
+    checkEntriesAndCommit(sent);
 }
 
 /// The sender has not had the role for this request in its term. inTerm: its first state in that term.
-void RequestCheck::checkSender(std::size_t at, std::span<const PastState> states,
-                               const PastState *inTerm)
+void RequestCheck::checkSenderRole(std::size_t at, std::span<const PastState> states,
+                                   const PastState *firstInTerm)
 {
     const RecordedStep &call = m_evidence.step(at);
     const RecordedRequest &request = call.request;
@@ -155,97 +162,101 @@ void RequestCheck::checkSender(std::size_t at, std::span<const PastState> states
         states.back().step < at && term <= now.term + 1 && term >= now.term
         && now.term == states.back().term
         && (request.kind == RequestKind::Vote ? term > now.term : now.role == Role::Candidate);
-    if (mayBeUnrecorded || (!inTerm && term == now.term)
+    if (mayBeUnrecorded || (!firstInTerm && term == now.term)
         || (term > 0 && term <= states.front().term))
         return;
-    const bool isAccepted = call.gotStep != kNone && m_evidence.step(call.gotStep).yes() == true;
-    const bool changesLog = isAccepted && m_evidence.step(call.gotStep).log;
+    const bool isAccepted =
+        call.handlerStep != kNone && m_evidence.step(call.handlerStep).accepted() == true;
+    const bool changesLog = isAccepted && m_evidence.step(call.handlerStep).log;
     const IndexRange entries =
-        changesLog ? IndexRange{request.prevIndex + 1, request.lastNew()} : IndexRange{};
+        changesLog ? IndexRange{request.prevIndex + 1, request.lastNewIndex()} : IndexRange{};
     const Role sending = request.kind == RequestKind::Vote ? Role::Candidate : Role::Leader;
-    if (!inTerm || term == 0 || (term != now.term && now.role == sending))
-        return report(at,
-                      phrase("Recording", "%1 sends %2 with term %3, and its currentTerm is %4")
-                          .arg(who(at), request.type, ruleText(term), ruleText(now.term)),
-                      m_evidence.hasFailed() ? Harm::Progress : Harm::Hint, entries);
+    if (!firstInTerm || term == 0 || (term != now.term && now.role == sending))
+        return report(
+            at,
+            phrase("Recording", "%1 sends %2 with term %3, and its currentTerm is %4")
+                .arg(senderName(at), request.rpcName, integerText(term), integerText(now.term)),
+            m_evidence.hasTestFailed() ? Severity::Progress : Severity::Hint, entries);
     report(at,
            (request.kind == RequestKind::Vote
                 ? phrase("Recording", "%1 sends %2 with term %3, in which it is not a candidate")
                 : phrase("Recording", "%1 sends %2 with term %3, in which it is not the leader"))
-               .arg(who(at), request.type, ruleText(term)),
-           changesLog ? Harm::Safety : Harm::Hint, entries,
-           inTerm != states.data() && (inTerm - 1)->role != Role::Follower);
+               .arg(senderName(at), request.rpcName, integerText(term)),
+           changesLog ? Severity::Safety : Severity::Hint, entries,
+           firstInTerm != states.data() && (firstInTerm - 1)->role != Role::Follower);
 }
 
-void RequestCheck::checkVote(const Sent &sent)
+void RequestCheck::checkLastLogFields(const SentRequest &sent)
 {
     const RecordedRequest &request = sent.call.request;
     // A negative term before the first entry is a convention only if voters accept it.
-    const bool isRefused =
-        sent.got && sent.got->yes() == false && request.shift == 0 && !m_history.hasLeaders();
-    auto told = request.logEnd();
-    if (told && isRefused)
-        told->term = request.lastTerm.value_or(0);
+    const bool isRefused = sent.handler && sent.handler->accepted() == false
+                           && request.indexShift == 0 && !m_history.hasLeaders();
+    auto claimed = request.logEnd();
+    if (claimed && isRefused)
+        claimed->term = request.lastTerm.value_or(0);
     const auto real = sent.sender.logEnd();
-    if (!told || !real)
+    if (!claimed || !real)
         return;
     if (std::ranges::any_of(sent.states, [&](const PastState &state) {
-            return state.term == request.term && state.logEnd() == told;
+            return state.term == request.term && state.logEnd() == claimed;
         })) {
-        m_offsets.insert(0);
+        m_lastIndexOffsets.insert(0);
         return;
     }
-    Harm harm = Harm::Hint;
+    Severity severity = Severity::Hint;
     IndexRange entries;
     bool isUnderstood = false;
-    const std::size_t got = sent.call.gotStep;
-    if (const PastState &voter = m_history.before(sent.call.to, got); sent.got && voter.logEnd()) {
+    const std::size_t handler = sent.call.handlerStep;
+    if (const PastState &voter = m_history.before(sent.call.to, handler);
+        sent.handler && voter.logEnd()) {
         const auto verdictOn = [&](LogEnd end) {
-            const PastState &after = m_history.after(sent.call.to, got);
+            const PastState &after = m_history.after(sent.call.to, handler);
             const bool isTaken =
                 after.role != Role::Follower || (after.vote >= 0 && after.vote != sent.call.server);
             return verdictOnVote(
                 {request.term.value_or(0), end, after.term, isTaken, endOf(voter.log)});
         };
         const bool isDue = verdictOn(*real) == Verdict::Granted;
-        const bool decides = verdictOn(*told) != verdictOn(*real) && sent.got->yes();
-        isUnderstood = decides && sent.got->yes() == isDue;
+        const bool decides = verdictOn(*claimed) != verdictOn(*real) && sent.handler->accepted();
+        isUnderstood = decides && sent.handler->accepted() == isDue;
         if (decides && !isUnderstood)
-            harm = isDue ? Harm::Progress : Harm::Safety;
-        if (harm == Harm::Safety && m_history.hasLed(sent.call.server, sent.sender.term))
-            entries = {voter.firstUnshared(sent.sender), voter.lastIndex()};
+            severity = isDue ? Severity::Progress : Severity::Safety;
+        if (severity == Severity::Safety
+            && m_history.wasLeaderInTerm(sent.call.server, sent.sender.term))
+            entries = {voter.firstDifferingIndex(sent.sender), voter.lastIndex()};
     }
-    if (told->term != real->term) {
-        if (real->index > 0 || harm != Harm::Hint)
+    if (claimed->term != real->term) {
+        if (real->index > 0 || severity != Severity::Hint)
             report(sent.at,
                    phrase("Recording", "%1 sends lastLogTerm %2, and its log ends with term %3")
-                       .arg(who(sent.at), ruleText(request.lastTerm.value_or(0)),
-                            ruleText(real->term)),
-                   harm, entries);
+                       .arg(senderName(sent.at), integerText(request.lastTerm.value_or(0)),
+                            integerText(real->term)),
+                   severity, entries);
         return;
     }
-    m_offsets.insert(told->index - real->index);
-    m_isOffsetShared = m_isOffsetShared || isUnderstood;
-    m_otherIndexes.push_back(
+    m_lastIndexOffsets.insert(claimed->index - real->index);
+    m_doVotersShareOffset = m_doVotersShareOffset || isUnderstood;
+    m_lastIndexMismatches.push_back(
         {sent.at,
          phrase("Recording", "%1 sends lastLogIndex %2 instead of %3, the index of its last entry")
-             .arg(who(sent.at), ruleText(told->index - request.shift),
-                  ruleText(real->index - request.shift)),
-         harm, entries});
+             .arg(senderName(sent.at), integerText(claimed->index - request.indexShift),
+                  integerText(real->index - request.indexShift)),
+         severity, entries});
 }
 
 /// A program may count differently in its RequestVote, if it always does and its voters know.
 void RequestCheck::finish()
 {
-    const bool isRegular = m_offsets.size() == 1;
-    for (OtherIndex &each : m_otherIndexes)
-        if (!isRegular || (!m_isOffsetShared && each.harm != Harm::Hint))
-            report(each.at, std::move(each.text), each.harm, each.entries);
+    const bool isRegular = m_lastIndexOffsets.size() == 1;
+    for (LastIndexMismatch &each : m_lastIndexMismatches)
+        if (!isRegular || (!m_doVotersShareOffset && each.severity != Severity::Hint))
+            report(each.at, std::move(each.text), each.severity, each.entries);
 }
 
 /// True if prevLogIndex is beyond the sender's log. An entry that is recorded later counts only if the
 /// sender may have had it already.
-bool RequestCheck::lacksPrevious(const Sent &sent) const
+bool RequestCheck::isPrevIndexBeyondLog(const SentRequest &sent) const
 {
     const RecordedRequest &request = sent.call.request;
     const std::int64_t prev = request.prevIndex;
@@ -257,105 +268,115 @@ bool RequestCheck::lacksPrevious(const Sent &sent) const
     const PastState &first = *std::ranges::find_if(sent.states, [&](const PastState &state) {
         return state.step > sent.at && state.lastIndex() >= prev;
     });
-    return sectionAround(m_evidence.recording, sent.at) != &m_evidence.step(first.step)
+    return lockedSectionAroundCall(m_evidence.recording, sent.at) != &m_evidence.step(first.step)
            && (first.termAt(prev) != request.prevTerm
-               || m_evidence.runningTime(sent.at, first.step) > kUnreportedSectionMicros);
+               || m_evidence.runningMicrosBetween(sent.at, first.step) > kHeldLockThresholdMicros);
 }
 
-void RequestCheck::checkPrevious(const Sent &sent)
+void RequestCheck::checkPrevLogFields(const SentRequest &sent)
 {
     const RecordedRequest &request = sent.call.request;
     const PastState &leader = sent.sender;
     const std::int64_t prev = request.prevIndex;
-    const bool isRefused = sent.got && sent.got->yes() == false;
-    if (!request.ownIndex || !request.prevTerm)
+    const bool isRefused = sent.handler && sent.handler->accepted() == false;
+    if (!request.indexInProgramNumbering || !request.prevTerm)
         return;
-    const PastState &follower = m_history.before(sent.call.to, sent.call.gotStep);
-    const bool isHeard = sent.got && follower.term <= leader.term;
-    if (!request.hasIndex || lacksPrevious(sent)) {
-        if (request.hasIndex || (isHeard && isRefused))
+    const PastState &follower = m_history.before(sent.call.to, sent.call.handlerStep);
+    const bool isHeard = sent.handler && follower.term <= leader.term;
+    if (!request.hasLastOrPrevIndex || isPrevIndexBeyondLog(sent)) {
+        if (request.hasLastOrPrevIndex || (isHeard && isRefused))
             report(sent.at,
                    phrase("Recording", "%1 sends prevLogIndex %2, which is not an index of its log")
-                       .arg(who(sent.at), ruleText(*request.ownIndex)),
-                   isHeard && isRefused && m_evidence.hasFailed() ? Harm::Progress : Harm::Hint);
+                       .arg(senderName(sent.at), integerText(*request.indexInProgramNumbering)),
+                   isHeard && isRefused && m_evidence.hasTestFailed() ? Severity::Progress
+                                                                      : Severity::Hint);
         return;
     }
     const std::int64_t term = leader.termAt(prev);
-    if (term == request.prevTerm || (term == 0 && (prev > 0 || request.shift > 0 || !isRefused)))
+    if (term == request.prevTerm
+        || (term == 0 && (prev > 0 || request.indexShift > 0 || !isRefused)))
         return;
     const bool matches = prev <= follower.lastIndex() && follower.termAt(prev) == term;
     const bool misleads = isHeard && !matches && prev <= follower.lastIndex()
-                          && sent.got->yes() == true && follower.termAt(prev) == request.prevTerm;
+                          && sent.handler->accepted() == true
+                          && follower.termAt(prev) == request.prevTerm;
     report(sent.at,
            phrase("Recording",
                   "%1 sends prevLogTerm %2 with prevLogIndex %3, and that entry is of term %4")
-               .arg(who(sent.at), ruleText(*request.prevTerm), ruleText(*request.ownIndex),
-                    ruleText(term)),
-           misleads                          ? Harm::Safety
-           : isHeard && isRefused && matches ? Harm::Progress
-                                             : Harm::Hint,
-           misleads ? IndexRange{follower.firstUnshared(leader), prev} : IndexRange{});
+               .arg(senderName(sent.at), integerText(*request.prevTerm),
+                    integerText(*request.indexInProgramNumbering), integerText(term)),
+           misleads                          ? Severity::Safety
+           : isHeard && isRefused && matches ? Severity::Progress
+                                             : Severity::Hint,
+           misleads ? IndexRange{follower.firstDifferingIndex(leader), prev} : IndexRange{});
 }
 
 /// Checks the entries and leaderCommit. A leaderCommit may be lower than commitIndex.
-void RequestCheck::checkCarried(const Sent &sent)
+void RequestCheck::checkEntriesAndCommit(const SentRequest &sent)
 {
     const RecordedRequest &request = sent.call.request;
     const PastState &leader = sent.sender;
     for (std::int64_t place = 0;
-         request.hasIndex && request.entries && place < std::ssize(*request.entries); ++place) {
+         request.hasLastOrPrevIndex && request.entries && place < std::ssize(*request.entries);
+         ++place) {
         const std::int64_t index = request.prevIndex + 1 + place;
         const auto term = static_cast<std::int64_t>(
             (*request.entries)[static_cast<std::size_t>(place)].term.value);
         if (index <= leader.lastIndex()
             && (leader.termAt(index) == term || leader.termAt(index) == 0))
             continue;
-        const bool isStored = sent.got && sent.got->log && sent.got->yes() != false;
+        const bool isStored =
+            sent.handler && sent.handler->log && sent.handler->accepted() != false;
         return report(
             sent.at,
             (index > leader.lastIndex()
                  ? phrase("Recording", "%1 sends an entry for index %2, and its log ends at %5")
                  : phrase("Recording",
                           "%1 sends an entry of term %3 for index %2, and its own is of term %4"))
-                .arg(who(sent.at), ruleText(index), ruleText(term), ruleText(leader.termAt(index)),
-                     ruleText(leader.lastIndex())),
-            isStored ? Harm::Safety : Harm::Hint, {request.prevIndex + 1, request.lastNew()});
+                .arg(senderName(sent.at), integerText(index), integerText(term),
+                     integerText(leader.termAt(index)), integerText(leader.lastIndex())),
+            isStored ? Severity::Safety : Severity::Hint,
+            {request.prevIndex + 1, request.lastNewIndex()});
     }
-    if (!m_evidence.trusts(premise::kCommit)
-        || request.commit <= std::max(leader.commit, leader.snapshot))
+    if (!m_evidence.trustsPremises(premise::kCommitIndex)
+        || request.commit <= std::max(leader.commit, leader.snapshotIndex))
         return;
     const std::int64_t commit = std::ranges::max(sent.states, {}, &PastState::commit).commit;
     if (request.commit > commit)
         report(sent.at,
                phrase("Recording", "%1 sends leaderCommit %2, and its commitIndex is %3")
-                   .arg(who(sent.at), ruleText(request.commit.value_or(0) - request.shift),
-                        ruleText(leader.commit - request.shift)),
-               sent.got && sent.got->commit > commit ? Harm::Safety : Harm::Hint,
+                   .arg(senderName(sent.at),
+                        integerText(request.commit.value_or(0) - request.indexShift),
+                        integerText(leader.commit - request.indexShift)),
+               sent.handler && sent.handler->commit > commit ? Severity::Safety : Severity::Hint,
                {commit + 1, request.commit.value_or(0)});
 }
 
-void RequestCheck::checkSnapshot(const Sent &sent)
+void RequestCheck::checkSnapshotFields(const SentRequest &sent)
 {
     const RecordedRequest &request = sent.call.request;
     const PastState &leader = sent.sender;
-    if (!request.hasIndex || leader.snapshot == 0)
+    if (!request.hasLastOrPrevIndex || leader.snapshotIndex == 0)
         return;
-    const Harm harm =
-        sent.got && sent.got->snapshot && m_evidence.hasFailed() ? Harm::Progress : Harm::Hint;
+    const Severity severity =
+        sent.handler && sent.handler->snapshotIndex && m_evidence.hasTestFailed()
+            ? Severity::Progress
+            : Severity::Hint;
     const std::int64_t term = leader.termAt(request.lastIndex);
-    const IndexRange entries{std::min(request.lastIndex, leader.snapshot), request.lastIndex + 1};
-    if (std::ranges::find(sent.states, request.lastIndex, &PastState::snapshot)
+    const IndexRange entries{std::min(request.lastIndex, leader.snapshotIndex),
+                             request.lastIndex + 1};
+    if (std::ranges::find(sent.states, request.lastIndex, &PastState::snapshotIndex)
         == sent.states.end())
         report(sent.at,
                phrase("Recording", "%1 sends lastIncludedIndex %2, and its snapshot ends at %3")
-                   .arg(who(sent.at), ruleText(request.lastIndex - request.shift),
-                        ruleText(leader.snapshot - request.shift)),
-               harm, entries);
+                   .arg(senderName(sent.at), integerText(request.lastIndex - request.indexShift),
+                        integerText(leader.snapshotIndex - request.indexShift)),
+               severity, entries);
     else if (term != 0 && request.lastTerm && request.lastTerm != term)
         report(sent.at,
                phrase("Recording", "%1 sends lastIncludedTerm %2, and that entry is of term %3")
-                   .arg(who(sent.at), ruleText(*request.lastTerm), ruleText(term)),
-               harm, entries);
+                   .arg(senderName(sent.at), integerText(*request.lastTerm), integerText(term)),
+               severity, entries);
 }
 
 } // namespace
@@ -365,7 +386,7 @@ void checkRequestFields(Evidence &evidence)
     RequestCheck check(evidence);
     for (std::size_t at = 0; at < evidence.recording.steps.size(); ++at)
         if (evidence.step(at).kind == RecordedStep::Kind::Call)
-            check.take(at);
+            check.checkCall(at);
     check.finish();
 }
 

@@ -20,7 +20,7 @@ constexpr std::size_t kMostCallers = 3;
 struct PrintedFrame {
     std::string_view function;
     std::string_view folder;
-    std::string_view at; ///< as in "raft.go:212"
+    std::string_view fileAndLine; ///< as in "raft.go:212"
 };
 
 struct PrintedGoroutine {
@@ -29,7 +29,7 @@ struct PrintedGoroutine {
 };
 
 /// call: as in "6.5840/raft.(*Raft).Start(...)". source: as in "\t/src/raft/raft.go:32 +0x27d".
-PrintedFrame printedFrame(std::string_view call, std::string_view source)
+PrintedFrame parsePrintedFrame(std::string_view call, std::string_view source)
 {
     call = call.substr(0, call.rfind('('));
     const std::size_t receiver = call.rfind(").");
@@ -38,7 +38,7 @@ PrintedFrame printedFrame(std::string_view call, std::string_view source)
             source.substr(0, name), source.substr(name, source.find(' ', name) - name)};
 }
 
-std::vector<PrintedGoroutine> printedGoroutines(std::string_view output)
+std::vector<PrintedGoroutine> parsePrintedGoroutines(std::string_view output)
 {
     std::vector<PrintedGoroutine> all;
     std::string_view call;
@@ -54,7 +54,7 @@ std::vector<PrintedGoroutine> printedGoroutines(std::string_view output)
         } else if (line.empty() || line.starts_with("created by ")) {
             isInStack = false;
         } else if (isInStack && line.starts_with('\t')) {
-            all.back().frames.push_back(printedFrame(call, line));
+            all.back().frames.push_back(parsePrintedFrame(call, line));
         }
         call = line;
     }
@@ -66,18 +66,19 @@ void checkHungCall(Evidence &evidence, const PrintedGoroutine &goroutine)
     const std::string_view state = goroutine.state;
     const std::vector<PrintedFrame> &frames = goroutine.frames;
     const auto test = std::ranges::find_if(frames, [](const PrintedFrame &frame) {
-        return frame.at.find("_test.go:") != std::string_view::npos;
+        return frame.fileAndLine.find("_test.go:") != std::string_view::npos;
     });
     if (test == frames.end())
         return;
     const auto isRecorder = [](const PrintedFrame &frame) {
-        return frame.at.starts_with("flotilla.go:");
+        return frame.fileAndLine.starts_with("flotilla.go:");
     };
     const auto own = std::find_if(frames.begin(), test, [&](const PrintedFrame &frame) {
         return frame.folder == test->folder && !isRecorder(frame);
     });
     // The tester of the labs is in the same folder.
-    if (own == test || own->at.starts_with("config.go:") || own->at.starts_with("test.go:"))
+    if (own == test || own->fileAndLine.starts_with("config.go:")
+        || own->fileAndLine.starts_with("test.go:"))
         return;
     const bool locks = (state.starts_with("sync.Mutex") || state.starts_with("semacquire"))
                        && std::any_of(frames.begin(), own, isRecorder);
@@ -90,10 +91,10 @@ void checkHungCall(Evidence &evidence, const PrintedGoroutine &goroutine)
     evidence.report(
         RuleId::CallHangs, evidence.recording.steps.size() - 1,
         phrase("Recording", "A call of the test at %1 has not returned: it waits in %2 (%3)")
-            .arg(std::string(test->at), std::string(own->function), std::string(state)),
+            .arg(std::string(test->fileAndLine), std::string(own->function), std::string(state)),
         {.isCertain = isCertain,
-         .place = SourceCodeLocation{std::string(own->at), {}, std::string(own->function)},
-         .isUsual = locks || state.starts_with("chan ")});
+         .place = SourceCodeLocation{std::string(own->fileAndLine), {}, std::string(own->function)},
+         .fitsUsualCause = locks || state.starts_with("chan ")});
 }
 
 /// The goroutine that has crashed is printed first.
@@ -101,8 +102,8 @@ void checkCrash(Evidence &evidence, const PrintedGoroutine &goroutine)
 {
     const auto own = std::ranges::find_if(goroutine.frames, [](const PrintedFrame &frame) {
         const auto isIn = [&](const char *folder) { return frame.folder.ends_with(folder); };
-        return !frame.at.starts_with("flotilla.go:") && !isIn("/runtime/") && !isIn("/sync/")
-               && !isIn("/log/") && !isIn("/testing/") && !isIn("/reflect/")
+        return !frame.fileAndLine.starts_with("flotilla.go:") && !isIn("/runtime/")
+               && !isIn("/sync/") && !isIn("/log/") && !isIn("/testing/") && !isIn("/reflect/")
                && !isIn("/math/rand/");
     });
     if (own == goroutine.frames.end())
@@ -114,23 +115,25 @@ void checkCrash(Evidence &evidence, const PrintedGoroutine &goroutine)
     std::vector<std::string> callers;
     for (auto caller = own + 1; caller != goroutine.frames.end() && callers.size() < kMostCallers;
          ++caller)
-        if (caller->folder == own->folder && !caller->at.starts_with("flotilla.go:"))
-            callers.push_back(std::string(caller->function) + " (" + std::string(caller->at) + ')');
-    FindingExtras extras{
+        if (caller->folder == own->folder && !caller->fileAndLine.starts_with("flotilla.go:"))
+            callers.push_back(std::string(caller->function) + " ("
+                              + std::string(caller->fileAndLine) + ')');
+    FindingOptions extras{
         .place = SourceCodeLocation{
-            std::string(own->at), {}, std::string(own->function), joinedWords(callers)}};
+            std::string(own->fileAndLine), {}, std::string(own->function), joinedWords(callers)}};
     if (const RecordedStep &section = evidence.step(at);
         section.hasPanicked && section.callStep != RecordedStep::kNone)
-        extras.details.push_back(evidence.sending(section.callStep));
+        extras.details.push_back(evidence.sentRequestDetail(section.callStep));
     // Entries that are to be applied and are not in the log lead to an index out of range.
-    for (std::size_t each = 0; each < evidence.cluster.size() && evidence.hasPrinted("out of range")
-                               && !evidence.step(at).hasPanicked;
+    for (std::size_t each = 0;
+         each < evidence.cluster.size() && evidence.hasFailedAndPrinted("out of range")
+         && !evidence.step(at).hasPanicked;
          ++each) {
         const RecordedServer &server = evidence.cluster.at(each);
         const IndexRange lacking =
             server.commit > server.lastIndex()
                 ? IndexRange{server.lastIndex() + 1, server.commit}
-                : IndexRange{server.applied + 1, std::min(server.commit, server.snapshot)};
+                : IndexRange{server.applied + 1, std::min(server.commit, server.snapshotIndex)};
         if (server.isUp && lacking.first <= lacking.last) {
             extras.server = static_cast<std::uint8_t>(each);
             extras.entries = lacking;
@@ -146,11 +149,13 @@ void checkCrash(Evidence &evidence, const PrintedGoroutine &goroutine)
 
 void checkPrintedStacks(Evidence &evidence)
 {
-    const std::vector<PrintedGoroutine> goroutines = printedGoroutines(evidence.recording.output);
+    const std::vector<PrintedGoroutine> goroutines =
+        parsePrintedGoroutines(evidence.recording.output);
     if (evidence.complaint.kind == TestComplaint::Kind::Crash && !goroutines.empty())
         checkCrash(evidence, goroutines.front());
-    if ((!evidence.hasPrinted("test timed out") && !evidence.hasPrinted("SIGQUIT: "))
-        || evidence.hasFound(RuleId::LockHeld))
+    if ((!evidence.hasFailedAndPrinted("test timed out")
+         && !evidence.hasFailedAndPrinted("SIGQUIT: "))
+        || evidence.hasFinding(RuleId::LockHeld))
         return;
     for (const PrintedGoroutine &goroutine : goroutines)
         checkHungCall(evidence, goroutine);

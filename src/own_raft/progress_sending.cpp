@@ -10,182 +10,201 @@ namespace flotilla {
 namespace {
 
 /// A busy computer may delay a heartbeat for almost this long.
-constexpr std::int64_t kLeastPauseMicros = 500'000;
+constexpr std::int64_t kLeastHeartbeatGapMicros = 500'000;
 /// From the end of one round of heartbeats to the next.
-constexpr std::int64_t kRoundMicros = 250'000;
+constexpr std::int64_t kHeartbeatRoundMicros = 250'000;
 /// The calls of one round leave within this time.
-constexpr std::int64_t kBurstMicros = 50'000;
+constexpr std::int64_t kSendBurstMicros = 50'000;
 /// A process that runs writes Alive more often than this.
-constexpr std::int64_t kAliveMicros = 450'000;
+constexpr std::int64_t kLongestAliveGapMicros = 450'000;
 /// So many heartbeats beside an unanswered call show that rounds do not wait for replies.
-constexpr int kManyUnwaited = 12;
+constexpr int kManyOverlappingHeartbeats = 12;
 
 } // namespace
 
-void ProgressWatch::noteSent(const JudgedStep &call)
+void ProgressWatch::trackOutgoingRequest(const StepWithServerStates &call)
 {
     const RecordedStep &line = call.step;
     const RecordedRequest &request = line.request;
-    Watched &watched = m_watched[line.server];
-    Link &link = watched.links[line.to];
+    WatchedServer &watched = m_watchedServers[line.server];
+    ReplicationToPeer &link = watched.links[line.to];
     if (request.kind == RequestKind::Vote)
-        watched.timerStep = call.at;
+        watched.timerResetStep = call.stepIndex;
     if (request.kind == RequestKind::Vote || call.after.role != Role::Leader)
         return;
-    checkPause(line.server, line.to, false);
-    link.lastSent = call.at;
-    if (request.count == 0 && m_unwaited < kManyUnwaited
-        && std::ranges::any_of(watched.slowCalls, [&](std::size_t slow) {
-               return step(slow).backStep > call.at
-                      && line.micros - step(slow).micros > kRoundMicros;
+    checkHeartbeatGap(line.server, line.to, false);
+    link.lastLeaderRequestStep = call.stepIndex;
+    if (request.entryCount == 0 && m_overlappingHeartbeatCount < kManyOverlappingHeartbeats
+        && std::ranges::any_of(watched.lateOrUnansweredCallSteps, [&](std::size_t slow) {
+               return step(slow).returnStep > call.stepIndex
+                      && line.micros - step(slow).micros > kHeartbeatRoundMicros;
            }))
-        ++m_unwaited;
-    if (line.backStep == kNone || step(line.backStep).micros - line.micros > kRoundMicros)
-        watched.slowCalls.push_back(call.at);
-    if (!request.isPlaced() || request.lastNew() > link.acknowledged)
-        link.unsent = {};
-    if (request.kind == RequestKind::Append && request.prevIndex >= link.snapshots.value)
-        link.snapshots = {};
+        ++m_overlappingHeartbeatCount;
+    if (line.returnStep == kNone
+        || step(line.returnStep).micros - line.micros > kHeartbeatRoundMicros)
+        watched.lateOrUnansweredCallSteps.push_back(call.stepIndex);
+    if (!request.hasPrevEntryAndEntryCount() || request.lastNewIndex() > link.acknowledgedIndex)
+        link.unsentEntryStreak = {};
+    if (request.kind == RequestKind::Append
+        && request.prevIndex >= link.repeatedSnapshotStreak.stuckValue)
+        link.repeatedSnapshotStreak = {};
 }
 
 /// Returns the call that a leader has waited for from a step until now, without sending any other
 /// request; kNone if there is no such call.
-std::size_t ProgressWatch::awaitedCall(std::uint8_t leader, std::size_t begin) const
+std::size_t ProgressWatch::findBlockingCall(std::uint8_t leader, std::size_t begin) const
 {
     const std::int64_t from = step(begin).micros;
-    const std::int64_t to = step(m_evidence.now).micros;
-    for (std::size_t next = begin; next < m_evidence.now; next = step(next).nextOwn)
+    const std::int64_t to = step(m_evidence.currentStep).micros;
+    for (std::size_t next = begin; next < m_evidence.currentStep;
+         next = step(next).nextStepOfSameServer)
         if (const RecordedStep &own = step(next); own.kind == Kind::Call
-                                                  && own.micros > from + kRoundMicros
-                                                  && own.micros < to - kBurstMicros)
+                                                  && own.micros > from + kHeartbeatRoundMicros
+                                                  && own.micros < to - kSendBurstMicros)
             return kNone;
-    const std::vector<std::size_t> &calls = m_watched[leader].slowCalls;
+    const std::vector<std::size_t> &calls = m_watchedServers[leader].lateOrUnansweredCallSteps;
     const auto call = std::find_if(calls.rbegin(), calls.rend(), [&](std::size_t each) {
         const RecordedStep &slow = step(each);
-        return slow.micros >= from - kBurstMicros && slow.micros <= from + kRoundMicros
-               && (slow.backStep == kNone || step(slow.backStep).micros >= to - kRoundMicros);
+        return slow.micros >= from - kSendBurstMicros && slow.micros <= from + kHeartbeatRoundMicros
+               && (slow.returnStep == kNone
+                   || step(slow.returnStep).micros >= to - kHeartbeatRoundMicros);
     });
     return call == calls.rend() ? kNone : *call;
 }
 
 /// Returns for how long the process of a step's server has not run since that step.
-std::int64_t ProgressWatch::heldUpTime(std::size_t begin) const
+std::int64_t ProgressWatch::processPauseMicros(std::size_t begin) const
 {
     std::int64_t micros = 0;
-    for (std::size_t at = begin; at < m_evidence.now; at = step(at).nextOwn) {
+    for (std::size_t at = begin; at < m_evidence.currentStep; at = step(at).nextStepOfSameServer) {
         const std::int64_t gap =
-            step(std::min(step(at).nextOwn, m_evidence.now)).micros - step(at).micros;
-        micros += gap > kAliveMicros ? gap : 0;
+            step(std::min(step(at).nextStepOfSameServer, m_evidence.currentStep)).micros
+            - step(at).micros;
+        micros += gap > kLongestAliveGapMicros ? gap : 0;
     }
     return micros;
 }
 
 /// "Send initial empty AppendEntries RPCs (heartbeat) to each server; repeat during idle periods to
 /// prevent election timeouts" (Figure 2). The pause of a leader's requests to a peer ends now.
-void ProgressWatch::checkPause(std::uint8_t leader, std::uint8_t peer, bool startsElection)
+void ProgressWatch::checkHeartbeatGap(std::uint8_t leader, std::uint8_t peer, bool startsElection)
 {
-    const Watched &watched = m_watched[leader];
-    const std::size_t last = watched.links[peer].lastSent;
-    const std::size_t begin = last == kNone ? watched.roleStep : last;
-    const std::int64_t end = step(m_evidence.now).micros;
+    const WatchedServer &watched = m_watchedServers[leader];
+    const std::size_t last = watched.links[peer].lastLeaderRequestStep;
+    const std::size_t begin = last == kNone ? watched.termOrRoleChangeStep : last;
+    const std::int64_t end = step(m_evidence.currentStep).micros;
     const std::int64_t pause = end - step(begin).micros;
-    const std::int64_t timeout =
-        m_evidence.usualTimeout() > 0 ? m_evidence.usualTimeout() : patience();
-    if (!m_hasSent && m_evidence.hasFailed() && pause > kBurstMicros)
+    const std::int64_t timeout = m_evidence.medianElectionTimeout() > 0
+                                     ? m_evidence.medianElectionTimeout()
+                                     : idleLimitMicros();
+    if (!m_hasLeaderRequests && m_evidence.hasTestFailed() && pause > kSendBurstMicros)
         return m_evidence.report(
-            RuleId::LeaderSends, begin,
+            RuleId::LeaderSendsHeartbeats, begin,
             phrase("Recording",
                    "%1 leads for %2, and no leader ever sends a heartbeat to another server")
-                .arg(name(leader), spanWords(pause)),
-            {.peer = peer, .isUsual = false});
-    if (m_evidence.runningTime(begin, m_evidence.now) < kLeastPauseMicros)
+                .arg(name(leader), recordedDurationWords(pause)),
+            {.peer = peer, .fitsUsualCause = false});
+    if (m_evidence.runningMicrosBetween(begin, m_evidence.currentStep) < kLeastHeartbeatGapMicros)
         return;
     // Its process may have been held up, or it may have been killed without Killed.
-    const bool runs =
-        step(watched.made).hasProcess ? 2 * heldUpTime(begin) < pause : m_evidence.hasFailed();
-    const std::size_t back = last == kNone ? kNone : step(last).backStep;
-    const bool waits = last != kNone && (back == kNone || step(back).micros >= end - kRoundMicros);
-    const bool hasArrived = last != kNone && step(last).gotStep != kNone;
+    const bool runs = step(watched.startStep).writesAliveLines
+                          ? 2 * processPauseMicros(begin) < pause
+                          : m_evidence.hasTestFailed();
+    const std::size_t lastReturn = last == kNone ? kNone : step(last).returnStep;
+    const bool waits =
+        last != kNone
+        && (lastReturn == kNone || step(lastReturn).micros >= end - kHeartbeatRoundMicros);
+    const bool hasArrived = last != kNone && step(last).handlerStep != kNone;
     // If the follower's timeout has taken much longer than usual, the computer has held up both.
     const bool doesHarm = startsElection && hasArrived && !waits && pause < 2 * timeout;
-    if (!runs || (!doesHarm && (!m_evidence.hasFailed() || pause < timeout)))
+    if (!runs || (!doesHarm && (!m_evidence.hasTestFailed() || pause < timeout)))
         return;
-    if (watched.held != kNone && m_evidence.hasFailed())
+    if (watched.held != kNone && m_evidence.hasTestFailed())
         return; // the finding is the lock
-    const std::string who = name(leader);
-    const std::size_t awaited =
-        waits || m_unwaited == kManyUnwaited ? kNone : awaitedCall(leader, begin);
+    const std::string serverName = name(leader);
+    const std::size_t awaited = waits || m_overlappingHeartbeatCount == kManyOverlappingHeartbeats
+                                    ? kNone
+                                    : findBlockingCall(leader, begin);
     const bool waitsForOther = awaited != kNone && step(awaited).to != peer;
-    FindingExtras extras{.peer = peer, .isUsual = waitsForOther && watched.lastHeld < begin};
-    extras.restsOnTime = !waits && !waitsForOther;
+    FindingOptions extras{.peer = peer,
+                          .fitsUsualCause = waitsForOther && watched.lastLockHeldStep < begin};
+    extras.mayBeCausedByLoad = !waits && !waitsForOther;
     // One call at a time is allowed.
-    extras.isCertain = !waits && (m_hasKills || doesHarm || waitsForOther)
-                       && pause >= kLeastPauseMicros + m_evidence.longestHoldUp();
+    extras.isCertain = !waits && (m_hasKillSteps || doesHarm || waitsForOther)
+                       && pause >= kLeastHeartbeatGapMicros + m_evidence.longestProcessPause();
     if (last != kNone)
-        extras.details.push_back(m_evidence.sending(last));
+        extras.details.push_back(m_evidence.sentRequestDetail(last));
     if (waitsForOther)
-        extras.details.push_back(m_evidence.sending(awaited));
+        extras.details.push_back(m_evidence.sentRequestDetail(awaited));
     if (startsElection)
-        extras.details.push_back(m_evidence.detail(
-            m_evidence.now, phrase("Recording", "%1 starts an election").arg(name(peer))));
+        extras.details.push_back(m_evidence.detailAt(
+            m_evidence.currentStep, phrase("Recording", "%1 starts an election").arg(name(peer))));
     m_evidence.report(
-        RuleId::LeaderSends, begin,
+        RuleId::LeaderSendsHeartbeats, begin,
         (waits ? phrase("Recording", "%1 leads, and sends no heartbeat to %2 for %3 while its last "
                                      "call to %2 is unanswered")
          : waitsForOther ? phrase(
                "Recording",
                "%1 leads, and sends no heartbeat to %2 for %3 while a call to %4 is unanswered")
                          : phrase("Recording", "%1 leads, and sends no heartbeat to %2 for %3"))
-            .arg(who, name(peer), spanWords(pause), waitsForOther ? name(step(awaited).to) : who),
+            .arg(serverName, name(peer), recordedDurationWords(pause),
+                 waitsForOther ? name(step(awaited).to) : serverName),
         std::move(extras));
 }
 
 /// "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at
 /// nextIndex" (Figure 2).
-void ProgressWatch::endSending(std::uint8_t leader, std::uint8_t peer, const RecordedServer &state)
+void ProgressWatch::checkReplicationProgress(std::uint8_t leader, std::uint8_t peer,
+                                             const RecordedServer &state)
 {
-    checkPause(leader, peer, false);
-    const Link &link = m_watched[leader].links[peer];
+    checkHeartbeatGap(leader, peer, false);
+    const ReplicationToPeer &link = m_watchedServers[leader].links[peer];
     const RecordedServer &follower = m_evidence.cluster.at(peer);
-    if (m_evidence.hasPassed() || !follower.isMade)
+    if (m_evidence.hasTestPassed() || !follower.hasStarted)
         return;
-    if (const std::int64_t next = state.next[peer]; m_evidence.hasFailed() && link.nextStep != kNone
-                                                    && m_evidence.trusts(premise::kLog)
-                                                    && (next < 1 || next > state.lastIndex() + 1))
+    if (const std::int64_t next = state.next[peer];
+        m_evidence.hasTestFailed() && link.nextIndexChangeStep != kNone
+        && m_evidence.trustsPremises(premise::kLog) && (next < 1 || next > state.lastIndex() + 1))
         m_evidence.report(
-            RuleId::NextIndexRange, link.nextStep,
+            RuleId::NextIndexRange, link.nextIndexChangeStep,
             phrase("Recording", "%1 sets nextIndex of %2 to %3, and its log ends at %4")
-                .arg(name(leader), name(peer), m_evidence.ownIndex(next),
-                     m_evidence.ownIndex(state.lastIndex())),
+                .arg(name(leader), name(peer), m_evidence.programIndexText(next),
+                     m_evidence.programIndexText(state.lastIndex())),
             {.peer = peer});
-    if (const Streak &streak = link.unsent;
-        isLong(streak) && !follower.mayShare(state, streak.value + 1)) {
-        std::vector<FindingDetail> details{m_evidence.sending(step(streak.last).callStep)};
+    if (const MissedProgressStreak &streak = link.unsentEntryStreak;
+        isStreakLongEnoughToReport(streak)
+        && !follower.mayHaveEntryOf(state, streak.stuckValue + 1)) {
+        std::vector<FindingDetail> details{
+            m_evidence.sentRequestDetail(step(streak.lastStep).callStep)};
         if (state.next[peer] > 0)
-            details.push_back({streak.last, phrase("Recording", "nextIndex of %1 is %2")
-                                                .arg(name(peer), ruleText(state.next[peer]))});
+            details.push_back(
+                {streak.lastStep, phrase("Recording", "nextIndex of %1 is %2")
+                                      .arg(name(peer), integerText(state.next[peer]))});
         m_evidence.report(
-            RuleId::EntriesSent, streak.first,
+            RuleId::EntriesSent, streak.firstStep,
             phrase("Recording",
                    "%1 does not send entry %3 to %2 for %4, although %2 accepts its requests")
-                .arg(name(leader), name(peer), ruleText(streak.value + 1), spanOf(streak)),
+                .arg(name(leader), name(peer), integerText(streak.stuckValue + 1),
+                     streakDurationWords(streak)),
             {details});
     }
-    const Streak &streak = link.snapshots;
-    if (!isLong(streak))
+    const MissedProgressStreak &streak = link.repeatedSnapshotStreak;
+    if (!isStreakLongEnoughToReport(streak))
         return;
-    const std::size_t call = step(streak.last).callStep;
-    const bool isInstalled = follower.mayShare(state, streak.value) || step(call).gotStep == kNone;
+    const std::size_t call = step(streak.lastStep).callStep;
+    const bool isInstalled =
+        follower.mayHaveEntryOf(state, streak.stuckValue) || step(call).handlerStep == kNone;
     m_evidence.report(
-        RuleId::SnapshotInstalled, isInstalled ? call : step(call).gotStep,
+        RuleId::SnapshotInstalled, isInstalled ? call : step(call).handlerStep,
         (isInstalled
              ? phrase("Recording", "%1 sends the snapshot up to %3 again and again for %4, and "
                                    "does not go on although %2 answers")
              : phrase(
                  "Recording",
                  "%2 gets the snapshot up to %3 again and again for %4, and does not install it"))
-            .arg(name(leader), name(peer), ruleText(streak.value), spanOf(streak)),
-        {{m_evidence.sending(call)}});
+            .arg(name(leader), name(peer), integerText(streak.stuckValue),
+                 streakDurationWords(streak)),
+        {{m_evidence.sentRequestDetail(call)}});
 }
 
 } // namespace flotilla

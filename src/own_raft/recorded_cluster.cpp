@@ -4,16 +4,16 @@
 
 namespace flotilla {
 
-std::optional<LogEnd> RecordedState::logEnd() const
+std::optional<LogEnd> RecordedRaftState::logEnd() const
 {
-    if (!isMade || (lastIndex() > 0 && termAt(lastIndex()) == 0))
+    if (!hasStarted || (lastIndex() > 0 && termAt(lastIndex()) == 0))
         return std::nullopt;
     return endOf(log);
 }
 
-bool RecordedState::hasPrevious(const RecordedRequest &request) const
+bool RecordedRaftState::mayHavePrevEntry(const RecordedRequest &request) const
 {
-    if (request.prevIndex <= snapshot)
+    if (request.prevIndex <= snapshotIndex)
         return true;
     AppendEntries append;
     append.prevLogIndex = {static_cast<std::uint32_t>(request.prevIndex)};
@@ -23,14 +23,14 @@ bool RecordedState::hasPrevious(const RecordedRequest &request) const
            || (verdict == Verdict::TermMismatch && termAt(request.prevIndex) == 0);
 }
 
-bool RecordedState::mayShare(const RecordedState &other, std::int64_t index) const
+bool RecordedRaftState::mayHaveEntryOf(const RecordedRaftState &other, std::int64_t index) const
 {
-    return index <= snapshot
+    return index <= snapshotIndex
            || (index <= lastIndex()
                && (other.termAt(index) == 0 || other.termAt(index) == termAt(index)));
 }
 
-std::int64_t RecordedState::firstUnshared(const RecordedState &other) const
+std::int64_t RecordedRaftState::firstDifferingIndex(const RecordedRaftState &other) const
 {
     std::int64_t index = std::min(lastIndex(), other.lastIndex());
     while (index > 0 && termAt(index) != other.termAt(index))
@@ -39,7 +39,7 @@ std::int64_t RecordedState::firstUnshared(const RecordedState &other) const
 }
 
 /// The entries that a snapshot stands for are in the log of a server that had committed them.
-void RecordedCluster::fillUpTo(std::size_t server, std::int64_t index)
+void RecordedCluster::fillLogFromPeersUpTo(std::size_t server, std::int64_t index)
 {
     Log &log = m_servers[server].log;
     const Index last{static_cast<std::uint32_t>(index)};
@@ -52,45 +52,45 @@ void RecordedCluster::fillUpTo(std::size_t server, std::int64_t index)
         log.append({});
 }
 
-void RecordedCluster::take(const RecordedStep &step)
+void RecordedCluster::applyStep(const RecordedStep &step)
 {
     RecordedServer &server = m_servers[step.server];
     if (step.kind == RecordedStep::Kind::Kill) {
         server.isUp = false;
         return;
     }
-    if (step.kind == RecordedStep::Kind::Make) {
+    if (step.kind == RecordedStep::Kind::Start) {
         const Log before = server.log; // what its snapshot stands for
         server = {};
-        server.isMade = server.isUp = true;
-        const std::int64_t snapshot = step.snapshot.value_or(0);
+        server.hasStarted = server.isUp = true;
+        const std::int64_t snapshotIndex = step.snapshotIndex.value_or(0);
         server.log = before.prefix({static_cast<std::uint32_t>(
-            std::min<std::int64_t>(snapshot, before.lastIndex().value))});
+            std::min<std::int64_t>(snapshotIndex, before.lastIndex().value))});
     }
     // A server's own snapshot ends at what it has committed.
     const bool isInstalled =
-        step.snapshot.value_or(0) > server.commit && step.kind != RecordedStep::Kind::Make;
+        step.snapshotIndex.value_or(0) > server.commit && step.kind != RecordedStep::Kind::Start;
     server.term = step.term.value_or(server.term);
     server.vote = step.vote.value_or(server.vote);
     server.role = step.role.value_or(server.role);
     server.commit = step.commit.value_or(server.commit);
     server.applied = step.applied.value_or(server.applied);
-    server.snapshot = step.snapshot.value_or(server.snapshot);
-    if (step.saved)
-        server.saved = step.saved;
+    server.snapshotIndex = step.snapshotIndex.value_or(server.snapshotIndex);
+    if (step.savedSnapshotFingerprint)
+        server.savedSnapshotFingerprint = step.savedSnapshotFingerprint;
     if (isInstalled) {
-        const Index first = Index{static_cast<std::uint32_t>(*step.snapshot)}.next();
+        const Index first = Index{static_cast<std::uint32_t>(*step.snapshotIndex)}.next();
         const std::vector<Entry> kept = server.log.slice(first, server.log.lastIndex().value);
-        fillUpTo(step.server, *step.snapshot);
+        fillLogFromPeersUpTo(step.server, *step.snapshotIndex);
         server.log.replaceFrom(first, kept);
     }
     if (step.log) {
         if (server.lastIndex() < step.log->from - 1)
-            fillUpTo(step.server, step.log->from - 1);
+            fillLogFromPeersUpTo(step.server, step.log->from - 1);
         server.log.replaceFrom({static_cast<std::uint32_t>(step.log->from)}, step.log->entries);
     }
-    if (server.lastIndex() < server.snapshot)
-        fillUpTo(step.server, server.snapshot);
+    if (server.lastIndex() < server.snapshotIndex)
+        fillLogFromPeersUpTo(step.server, server.snapshotIndex);
     for (const auto &[peer, index] : step.next)
         server.next[peer] = index;
     for (const auto &[peer, index] : step.match)

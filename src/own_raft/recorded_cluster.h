@@ -13,13 +13,13 @@ namespace flotilla {
 
 /// The variables that every server has, in the paper's words. The log keeps the entries that a snapshot
 /// has replaced; entries that no server is known to have had are of term 0.
-struct RecordedState {
-    bool isMade = false;
+struct RecordedRaftState {
+    bool hasStarted = false;
     std::int64_t term = 0;
     std::int64_t vote = -1; ///< any number but a server's: none
     Role role = Role::Follower;
     std::int64_t commit = 0;
-    std::int64_t snapshot = 0; ///< the last entry that is in its snapshot
+    std::int64_t snapshotIndex = 0; ///< the last entry that is in its snapshot
     Log log;
 
     [[nodiscard]] std::int64_t lastIndex() const { return log.lastIndex().value; }
@@ -32,18 +32,18 @@ struct RecordedState {
     /// Returns nothing if the last entry is unknown.
     [[nodiscard]] std::optional<LogEnd> logEnd() const;
     /// True unless the log is known to lack the entry before the new ones of an AppendEntries.
-    [[nodiscard]] bool hasPrevious(const RecordedRequest &request) const;
+    [[nodiscard]] bool mayHavePrevEntry(const RecordedRequest &request) const;
     /// True unless the log is known to lack an entry of another log.
-    [[nodiscard]] bool mayShare(const RecordedState &other, std::int64_t index) const;
+    [[nodiscard]] bool mayHaveEntryOf(const RecordedRaftState &other, std::int64_t index) const;
     /// Returns the first index at which another log may lack an entry of this one.
-    [[nodiscard]] std::int64_t firstUnshared(const RecordedState &other) const;
+    [[nodiscard]] std::int64_t firstDifferingIndex(const RecordedRaftState &other) const;
 };
 
 /// A recorded server at one time.
-struct RecordedServer : RecordedState {
+struct RecordedServer : RecordedRaftState {
     bool isUp = false;
     std::int64_t applied = 0;
-    std::optional<std::string> saved; ///< as in RecordedStep
+    std::optional<std::string> savedSnapshotFingerprint; ///< as in RecordedStep
     std::array<std::int64_t, kMaxServers> next{};
     std::array<std::int64_t, kMaxServers> match{};
 };
@@ -54,7 +54,7 @@ public:
     explicit RecordedCluster(std::size_t servers) : m_servers(servers) {}
 
     /// Changes what the step tells to have changed.
-    void take(const RecordedStep &step);
+    void applyStep(const RecordedStep &step);
 
     [[nodiscard]] const RecordedServer &at(std::size_t server) const { return m_servers[server]; }
     [[nodiscard]] std::size_t size() const { return m_servers.size(); }
@@ -65,7 +65,7 @@ public:
     [[nodiscard]] std::size_t majority() const { return majorityOf(m_servers.size()); }
 
 private:
-    void fillUpTo(std::size_t server, std::int64_t index);
+    void fillLogFromPeersUpTo(std::size_t server, std::int64_t index);
 
     std::vector<RecordedServer> m_servers;
 };

@@ -14,9 +14,9 @@ public:
     explicit RecordedView(const std::vector<std::string> &names);
 
     /// Brings a server up to date with its state after a step.
-    void take(const RecordedStep &step, const RecordedServer &now);
+    void updateServer(const RecordedStep &step, const RecordedServer &now);
     /// A vote that a candidate has got.
-    void voted(std::uint8_t candidate, std::uint8_t voter);
+    void addGrantedVote(std::uint8_t candidate, std::uint8_t voter);
 
     [[nodiscard]] const std::vector<ServerView> &servers() const { return m_servers; }
     [[nodiscard]] const ServerView &at(std::size_t server) const { return m_servers[server]; }
@@ -26,10 +26,10 @@ private:
 };
 
 /// The request of a step as Flotilla's own message. log: of the sender.
-[[nodiscard]] MessagePtr requestOf(const RecordedStep &call, const Log &log);
+[[nodiscard]] MessagePtr requestMessageOf(const RecordedStep &call, const Log &log);
 /// Returns what the reply to a request says, or what the section suggests if that is unknown.
-[[nodiscard]] bool seemsAccepted(const RecordedStep &got);
+[[nodiscard]] bool requestSeemsAccepted(const RecordedStep &handler);
 /// The reply that a server gives to a request of another.
-[[nodiscard]] MessagePtr replyOf(const RecordedStep &got, std::uint8_t to, Term term);
+[[nodiscard]] MessagePtr replyMessageOf(const RecordedStep &handler, std::uint8_t to, Term term);
 
 } // namespace flotilla

@@ -11,7 +11,7 @@
 
 namespace flotilla {
 
-void RecordedWords::add(FeedLine line, const std::string &source)
+void RecordedWords::addLine(FeedLine line, const std::string &source)
 {
     if (!source.empty())
         line.text += " · " + source;
@@ -22,7 +22,7 @@ void RecordedWords::add(FeedLine line, const std::string &source)
         m_feed.erase(m_feed.begin(), m_feed.end() - std::ptrdiff_t{ImportedTrace::kMostFeedLines});
 }
 
-void RecordedWords::tell(const Event &event, const std::string &source, const std::string &text)
+void RecordedWords::addEvent(const Event &event, const std::string &source, const std::string &text)
 {
     auto line = m_words.describe(event, m_names);
     if (!line)
@@ -31,10 +31,10 @@ void RecordedWords::tell(const Event &event, const std::string &source, const st
         line->text = text;
         line->whole.reset();
     }
-    add(*std::move(line), source);
+    addLine(*std::move(line), source);
 }
 
-std::vector<FeedLine> RecordedWords::before(NodeId who, std::size_t count) const
+std::vector<FeedLine> RecordedWords::recentNewsLinesAbout(NodeId who, std::size_t count) const
 {
     std::vector<FeedLine> lines;
     for (auto line = m_feed.rbegin(); line != m_feed.rend() && lines.size() < count; ++line) {
@@ -49,12 +49,12 @@ namespace {
 /// Returns the verdict that describes what the server has done; nothing if it departs from Figure 2.
 std::optional<Verdict> voteVerdictOf(const HandledRequest &handled)
 {
-    const auto &[got, before, after, sender, senderName, isVoteOfTerm] = handled;
-    const RecordedRequest &request = got.request;
+    const auto &[handler, before, after, sender, senderName, isVoteOfCurrentTerm] = handled;
+    const RecordedRequest &request = handler.request;
     const std::int64_t term = request.term.value_or(after.term);
-    if (seemsAccepted(got))
+    if (requestSeemsAccepted(handler))
         return term == after.term ? std::optional(Verdict::Granted) : std::nullopt;
-    const bool hasVoted = isVoteOfTerm && after.vote >= 0 && after.vote != request.from;
+    const bool hasVoted = isVoteOfCurrentTerm && after.vote >= 0 && after.vote != request.from;
     // A log is out of date only if the request says so and is right.
     const LogEnd own = endOf(before.log);
     const LogEnd other =
@@ -65,34 +65,35 @@ std::optional<Verdict> voteVerdictOf(const HandledRequest &handled)
 
 std::optional<Verdict> appendVerdictOf(const HandledRequest &handled)
 {
-    const auto &[got, before, after, sender, senderName, isVoteOfTerm] = handled;
-    const RecordedRequest &request = got.request;
+    const auto &[handler, before, after, sender, senderName, isVoteOfCurrentTerm] = handled;
+    const RecordedRequest &request = handler.request;
     const bool isSame = after.log == before.log;
-    const bool isAccepted = seemsAccepted(got);
+    const bool isAccepted = requestSeemsAccepted(handler);
     if (request.term.value_or(before.term) < before.term)
-        return isSame && got.yes() != true ? std::optional(Verdict::StaleTerm) : std::nullopt;
+        return isSame && handler.accepted() != true ? std::optional(Verdict::StaleTerm)
+                                                    : std::nullopt;
     if (after.role != Role::Follower || request.term.value_or(after.term) != after.term)
         return std::nullopt;
     if (request.kind == RequestKind::Snapshot) {
-        if (got.snapshot)
-            return after.snapshot == request.lastIndex ? std::optional(Verdict::Installed)
-                                                       : std::nullopt;
-        return before.mayShare(sender, request.lastIndex) ? std::optional(Verdict::Repeated)
-                                                          : std::nullopt;
+        if (handler.snapshotIndex)
+            return after.snapshotIndex == request.lastIndex ? std::optional(Verdict::Installed)
+                                                            : std::nullopt;
+        return before.mayHaveEntryOf(sender, request.lastIndex) ? std::optional(Verdict::Repeated)
+                                                                : std::nullopt;
     }
-    const bool fits = before.hasPrevious(request);
+    const bool fits = before.mayHavePrevEntry(request);
     if (!isAccepted && !fits && request.prevTerm >= 0)
         return request.prevIndex > before.lastIndex() ? Verdict::NoSuchEntry
                                                       : Verdict::TermMismatch;
     if (!isAccepted || !fits)
         return std::nullopt;
     if (isSame)
-        return request.count == 0 || after.lastIndex() >= request.lastNew()
+        return request.entryCount == 0 || after.lastIndex() >= request.lastNewIndex()
                    ? std::optional(Verdict::Plain)
                    : std::nullopt;
-    if (request.count == 0 || after.lastIndex() != request.lastNew())
+    if (request.entryCount == 0 || after.lastIndex() != request.lastNewIndex())
         return std::nullopt;
-    const std::int64_t changed = before.firstUnshared(after);
+    const std::int64_t changed = before.firstDifferingIndex(after);
     if (changed > before.lastIndex())
         return Verdict::Appended;
     return changed <= after.lastIndex() ? std::optional(Verdict::Replaced) : std::nullopt;
@@ -100,18 +101,19 @@ std::optional<Verdict> appendVerdictOf(const HandledRequest &handled)
 
 } // namespace
 
-Handling handlingOf(const HandledRequest &handled)
+RequestHandlingDescription describeRequestHandling(const HandledRequest &handled)
 {
-    const auto &[got, before, after, sender, senderName, isVoteOfTerm] = handled;
-    const bool isVote = got.request.kind == RequestKind::Vote;
+    const auto &[handler, before, after, sender, senderName, isVoteOfCurrentTerm] = handled;
+    const bool isVote = handler.request.kind == RequestKind::Vote;
     if (const auto verdict = isVote ? voteVerdictOf(handled) : appendVerdictOf(handled))
         return {*verdict, {}};
-    std::vector<std::string> parts{(!got.yes()          ? phrase("Recording", "handles %1 from %2")
-                                    : got.yes() == true ? phrase("Recording", "accepts %1 from %2")
-                                                        : phrase("Recording", "rejects %1 from %2"))
-                                       .arg(requestWords(got.request), senderName)};
-    if (const std::int64_t first = before.firstUnshared(after);
-        first <= before.lastIndex() && !got.snapshot)
+    std::vector<std::string> parts{(!handler.accepted() ? phrase("Recording", "handles %1 from %2")
+                                    : handler.accepted() == true
+                                        ? phrase("Recording", "accepts %1 from %2")
+                                        : phrase("Recording", "rejects %1 from %2"))
+                                       .arg(requestWords(handler.request), senderName)};
+    if (const std::int64_t first = before.firstDifferingIndex(after);
+        first <= before.lastIndex() && !handler.snapshotIndex)
         parts.push_back(
             phrase("Recording", "deletes %1").arg(indexRangeWords(first, before.lastIndex())));
     else if (!isVote)
@@ -127,7 +129,7 @@ std::string replyHandlingWords(const RecordedStep &section, const RecordedStep &
     const auto next = section.next.find(call.to);
     const auto match = section.match.find(call.to);
     const bool isSnapshot = call.request.kind == RequestKind::Snapshot;
-    const std::int64_t last = isSnapshot ? call.request.lastIndex : call.request.lastNew();
+    const std::int64_t last = isSnapshot ? call.request.lastIndex : call.request.lastNewIndex();
     if (call.request.kind == RequestKind::Vote || section.term)
         return {};
     if (match != section.match.end() && (!isAccepted || match->second != last))

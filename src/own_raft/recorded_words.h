@@ -18,11 +18,11 @@ public:
     }
 
     /// source: "" where an event has none. text: in place of the usual words, unless it is "".
-    void tell(const Event &event, const std::string &source, const std::string &text = {});
+    void addEvent(const Event &event, const std::string &source, const std::string &text = {});
     /// A line in the program's own words, or in Flotilla's.
-    void add(FeedLine line, const std::string &source);
+    void addLine(FeedLine line, const std::string &source);
     /// Returns the last lines so far that are news about a server or the cluster, oldest first.
-    [[nodiscard]] std::vector<FeedLine> before(NodeId who, std::size_t count) const;
+    [[nodiscard]] std::vector<FeedLine> recentNewsLinesAbout(NodeId who, std::size_t count) const;
     [[nodiscard]] std::vector<FeedLine> finish() { return std::move(m_feed); }
 
 private:
@@ -32,22 +32,22 @@ private:
 };
 
 /// How a server has handled a request.
-struct Handling {
+struct RequestHandlingDescription {
     Verdict verdict = Verdict::Plain;
     std::string text; ///< "" if it has done what Figure 2 says, so that the usual words are true
 };
 
 /// A section that handles a request, with the states that its words depend on.
 struct HandledRequest {
-    const RecordedStep &got;
-    const RecordedState &before;
-    const RecordedState &after;
-    const RecordedState &sender;
+    const RecordedStep &handler;
+    const RecordedRaftState &before;
+    const RecordedRaftState &after;
+    const RecordedRaftState &sender;
     std::string senderName;
-    bool isVoteOfTerm = false; ///< votedFor was set in the current term
+    bool isVoteOfCurrentTerm = false; ///< votedFor was set in the current term
 };
 
-[[nodiscard]] Handling handlingOf(const HandledRequest &handled);
+[[nodiscard]] RequestHandlingDescription describeRequestHandling(const HandledRequest &handled);
 /// Returns what a leader makes of the reply to its call; "" if the usual words are true.
 [[nodiscard]] std::string replyHandlingWords(const RecordedStep &section, const RecordedStep &call,
                                              bool isAccepted, const std::string &peer);

@@ -19,19 +19,19 @@ namespace {
 /// A process that has written nothing for this long while others did has been killed.
 constexpr std::int64_t kDeadProcessMicros = 1'000'000;
 
-bool isNumberId(const std::string &id)
+bool isNumericServerId(const std::string &id)
 {
     return !id.empty() && id.find_first_not_of("0123456789") == std::string::npos;
 }
 
 /// Returns the ids of all servers in order, with those that never occur: "" where they are unknown.
-std::vector<std::string> completedIds(std::vector<std::string> seen, std::size_t stated)
+std::vector<std::string> completeServerIds(std::vector<std::string> seen, std::size_t stated)
 {
     std::ranges::sort(seen, [](const std::string &a, const std::string &b) {
         return a.size() != b.size() ? a.size() < b.size() : a < b;
     });
     std::size_t count = std::max(stated, seen.size());
-    if (std::ranges::all_of(seen, isNumberId) && (seen.empty() || seen.back().size() <= 2)) {
+    if (std::ranges::all_of(seen, isNumericServerId) && (seen.empty() || seen.back().size() <= 2)) {
         const std::size_t highest = seen.empty() ? 0 : std::stoul(seen.back());
         const bool hasZero = seen.empty() || seen.front() == "0";
         if (hasZero && stated == 0 && highest < kMaxServers)
@@ -49,26 +49,27 @@ std::vector<std::string> completedIds(std::vector<std::string> seen, std::size_t
 /// Turns the ids of a program into numbers from 0.
 class ServerNumbers {
 public:
-    ServerNumbers(const std::vector<RecordedPart> &parts, const ServerIds &ids);
+    ServerNumbers(const std::vector<RecordingFilePart> &parts, const ServerIdNumbering &ids);
 
     [[nodiscard]] std::vector<std::string> names() const;
     [[nodiscard]] std::vector<RecordedStep> stepsOf(std::vector<ScannedLine> lines) const;
 
 private:
     [[nodiscard]] std::map<std::uint8_t, std::int64_t>
-    byServer(const ScannedLine::Indexes &indexes) const;
+    indexesByServer(const ScannedLine::LogIndexesByServer &indexes) const;
 
     std::vector<std::string> m_ids;
-    std::vector<std::int64_t> m_numbers; ///< by number of ServerIds; -1: no server
-    bool m_areKeysIds = true;            ///< of nextIndex and matchIndex, and not positions
+    std::vector<std::int64_t> m_serverNumbers; ///< by number of ServerIds; -1: no server
+    bool m_areIndexKeysServerIds = true;       ///< of nextIndex and matchIndex, and not positions
 };
 
-ServerNumbers::ServerNumbers(const std::vector<RecordedPart> &parts, const ServerIds &ids)
+ServerNumbers::ServerNumbers(const std::vector<RecordingFilePart> &parts,
+                             const ServerIdNumbering &ids)
 {
     std::set<std::size_t> servers;
     std::set<std::size_t> keys;
     std::int64_t stated = 0;
-    for (const RecordedPart &part : parts) {
+    for (const RecordingFilePart &part : parts) {
         stated = std::max(stated, std::min(part.header.servers, std::int64_t{kMaxServers}));
         for (const ScannedLine &line : part.lines) {
             servers.insert({line.server, line.to});
@@ -80,16 +81,18 @@ ServerNumbers::ServerNumbers(const std::vector<RecordedPart> &parts, const Serve
     std::vector<std::string> seen;
     seen.reserve(servers.size());
     for (const std::size_t server : servers)
-        seen.push_back(ids.all()[server]);
-    m_ids = completedIds(std::move(seen), static_cast<std::size_t>(stated));
-    for (const std::string &id : ids.all()) {
+        seen.push_back(ids.idsByNumber()[server]);
+    m_ids = completeServerIds(std::move(seen), static_cast<std::size_t>(stated));
+    for (const std::string &id : ids.idsByNumber()) {
         const auto found = std::ranges::find(m_ids, id);
-        m_numbers.push_back(found == m_ids.end() || id.empty() ? -1 : found - m_ids.begin());
+        m_serverNumbers.push_back(found == m_ids.end() || id.empty() ? -1 : found - m_ids.begin());
     }
     const auto hasKey = [&](const std::string &id) {
-        return std::ranges::any_of(keys, [&](std::size_t key) { return ids.all()[key] == id; });
+        return std::ranges::any_of(keys,
+                                   [&](std::size_t key) { return ids.idsByNumber()[key] == id; });
     };
-    m_areKeysIds = m_ids.empty() || m_ids.front() == "0" || !hasKey("0") || hasKey(m_ids.back());
+    m_areIndexKeysServerIds =
+        m_ids.empty() || m_ids.front() == "0" || !hasKey("0") || hasKey(m_ids.back());
 }
 
 std::vector<std::string> ServerNumbers::names() const
@@ -97,26 +100,26 @@ std::vector<std::string> ServerNumbers::names() const
     std::vector<std::string> names;
     names.reserve(m_ids.size());
     for (const std::string &id : m_ids)
-        names.push_back(id.empty()       ? '?' + std::to_string(names.size() + 1)
-                        : isNumberId(id) ? 'S' + id
-                                         : plainText(id));
+        names.push_back(id.empty()              ? '?' + std::to_string(names.size() + 1)
+                        : isNumericServerId(id) ? 'S' + id
+                                                : plainText(id));
     return names;
 }
 
 std::map<std::uint8_t, std::int64_t>
-ServerNumbers::byServer(const ScannedLine::Indexes &indexes) const
+ServerNumbers::indexesByServer(const ScannedLine::LogIndexesByServer &indexes) const
 {
     std::map<std::uint8_t, std::int64_t> all;
     for (const auto &[key, index] : indexes)
-        if (m_areKeysIds && m_numbers[key] >= 0)
-            all[static_cast<std::uint8_t>(m_numbers[key])] = index;
+        if (m_areIndexKeysServerIds && m_serverNumbers[key] >= 0)
+            all[static_cast<std::uint8_t>(m_serverNumbers[key])] = index;
     return all;
 }
 
 std::vector<RecordedStep> ServerNumbers::stepsOf(std::vector<ScannedLine> lines) const
 {
     const auto numberOf = [this](std::int64_t id) {
-        return m_numbers[static_cast<std::size_t>(id)];
+        return m_serverNumbers[static_cast<std::size_t>(id)];
     };
     std::vector<RecordedStep> steps;
     steps.reserve(lines.size());
@@ -124,15 +127,17 @@ std::vector<RecordedStep> ServerNumbers::stepsOf(std::vector<ScannedLine> lines)
         const std::int64_t before = steps.empty() ? 0 : steps.back().micros;
         RecordedStep &step = steps.emplace_back(std::move(line.step));
         step.micros = std::max(step.micros, before);
-        step.server = static_cast<std::uint8_t>(std::max<std::int64_t>(m_numbers[line.server], 0));
+        step.server =
+            static_cast<std::uint8_t>(std::max<std::int64_t>(m_serverNumbers[line.server], 0));
         if (line.to != RecordedStep::kNone)
-            step.to = static_cast<std::uint8_t>(std::max<std::int64_t>(m_numbers[line.to], 0));
+            step.to =
+                static_cast<std::uint8_t>(std::max<std::int64_t>(m_serverNumbers[line.to], 0));
         if (step.vote)
             step.vote = numberOf(*step.vote);
         if (auto &from = step.request.from)
             from = numberOf(*from) < 0 ? std::nullopt : std::optional(numberOf(*from));
-        step.next = byServer(line.next);
-        step.match = byServer(line.match);
+        step.next = indexesByServer(line.next);
+        step.match = indexesByServer(line.match);
     }
     return steps;
 }
@@ -140,7 +145,7 @@ std::vector<RecordedStep> ServerNumbers::stepsOf(std::vector<ScannedLine> lines)
 /// Programs that number entries from 0 say -1 for "no entry" in their messages, and the others say
 /// 0. Most of the messages decide, and those of the first election before all others. A -1 that
 /// every voter refuses is a mistake.
-bool hasMessagesFromZero(const std::vector<RecordedStep> &steps)
+bool usesZeroBasedIndexes(const std::vector<RecordedStep> &steps)
 {
     std::int64_t byVotes = 0;
     std::int64_t byAppends = 0;
@@ -148,7 +153,7 @@ bool hasMessagesFromZero(const std::vector<RecordedStep> &steps)
     for (const RecordedStep &step : steps) {
         const RecordedRequest &request = step.request;
         const auto weight = [&](std::int64_t index, std::optional<std::int64_t> term) {
-            return !request.hasIndex                  ? 0
+            return !request.hasLastOrPrevIndex        ? 0
                    : index < 0                        ? 1
                    : index == 0 && term && *term <= 0 ? -1
                                                       : 0;
@@ -157,30 +162,31 @@ bool hasMessagesFromZero(const std::vector<RecordedStep> &steps)
             byVotes += weight(request.lastIndex, request.lastTerm);
         else if (request.kind == RequestKind::Append)
             byAppends += weight(request.prevIndex, request.prevTerm);
-        isAccepted = isAccepted || step.yes() == true || step.role == Role::Leader;
+        isAccepted = isAccepted || step.accepted() == true || step.role == Role::Leader;
     }
     return byAppends != 0 && byVotes >= 0 ? byAppends > 0 : byVotes > 0 && isAccepted;
 }
 
-void numberFromOne(std::vector<RecordedStep> &steps)
+void makeRequestIndexesOneBased(std::vector<RecordedStep> &steps)
 {
-    const bool isShifted = std::ranges::any_of(steps, &RecordedStep::isFromZero);
-    const bool isFromZero = !isShifted && hasMessagesFromZero(steps);
+    const bool isShifted = std::ranges::any_of(steps, &RecordedStep::hasZeroBasedLogIndexes);
+    const bool hasZeroBasedLogIndexes = !isShifted && usesZeroBasedIndexes(steps);
     for (RecordedStep &step : steps) {
         RecordedRequest &request = step.request;
         std::int64_t &index =
             request.kind == RequestKind::Append ? request.prevIndex : request.lastIndex;
-        request.shift = isShifted || (isFromZero && request.hasIndex) ? 1 : 0;
-        if (!request.hasIndex)
+        request.indexShift =
+            isShifted || (hasZeroBasedLogIndexes && request.hasLastOrPrevIndex) ? 1 : 0;
+        if (!request.hasLastOrPrevIndex)
             continue;
-        if (isFromZero) {
+        if (hasZeroBasedLogIndexes) {
             ++index;
             if (request.commit)
                 ++*request.commit;
         }
-        request.ownIndex = index - request.shift;
+        request.indexInProgramNumbering = index - request.indexShift;
         if (index < 0 && request.kind != RequestKind::Vote) { // it may stand for "no entries"
-            request.hasIndex = false;
+            request.hasLastOrPrevIndex = false;
             index = 0;
         }
     }
@@ -189,8 +195,9 @@ void numberFromOne(std::vector<RecordedStep> &steps)
 /// Some programs apply their dummy entry at index 0. That matters only to a test that says so.
 void dropAppliedDummies(RaftRecording &recording)
 {
-    const TestComplaint complaint = complaintIn(recording.output);
-    const bool isBlamed = complaint.kind == TestComplaint::Kind::Order && complaint.index == 0;
+    const TestComplaint complaint = parseComplaint(recording.output);
+    const bool isBlamed =
+        complaint.kind == TestComplaint::Kind::ApplyOutOfOrder && complaint.index == 0;
     std::erase_if(recording.steps, [isBlamed](const RecordedStep &step) {
         return step.kind == RecordedStep::Kind::Apply && step.index == 0
                && (step.isSnapshot || !isBlamed);
@@ -199,7 +206,7 @@ void dropAppliedDummies(RaftRecording &recording)
 
 /// A log from 0 may go to a service that counts from 1, as that of the labs does. The recorder has
 /// then added 1 to an index that needs none.
-void numberAppliedFromOne(RaftRecording &recording)
+void correctAppliedIndexes(RaftRecording &recording)
 {
     std::int64_t committed = 0;
     std::set<std::int64_t> applied;
@@ -216,17 +223,17 @@ void numberAppliedFromOne(RaftRecording &recording)
 }
 
 /// A process that is killed cannot say so. It has died after its last line.
-void addKills(std::vector<RecordedStep> &steps)
+void insertMissingKillSteps(std::vector<RecordedStep> &steps)
 {
     std::array<std::size_t, kMaxServers> last{}; // of a running process, from 1
     std::set<std::size_t> deaths;
     for (std::size_t at = 0; at < steps.size(); ++at) {
         const RecordedStep &step = steps[at];
         std::size_t &own = last[step.server];
-        if (step.kind == RecordedStep::Kind::Make && own != 0)
+        if (step.kind == RecordedStep::Kind::Start && own != 0)
             deaths.insert(own - 1);
-        const bool runs = step.kind == RecordedStep::Kind::Make
-                              ? step.hasProcess
+        const bool runs = step.kind == RecordedStep::Kind::Start
+                              ? step.writesAliveLines
                               : own != 0 && step.kind != RecordedStep::Kind::Kill;
         own = runs ? at + 1 : 0;
     }
@@ -252,22 +259,23 @@ void addKills(std::vector<RecordedStep> &steps)
     steps = std::move(all);
 }
 
-void addFacts(RaftRecording &recording, RecordedPart &part)
+void mergePartMetadata(RaftRecording &recording, RecordingFilePart &part)
 {
-    RaftRecording &facts = part.facts;
+    RaftRecording &metadata = part.metadata;
     if (recording.test.empty())
         recording.test = part.header.test;
-    recording.setupNotes.insert(recording.setupNotes.end(), facts.setupNotes.begin(),
-                                facts.setupNotes.end());
-    recording.result = std::max(recording.result, facts.result);
-    recording.output += facts.output;
-    recording.lines += facts.lines;
-    recording.isCutOff = recording.isCutOff || facts.isCutOff;
+    recording.setupMistakes.insert(recording.setupMistakes.end(), metadata.setupMistakes.begin(),
+                                   metadata.setupMistakes.end());
+    recording.result = std::max(recording.result, metadata.result);
+    recording.output += metadata.output;
+    recording.lines += metadata.lines;
+    recording.isCutOff = recording.isCutOff || metadata.isCutOff;
 }
 
 } // namespace
 
-Result<RaftRecording> assembleRecording(std::vector<RecordedPart> parts, const ServerIds &ids,
+Result<RaftRecording> assembleRecording(std::vector<RecordingFilePart> parts,
+                                        const ServerIdNumbering &ids,
                                         const std::vector<std::string> &files)
 {
     const ServerNumbers numbers(parts, ids);
@@ -281,19 +289,21 @@ Result<RaftRecording> assembleRecording(std::vector<RecordedPart> parts, const S
                               std::to_string(kMaxServers)),
                      Fault::BadInput};
     std::vector<MachineSteps> machines;
-    for (RecordedPart &part : parts) {
-        addFacts(recording, part);
-        machines.push_back({part.header.began.value_or(0), numbers.stepsOf(std::move(part.lines))});
+    for (RecordingFilePart &part : parts) {
+        mergePartMetadata(recording, part);
+        machines.push_back(
+            {part.header.startUnixMicros.value_or(0), numbers.stepsOf(std::move(part.lines))});
     }
     std::vector<RecordedStep> &steps = recording.steps;
-    steps = mergeMachines(std::move(machines));
+    steps = mergeMachineSteps(std::move(machines));
     dropAppliedDummies(recording);
-    numberFromOne(steps);
-    numberAppliedFromOne(recording);
-    addKills(steps);
+    makeRequestIndexesOneBased(steps);
+    correctAppliedIndexes(recording);
+    insertMissingKillSteps(steps);
     matchCalls(recording);
-    recording.hasTimers = std::ranges::any_of(steps, &RecordedStep::timer);
-    recording.endMicros = std::max(parts.size() == 1 ? parts.front().facts.endMicros : 0,
+    recording.hasElectionTimerResets =
+        std::ranges::any_of(steps, &RecordedStep::hasResetElectionTimer);
+    recording.endMicros = std::max(parts.size() == 1 ? parts.front().metadata.endMicros : 0,
                                    steps.empty() ? 0 : steps.back().micros);
     return recording;
 }

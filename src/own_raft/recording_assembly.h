@@ -10,8 +10,8 @@ namespace flotilla {
 
 /// Makes one recording of the parts that the machines of a cluster have written: numbers the servers
 /// from 0 and the entries from 1, orders the steps, and links those that belong together.
-[[nodiscard]] Result<RaftRecording> assembleRecording(std::vector<RecordedPart> parts,
-                                                      const ServerIds &ids,
+[[nodiscard]] Result<RaftRecording> assembleRecording(std::vector<RecordingFilePart> parts,
+                                                      const ServerIdNumbering &ids,
                                                       const std::vector<std::string> &files);
 
 } // namespace flotilla

@@ -22,16 +22,16 @@ namespace flotilla {
 
 namespace {
 
-constexpr std::size_t kStepsBetweenQuestions = 4096;
+constexpr std::size_t kStepsPerProgressCall = 4096;
 /// A lost message is drawn this long; when its sender notices is no matter of the network.
-constexpr Duration kLostAfter{1000};
-constexpr std::size_t kLeadingEvents = 5;
+constexpr Duration kLostMessageFlightTime{1000};
+constexpr std::size_t kEventsBeforeFinding = 5;
 
 Violation violationOf(const RecordedFinding &finding)
 {
     return {finding.rule,
             ViolationKind::RuleBroken,
-            {joinedWords({linesWords(finding.place), finding.text}, ": "),
+            {joinedWords({sourceLinesWords(finding.place), finding.text}, ": "),
              findingKindWords(finding.kind)},
             finding.at,
             finding.seq};
@@ -42,43 +42,44 @@ class RecordingImport {
 public:
     RecordingImport(const RaftRecording &recording, Diagnosis diagnosis);
 
-    void take(std::size_t at);
+    void importStep(std::size_t at);
     [[nodiscard]] ImportedTrace finish();
 
 private:
     using Kind = RecordedStep::Kind;
     static constexpr std::size_t kNone = RecordedStep::kNone;
 
-    void show(std::size_t at);
-    void tell(std::uint8_t server, FeedKind kind, std::string text, const std::string &source);
-    void tellAside(const RecordedStep &step, FeedKind kind, std::string text);
-    void chronicle(const RecordedStep &step, EventBody body);
-    void upOrDown(std::size_t at);
-    void section(const RecordedStep &step);
-    void send(std::size_t at);
-    void answer(const RecordedStep &got);
-    void comeBack(const RecordedStep &back);
-    void loseUpTo(Instant now);
-    [[nodiscard]] std::uint32_t number(const std::vector<std::string> &fields);
-    void post(const MessagePtr &message, std::uint32_t id, Instant arrives, bool isLost);
+    void dispatchStep(std::size_t at);
+    void addFeedLine(std::uint8_t server, FeedKind kind, std::string text,
+                     const std::string &source);
+    void addInformationalTurn(const RecordedStep &step, FeedKind kind, std::string text);
+    void addToStory(const RecordedStep &step, EventBody body);
+    void importStartOrKill(std::size_t at);
+    void importSection(const RecordedStep &step);
+    void importCall(std::size_t at);
+    void sendReply(const RecordedStep &handler);
+    void importReturn(const RecordedStep &callReturn);
+    void dropLostMessagesUpTo(Instant now);
+    [[nodiscard]] std::uint32_t registerMessage(const std::vector<std::string> &fields);
+    void putInFlight(const MessagePtr &message, std::uint32_t id, Instant arrives, bool isLost);
     void openTurn(const RecordedStep &step, std::uint32_t messageId, bool logChanged);
     void closeTurn();
-    void tellFindings(std::size_t at);
-    void tellReply(const RecordedStep &step, const what::Receive &receive,
-                   const ServerView &before);
-    void tellState(const RecordedStep &step, const ServerView &before);
+    void reportFindings(std::size_t at);
+    void describeReply(const RecordedStep &step, const what::Receive &receive,
+                       const ServerView &before);
+    void describeStateChange(const RecordedStep &step, const ServerView &before);
     [[nodiscard]] std::string electedWords(std::uint8_t leader);
     [[nodiscard]] std::string committedWords(std::uint8_t leader, std::int64_t first,
                                              std::int64_t last) const;
-    [[nodiscard]] std::uint32_t arriving(const RecordedStep &step) const;
+    [[nodiscard]] std::uint32_t receivedMessageId(const RecordedStep &step) const;
     [[nodiscard]] RunFacts facts() const;
-    [[nodiscard]] Event event(const RecordedStep &step, EventBody body) const;
+    [[nodiscard]] Event makeEvent(const RecordedStep &step, EventBody body) const;
 
     const RaftRecording &m_recording;
     Diagnosis m_diagnosis;
-    std::multimap<std::size_t, RecordedFinding *> m_untold; ///< by step
-    std::vector<std::uint64_t> m_seqs;                      ///< of the last event, by step
-    std::array<std::int64_t, kMaxServers> m_voteTerms{};    ///< in which votedFor was set
+    std::multimap<std::size_t, RecordedFinding *> m_pendingFindings; ///< by step
+    std::vector<std::uint64_t> m_seqByStep;                          ///< of the last event, by step
+    std::array<std::int64_t, kMaxServers> m_voteTerms{};             ///< in which votedFor was set
     /// The other servers whose votes have arrived, by candidate and term.
     std::map<std::pair<std::uint8_t, std::int64_t>, std::set<std::uint8_t>> m_voters;
     RecordedCluster m_cluster;
@@ -90,16 +91,16 @@ private:
     LinkTable m_links;
     std::vector<RaftOptions> m_options;
     std::optional<Chronicler> m_chronicler;
-    std::map<std::uint32_t, MessageView> m_flights;
-    std::multimap<Instant, std::uint32_t> m_lost;    ///< still drawn until then
-    std::map<std::size_t, std::uint32_t> m_requests; ///< ids, by step of the call
-    std::map<std::size_t, std::uint32_t> m_replies;
-    std::optional<std::uint8_t> m_turn; ///< whose turn is open
-    std::size_t m_lastStep = 0;         ///< as of lastStepOfTest()
-    bool m_isOver = false;              ///< the test has begun to stop its servers
+    std::map<std::uint32_t, MessageView> m_messagesInFlight;
+    std::multimap<Instant, std::uint32_t> m_lostMessages; ///< still drawn until then
+    std::map<std::size_t, std::uint32_t> m_requestIds;    ///< ids, by step of the call
+    std::map<std::size_t, std::uint32_t> m_replyIds;
+    std::optional<std::uint8_t> m_openTurnServer; ///< whose turn is open
+    std::size_t m_lastTestStep = 0;               ///< as of lastStepOfTest()
+    bool m_isTestOver = false;                    ///< the test has begun to stop its servers
     Instant m_now;
     std::uint64_t m_seq = 0;
-    std::uint32_t m_lastId = 0;
+    std::uint32_t m_lastMessageId = 0;
 };
 
 RecordingImport::RecordingImport(const RaftRecording &recording, Diagnosis diagnosis)
@@ -114,34 +115,35 @@ RecordingImport::RecordingImport(const RaftRecording &recording, Diagnosis diagn
     }
     m_words.emplace(m_header);
     if (!recording.steps.empty())
-        m_lastStep = lastStepOfTest(recording);
+        m_lastTestStep = lastStepBeforeShutdown(recording);
     for (RecordedFinding &finding : m_diagnosis.findings)
         if (finding.kind != RecordedFinding::Kind::Setup)
-            m_untold.emplace(finding.step, &finding);
+            m_pendingFindings.emplace(finding.step, &finding);
     m_recorder.begin(facts(), {});
     m_chronicler.emplace(Chronicler::Scene{m_header.names, m_view.servers(), m_clients, m_links,
                                            m_options, m_header.voters},
                          m_now);
 }
 
-void RecordingImport::chronicle(const RecordedStep &step, EventBody body)
+void RecordingImport::addToStory(const RecordedStep &step, EventBody body)
 {
-    if (m_isOver)
+    if (m_isTestOver)
         return;
-    m_chronicler->take(event(step, std::move(body)));
+    m_chronicler->take(makeEvent(step, std::move(body)));
     m_chronicler->endTurn(m_recorder.moment());
 }
 
 RunFacts RecordingImport::facts() const
 {
-    RunFacts facts{m_now,   m_seq,     m_lastId, m_header.names, m_view.servers(), m_clients,
-                   m_links, m_options, {}};
-    for (const auto &[id, message] : m_flights)
+    RunFacts facts{
+        m_now,     m_seq, m_lastMessageId, m_header.names, m_view.servers(), m_clients, m_links,
+        m_options, {}};
+    for (const auto &[id, message] : m_messagesInFlight)
         facts.inFlight.push_back(message);
     return facts;
 }
 
-Event RecordingImport::event(const RecordedStep &step, EventBody body) const
+Event RecordingImport::makeEvent(const RecordedStep &step, EventBody body) const
 {
     return {m_seq, m_now, {step.server}, &m_view.at(step.server).status, std::move(body)};
 }
@@ -150,23 +152,23 @@ void RecordingImport::openTurn(const RecordedStep &step, std::uint32_t messageId
 {
     closeTurn();
     m_recorder.turn(m_view.at(step.server), logChanged, messageId, m_now);
-    m_flights.erase(messageId);
-    m_turn = step.server;
+    m_messagesInFlight.erase(messageId);
+    m_openTurnServer = step.server;
 }
 
 void RecordingImport::closeTurn()
 {
-    if (std::exchange(m_turn, std::nullopt))
+    if (std::exchange(m_openTurnServer, std::nullopt))
         m_recorder.endTurn(m_seq);
 }
 
 /// Messages that nobody has handled go before the next step.
-void RecordingImport::loseUpTo(Instant now)
+void RecordingImport::dropLostMessagesUpTo(Instant now)
 {
-    while (!m_lost.empty() && m_lost.begin()->first <= now) {
-        const auto [at, id] = *m_lost.begin();
-        m_lost.erase(m_lost.begin());
-        if (m_flights.erase(id) == 0)
+    while (!m_lostMessages.empty() && m_lostMessages.begin()->first <= now) {
+        const auto [at, id] = *m_lostMessages.begin();
+        m_lostMessages.erase(m_lostMessages.begin());
+        if (m_messagesInFlight.erase(id) == 0)
             continue;
         closeTurn();
         m_recorder.lost(id, std::max(at, m_now), m_seq);
@@ -175,172 +177,177 @@ void RecordingImport::loseUpTo(Instant now)
 }
 
 /// Returns the id of a new message, and keeps its fields.
-std::uint32_t RecordingImport::number(const std::vector<std::string> &fields)
+std::uint32_t RecordingImport::registerMessage(const std::vector<std::string> &fields)
 {
-    m_diagnosis.messages.resize(++m_lastId);
+    m_diagnosis.messages.resize(++m_lastMessageId);
     m_diagnosis.messages.push_back(joinedWords(fields));
-    return m_lastId;
+    return m_lastMessageId;
 }
 
-void RecordingImport::post(const MessagePtr &message, std::uint32_t id, Instant arrives,
-                           bool isLost)
+void RecordingImport::putInFlight(const MessagePtr &message, std::uint32_t id, Instant arrives,
+                                  bool isLost)
 {
     const std::optional<Instant> due = std::max(arrives, m_now);
     m_recorder.sent({id, message, m_now, due, false, false});
-    m_flights.emplace(id, MessageView{id, message, m_now, due, false});
+    m_messagesInFlight.emplace(id, MessageView{id, message, m_now, due, false});
     if (isLost)
-        m_lost.emplace(*due, id);
+        m_lostMessages.emplace(*due, id);
 }
 
-void RecordingImport::send(std::size_t at)
+void RecordingImport::importCall(std::size_t at)
 {
     const RecordedStep &call = m_recording.steps[at];
     if (call.request.kind == RequestKind::Other || call.server == call.to)
         return;
-    if (const auto cause = earlyStateOf(m_recording, at, m_cluster.at(call.server))) {
+    if (const auto cause = stateChangeBeforeCall(m_recording, at, m_cluster.at(call.server))) {
         closeTurn();
         m_now = std::max(m_now, Instant{call.micros});
-        section(*cause);
+        importSection(*cause);
     }
-    if (m_turn != call.server)
+    if (m_openTurnServer != call.server)
         openTurn(call, 0, false);
-    const bool isLost = call.gotStep == kNone;
-    const Instant arrives =
-        isLost ? m_now + kLostAfter : Instant{m_recording.steps[call.gotStep].micros};
-    const std::uint32_t id = number(fieldWords(call.request));
-    m_requests.emplace(at, id);
-    post(requestOf(call, m_view.at(call.server).log), id, arrives, isLost);
+    const bool isLost = call.handlerStep == kNone;
+    const Instant arrives = isLost ? m_now + kLostMessageFlightTime
+                                   : Instant{m_recording.steps[call.handlerStep].micros};
+    const std::uint32_t id = registerMessage(messageFieldWords(call.request));
+    m_requestIds.emplace(at, id);
+    putInFlight(requestMessageOf(call, m_view.at(call.server).log), id, arrives, isLost);
     if (isLost)
-        tell(call.server, FeedKind::Confirmation,
-             phrase("Recording", "→ %1: %2 gets lost")
-                 .arg(m_view.at(call.to).name, call.request.type),
-             call.place.at);
+        addFeedLine(call.server, FeedKind::Confirmation,
+                    phrase("Recording", "→ %1: %2 gets lost")
+                        .arg(m_view.at(call.to).name, call.request.rpcName),
+                    call.place.at);
 }
 
-void RecordingImport::answer(const RecordedStep &got)
+void RecordingImport::sendReply(const RecordedStep &handler)
 {
-    if (!m_requests.contains(got.callStep))
+    if (!m_requestIds.contains(handler.callStep))
         return;
-    const RecordedStep &call = m_recording.steps[got.callStep];
-    const std::size_t handled = call.replyStep == kNone ? call.backStep : call.replyStep;
-    const Instant arrives =
-        call.isAnswered ? Instant{m_recording.steps[handled].micros} : m_now + kLostAfter;
-    const std::uint32_t id =
-        number(fieldWords(got.reply.value_or(RecordedReply{}), got.request.kind));
-    m_replies.emplace(got.callStep, id);
-    post(replyOf(got, call.server, m_view.at(got.server).status.currentTerm), id, arrives,
-         !call.isAnswered);
+    const RecordedStep &call = m_recording.steps[handler.callStep];
+    const std::size_t handled =
+        call.replyHandlingStep == kNone ? call.returnStep : call.replyHandlingStep;
+    const Instant arrives = call.isAnswered ? Instant{m_recording.steps[handled].micros}
+                                            : m_now + kLostMessageFlightTime;
+    const std::uint32_t id = registerMessage(
+        messageFieldWords(handler.reply.value_or(RecordedReply{}), handler.request.kind));
+    m_replyIds.emplace(handler.callStep, id);
+    putInFlight(replyMessageOf(handler, call.server, m_view.at(handler.server).status.currentTerm),
+                id, arrives, !call.isAnswered);
 }
 
 /// Returns the id of the request or reply that a step receives; 0 if none is under way.
-std::uint32_t RecordingImport::arriving(const RecordedStep &step) const
+std::uint32_t RecordingImport::receivedMessageId(const RecordedStep &step) const
 {
-    const auto &ids = step.kind == Kind::Got ? m_requests : m_replies;
+    const auto &ids = step.kind == Kind::Handler ? m_requestIds : m_replyIds;
     const auto id = ids.find(step.callStep);
-    return id != ids.end() && m_flights.contains(id->second) ? id->second : 0;
+    return id != ids.end() && m_messagesInFlight.contains(id->second) ? id->second : 0;
 }
 
 /// A reply that changes nothing is handled as soon as it is there.
-void RecordingImport::comeBack(const RecordedStep &back)
+void RecordingImport::importReturn(const RecordedStep &callReturn)
 {
-    if (back.callStep == kNone || !back.reply)
+    if (callReturn.callStep == kNone || !callReturn.reply)
         return;
-    const RecordedStep &call = m_recording.steps[back.callStep];
-    if (call.request.kind == RequestKind::Vote && call.to != back.server
-        && back.yes().value_or(call.gotStep != kNone
-                               && seemsAccepted(m_recording.steps[call.gotStep])))
-        m_voters[{back.server, call.request.term.value_or(m_cluster.at(back.server).term)}].insert(
-            call.to);
-    if (call.request.kind == RequestKind::Vote && back.reply->yes.value_or(false)
-        && call.request.term == m_cluster.at(back.server).term)
-        m_view.voted(back.server, call.to);
-    if (const std::uint32_t id = arriving(back); id != 0 && call.replyStep == kNone)
-        openTurn(back, id, false);
-    chronicle(back, what::Persisted{}); // with its votes
+    const RecordedStep &call = m_recording.steps[callReturn.callStep];
+    if (call.request.kind == RequestKind::Vote && call.to != callReturn.server
+        && callReturn.accepted().value_or(
+            call.handlerStep != kNone && requestSeemsAccepted(m_recording.steps[call.handlerStep])))
+        m_voters[{callReturn.server,
+                  call.request.term.value_or(m_cluster.at(callReturn.server).term)}]
+            .insert(call.to);
+    if (call.request.kind == RequestKind::Vote && callReturn.reply->accepted.value_or(false)
+        && call.request.term == m_cluster.at(callReturn.server).term)
+        m_view.addGrantedVote(callReturn.server, call.to);
+    if (const std::uint32_t id = receivedMessageId(callReturn);
+        id != 0 && call.replyHandlingStep == kNone)
+        openTurn(callReturn, id, false);
+    addToStory(callReturn, what::Persisted{}); // with its votes
 }
 
 /// A server starts or stops, which is no turn of its own.
-void RecordingImport::upOrDown(std::size_t at)
+void RecordingImport::importStartOrKill(std::size_t at)
 {
     const RecordedStep &step = m_recording.steps[at];
     closeTurn();
-    const bool isFirst = step.kind == Kind::Make && !m_cluster.at(step.server).isMade;
-    m_cluster.take(step);
-    m_view.take(step, m_cluster.at(step.server));
+    const bool isFirst = step.kind == Kind::Start && !m_cluster.at(step.server).hasStarted;
+    m_cluster.applyStep(step);
+    m_view.updateServer(step, m_cluster.at(step.server));
     m_voteTerms[step.server] = m_cluster.at(step.server).term;
     ++m_seq;
-    m_isOver = m_isOver || (step.kind == Kind::Kill && at == m_lastStep);
+    m_isTestOver = m_isTestOver || (step.kind == Kind::Kill && at == m_lastTestStep);
     if (step.kind == Kind::Kill)
-        m_words->tell(event(step, what::Crash{}), step.place.at,
-                      m_isOver ? phrase("Recording", "stops as the test ends") : std::string());
+        m_words->addEvent(makeEvent(step, what::Crash{}), step.place.at,
+                          m_isTestOver ? phrase("Recording", "stops as the test ends")
+                                       : std::string());
     else if (!isFirst)
-        m_words->tell(event(step, what::Restart{}), step.place.at);
+        m_words->addEvent(makeEvent(step, what::Restart{}), step.place.at);
     if (step.kind == Kind::Kill)
-        chronicle(step, what::Crash{});
+        addToStory(step, what::Crash{});
     else
-        chronicle(step, isFirst ? EventBody(what::Persisted{}) : what::Restart{});
-    tellFindings(at);
+        addToStory(step, isFirst ? EventBody(what::Persisted{}) : what::Restart{});
+    reportFindings(at);
     m_recorder.acted(facts());
 }
 
-void RecordingImport::section(const RecordedStep &step)
+void RecordingImport::importSection(const RecordedStep &step)
 {
     const ServerView before = m_view.at(step.server);
     const RecordedServer was = m_cluster.at(step.server);
-    m_cluster.take(step);
-    m_view.take(step, m_cluster.at(step.server));
+    m_cluster.applyStep(step);
+    m_view.updateServer(step, m_cluster.at(step.server));
     if (step.vote
-        || (step.kind == Kind::Got
-                ? step.request.kind == RequestKind::Vote && step.yes() == true
+        || (step.kind == Kind::Handler
+                ? step.request.kind == RequestKind::Vote && step.accepted() == true
                 : step.term && m_cluster.at(step.server).role == Role::Candidate))
         m_voteTerms[step.server] = m_cluster.at(step.server).term;
-    const std::uint32_t id = arriving(step);
-    const MessagePtr message = id == 0 ? nullptr : m_flights.at(id).message;
-    openTurn(step, id, step.log.has_value() || step.snapshot.has_value());
+    const std::uint32_t id = receivedMessageId(step);
+    const MessagePtr message = id == 0 ? nullptr : m_messagesInFlight.at(id).message;
+    openTurn(step, id, step.log.has_value() || step.snapshotIndex.has_value());
     ++m_seq;
     Verdict verdict = Verdict::Plain; // unless it has done what Figure 2 says
-    if (message && step.kind == Kind::Got) {
+    if (message && step.kind == Kind::Handler) {
         const RecordedServer &now = m_cluster.at(step.server);
         const std::size_t sender = message->from.value;
-        const Handling handling =
-            handlingOf({step, was, now, m_cluster.at(sender), m_view.at(sender).name,
-                        m_voteTerms[step.server] == now.term});
-        m_words->tell(event(step, what::Receive{id, message, handling.verdict}), step.place.at,
-                      handling.text);
+        const RequestHandlingDescription handling =
+            describeRequestHandling({step, was, now, m_cluster.at(sender), m_view.at(sender).name,
+                                     m_voteTerms[step.server] == now.term});
+        m_words->addEvent(makeEvent(step, what::Receive{id, message, handling.verdict}),
+                          step.place.at, handling.text);
         if (handling.text.empty())
             verdict = handling.verdict;
     } else if (message) {
-        tellReply(step, {id, message, Verdict::Plain}, before);
+        describeReply(step, {id, message, Verdict::Plain}, before);
     }
-    if (step.log && !step.snapshot)
+    if (step.log && !step.snapshotIndex)
         m_chronicler->keepOldLog(before.log);
-    chronicle(step, message ? EventBody(what::Receive{id, message, verdict}) : what::Persisted{});
-    tellState(step, before);
-    if (step.kind == Kind::Got)
-        answer(step);
+    addToStory(step, message ? EventBody(what::Receive{id, message, verdict}) : what::Persisted{});
+    describeStateChange(step, before);
+    if (step.kind == Kind::Handler)
+        sendReply(step);
 }
 
 /// A vote counts in the election that it may end.
-void RecordingImport::tellReply(const RecordedStep &step, const what::Receive &receive,
-                                const ServerView &before)
+void RecordingImport::describeReply(const RecordedStep &step, const what::Receive &receive,
+                                    const ServerView &before)
 {
-    Event told = event(step, receive);
+    Event described = makeEvent(step, receive);
     if (std::holds_alternative<RequestVoteReply>(receive.message->body)
-        && before.status.currentTerm == told.status->currentTerm)
-        told.status = &before.status;
+        && before.status.currentTerm == described.status->currentTerm)
+        described.status = &before.status;
     const RecordedStep &call = m_recording.steps[step.callStep];
-    m_words->tell(told, step.place.at,
-                  replyHandlingWords(step, call, seemsAccepted(m_recording.steps[call.gotStep]),
-                                     m_view.at(call.to).name));
+    m_words->addEvent(described, step.place.at,
+                      replyHandlingWords(step, call,
+                                         requestSeemsAccepted(m_recording.steps[call.handlerStep]),
+                                         m_view.at(call.to).name));
 }
 
-void RecordingImport::tellState(const RecordedStep &step, const ServerView &before)
+void RecordingImport::describeStateChange(const RecordedStep &step, const ServerView &before)
 {
     const ServerView &server = m_view.at(step.server);
     const Status &now = server.status;
     const auto mark = [&](EventBody body, const NoteBody &note, const std::string &text = {}) {
         m_recorder.noted(server.id, note);
-        m_words->tell(event(step, std::move(body)), step.place.at, text);
+        m_words->addEvent(makeEvent(step, std::move(body)), step.place.at, text);
     };
     if (now.role == Role::Candidate
         && (before.status.role != Role::Candidate || now.currentTerm > before.status.currentTerm))
@@ -351,7 +358,8 @@ void RecordingImport::tellState(const RecordedStep &step, const ServerView &befo
         mark(what::BecomeLeader{}, NoteBecameLeader{}, electedWords(step.server));
     for (Index index = before.status.lastLogIndex.next(); index <= now.lastLogIndex;
          index = index.next())
-        m_words->tell(event(step, what::Propose{index, server.log.at(index)}), step.place.at);
+        m_words->addEvent(makeEvent(step, what::Propose{index, server.log.at(index)}),
+                          step.place.at);
     if (now.commitIndex > before.status.commitIndex)
         mark(what::Commit{before.status.commitIndex}, NoteCommitted{before.status.commitIndex},
              committedWords(step.server, before.status.commitIndex.next().value,
@@ -376,22 +384,23 @@ std::string RecordingImport::committedWords(std::uint8_t leader, std::int64_t fi
 {
     std::vector<std::string> holders;
     for (std::size_t each = 0; each < m_cluster.size(); ++each)
-        if (m_cluster.at(each).mayShare(m_cluster.at(leader), last))
+        if (m_cluster.at(each).mayHaveEntryOf(m_cluster.at(leader), last))
             holders.push_back(m_view.at(each).name);
     return phrase("Recording", "commits %1, stored on %2")
         .arg(indexRangeWords(first, last), joinedWords(holders));
 }
 
-void RecordingImport::tellFindings(std::size_t at)
+void RecordingImport::reportFindings(std::size_t at)
 {
-    for (; !m_untold.empty() && m_untold.begin()->first <= at; m_untold.erase(m_untold.begin())) {
-        RecordedFinding &finding = *m_untold.begin()->second;
+    for (; !m_pendingFindings.empty() && m_pendingFindings.begin()->first <= at;
+         m_pendingFindings.erase(m_pendingFindings.begin())) {
+        RecordedFinding &finding = *m_pendingFindings.begin()->second;
         const auto server =
             std::ranges::find(m_recording.names, finding.server) - m_recording.names.begin();
         const NodeId who{static_cast<std::uint8_t>(server)};
         finding.at = m_now;
         finding.seq = m_seq + 1; // of the line that tells it
-        finding.events = m_words->before(who, kLeadingEvents);
+        finding.events = m_words->recentNewsLinesAbout(who, kEventsBeforeFinding);
         std::erase_if(finding.events, [this](const FeedLine &line) {
             return std::ranges::count(m_diagnosis.findings, line.seq, &RecordedFinding::seq) > 0;
         });
@@ -400,69 +409,70 @@ void RecordingImport::tellFindings(std::size_t at)
             m_chronicler->take({m_seq, m_now, {}, nullptr, what::Violated{violationOf(finding)}});
             m_chronicler->endTurn(m_recorder.moment());
         }
-        tell(who.value, finding.isCertainProgramBug() ? FeedKind::Fault : FeedKind::Act,
-             findingKindWords(finding.kind) + ": " + findingWords(finding),
-             linesWords(finding.place));
+        addFeedLine(who.value, finding.isCertainProgramBug() ? FeedKind::Fault : FeedKind::Act,
+                    findingKindWords(finding.kind) + ": " + findingWords(finding),
+                    sourceLinesWords(finding.place));
     }
 }
 
 /// Tells an event that Flotilla's own servers do not have.
-void RecordingImport::tell(std::uint8_t server, FeedKind kind, std::string text,
-                           const std::string &source)
+void RecordingImport::addFeedLine(std::uint8_t server, FeedKind kind, std::string text,
+                                  const std::string &source)
 {
     const ServerView &who = m_view.at(server);
-    m_words->add({++m_seq, m_now, who.id, who.status.currentTerm, kind, m_header.names.of(who.id),
-                  std::move(text)},
-                 source);
+    m_words->addLine({++m_seq, m_now, who.id, who.status.currentTerm, kind,
+                      m_header.names.of(who.id), std::move(text)},
+                     source);
 }
 
 /// Tells a step that changes nothing in the cluster.
-void RecordingImport::tellAside(const RecordedStep &step, FeedKind kind, std::string text)
+void RecordingImport::addInformationalTurn(const RecordedStep &step, FeedKind kind,
+                                           std::string text)
 {
     openTurn(step, 0, false);
-    tell(step.server, kind, std::move(text), step.place.at);
+    addFeedLine(step.server, kind, std::move(text), step.place.at);
 }
 
-void RecordingImport::show(std::size_t at)
+void RecordingImport::dispatchStep(std::size_t at)
 {
     const RecordedStep &step = m_recording.steps[at];
     if (step.kind == Kind::Call)
-        return send(at);
+        return importCall(at);
     closeTurn();
     m_now = std::max(m_now, Instant{step.micros});
-    if (step.kind == Kind::Make || step.kind == Kind::Kill)
-        upOrDown(at);
-    else if (step.kind == Kind::Back)
-        comeBack(step);
+    if (step.kind == Kind::Start || step.kind == Kind::Kill)
+        importStartOrKill(at);
+    else if (step.kind == Kind::Return)
+        importReturn(step);
     else if (step.kind == Kind::Note)
-        tellAside(step, FeedKind::Act, step.text);
+        addInformationalTurn(step, FeedKind::Act, step.text);
     else if (step.kind == Kind::Apply)
-        tellAside(step, FeedKind::Commit,
-                  (step.isSnapshot ? phrase("Recording", "applies the snapshot up to %1")
-                                   : phrase("Recording", "applies entry %1"))
-                      .arg(std::to_string(step.index)));
-    else if (step.kind == Kind::Held)
-        tellAside(
-            step, FeedKind::Act,
-            phrase("Recording", "has held its lock for %1").arg(spanWords(step.held->micros)));
-    else if (step.isSection())
-        section(step);
+        addInformationalTurn(step, FeedKind::Commit,
+                             (step.isSnapshot ? phrase("Recording", "applies the snapshot up to %1")
+                                              : phrase("Recording", "applies entry %1"))
+                                 .arg(std::to_string(step.index)));
+    else if (step.kind == Kind::LockHeld)
+        addInformationalTurn(step, FeedKind::Act,
+                             phrase("Recording", "has held its lock for %1")
+                                 .arg(recordedDurationWords(step.held->micros)));
+    else if (step.isLockedSection())
+        importSection(step);
 }
 
-void RecordingImport::take(std::size_t at)
+void RecordingImport::importStep(std::size_t at)
 {
     const RecordedStep &step = m_recording.steps[at];
-    loseUpTo({step.micros});
-    if (m_turn && *m_turn != step.server)
+    dropLostMessagesUpTo({step.micros});
+    if (m_openTurnServer && *m_openTurnServer != step.server)
         closeTurn();
-    if (!m_turn)
+    if (!m_openTurnServer)
         m_now = std::max(m_now, Instant{step.micros});
-    if (step.kind == Kind::Make || m_cluster.at(step.server).isUp)
-        show(at);
-    if (!m_turn && !m_untold.empty() && m_untold.begin()->first <= at)
+    if (step.kind == Kind::Start || m_cluster.at(step.server).isUp)
+        dispatchStep(at);
+    if (!m_openTurnServer && !m_pendingFindings.empty() && m_pendingFindings.begin()->first <= at)
         openTurn(step, 0, false);
-    tellFindings(at);
-    m_seqs.push_back(m_seq);
+    reportFindings(at);
+    m_seqByStep.push_back(m_seq);
 }
 
 ImportedTrace RecordingImport::finish()
@@ -471,11 +481,11 @@ ImportedTrace RecordingImport::finish()
     if (auto &failure = m_diagnosis.failure)
         for (std::vector<FindingDetail> *rows : {&failure->causalSteps, &failure->lastRpcExchanges})
             for (FindingDetail &row : *rows)
-                row.seq = m_seqs[row.step];
+                row.seq = m_seqByStep[row.step];
     std::vector<Violation> violations;
     for (RecordedFinding &finding : m_diagnosis.findings) {
         for (FindingDetail &detail : finding.details)
-            detail.seq = m_seqs[detail.step];
+            detail.seq = m_seqByStep[detail.step];
         if (finding.isCertainProgramBug())
             violations.push_back(violationOf(finding));
     }
@@ -488,14 +498,15 @@ ImportedTrace RecordingImport::finish()
 } // namespace
 
 Result<ImportedTrace> importRecording(const RaftRecording &recording, Diagnosis diagnosis,
-                                      const std::function<bool(double)> &goOn)
+                                      const std::function<bool(double)> &shouldContinue)
 {
     RecordingImport import(recording, std::move(diagnosis));
     for (std::size_t at = 0; at < recording.steps.size(); ++at) {
-        if (goOn && at % kStepsBetweenQuestions == 0
-            && !goOn(static_cast<double>(at) / static_cast<double>(recording.steps.size())))
+        if (shouldContinue && at % kStepsPerProgressCall == 0
+            && !shouldContinue(static_cast<double>(at)
+                               / static_cast<double>(recording.steps.size())))
             return Error{phrase("Trace", "cancelled"), Fault::Refused};
-        import.take(at);
+        import.importStep(at);
     }
     return import.finish();
 }

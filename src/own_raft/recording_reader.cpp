@@ -12,7 +12,7 @@ namespace flotilla {
 
 namespace {
 
-std::set<std::size_t> writersOf(const RecordedPart &part)
+std::set<std::size_t> serversWritingIn(const RecordingFilePart &part)
 {
     std::set<std::size_t> writers;
     for (const ScannedLine &line : part.lines)
@@ -23,49 +23,50 @@ std::set<std::size_t> writersOf(const RecordedPart &part)
 bool isBlankStart(const ScannedLine &line)
 {
     const RecordedStep &step = line.step;
-    return step.kind == RecordedStep::Kind::Make && step.term.value_or(0) == 0
+    return step.kind == RecordedStep::Kind::Start && step.term.value_or(0) == 0
            && (!step.log || step.log->entries.empty());
 }
 
 /// A recorder that does not know the test writes one test after another into a file. The next one
 /// begins where all servers start with nothing.
-std::vector<RecordedPart> testsIn(RecordedPart part)
+std::vector<RecordingFilePart> splitIntoTests(RecordingFilePart part)
 {
-    const std::size_t servers = writersOf(part).size();
+    const std::size_t servers = serversWritingIn(part).size();
     std::vector<std::size_t> begins;
     const bool isNamed = !part.header.test.empty() && part.header.test != "run";
-    std::set<std::size_t> made;
+    std::set<std::size_t> started;
     std::size_t first = 0;
     bool hasTerms = false;
-    for (std::size_t at = 0; at < part.lines.size() && !isNamed && !part.header.began; ++at) {
+    for (std::size_t at = 0; at < part.lines.size() && !isNamed && !part.header.startUnixMicros;
+         ++at) {
         const ScannedLine &line = part.lines[at];
         if (!isBlankStart(line)) {
             hasTerms = hasTerms || line.step.term > 0;
-            if (!made.contains(line.server) || line.step.kind == RecordedStep::Kind::Kill)
-                made.clear();
+            if (!started.contains(line.server) || line.step.kind == RecordedStep::Kind::Kill)
+                started.clear();
             continue;
         }
-        first = made.empty() ? at : first;
-        made.insert(line.server);
-        if (made.size() < servers)
+        first = started.empty() ? at : first;
+        started.insert(line.server);
+        if (started.size() < servers)
             continue;
-        made.clear();
+        started.clear();
         if (first > 0 && std::exchange(hasTerms, false))
             begins.push_back(first);
     }
-    std::vector<RecordedPart> tests(begins.size() + 1);
+    std::vector<RecordingFilePart> tests(begins.size() + 1);
     for (std::size_t test = begins.size(); test > 0; --test) {
         const auto begin = part.lines.begin() + static_cast<std::ptrdiff_t>(begins[test - 1]);
         tests[test] = {part.header,
                        {std::make_move_iterator(begin), std::make_move_iterator(part.lines.end())},
-                       part.facts};
-        tests[test].facts.lines = tests[test].lines.size();
+                       part.metadata};
+        tests[test].metadata.lines = tests[test].lines.size();
         part.lines.erase(begin, part.lines.end());
-        part.facts.lines -= tests[test].facts.lines;
-        part.facts.result = TestResult::Unknown;
-        part.facts.output.clear();
-        part.facts.isCutOff = false;
-        part.facts.endMicros = 0;
+        part.metadata.lines -= tests[test].metadata.lines;
+        part.metadata.result = TestResult::Unknown;
+        part.metadata.output.clear();
+        part.metadata.isCutOff = false;
+        part.metadata.endMicros = 0;
     }
     tests.front() = std::move(part);
     return tests;
@@ -73,22 +74,23 @@ std::vector<RecordedPart> testsIn(RecordedPart part)
 
 } // namespace
 
-void RecordingReader::take(LineScan scan, std::uint64_t number)
+void RecordingReader::storeLine(LineScanResult scan, std::uint64_t number)
 {
     using Scanned = ScannedLine::Kind;
     ScannedLine &line = scan.line;
     if (line.kind == Scanned::Header)
         m_parts.push_back({std::move(scan.extras), {}, {}});
-    RaftRecording &facts = m_parts.back().facts;
-    ++facts.lines;
-    if (facts.result != TestResult::Unknown)
+    RaftRecording &metadata = m_parts.back().metadata;
+    ++metadata.lines;
+    if (metadata.result != TestResult::Unknown)
         return; // servers may go on after their test
     if (line.kind == Scanned::Setup) {
-        facts.setupNotes.push_back({scan.extras.what, line.step.text, line.step.place.at});
+        metadata.setupMistakes.push_back(
+            {scan.extras.untrustedRecordingPart, line.step.text, line.step.place.at});
     } else if (line.kind == Scanned::End) {
-        facts.result = scan.extras.failed == true ? TestResult::Failed : TestResult::Passed;
-        facts.output = std::move(scan.extras.output);
-        facts.endMicros = line.step.micros;
+        metadata.result = scan.extras.failed == true ? TestResult::Failed : TestResult::Passed;
+        metadata.output = std::move(scan.extras.output);
+        metadata.endMicros = line.step.micros;
     } else if (line.kind == Scanned::Step) {
         line.step.file = m_files.size() - 1;
         line.step.line = number;
@@ -96,13 +98,13 @@ void RecordingReader::take(LineScan scan, std::uint64_t number)
     }
 }
 
-Result<Done> RecordingReader::take(std::string_view text, std::uint64_t number)
+Result<Done> RecordingReader::parseLine(std::string_view text, std::uint64_t number)
 {
     const auto wrong = [&](const std::string &what) {
         return Error{m_files.back() + ':' + std::to_string(number) + ": " + what, Fault::BadInput};
     };
-    LineScan scan = scanRecordedLine(text, m_ids);
-    const bool isFirst = m_parts.size() == m_firstPart;
+    LineScanResult scan = scanRecordedLine(text, m_ids);
+    const bool isFirst = m_parts.size() == m_firstPartIndexOfCurrentFile;
     const bool isHeader = scan.line.kind == ScannedLine::Kind::Header;
     if ((isFirst || isHeader)
         && (!isHeader || !scan.problem.empty() || scan.extras.schema != "flotilla-raft/1"))
@@ -110,7 +112,7 @@ Result<Done> RecordingReader::take(std::string_view text, std::uint64_t number)
                                          "{\"schema\":\"flotilla-raft/1\"}; this version reads no "
                                          "other format"));
     // A process that is killed may leave half a line, and another one appends to it.
-    const bool isShared = !isFirst && m_parts.back().header.began;
+    const bool isShared = !isFirst && m_parts.back().header.startUnixMicros;
     if (const std::size_t last = text.rfind("{\"ev\":");
         !scan.problem.empty() && isShared && last != std::string_view::npos && last > 0)
         scan = scanRecordedLine(text.substr(last), m_ids);
@@ -119,23 +121,23 @@ Result<Done> RecordingReader::take(std::string_view text, std::uint64_t number)
     const bool isRest = !isFirst && !text.starts_with('{') && text.ends_with('}')
                         && text.find('"') != std::string_view::npos;
     if (!scan.problem.empty() && (isRest || text.find('\0') != std::string_view::npos))
-        m_cutOff = wrong(phrase("Recording",
-                                "several processes have written over each other in this file. "
+        m_pendingCutOffLineError = wrong(
+            phrase("Recording", "several processes have written over each other in this file. "
                                 "Get the current recorder (flotilla-cli recorder), which lets "
                                 "them share it, and record again"));
     else if (isCutOff && !isShared)
-        m_cutOff = wrong(scan.problem);
+        m_pendingCutOffLineError = wrong(scan.problem);
     else if (!isCutOff && !scan.problem.empty())
         return wrong(scan.problem);
     else if (!isCutOff)
-        take(std::move(scan), number);
+        storeLine(std::move(scan), number);
     return Done{};
 }
 
 Result<Done> RecordingReader::read(TraceLines &lines, const std::string &name)
 {
     m_files.push_back(name);
-    m_firstPart = m_parts.size();
+    m_firstPartIndexOfCurrentFile = m_parts.size();
     if (auto begun = lines.rewind(); !begun)
         return begun;
     for (std::uint64_t number = 1;; ++number) {
@@ -147,26 +149,27 @@ Result<Done> RecordingReader::read(TraceLines &lines, const std::string &name)
         const std::string_view text = **line;
         if (text.find_first_not_of(" \t") == std::string_view::npos)
             continue;
-        if (m_cutOff && !text.starts_with("{\"ev\":\"end\"") && !text.starts_with("{\"schema\":"))
-            return *m_cutOff; // the program has gone on behind it
-        if (std::exchange(m_cutOff, std::nullopt))
-            m_parts.back().facts.isCutOff = true;
-        if (auto taken = take(text, number); !taken)
+        if (m_pendingCutOffLineError && !text.starts_with("{\"ev\":\"end\"")
+            && !text.starts_with("{\"schema\":"))
+            return *m_pendingCutOffLineError; // the program has gone on behind it
+        if (std::exchange(m_pendingCutOffLineError, std::nullopt))
+            m_parts.back().metadata.isCutOff = true;
+        if (auto taken = parseLine(text, number); !taken)
             return taken;
     }
-    if (m_parts.size() == m_firstPart)
+    if (m_parts.size() == m_firstPartIndexOfCurrentFile)
         return Error{phrase("Recording", "%1: the file is empty").arg(name), Fault::BadInput};
-    if (std::exchange(m_cutOff, std::nullopt))
-        m_parts.back().facts.isCutOff = true;
+    if (std::exchange(m_pendingCutOffLineError, std::nullopt))
+        m_parts.back().metadata.isCutOff = true;
     return Done{};
 }
 
 Result<std::vector<RaftRecording>> RecordingReader::finish()
 {
-    std::vector<std::vector<RecordedPart>> clusters;
+    std::vector<std::vector<RecordingFilePart>> clusters;
     std::set<std::size_t> writers; // of the last cluster
-    for (RecordedPart &part : m_parts) {
-        std::set<std::size_t> own = writersOf(part);
+    for (RecordingFilePart &part : m_parts) {
+        std::set<std::size_t> own = serversWritingIn(part);
         const bool isNew = clusters.empty() || std::ranges::any_of(own, [&](std::size_t server) {
                                return writers.contains(server);
                            });
@@ -177,16 +180,16 @@ Result<std::vector<RaftRecording>> RecordingReader::finish()
         writers.merge(own);
         clusters.back().push_back(std::move(part));
     }
-    std::vector<std::vector<RecordedPart>> tests;
-    for (std::vector<RecordedPart> &cluster : clusters) {
+    std::vector<std::vector<RecordingFilePart>> tests;
+    for (std::vector<RecordingFilePart> &cluster : clusters) {
         if (cluster.size() > 1)
             tests.push_back(std::move(cluster));
         else
-            for (RecordedPart &test : testsIn(std::move(cluster.front())))
+            for (RecordingFilePart &test : splitIntoTests(std::move(cluster.front())))
                 tests.emplace_back().push_back(std::move(test));
     }
     std::vector<RaftRecording> recordings;
-    for (std::vector<RecordedPart> &test : tests) {
+    for (std::vector<RecordingFilePart> &test : tests) {
         auto recording = assembleRecording(std::move(test), m_ids, m_files);
         if (!recording)
             return recording.error();

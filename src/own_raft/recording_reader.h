@@ -13,10 +13,10 @@ namespace flotilla {
 class TraceLines;
 
 /// The lines below one header.
-struct RecordedPart {
-    ScannedExtras header;
+struct RecordingFilePart {
+    NonStepFields header;
     std::vector<ScannedLine> lines;
-    RaftRecording facts; ///< all but its servers and steps
+    RaftRecording metadata; ///< all but its servers and steps
 };
 
 /// Reads files in the format flotilla-raft/1 (resources/docs/own-raft-format.md).
@@ -33,14 +33,14 @@ public:
     [[nodiscard]] Result<std::vector<RaftRecording>> finish();
 
 private:
-    [[nodiscard]] Result<Done> take(std::string_view text, std::uint64_t number);
-    void take(LineScan scan, std::uint64_t number);
+    [[nodiscard]] Result<Done> parseLine(std::string_view text, std::uint64_t number);
+    void storeLine(LineScanResult scan, std::uint64_t number);
 
-    ServerIds m_ids;
+    ServerIdNumbering m_ids;
     std::vector<std::string> m_files;
-    std::vector<RecordedPart> m_parts;
-    std::size_t m_firstPart = 0;   ///< of the file that is being read
-    std::optional<Error> m_cutOff; ///< of the last line, if only its end is missing
+    std::vector<RecordingFilePart> m_parts;
+    std::size_t m_firstPartIndexOfCurrentFile = 0; ///< of the file that is being read
+    std::optional<Error> m_pendingCutOffLineError; ///< of the last line, if only its end is missing
 };
 
 /// Reads one file.

@@ -6,73 +6,77 @@
 namespace flotilla {
 
 RuleJudge::RuleJudge(Evidence &evidence)
-    : m_evidence(evidence), m_cluster(evidence.cluster), m_known(evidence.recording.servers())
+    : m_evidence(evidence), m_cluster(evidence.cluster),
+      m_trackedServers(evidence.recording.servers())
 {
-    std::vector<std::int64_t> commits(m_known.size());
+    std::vector<std::int64_t> commits(m_trackedServers.size());
     for (const RecordedStep &step : evidence.recording.steps) {
-        const bool isOwn = step.kind == Kind::State && step.gotStep == kNone;
-        m_appliesSnapshots = m_appliesSnapshots || (step.kind == Kind::Apply && step.isSnapshot);
-        m_installsLater = m_installsLater || (isOwn && step.snapshot > commits[step.server]);
+        const bool isOwn = step.kind == Kind::State && step.handlerStep == kNone;
+        m_hasSnapshotApplySteps =
+            m_hasSnapshotApplySteps || (step.kind == Kind::Apply && step.isSnapshot);
+        m_serviceInstallsSnapshots =
+            m_serviceInstallsSnapshots || (isOwn && step.snapshotIndex > commits[step.server]);
         if (step.kind == Kind::Call && step.request.kind == RequestKind::Vote && step.request.term)
             m_candidacies.emplace(step.server, *step.request.term);
         commits[step.server] = step.commit.value_or(commits[step.server]);
-        m_votesSetTimer = m_votesSetTimer
-                          || (step.kind == Kind::Got && step.request.kind == RequestKind::Vote
-                              && step.timer && !step.role);
+        m_grantingVoteResetsTimer =
+            m_grantingVoteResetsTimer
+            || (step.kind == Kind::Handler && step.request.kind == RequestKind::Vote
+                && step.hasResetElectionTimer && !step.role);
     }
 }
 
-void RuleJudge::take(const JudgedStep &judged)
+void RuleJudge::checkStep(const StepWithServerStates &judged)
 {
-    const auto &[at, step, before, after, who] = judged;
+    const auto &[at, step, before, after, serverName] = judged;
     const RecordedRequest &request = step.request;
-    if (step.kind == Kind::Make)
-        return restart(judged);
+    if (step.kind == Kind::Start)
+        return handleStart(judged);
     if (step.kind == Kind::Apply)
-        return checkApply(judged);
-    if (step.kind == Kind::Call && request.count > 0 && !request.entries)
-        m_sentFrom.emplace(at, after.log);
-    if (step.kind == Kind::Back && step.callStep != kNone && step.reply) {
+        return checkApplyOrder(judged);
+    if (step.kind == Kind::Call && request.entryCount > 0 && !request.entries)
+        m_senderLogByCall.emplace(at, after.log);
+    if (step.kind == Kind::Return && step.callStep != kNone && step.reply) {
         const RecordedStep &call = m_evidence.step(step.callStep);
-        if (call.gotStep != kNone)
-            seen(call.to, call.gotStep);
-        std::int64_t &replied = m_known[step.server].repliedTerm;
+        if (call.handlerStep != kNone)
+            markStateSeenByOtherServer(call.to, call.handlerStep);
+        std::int64_t &replied = m_trackedServers[step.server].highestReplyTerm;
         replied = std::max(replied, step.reply->term.value_or(0));
-        noteReply(step.server, call.to, call.request, *step.reply);
+        tallyReply(step.server, call.to, call.request, *step.reply);
     }
-    if (!step.isSection())
+    if (!step.isLockedSection())
         return;
-    if (step.kind == Kind::Got && step.callStep == kNone && request.from && step.reply)
-        noteReply(*request.from, step.server, request, *step.reply);
-    if (std::exchange(m_known[step.server].isRestoring, false))
-        return remember(judged);
-    const RecordedStep *got = step.kind == Kind::Got  ? &step
-                              : step.gotStep != kNone ? &m_evidence.step(step.gotStep)
-                                                      : nullptr;
-    checkState(judged);
-    checkSaved(judged);
-    checkVoteKept(judged, got);
-    if (step.kind == Kind::Got) {
-        checkNewerRequest(judged);
+    if (step.kind == Kind::Handler && step.callStep == kNone && request.from && step.reply)
+        tallyReply(*request.from, step.server, request, *step.reply);
+    if (std::exchange(m_trackedServers[step.server].nextSectionShowsRestoredState, false))
+        return trackState(judged);
+    const RecordedStep *handler = step.kind == Kind::Handler  ? &step
+                                  : step.handlerStep != kNone ? &m_evidence.step(step.handlerStep)
+                                                              : nullptr;
+    checkTermAndIndexes(judged);
+    checkSnapshotSaved(judged);
+    checkVoteKept(judged, handler);
+    if (step.kind == Kind::Handler) {
+        checkNewerTermRequest(judged);
         if (request.kind == RequestKind::Vote)
-            checkVote(judged);
+            checkVoteRequest(judged);
         else if (request.kind != RequestKind::Other)
-            checkAppend(judged);
-        checkTimer(judged);
+            checkRequestFromLeader(judged);
+        checkTimerReset(judged);
     }
-    if (got && got->request.kind == RequestKind::Append) {
-        checkDeleted(judged, *got);
-        checkCopied(judged, *got);
-        checkFollowerCommit(judged, *got);
+    if (handler && handler->request.kind == RequestKind::Append) {
+        checkLogTruncation(judged, *handler);
+        checkCopiedEntryTerms(judged, *handler);
+        checkFollowerCommit(judged, *handler);
     }
-    if (!got)
-        checkAppended(judged);
+    if (!handler)
+        checkNewEntryTerm(judged);
     checkStepDown(judged);
-    checkElected(judged);
-    checkElectionStart(judged);
-    checkLeader(judged);
-    checkOldReply(judged);
-    remember(judged);
+    checkElectionWin(judged);
+    checkPrematureElection(judged);
+    checkLeaderRules(judged);
+    addStaleReplyDetail(judged);
+    trackState(judged);
 }
 
 } // namespace flotilla

@@ -12,7 +12,7 @@ namespace flotilla {
 /// Everything that a finding can be about. resources/docs/own-raft-findings.md describes them.
 enum class RuleId : std::uint8_t {
     // Safety.
-    Persistent,
+    StateIsPersistent,
     TermIncreases,
     CommitIncreases,
     OneVote,
@@ -37,7 +37,7 @@ enum class RuleId : std::uint8_t {
     EntryTerm,
     // Progress.
     MessageAltered,
-    FieldName,
+    UnexportedField,
     RequestFields,
     ReplyFields,
     AppendAccepted,
@@ -45,10 +45,10 @@ enum class RuleId : std::uint8_t {
     SnapshotTaken,
     VotesCounted,
     ElectionStarts,
-    LeaderSends,
+    LeaderSendsHeartbeats,
     EntriesSent,
     NextIndexRange,
-    KeepsRole,
+    NeedlessStepDown,
     LockHeld,
     NewerTerm,
     VoteCleared,
@@ -56,14 +56,14 @@ enum class RuleId : std::uint8_t {
     CandidateRestarts,
     ApplyProgress,
     AppliedAfterRestart,
-    NextIndex,
+    NextIndexAdjusted,
     LeaderCommitSent,
     FollowerCommit,
     LeaderCommits,
-    Silent,
+    SilentServer,
     CallHangs,
     ShortTimeout,
-    Flood,
+    ExcessRpcs,
     SlowBacktracking,
     SplitVotes,
     StartIndex,
@@ -77,13 +77,13 @@ enum class RuleId : std::uint8_t {
     ElectionTimer,
     // Mistakes in the set-up.
     SetupRecorder,
-    SetupDummy,
-    SetupFirst,
+    SetupDummyEntry,
+    SetupFirstIndex,
     SetupLog,
     SetupEntryTerm,
     SetupCommit,
     SetupCall,
-    SetupGot,
+    SetupHandler,
     SetupReply,
     SetupKilled,
     SetupWatch,
@@ -94,23 +94,23 @@ enum class RuleId : std::uint8_t {
 namespace premise {
 constexpr unsigned kState = 1U << 0U; ///< every rule needs it
 constexpr unsigned kLog = 1U << 1U;
-constexpr unsigned kCommit = 1U << 2U;
-constexpr unsigned kApplied = 1U << 3U;
-constexpr unsigned kVote = 1U << 4U;
-constexpr unsigned kMatch = 1U << 5U;
+constexpr unsigned kCommitIndex = 1U << 2U;
+constexpr unsigned kLastApplied = 1U << 3U;
+constexpr unsigned kVotedFor = 1U << 4U;
+constexpr unsigned kMatchIndex = 1U << 5U;
 constexpr unsigned kTimer = 1U << 6U;
 constexpr unsigned kVoteCalls = 1U << 7U;
 constexpr unsigned kAppendCalls = 1U << 8U;
 constexpr unsigned kSnapshotCalls = 1U << 9U;
-constexpr unsigned kVoteGots = 1U << 10U;
-constexpr unsigned kAppendGots = 1U << 11U;
+constexpr unsigned kVoteHandlers = 1U << 10U;
+constexpr unsigned kAppendHandlers = 1U << 11U;
 constexpr unsigned kRestarts = 1U << 12U;
-constexpr unsigned kApplies = 1U << 13U;
-constexpr unsigned kSaved = 1U << 14U;
+constexpr unsigned kApplySteps = 1U << 13U;
+constexpr unsigned kSavedSnapshot = 1U << 14U;
 } // namespace premise
 
-struct RuleRow {
-    using Lines = std::array<const char *, 3>; ///< in Go, C++ and Python
+struct RuleDefinition {
+    using CodeByLanguage = std::array<const char *, 3>; ///< in Go, C++ and Python
 
     RuleId rule;
     const char *id;
@@ -118,12 +118,12 @@ struct RuleRow {
     unsigned premises;
     const char *section;
     std::string name;
-    std::string advice = {}; ///< the usual cause; of a mistake in the set-up, how to mend it
-    Lines lines = {};        ///< that mend it
+    std::string advice = {};     ///< the usual cause; of a mistake in the set-up, how to mend it
+    CodeByLanguage fixCode = {}; ///< that mend it
 };
 
-/// Returns all rules in the order of RuleId, in the user's language. noEntry: the index that
+/// Returns all rules in the order of RuleId, in the user's language. noEntryIndex: the index that
 /// stands for no entry in the program, 0 or -1.
-[[nodiscard]] std::vector<RuleRow> ruleTable(int noEntry = 0);
+[[nodiscard]] std::vector<RuleDefinition> ruleTable(int noEntryIndex = 0);
 
 } // namespace flotilla

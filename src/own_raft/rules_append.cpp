@@ -11,7 +11,7 @@ namespace flotilla {
 namespace {
 
 /// A service that decides whether to install a snapshot needs less time.
-constexpr std::int64_t kInstallMicros = 400'000;
+constexpr std::int64_t kLongestInstallMicros = 400'000;
 
 /// True if a call carries one entry that is not in its sender's log, such as the marker of a heartbeat.
 bool carriesStrayEntry(const Evidence &evidence, std::size_t call)
@@ -21,52 +21,53 @@ bool carriesStrayEntry(const Evidence &evidence, std::size_t call)
     if (!entries || entries->size() != 1)
         return false;
     const Entry &entry = entries->front();
-    const Index index{static_cast<std::uint32_t>(sent.request.lastNew())};
+    const Index index{static_cast<std::uint32_t>(sent.request.lastNewIndex())};
     const auto has = [&](const PastState &state) {
         return state.log.has(index) && state.log.at(index) == entry;
     };
-    const auto states = evidence.history.upTo(sent.server, call);
+    const auto states = evidence.history.statesSinceStart(sent.server, call);
     return !states.empty() && !has(states.back())
            && !has(evidence.history.after(sent.server, call));
 }
 
 } // namespace
 
-std::vector<FindingDetail> RuleJudge::sending(const RecordedStep &got) const
+std::vector<FindingDetail> RuleJudge::sendDetailsOf(const RecordedStep &handler) const
 {
-    if (got.callStep == kNone)
+    if (handler.callStep == kNone)
         return {};
-    return {m_evidence.sending(got.callStep)};
+    return {m_evidence.sentRequestDetail(handler.callStep)};
 }
 
 /// "1. Reply false if term < currentTerm" (Figure 2, Figure 13).
-void RuleJudge::checkAppend(const JudgedStep &section)
+void RuleJudge::checkRequestFromLeader(const StepWithServerStates &section)
 {
-    const auto &[at, step, before, after, who] = section;
+    const auto &[at, step, before, after, serverName] = section;
     const RecordedRequest &request = step.request;
     const std::int64_t term = request.term.value_or(before.term);
     const bool isAppend = request.kind == RequestKind::Append;
     if (term < before.term) {
-        if ((isAppend && step.yes() == true) || after.log != before.log
+        if ((isAppend && step.accepted() == true) || after.log != before.log
             || after.commit != before.commit)
             m_evidence.report(
                 RuleId::AppendEntries1, at,
                 phrase("Recording", "%1 accepts a request of term %2, and is in term %3")
-                    .arg(who, ruleText(term), ruleText(before.term)),
-                {.details = sending(step),
-                 .kind = request.count > 0 || step.log || step.commit
+                    .arg(serverName, integerText(term), integerText(before.term)),
+                {.details = sendDetailsOf(step),
+                 .kind = request.entryCount > 0 || step.log || step.commit
                              ? RecordedFinding::Kind::Safety
                              : RecordedFinding::Kind::Progress,
-                 .entries = {std::min(request.prevIndex, before.commit) + 1,
-                             std::max({request.lastNew(), before.lastIndex(), after.commit})}});
+                 .entries = {
+                     std::min(request.prevIndex, before.commit) + 1,
+                     std::max({request.lastNewIndex(), before.lastIndex(), after.commit})}});
         return;
     }
-    Known &known = m_known[step.server];
-    if (std::exchange(known.leaderTerm, term) != term)
-        known.verified = 0;
-    known.leaderStep = at;
+    TrackedServer &tracked = m_trackedServers[step.server];
+    if (std::exchange(tracked.lastLeaderRequestTerm, term) != term)
+        tracked.indexKnownToMatchLeader = 0;
+    tracked.leaderRequestStep = at;
     if (!isAppend)
-        return checkInstalled(section);
+        return checkSnapshotInstalled(section);
     if (request.term == before.term && before.role == Role::Candidate
         && !m_evidence.mayHoldInHandler(at, [term](const RecordedServer &server) {
                return server.role != Role::Candidate || server.term > term;
@@ -74,272 +75,285 @@ void RuleJudge::checkAppend(const JudgedStep &section)
         m_evidence.report(
             RuleId::CandidateFollows, at,
             phrase("Recording", "%1 gets a request of the leader of term %2, and stays candidate")
-                .arg(who, ruleText(term)),
-            {sending(step)});
-    if (!request.isPlaced() || !checkPrevious(section))
+                .arg(serverName, integerText(term)),
+            {sendDetailsOf(step)});
+    if (!request.hasPrevEntryAndEntryCount() || !checkPrevLogEntry(section))
         return;
-    known.verified = std::max(known.verified, request.lastNew());
-    if (step.yes() == true)
-        checkStored(section);
-    else if (step.yes() == false)
-        checkRefused(section);
+    tracked.indexKnownToMatchLeader =
+        std::max(tracked.indexKnownToMatchLeader, request.lastNewIndex());
+    if (step.accepted() == true)
+        checkEntriesStored(section);
+    else if (step.accepted() == false)
+        checkRefusedAppend(section);
 }
 
 /// Figure 2 has no other reason to refuse. A program may refuse a request that brings nothing new, or
 /// whose term is new to it, and still work.
-void RuleJudge::checkRefused(const JudgedStep &section)
+void RuleJudge::checkRefusedAppend(const StepWithServerStates &section)
 {
-    const auto &[at, step, before, after, who] = section;
+    const auto &[at, step, before, after, serverName] = section;
     const RecordedRequest &request = step.request;
     // A handler with several sections may not have finished its reply.
-    if (!step.isAnswered || m_evidence.step(step.backStep).yes() != false)
+    if (!step.isAnswered || m_evidence.step(step.returnStep).accepted() != false)
         return;
-    if (!m_evidence.hasFailed() || request.prevIndex < before.snapshot
-        || m_evidence.mayBeDisturbed(at) || after.lastIndex() > before.lastIndex()
+    if (!m_evidence.hasTestFailed() || request.prevIndex < before.snapshotIndex
+        || m_evidence.mayHandlerBeInterleaved(at) || after.lastIndex() > before.lastIndex()
         || (request.prevIndex > 0 && before.termAt(request.prevIndex) == 0))
         return;
-    const bool costs = request.term == before.term && request.lastNew() > before.lastIndex();
+    const bool costs = request.term == before.term && request.lastNewIndex() > before.lastIndex();
     m_evidence.report(
         RuleId::AppendAccepted, at,
         (request.prevIndex == 0
              ? phrase("Recording", "%1 refuses a request that begins at the start of the log")
              : phrase("Recording", "%1 refuses, although it has entry %2 of term %3"))
-            .arg(who, ruleText(request.prevIndex), ruleText(before.termAt(request.prevIndex))),
-        {.details = sending(step),
+            .arg(serverName, integerText(request.prevIndex),
+                 integerText(before.termAt(request.prevIndex))),
+        {.details = sendDetailsOf(step),
          .isCertain = costs,
          .entries = {request.prevIndex, request.prevIndex}});
 }
 
 /// "Append any new entries not already in the log" (Figure 2). This only explains a failure.
-void RuleJudge::checkCopied(const JudgedStep &section, const RecordedStep &got)
+void RuleJudge::checkCopiedEntryTerms(const StepWithServerStates &section,
+                                      const RecordedStep &handler)
 {
-    const auto &[at, step, before, after, who] = section;
-    if (!step.log || !m_evidence.hasFailed() || got.callStep == kNone
-        || !m_evidence.trusts(premise::kAppendGots))
+    const auto &[at, step, before, after, serverName] = section;
+    if (!step.log || !m_evidence.hasTestFailed() || handler.callStep == kNone
+        || !m_evidence.trustsPremises(premise::kAppendHandlers))
         return;
-    const std::uint8_t sender = m_evidence.step(got.callStep).server;
+    const std::uint8_t sender = m_evidence.step(handler.callStep).server;
     const RecordedServer &leader = m_cluster.at(sender);
     const std::int64_t last = std::min(after.lastIndex(), leader.lastIndex());
     for (std::int64_t index =
-             std::max({step.log->from, leader.snapshot + 1, got.request.prevIndex + 1});
+             std::max({step.log->from, leader.snapshotIndex + 1, handler.request.prevIndex + 1});
          index <= last; ++index) {
         const Entry &own = after.log.at({static_cast<std::uint32_t>(index)});
         const Entry &sent = leader.log.at({static_cast<std::uint32_t>(index)});
         if (own.term != sent.term && after.termAt(index) != before.termAt(index)
-            && leader.term == got.request.term)
+            && leader.term == handler.request.term)
             return m_evidence.report(
                 RuleId::LogMatching, at,
                 phrase("Recording", "%1 stores an entry of term %4 as entry %2, and its leader %3 "
                                     "has one of term %5 there")
-                    .arg(who, ruleText(index), name(sender), ruleText(own.term.value),
-                         ruleText(sent.term.value)),
-                {.details = sending(got), .entries = {index, last}});
+                    .arg(serverName, integerText(index), name(sender), integerText(own.term.value),
+                         integerText(sent.term.value)),
+                {.details = sendDetailsOf(handler), .entries = {index, last}});
     }
 }
 
 /// "7. Discard the entire log. 8. Reset state machine using snapshot contents" (Figure 13).
-void RuleJudge::checkInstalled(const JudgedStep &section)
+void RuleJudge::checkSnapshotInstalled(const StepWithServerStates &section)
 {
-    const auto &[at, step, before, after, who] = section;
+    const auto &[at, step, before, after, serverName] = section;
     const RecordedRequest &request = step.request;
-    if (!request.hasIndex || !m_evidence.hasFailed())
+    if (!request.hasLastOrPrevIndex || !m_evidence.hasTestFailed())
         return;
     const std::size_t last = m_evidence.recording.steps.size() - 1;
     const bool isIgnored =
         m_evidence.history.after(step.server, last).lastIndex() < request.lastIndex
         && after.lastIndex() < request.lastIndex
-        && m_evidence.runningTime(at, last) > kInstallMicros;
-    if (step.snapshot ? after.snapshot != request.lastIndex : isIgnored)
+        && m_evidence.runningMicrosBetween(at, last) > kLongestInstallMicros;
+    if (step.snapshotIndex ? after.snapshotIndex != request.lastIndex : isIgnored)
         m_evidence.report(
             RuleId::SnapshotInstalled, at,
-            (step.snapshot
+            (step.snapshotIndex
                  ? phrase("Recording", "%1 gets a snapshot up to %2, and takes it for one up to %3")
                  : phrase("Recording", "%1 gets a snapshot up to %2, and does not install it"))
-                .arg(who, ruleText(request.lastIndex), ruleText(after.snapshot)),
-            {.details = sending(step), .entries = {1, request.lastIndex + 1}});
+                .arg(serverName, integerText(request.lastIndex), integerText(after.snapshotIndex)),
+            {.details = sendDetailsOf(step), .entries = {1, request.lastIndex + 1}});
 }
 
 /// True if the leader raises matchIndex for the reply to this request.
-bool RuleJudge::isCounted(const RecordedStep &got) const
+bool RuleJudge::replyChangesLeaderMatchIndex(const RecordedStep &handler) const
 {
     constexpr int kHandlingSteps = 64;
-    std::size_t next = got.backStep;
+    std::size_t next = handler.returnStep;
     for (int steps = 0; next != kNone && steps < kHandlingSteps;
-         ++steps, next = m_evidence.step(next).nextOwn)
+         ++steps, next = m_evidence.step(next).nextStepOfSameServer)
         if (const RecordedStep &later = m_evidence.step(next);
-            later.callStep == got.callStep && later.match.contains(got.server))
+            later.callStep == handler.callStep && later.match.contains(handler.server))
             return true;
     return false;
 }
 
 /// "2. Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm"
 /// (Figure 2). Returns true if it may contain one.
-bool RuleJudge::checkPrevious(const JudgedStep &section)
+bool RuleJudge::checkPrevLogEntry(const StepWithServerStates &section)
 {
-    const auto &[at, step, before, after, who] = section;
+    const auto &[at, step, before, after, serverName] = section;
     const RecordedRequest &request = step.request;
-    if (before.hasPrevious(request) || m_evidence.mayBeDisturbed(at))
+    if (before.mayHavePrevEntry(request) || m_evidence.mayHandlerBeInterleaved(at))
         return true;
     const bool grows = after.lastIndex() > before.lastIndex();
-    if (!step.yes().value_or(grows))
+    if (!step.accepted().value_or(grows))
         return false;
     m_evidence.report(
         RuleId::AppendEntries2, at,
         request.prevIndex > before.lastIndex()
             ? phrase("Recording", "%1 accepts what follows entry %2, and its log ends at %3")
-                  .arg(who, ruleText(request.prevIndex), ruleText(before.lastIndex()))
+                  .arg(serverName, integerText(request.prevIndex), integerText(before.lastIndex()))
             : phrase("Recording",
                      "%1 accepts what follows entry %2 of term %3, and its entry %2 is of term %4")
-                  .arg(who, ruleText(request.prevIndex), ruleText(request.prevTerm.value_or(0)),
-                       ruleText(before.termAt(request.prevIndex))),
-        {.details = sending(step),
-         .isCertain = step.log || step.commit || isCounted(step),
-         .entries = {std::min(before.commit + 1, request.prevIndex), request.lastNew()}});
+                  .arg(serverName, integerText(request.prevIndex),
+                       integerText(request.prevTerm.value_or(0)),
+                       integerText(before.termAt(request.prevIndex))),
+        {.details = sendDetailsOf(step),
+         .isCertain = step.log || step.commit || replyChangesLeaderMatchIndex(step),
+         .entries = {std::min(before.commit + 1, request.prevIndex), request.lastNewIndex()}});
     return false;
 }
 
 /// "4. Append any new entries not already in the log" (Figure 2).
-void RuleJudge::checkStored(const JudgedStep &section)
+void RuleJudge::checkEntriesStored(const StepWithServerStates &section)
 {
     const RecordedStep &step = section.step;
     const RecordedRequest &request = step.request;
     const auto firstLacking = [&](const RecordedServer &server) {
-        for (std::int64_t index = std::max(request.prevIndex, server.snapshot) + 1;
-             index <= request.lastNew(); ++index)
-            if (const std::int64_t sent = sentTerm(step, index);
+        for (std::int64_t index = std::max(request.prevIndex, server.snapshotIndex) + 1;
+             index <= request.lastNewIndex(); ++index)
+            if (const std::int64_t sent = sentEntryTerm(step, index);
                 index > server.lastIndex() || (sent != 0 && sent != server.termAt(index)))
                 return index;
         return std::int64_t{0};
     };
     // The reply may name the last entry that the server has, and so accept only a part.
-    if (request.prevIndex < section.before.snapshot
+    if (request.prevIndex < section.before.snapshotIndex
         || m_evidence.mayHoldInHandler(
-            section.at, [&](const RecordedServer &server) { return firstLacking(server) == 0; })
-        || m_evidence.mayBeDisturbed(section.at)
+            section.stepIndex,
+            [&](const RecordedServer &server) { return firstLacking(server) == 0; })
+        || m_evidence.mayHandlerBeInterleaved(section.stepIndex)
         || (!step.log && step.callStep != kNone && carriesStrayEntry(m_evidence, step.callStep)))
         return;
     const std::int64_t index = firstLacking(section.after);
     m_evidence.report(
-        RuleId::AppendEntries3, section.at,
+        RuleId::AppendEntries3, section.stepIndex,
         (index > section.after.lastIndex()
              ? phrase("Recording", "%1 replies success, and has not stored entry %2")
              : phrase("Recording",
                       "%1 replies success, and its entry %2 is of term %3 instead of term %4"))
-            .arg(section.who, ruleText(index), ruleText(section.after.termAt(index)),
-                 ruleText(sentTerm(step, index))),
-        {.details = sending(step), .entries = {index, request.lastNew()}, .isUsual = false});
+            .arg(section.serverName, integerText(index), integerText(section.after.termAt(index)),
+                 integerText(sentEntryTerm(step, index))),
+        {.details = sendDetailsOf(step),
+         .entries = {index, request.lastNewIndex()},
+         .fitsUsualCause = false});
 }
 
 /// "3. If an existing entry conflicts with a new one (same index but different terms), delete the existing
 /// entry and all that follow it" (Figure 2).
-void RuleJudge::checkDeleted(const JudgedStep &section, const RecordedStep &got)
+void RuleJudge::checkLogTruncation(const StepWithServerStates &section, const RecordedStep &handler)
 {
-    const auto &[at, step, before, after, who] = section;
-    const RecordedRequest &request = got.request;
-    if (!step.log || !request.hasIndex || !request.prevTerm || request.term < before.term)
+    const auto &[at, step, before, after, serverName] = section;
+    const RecordedRequest &request = handler.request;
+    if (!step.log || !request.hasLastOrPrevIndex || !request.prevTerm || request.term < before.term)
         return;
-    const std::int64_t last = std::max({before.lastIndex(), lastSent(got), after.snapshot});
-    if (after.lastIndex() > last && before.hasPrevious(request))
+    const std::int64_t last =
+        std::max({before.lastIndex(), lastSentIndex(handler), after.snapshotIndex});
+    if (after.lastIndex() > last && before.mayHavePrevEntry(request))
         return m_evidence.report(
             RuleId::AppendEntries3, at,
             phrase("Recording", "%1 appends entries that it has already: after prevLogIndex %4, "
                                 "its log ends at %2 instead of at most %3")
-                .arg(who, ruleText(after.lastIndex()), ruleText(last),
-                     ruleText(request.prevIndex - request.shift)),
-            {.details = sending(got),
+                .arg(serverName, integerText(after.lastIndex()), integerText(last),
+                     integerText(request.prevIndex - request.indexShift)),
+            {.details = sendDetailsOf(handler),
              .entries = {request.prevIndex + 1, after.lastIndex()},
-             .isUsual = false});
-    std::int64_t deleted = std::max(step.log->from, after.snapshot + 1);
+             .fitsUsualCause = false});
+    std::int64_t deleted = std::max(step.log->from, after.snapshotIndex + 1);
     while (deleted <= before.lastIndex() && after.termAt(deleted) == before.termAt(deleted))
         ++deleted;
-    if (deleted > before.lastIndex() || !request.hasCount)
+    if (deleted > before.lastIndex() || !request.hasEntryCount)
         return;
-    const bool isRefused = !before.hasPrevious(request);
+    const bool isRefused = !before.mayHavePrevEntry(request);
     if (isRefused && deleted >= request.prevIndex)
         return; // the entry before the new ones conflicts
     for (std::int64_t index = request.prevIndex + 1;
-         !isRefused && index <= std::min(deleted, request.lastNew()); ++index)
-        if (index > before.snapshot && sentTerm(got, index) != before.termAt(index))
+         !isRefused && index <= std::min(deleted, request.lastNewIndex()); ++index)
+        if (index > before.snapshotIndex && sentEntryTerm(handler, index) != before.termAt(index))
             return; // a conflict, or it is not known what was sent
     // Entries that the leader lacks can never be committed.
     const RecordedServer *leader =
         request.from ? &m_cluster.at(static_cast<std::size_t>(*request.from)) : nullptr;
-    const bool isHarmless = leader && leader->isMade && before.termAt(deleted) != request.term
+    const bool isHarmless = leader && leader->hasStarted && before.termAt(deleted) != request.term
                             && leader->termAt(deleted) != before.termAt(deleted);
     m_evidence.report(
         RuleId::AppendEntries3, at,
         phrase("Recording", "%1 deletes %2 without a conflict with the request")
-            .arg(who, indexRangeWords(deleted, before.lastIndex())),
-        {.details = sending(got),
-         .harmless = isHarmless ? phrase(
-                         "Recording",
-                         "The leader does not have these entries, so no harm is done this time")
-                                : std::string(),
+            .arg(serverName, indexRangeWords(deleted, before.lastIndex())),
+        {.details = sendDetailsOf(handler),
+         .harmlessReason =
+             isHarmless
+                 ? phrase("Recording",
+                          "The leader does not have these entries, so no harm is done this time")
+                 : std::string(),
          .entries = {deleted, before.lastIndex()},
-         .isUsual = !isRefused && after.lastIndex() == request.lastNew()});
+         .fitsUsualCause = !isRefused && after.lastIndex() == request.lastNewIndex()});
 }
 
-std::int64_t RuleJudge::lastSent(const RecordedStep &got) const
+std::int64_t RuleJudge::lastSentIndex(const RecordedStep &handler) const
 {
-    if (got.request.hasCount)
-        return got.request.lastNew();
-    if (got.callStep != kNone) {
-        const auto states =
-            m_evidence.history.upTo(m_evidence.step(got.callStep).server, m_evidence.now);
+    if (handler.request.hasEntryCount)
+        return handler.request.lastNewIndex();
+    if (handler.callStep != kNone) {
+        const auto states = m_evidence.history.statesSinceStart(
+            m_evidence.step(handler.callStep).server, m_evidence.currentStep);
         for (auto state = states.rbegin(); state != states.rend(); ++state)
-            if (state->term == got.request.term)
+            if (state->term == handler.request.term)
                 return state->lastIndex(); // a leader only appends
     }
     return std::numeric_limits<std::int64_t>::max();
 }
 
-std::int64_t RuleJudge::sentTerm(const RecordedStep &got, std::int64_t index) const
+std::int64_t RuleJudge::sentEntryTerm(const RecordedStep &handler, std::int64_t index) const
 {
-    if (got.callStep == kNone)
+    if (handler.callStep == kNone)
         return 0;
-    const auto &entries = m_evidence.step(got.callStep).request.entries;
-    const auto place = static_cast<std::size_t>(index - got.request.prevIndex - 1);
+    const auto &entries = m_evidence.step(handler.callStep).request.entries;
+    const auto place = static_cast<std::size_t>(index - handler.request.prevIndex - 1);
     if (entries)
         return place < entries->size() ? static_cast<std::int64_t>((*entries)[place].term.value)
                                        : 0;
-    const auto log = m_sentFrom.find(got.callStep);
+    const auto log = m_senderLogByCall.find(handler.callStep);
     const Index at{static_cast<std::uint32_t>(std::max<std::int64_t>(index, 0))};
-    return log == m_sentFrom.end() ? 0 : static_cast<std::int64_t>(log->second.termAt(at).value);
+    return log == m_senderLogByCall.end() ? 0
+                                          : static_cast<std::int64_t>(log->second.termAt(at).value);
 }
 
 /// "5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)"
 /// (Figure 2). Entries that an earlier request of this leader has confirmed are as good.
-void RuleJudge::checkFollowerCommit(const JudgedStep &section, const RecordedStep &got)
+void RuleJudge::checkFollowerCommit(const StepWithServerStates &section,
+                                    const RecordedStep &handler)
 {
-    const auto &[at, step, before, after, who] = section;
-    const RecordedRequest &request = got.request;
-    if (!request.commit || after.commit <= std::max(before.commit, after.snapshot)
+    const auto &[at, step, before, after, serverName] = section;
+    const RecordedRequest &request = handler.request;
+    if (!request.commit || after.commit <= std::max(before.commit, after.snapshotIndex)
         || request.term < before.term)
         return;
-    const FindingExtras extras{.details = sending(got),
-                               .entries = {before.commit + 1, after.commit}};
+    const FindingOptions extras{.details = sendDetailsOf(handler),
+                                .entries = {before.commit + 1, after.commit}};
     if (after.commit > *request.commit)
         return m_evidence.report(
             RuleId::AppendEntries5, at,
             phrase("Recording", "%1 sets commitIndex to %2, and its leader's is %3")
-                .arg(who, ruleText(after.commit), ruleText(*request.commit)),
+                .arg(serverName, integerText(after.commit), integerText(*request.commit)),
             extras);
-    if (after.commit > after.lastIndex() && got.lastStep == kNone
-        && !m_evidence.recording.hasSplitHandlers)
-        return m_evidence.report(RuleId::AppendEntries5, at,
-                                 phrase("Recording", "%1 commits entry %2, and its log ends at %3")
-                                     .arg(who, ruleText(after.commit), ruleText(after.lastIndex())),
-                                 extras);
-    if (!request.isPlaced() || after.commit <= m_known[step.server].verified
+    if (after.commit > after.lastIndex() && handler.handlerLastSectionStep == kNone
+        && !m_evidence.recording.handlersOutlastFirstSection)
+        return m_evidence.report(
+            RuleId::AppendEntries5, at,
+            phrase("Recording", "%1 commits entry %2, and its log ends at %3")
+                .arg(serverName, integerText(after.commit), integerText(after.lastIndex())),
+            extras);
+    if (!request.hasPrevEntryAndEntryCount()
+        || after.commit <= m_trackedServers[step.server].indexKnownToMatchLeader
         || after.termAt(after.commit) == request.term)
         return;
     m_evidence.report(
         RuleId::AppendEntries5, at,
-        (before.hasPrevious(request)
+        (before.mayHavePrevEntry(request)
              ? phrase("Recording", "%1 sets commitIndex to %2, and the last new entry is %3")
              : phrase("Recording",
                       "%1 sets commitIndex to %2, although its log does not match the request"))
-            .arg(who, ruleText(after.commit), ruleText(request.lastNew())),
+            .arg(serverName, integerText(after.commit), integerText(request.lastNewIndex())),
         extras);
 }
 

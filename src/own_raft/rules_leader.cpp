@@ -8,20 +8,20 @@ namespace flotilla {
 
 /// "If command received from client: append entry to local log" is a rule for leaders, and the entry has
 /// the "term when entry was received by leader" (Figure 2).
-void RuleJudge::checkAppended(const JudgedStep &section)
+void RuleJudge::checkNewEntryTerm(const StepWithServerStates &section)
 {
-    const auto &[at, step, before, after, who] = section;
+    const auto &[at, step, before, after, serverName] = section;
     const std::int64_t index = after.lastIndex();
-    if (index <= before.lastIndex() || step.snapshot || !m_evidence.hasFailed())
+    if (index <= before.lastIndex() || step.snapshotIndex || !m_evidence.hasTestFailed())
         return;
     const bool leads = before.role == Role::Leader || after.role == Role::Leader;
     bool isCopied = false; // a handler may pass its entries to another thread
     for (std::size_t other = 0; other < m_cluster.size(); ++other)
-        isCopied =
-            isCopied
-            || (other != step.server
-                && m_evidence.history.hasLed(static_cast<std::int64_t>(other), after.termAt(index))
-                && m_cluster.at(other).mayShare(after, index));
+        isCopied = isCopied
+                   || (other != step.server
+                       && m_evidence.history.wasLeaderInTerm(static_cast<std::int64_t>(other),
+                                                             after.termAt(index))
+                       && m_cluster.at(other).mayHaveEntryOf(after, index));
     if (leads ? after.termAt(index) != after.term && after.termAt(index) != before.term
               : !isCopied && after.termAt(index) == after.term)
         m_evidence.report(
@@ -29,94 +29,99 @@ void RuleJudge::checkAppended(const JudgedStep &section)
             (leads ? phrase("Recording", "%1 leads term %2, and appends entry %3 with term %4")
                    : phrase("Recording",
                             "%1 is not the leader of term %2, and appends entry %3 of its own"))
-                .arg(who, ruleText(after.term), ruleText(index), ruleText(after.termAt(index))),
+                .arg(serverName, integerText(after.term), integerText(index),
+                     integerText(after.termAt(index))),
             {.entries = {before.lastIndex() + 1, index}});
 }
 
 /// Only a "term T > currentTerm" makes a follower, and then currentTerm is T (Figure 2).
-void RuleJudge::checkStepDown(const JudgedStep &section)
+void RuleJudge::checkStepDown(const StepWithServerStates &section)
 {
-    const auto &[at, step, before, after, who] = section;
-    if (step.callStep == kNone || after.role != Role::Follower || !m_evidence.hasFailed())
+    const auto &[at, step, before, after, serverName] = section;
+    if (step.callStep == kNone || after.role != Role::Follower || !m_evidence.hasTestFailed())
         return;
-    const std::size_t back = m_evidence.step(step.callStep).backStep;
-    const bool isReply = step.kind == Kind::State && back != kNone && m_evidence.step(back).reply;
-    const auto term =
-        isReply ? m_evidence.step(back).reply.value_or(RecordedReply{}).term : step.request.term;
-    if (!term || (!isReply && step.kind != Kind::Got))
+    const std::size_t callReturn = m_evidence.step(step.callStep).returnStep;
+    const bool isReply =
+        step.kind == Kind::State && callReturn != kNone && m_evidence.step(callReturn).reply;
+    const auto term = isReply ? m_evidence.step(callReturn).reply.value_or(RecordedReply{}).term
+                              : step.request.term;
+    if (!term || (!isReply && step.kind != Kind::Handler))
         return;
-    const std::int64_t replied = m_known[step.server].repliedTerm;
+    const std::int64_t replied = m_trackedServers[step.server].highestReplyTerm;
     if (after.term > std::max({before.term, *term, replied}))
         return m_evidence.report(
             RuleId::NewerTerm, at,
             phrase("Recording", "%1 gets a message of term %2, and goes to term %3")
-                .arg(who, ruleText(*term), ruleText(after.term)),
-            {.isUsual = false});
+                .arg(serverName, integerText(*term), integerText(after.term)),
+            {.fitsUsualCause = false});
     if (before.role == Role::Follower || after.term != before.term)
         return;
     if (!isReply && m_evidence.step(step.callStep).server == step.server)
         m_evidence.report(
-            RuleId::KeepsRole, at,
+            RuleId::NeedlessStepDown, at,
             phrase("Recording",
                    "%1 sends a request to itself, and becomes follower when it arrives")
-                .arg(who));
+                .arg(serverName));
     else if (isReply ? replied <= before.term
-                           && (before.role == Role::Leader || m_evidence.step(back).yes() == true)
+                           && (before.role == Role::Leader
+                               || m_evidence.step(callReturn).accepted() == true)
                      : *term < before.term)
         m_evidence.report(
-            RuleId::KeepsRole, at,
+            RuleId::NeedlessStepDown, at,
             phrase("Recording", "%1 becomes follower in term %2 for a message of term %3")
-                .arg(who, ruleText(before.term), ruleText(*term)));
+                .arg(serverName, integerText(before.term), integerText(*term)));
 }
 
-void RuleJudge::checkLeader(const JudgedStep &section)
+void RuleJudge::checkLeaderRules(const StepWithServerStates &section)
 {
-    const auto &[at, step, before, after, who] = section;
+    const auto &[at, step, before, after, serverName] = section;
     if (after.role != Role::Leader)
         return;
-    checkMatch(section);
+    checkMatchIndex(section);
     if (before.role != Role::Leader || before.term != after.term)
         return;
     const Index last = before.log.lastIndex();
     if (after.log.lastIndex() < last
-        || (last.value > after.snapshot && after.log.termAt(last) != before.log.termAt(last)))
+        || (last.value > after.snapshotIndex && after.log.termAt(last) != before.log.termAt(last)))
         m_evidence.report(
             RuleId::LeaderAppendOnly, at,
             phrase("Recording",
                    "%1 leads term %2 and changes its own log: its length was %3 and is %4")
-                .arg(who, ruleText(after.term), ruleText(before.lastIndex()),
-                     ruleText(after.lastIndex())),
-            {.entries = {before.firstUnshared(after), before.lastIndex()},
-             .isUsual = step.kind == Kind::Got,
-             .isFromStates = true});
-    if (after.commit > std::max(before.commit, after.snapshot))
+                .arg(serverName, integerText(after.term), integerText(before.lastIndex()),
+                     integerText(after.lastIndex())),
+            {.entries = {before.firstDifferingIndex(after), before.lastIndex()},
+             .fitsUsualCause = step.kind == Kind::Handler,
+             .isBasedOnStatesOnly = true});
+    if (after.commit > std::max(before.commit, after.snapshotIndex))
         checkLeaderCommit(section);
 }
 
 /// True unless a server is known to lack an entry of the leader.
-bool RuleJudge::mayHave(const JudgedStep &leader, std::size_t peer, std::int64_t index)
+bool RuleJudge::peerMayHaveEntry(const StepWithServerStates &leader, std::size_t peer,
+                                 std::int64_t index)
 {
     const RecordedServer &other = m_cluster.at(peer);
-    return !other.isMade || other.mayShare(leader.after, index)
-           || index <= m_replies[{leader.step.server, leader.after.term}].acknowledged[peer];
+    return !other.hasStarted || other.mayHaveEntryOf(leader.after, index)
+           || index <= m_replyTallies[{leader.step.server, leader.after.term}].acknowledged[peer];
 }
 
 /// "If there exists an N such that N > commitIndex, a majority of matchIndex[i] >= N, and
 /// log[N].term == currentTerm: set commitIndex = N" (Figure 2).
-void RuleJudge::checkLeaderCommit(const JudgedStep &section)
+void RuleJudge::checkLeaderCommit(const StepWithServerStates &section)
 {
-    const auto &[at, step, before, after, who] = section;
+    const auto &[at, step, before, after, serverName] = section;
     const std::int64_t index = after.commit;
     const IndexRange entries{before.commit + 1, index};
     if (index > after.lastIndex())
-        return m_evidence.report(RuleId::CommitMajority, at,
-                                 phrase("Recording", "%1 commits entry %2, and its log ends at %3")
-                                     .arg(who, ruleText(index), ruleText(after.lastIndex())),
-                                 {.entries = entries, .isUsual = false});
+        return m_evidence.report(
+            RuleId::CommitMajority, at,
+            phrase("Recording", "%1 commits entry %2, and its log ends at %3")
+                .arg(serverName, integerText(index), integerText(after.lastIndex())),
+            {.entries = entries, .fitsUsualCause = false});
     const auto holdersOf = [&](std::int64_t entry) {
         std::size_t holders = 0;
         for (std::size_t other = 0; other < m_cluster.size(); ++other)
-            holders += mayHave(section, other, entry) ? 1U : 0U;
+            holders += peerMayHaveEntry(section, other, entry) ? 1U : 0U;
         return holders;
     };
     const std::size_t holders = holdersOf(index);
@@ -124,10 +129,11 @@ void RuleJudge::checkLeaderCommit(const JudgedStep &section)
         return m_evidence.report(
             RuleId::CommitMajority, at,
             phrase("Recording", "%1 commits entry %2, which %3 of %4 servers have")
-                .arg(who, ruleText(index), ruleText(holders), ruleText(m_cluster.size())),
+                .arg(serverName, integerText(index), integerText(holders),
+                     integerText(m_cluster.size())),
             {.entries = entries,
-             .isUsual =
-                 holders + 1 == m_cluster.majority() && !m_evidence.hasFound(RuleId::MatchIndex)});
+             .fitsUsualCause = holders + 1 == m_cluster.majority()
+                               && !m_evidence.hasFinding(RuleId::MatchIndex)});
     const std::int64_t term = after.termAt(index);
     if (term == 0 || term == after.term)
         return;
@@ -138,39 +144,41 @@ void RuleJudge::checkLeaderCommit(const JudgedStep &section)
     if (own <= after.lastIndex() && holdersOf(own) >= m_cluster.majority())
         return;
     // An older entry is safe "if that entry is stored on every server" (§5.4.2).
-    FindingExtras extras{.entries = entries};
+    FindingOptions extras{.entries = entries};
     if (holders == m_cluster.size())
-        extras.harmless =
+        extras.harmlessReason =
             phrase("Recording", "All servers have this entry, so no harm is done this time");
     m_evidence.report(
         RuleId::CommitOwnTerm, at,
         phrase("Recording", "%1 leads term %2 and commits entry %3 of term %4 by counting")
-            .arg(who, ruleText(after.term), ruleText(index), ruleText(term)),
+            .arg(serverName, integerText(after.term), integerText(index), integerText(term)),
         std::move(extras));
 }
 
 /// "matchIndex[]: for each server, index of highest log entry known to be replicated on server
 /// (initialized to 0)" (Figure 2). A reply may tell more of a log than its request did.
-void RuleJudge::checkMatch(const JudgedStep &section)
+void RuleJudge::checkMatchIndex(const StepWithServerStates &section)
 {
-    const auto &[at, step, before, after, who] = section;
+    const auto &[at, step, before, after, serverName] = section;
     const bool isNew = before.role != Role::Leader || before.term != after.term;
     for (const auto &match : step.match) {
         const std::uint8_t peer = match.first;
         const std::int64_t index = match.second;
-        const std::int64_t acknowledged = m_replies[{step.server, after.term}].acknowledged[peer];
+        const std::int64_t acknowledged =
+            m_replyTallies[{step.server, after.term}].acknowledged[peer];
         if (peer == step.server || index <= acknowledged)
             continue;
         const auto isReset = [peer](const RecordedServer &server) {
             return server.match[peer] == 0;
         };
-        if (isNew ? m_evidence.holdsSoon(at, 4, isReset) || step.nextOwn == kNone
-                  : index <= before.match[peer] || mayHave(section, peer, index))
+        if (isNew ? m_evidence.holdsInNextSections(at, 4, isReset)
+                        || step.nextStepOfSameServer == kNone
+                  : index <= before.match[peer] || peerMayHaveEntry(section, peer, index))
             continue;
-        FindingExtras extras{
-            .peer = peer, .entries = {acknowledged + 1, index}, .hasOwnIndexes = true};
-        if (index <= std::max(after.commit, after.snapshot))
-            extras.harmless = phrase(
+        FindingOptions extras{
+            .peer = peer, .entries = {acknowledged + 1, index}, .usesProgramIndexes = true};
+        if (index <= std::max(after.commit, after.snapshotIndex))
+            extras.harmlessReason = phrase(
                 "Recording", "These entries are committed already, so no harm is done this time");
         m_evidence.report(
             RuleId::MatchIndex, at,
@@ -179,79 +187,80 @@ void RuleJudge::checkMatch(const JudgedStep &section)
                  : phrase(
                      "Recording",
                      "%1 sets matchIndex of %2 to %3, and %2 has acknowledged %4 in this term"))
-                .arg(who, name(peer), m_evidence.ownIndex(index),
-                     m_evidence.ownIndex(isNew ? 0 : acknowledged)),
+                .arg(serverName, name(peer), m_evidence.programIndexText(index),
+                     m_evidence.programIndexText(isNew ? 0 : acknowledged)),
             std::move(extras));
     }
 }
 
 /// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower"
 /// (Figure 2).
-void RuleJudge::checkNewerRequest(const JudgedStep &section)
+void RuleJudge::checkNewerTermRequest(const StepWithServerStates &section)
 {
-    const auto &[at, step, before, after, who] = section;
+    const auto &[at, step, before, after, serverName] = section;
     const std::int64_t term = step.request.term.value_or(0);
     if (term <= before.term || step.request.kind == RequestKind::Other
-        || m_evidence.mayBeDisturbed(at)
+        || m_evidence.mayHandlerBeInterleaved(at)
         || m_evidence.mayHoldInHandler(at, [term](const RecordedServer &server) {
                return server.term > term || (server.term == term && server.role == Role::Follower);
            }))
         return;
-    const Known &known = m_known[step.server];
+    const TrackedServer &tracked = m_trackedServers[step.server];
     // "Servers disregard RequestVote RPCs when they believe a current leader exists" (§6).
-    const bool hasLeader =
-        before.role == Role::Leader
-        || (known.leaderTerm == before.term
-            && step.micros - m_evidence.step(known.leaderStep).micros < m_evidence.usualTimeout());
+    const bool hasLeader = before.role == Role::Leader
+                           || (tracked.lastLeaderRequestTerm == before.term
+                               && step.micros - m_evidence.step(tracked.leaderRequestStep).micros
+                                      < m_evidence.medianElectionTimeout());
     const bool mayDisregard =
         step.request.kind == RequestKind::Vote && hasLeader && after.term < term;
-    const bool endangers = step.yes() == true && (after.term < term || after.role == Role::Leader);
-    FindingExtras extras{sending(step)};
+    const bool endangers =
+        step.accepted() == true && (after.term < term || after.role == Role::Leader);
+    FindingOptions extras{sendDetailsOf(step)};
     if (endangers)
         extras.kind = RecordedFinding::Kind::Safety;
     else if (mayDisregard)
-        extras.harmless =
+        extras.harmlessReason =
             phrase("Recording",
                    "§6 allows this while a server has a leader, but the labs do not expect it");
     m_evidence.report(
         RuleId::NewerTerm, at,
         after.term < term
             ? phrase("Recording", "%1 gets a request of term %2, and stays in term %3")
-                  .arg(who, ruleText(term), ruleText(after.term))
+                  .arg(serverName, integerText(term), integerText(after.term))
             : phrase("Recording", "%1 gets a request of the newer term %2, and stays %3")
-                  .arg(who, ruleText(term), std::string(roleName(after.role))),
+                  .arg(serverName, integerText(term), std::string(roleName(after.role))),
         std::move(extras));
 }
 
 /// Adds to a finding of this section that it has counted a reply to a request of an older term.
-void RuleJudge::checkOldReply(const JudgedStep &section)
+void RuleJudge::addStaleReplyDetail(const StepWithServerStates &section)
 {
-    const auto &[at, step, before, after, who] = section;
+    const auto &[at, step, before, after, serverName] = section;
     if (step.kind != Kind::State || step.callStep == kNone || after.role != Role::Leader)
         return;
     const RecordedStep &call = m_evidence.step(step.callStep);
     if (call.request.term.value_or(before.term) < before.term)
-        m_evidence.findings.addDetail(
-            at, m_evidence.detail(step.callStep,
-                                  phrase("Recording",
-                                         "%1 sends the request to %2 in the older term %3; this "
-                                         "section handles its reply")
-                                      .arg(who, name(call.to), ruleText(*call.request.term))));
+        m_evidence.findings.addDetailToFindingsAtStep(
+            at, m_evidence.detailAt(
+                    step.callStep,
+                    phrase("Recording", "%1 sends the request to %2 in the older term %3; this "
+                                        "section handles its reply")
+                        .arg(serverName, name(call.to), integerText(*call.request.term))));
 }
 
 /// Notes what a reply may tell the caller.
-void RuleJudge::noteReply(std::int64_t caller, std::uint8_t peer, const RecordedRequest &request,
-                          const RecordedReply &reply)
+void RuleJudge::tallyReply(std::int64_t caller, std::uint8_t peer, const RecordedRequest &request,
+                           const RecordedReply &reply)
 {
     const RecordedServer &server = m_cluster.at(static_cast<std::size_t>(caller));
-    Replies &replies = m_replies[{caller, request.term.value_or(server.term)}];
-    if (reply.yes == false)
+    ReplyTally &replies = m_replyTallies[{caller, request.term.value_or(server.term)}];
+    if (reply.accepted == false)
         return;
-    const bool isKnown =
-        request.hasIndex && (request.hasCount || request.kind != RequestKind::Append);
+    const bool isKnown = request.hasLastOrPrevIndex
+                         && (request.hasEntryCount || request.kind != RequestKind::Append);
     const std::int64_t index = !isKnown                                ? server.lastIndex()
                                : request.kind == RequestKind::Snapshot ? request.lastIndex
-                                                                       : request.lastNew();
+                                                                       : request.lastNewIndex();
     if (request.kind == RequestKind::Vote || request.kind == RequestKind::Other) // of any name
         replies.voters.insert(peer);
     else

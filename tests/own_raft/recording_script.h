@@ -144,7 +144,7 @@ public:
         const Diagnosis diagnosis = diagnosisOf(text);
         if (diagnosis.findings.empty())
             return {};
-        std::string all = findingLine(diagnosis.findings.front());
+        std::string all = compilerStyleFindingLine(diagnosis.findings.front());
         for (const FindingDetail &detail : diagnosis.findings.front().details)
             all += '\n' + detail.text;
         return QByteArray::fromStdString(all);
@@ -157,7 +157,7 @@ public:
         std::string all;
         for (const FindingDetail &link : failure.causalSteps)
             all += link.text + '\n';
-        return QByteArray::fromStdString(all + verdictWords(failure));
+        return QByteArray::fromStdString(all + causeHeadingWords(failure));
     }
 
     std::string text;

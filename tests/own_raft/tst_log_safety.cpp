@@ -29,7 +29,7 @@ private:
 
     static QByteArray unchecked(const RecordingScript &script)
     {
-        return QByteArray::fromStdString(leftOutWords(diagnosisOf(script.text)));
+        return QByteArray::fromStdString(leftOutRulesWords(diagnosisOf(script.text)));
     }
 
 private Q_SLOTS:

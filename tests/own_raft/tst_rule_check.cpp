@@ -73,7 +73,7 @@ private Q_SLOTS:
         const std::vector<RecordedFinding> broken = diagnose(*recording).findings;
         QVERIFY(!broken.empty());
         QCOMPARE(broken.front().line, line);
-        QCOMPARE(QString::fromStdString(findingLine(broken.front())), words);
+        QCOMPARE(QString::fromStdString(compilerStyleFindingLine(broken.front())), words);
     }
 
     void hasNoComplaintAboutRightRuns()
@@ -133,14 +133,14 @@ private Q_SLOTS:
 
     void namesWhatASkippedRuleNeeds()
     {
-        const std::string words = leftOutWords(caseNamed("appends-at-end"));
+        const std::string words = leftOutRulesWords(caseNamed("appends-at-end"));
         QVERIFY2(
             words.starts_with("AppendEntries 2/3/5, ")
                 && words.ends_with("(the recording lacks the number of entries in AppendEntries)"),
             words.c_str());
-        QCOMPARE(leftOutWords(caseNamed("slow-backtracking")),
+        QCOMPARE(leftOutRulesWords(caseNamed("slow-backtracking")),
                  std::string("Apply in order (the recording lacks Apply)"));
-        QCOMPARE(leftOutWords(caseNamed("applies-locked")), std::string());
+        QCOMPARE(leftOutRulesWords(caseNamed("applies-locked")), std::string());
     }
 
     /// The votes have come before Watch.
@@ -163,7 +163,7 @@ private Q_SLOTS:
         QCOMPARE(run.found(), "safety commit-majority");
         run.line("setup", 0, "'what':'log','text':'Log is no slice'");
         QCOMPARE(run.words(), "mistake in the set-up: Log is no slice");
-        QVERIFY(leftOutWords(diagnosisOf(run.text)).find("Commit on a majority")
+        QVERIFY(leftOutRulesWords(diagnosisOf(run.text)).find("Commit on a majority")
                 != std::string::npos);
     }
 
@@ -215,7 +215,7 @@ private Q_SLOTS:
 
     void knowsEveryRuleByItsPlace()
     {
-        const std::vector<RuleRow> rules = ruleTable();
+        const std::vector<RuleDefinition> rules = ruleTable();
         const std::string manual =
             fileText(QStringLiteral("../../resources/docs/own-raft-findings.md"));
         QCOMPARE(rules.back().rule, RuleId::SetupApply);
@@ -253,7 +253,7 @@ private Q_SLOTS:
         QCOMPARE(merged->steps.size(), recordingOf(run.text)->steps.size());
         QVERIFY(merged->endMicros < 400'000);
         for (const RecordedStep &step : merged->steps)
-            QVERIFY(step.kind != RecordedStep::Kind::Call || step.gotStep < step.backStep);
+            QVERIFY(step.kind != RecordedStep::Kind::Call || step.handlerStep < step.returnStep);
         const Diagnosis diagnosis = diagnose(*merged);
         QCOMPARE(kindsAndIds(diagnosis), "safety append-entries-3");
         QVERIFY(diagnosis.findings.front().text.starts_with("node-1 deletes entry 2"));

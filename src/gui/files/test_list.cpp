@@ -99,12 +99,12 @@ void TestList::showResults(const QString &folder, const QList<RecordedTest> &tes
             item->setText(3, tr("cannot be read"));
             item->setToolTip(3, plainTip(test.problem));
         } else if (diagnosis.failure && diagnosis.hasUnexplainedFailure()) {
-            item->setText(3, plainLine(verdictWords(*diagnosis.failure)));
+            item->setText(3, plainLine(causeHeadingWords(*diagnosis.failure)));
         } else if (diagnosis.findings.empty()) {
             item->setText(3, tr("none"));
         } else {
             const RecordedFinding &first = diagnosis.findings.front();
-            item->setText(2, plainLine(linesWords(first.place)));
+            item->setText(2, plainLine(sourceLinesWords(first.place)));
             item->setText(3, plainLine(findingKindWords(first.kind) + ": " + findingWords(first)));
             item->setToolTip(3, plainTip(item->text(3)));
         }

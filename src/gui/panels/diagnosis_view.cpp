@@ -90,7 +90,7 @@ QString DiagnosisView::failureHtml(const FailureChain &failure) const
 {
     QString html = diagnosisParagraph("text", recordedTextAsHtml(failure.failureOutputLine))
                    + timedRowsHtml(failure.causalSteps)
-                   + diagnosisParagraph("part", recordedTextAsHtml(verdictWords(failure)));
+                   + diagnosisParagraph("part", recordedTextAsHtml(causeHeadingWords(failure)));
     if (!m_diagnosis->hasUnexplainedFailure())
         html += findingHtml(m_diagnosis->findings.front());
     if (!failure.lastRpcExchanges.empty())
@@ -125,7 +125,7 @@ QString DiagnosisView::findingHtml(const RecordedFinding &finding) const
                                                               : "hint",
                               sign + u' ' + kind)
            + diagnosisParagraph("text", recordedTextAsHtml(finding.text))
-           + diagnosisParagraph("place", recordedTextAsHtml(placeWords(finding.place)))
+           + diagnosisParagraph("place", recordedTextAsHtml(sourcePlaceWords(finding.place)))
            + diagnosisParagraph("aside", recordedTextAsHtml(callersWords(finding.place)))
            + diagnosisParagraph("aside", facts.join(QStringLiteral(" · ")))
            + timedRowsHtml(finding.details)
@@ -167,7 +167,7 @@ void DiagnosisView::rebuildHtml()
             html += diagnosisParagraph("hint", heading) + diagnosisParagraph("aside", text);
     };
     add(tr("How it ended"), recordedTextAsHtml(m_diagnosis->finalStateText));
-    add(tr("Not checked, or only in part"), recordedTextAsHtml(leftOutWords(*m_diagnosis)));
+    add(tr("Not checked, or only in part"), recordedTextAsHtml(leftOutRulesWords(*m_diagnosis)));
     QStringList output;
     for (const QString &line :
          QString::fromStdString(m_diagnosis->output).split(u'\n', Qt::SkipEmptyParts))
