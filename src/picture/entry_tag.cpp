@@ -14,11 +14,11 @@ namespace flotilla {
 
 namespace {
 
-constexpr qreal kWidestTag = 5.8;  ///< of the text, in sizes of its type
-constexpr qreal kWidestPair = 4.9; ///< a wider one would fill the link between neighbours
+constexpr qreal kWidestTag = 5.8;       ///< of the text, in sizes of its type
+constexpr qreal kWidestEntryPair = 4.9; ///< a wider one would fill the link between neighbours
 
 /// Returns "x=1" or "x=1, x=2"; of more entries than fit, the last one: "… x=3".
-QString carriedText(const ClusterView &view, const AppendEntries &request, const Log &log)
+QString entryTagText(const ClusterView &view, const AppendEntries &request, const Log &log)
 {
     const std::size_t count = request.entries.size();
     const auto textOf = [&](std::size_t place) {
@@ -27,13 +27,13 @@ QString carriedText(const ClusterView &view, const AppendEntries &request, const
     if (count == 1)
         return textOf(0);
     const QString both = textOf(0) + QStringLiteral(", ") + textOf(1);
-    return count == 2 && roughWidthOf(both) <= kWidestPair
+    return count == 2 && roughWidthOf(both) <= kWidestEntryPair
                ? both
                : kEarlierEntries.toString() + textOf(count - 1);
 }
 
 /// Returns the nose of a box around (0, 0); its tip comes first.
-QPolygonF noseOf(QSizeF size, QPointF heading)
+QPolygonF tagPointerOf(QSizeF size, QPointF heading)
 {
     const qreal half = size.height() / 2;
     const qreal straight = size.width() / 2 - half;
@@ -54,7 +54,7 @@ EntryTag EntryTag::of(const ClusterLayout &layout, const ClusterView &view, cons
         || !sender->traits.showsFields)
         return {};
     EntryTag tag;
-    tag.text = carriedText(view, *request, sender->log);
+    tag.text = entryTagText(view, *request, sender->log);
     tag.type =
         std::round(std::max(8.0, std::min(layout.readingSize * 0.92, layout.message.across * 1.4)));
     tag.size = QSizeF(std::clamp(roughWidthOf(tag.text), 1.0, kWidestTag) + 0.6, 1.5) * tag.type;
@@ -66,14 +66,14 @@ QPainterPath EntryTag::outline(QPointF centre, QPointF heading) const
     QPainterPath box;
     box.addRoundedRect(boxAround({}, size), type * 0.25, type * 0.25);
     QPainterPath nose;
-    nose.addPolygon(noseOf(size, heading));
+    nose.addPolygon(tagPointerOf(size, heading));
     nose.closeSubpath();
     return box.united(nose).translated(centre);
 }
 
 QRectF EntryTag::bounds(QPointF centre, QPointF heading) const
 {
-    return (boxAround({}, size) | noseOf(size, heading).boundingRect()).translated(centre);
+    return (boxAround({}, size) | tagPointerOf(size, heading).boundingRect()).translated(centre);
 }
 
 } // namespace flotilla

@@ -12,9 +12,9 @@ namespace flotilla {
 
 namespace {
 
-constexpr qreal kLabelRow = 1.5; ///< above and below the bars, in sizes of type
+constexpr qreal kHistogramLabelHeight = 1.5; ///< above and below the bars, in sizes of type
 
-QString figuresOf(const Histograms::Row &row)
+QString statisticsTextOf(const Histograms::Row &row)
 {
     QStringList figures;
     const auto add = [&figures](const QString &words, std::optional<Duration> length) {
@@ -24,7 +24,7 @@ QString figuresOf(const Histograms::Row &row)
     add(Text::tr("half within %1"), row.distribution.within(500));
     add(Text::tr("99 of 100 within %1"), row.distribution.within(990));
     if (row.distribution.notReached() > 0)
-        figures << row.notReached;
+        figures << row.unfinishedRunsText;
     else
         add(Text::tr("the longest %1"), row.distribution.longest());
     return figures.join(QStringLiteral(" · "));
@@ -41,21 +41,21 @@ Histograms::Histograms(std::vector<Row> rows, qreal width, qreal barHeight, Them
     for (const Row &row : m_rows) {
         if (const auto &reached = row.distribution.finishedRuns(); !reached.empty())
             ends.insert(ends.end(), {reached.front().duration, reached.back().duration});
-        if (row.own)
-            ends.push_back(*row.own);
+        if (row.ownRunDuration)
+            ends.push_back(*row.ownRunDuration);
         hasNever = hasNever || row.distribution.notReached() > 0;
-        m_bases.push_back(m_tops.back() + textHeight(row.title, true)
-                          + textHeight(figuresOf(row), false) + m_barHeight
-                          + m_em * (row.own ? kLabelRow : 0.4));
-        m_tops.push_back(m_bases.back() + m_em * (kLabelRow + 0.7));
+        m_barBottomYs.push_back(m_rowTops.back() + textHeight(row.title, true)
+                                + textHeight(statisticsTextOf(row), false) + m_barHeight
+                                + m_em * (row.ownRunDuration ? kHistogramLabelHeight : 0.4));
+        m_rowTops.push_back(m_barBottomYs.back() + m_em * (kHistogramLabelHeight + 0.7));
     }
     if (!ends.empty())
-        m_edges = histogramEdges(std::ranges::min(ends), std::ranges::max(ends),
-                                 static_cast<int>(width / (m_em * 0.55)));
+        m_binEdges = histogramEdges(std::ranges::min(ends), std::ranges::max(ends),
+                                    static_cast<int>(width / (m_em * 0.55)));
     // An empty column parts the runs that never ended from the others.
-    m_columns = std::max<std::size_t>(m_edges.size(), 6) + (hasNever ? 1 : 0);
-    if (!hasNever && m_edges.size() > 6)
-        --m_columns;
+    m_barSlotCount = std::max<std::size_t>(m_binEdges.size(), 6) + (hasNever ? 1 : 0);
+    if (!hasNever && m_binEdges.size() > 6)
+        --m_barSlotCount;
 }
 
 qreal Histograms::textHeight(const QString &text, bool isBold) const
@@ -65,98 +65,100 @@ qreal Histograms::textHeight(const QString &text, bool isBold) const
         .height();
 }
 
-std::size_t Histograms::countOf(Bar bar) const
+std::size_t Histograms::runCountOf(Bar bar) const
 {
     const Distribution &all = m_rows[bar.row].distribution;
-    if (bar.place + 1 < m_edges.size())
-        return all.between(m_edges[bar.place], m_edges[bar.place + 1]).size();
-    return bar.place + 1 == m_columns ? all.notReached() : 0;
+    if (bar.column + 1 < m_binEdges.size())
+        return all.between(m_binEdges[bar.column], m_binEdges[bar.column + 1]).size();
+    return bar.column + 1 == m_barSlotCount ? all.notReached() : 0;
 }
 
-QRectF Histograms::columnOf(Bar bar) const
+QRectF Histograms::barSlotRect(Bar bar) const
 {
-    const qreal width = m_width / static_cast<qreal>(m_columns);
-    return {width * static_cast<qreal>(bar.place), m_bases[bar.row] - m_barHeight, width,
+    const qreal width = m_width / static_cast<qreal>(m_barSlotCount);
+    return {width * static_cast<qreal>(bar.column), m_barBottomYs[bar.row] - m_barHeight, width,
             m_barHeight};
 }
 
 std::optional<Histograms::Bar> Histograms::barAt(QPointF point) const
 {
     for (Bar bar; bar.row < m_rows.size(); ++bar.row)
-        for (bar.place = 0; bar.place < m_columns; ++bar.place)
-            if (columnOf(bar).contains(point) && countOf(bar) > 0)
+        for (bar.column = 0; bar.column < m_barSlotCount; ++bar.column)
+            if (barSlotRect(bar).contains(point) && runCountOf(bar) > 0)
                 return bar;
     return std::nullopt;
 }
 
-std::optional<std::size_t> Histograms::runOf(Bar bar) const
+std::optional<std::size_t> Histograms::medianRunOf(Bar bar) const
 {
-    if (bar.place + 1 >= m_edges.size())
+    if (bar.column + 1 >= m_binEdges.size())
         return std::nullopt;
     const auto runs =
-        m_rows[bar.row].distribution.between(m_edges[bar.place], m_edges[bar.place + 1]);
+        m_rows[bar.row].distribution.between(m_binEdges[bar.column], m_binEdges[bar.column + 1]);
     return runs[runs.size() / 2].run;
 }
 
 QString Histograms::wordsOf(Bar bar) const
 {
-    if (bar.place + 1 >= m_edges.size())
-        return m_rows[bar.row].notReached;
+    if (bar.column + 1 >= m_binEdges.size())
+        return m_rows[bar.row].unfinishedRunsText;
     return Text::tr("%1 of %2 runs took %3 to %4")
-        .arg(QString::number(countOf(bar)), QString::number(m_rows[bar.row].distribution.runs()),
-             lengthWords(m_edges[bar.place], true), lengthWords(m_edges[bar.place + 1], true));
+        .arg(QString::number(runCountOf(bar)), QString::number(m_rows[bar.row].distribution.runs()),
+             lengthWords(m_binEdges[bar.column], true),
+             lengthWords(m_binEdges[bar.column + 1], true));
 }
 
 QString Histograms::words() const
 {
     QStringList lines;
     for (const Row &row : m_rows)
-        lines << row.title << figuresOf(row);
+        lines << row.title << statisticsTextOf(row);
     return lines.join(u'\n');
 }
 
-void Histograms::paint(QPainter &painter, std::optional<Bar> pointed) const
+void Histograms::paint(QPainter &painter, std::optional<Bar> hovered) const
 {
     for (std::size_t row = 0; row < m_rows.size(); ++row) {
-        const QRectF box(0, m_tops[row], m_width, m_bases[row] - m_tops[row]);
+        const QRectF box(0, m_rowTops[row], m_width, m_barBottomYs[row] - m_rowTops[row]);
         painter.setPen(m_theme.ink);
         painter.setFont(m_theme.font(m_em, true));
         painter.drawText(box, Qt::TextWordWrap, m_rows[row].title);
         painter.setFont(m_theme.font(m_em));
         painter.drawText(box.adjusted(0, textHeight(m_rows[row].title, true), 0, 0),
-                         Qt::TextWordWrap, figuresOf(m_rows[row]));
-        paintBars(painter, row, pointed);
+                         Qt::TextWordWrap, statisticsTextOf(m_rows[row]));
+        paintBars(painter, row, hovered);
         paintAxis(painter, row);
     }
 }
 
-void Histograms::paintBars(QPainter &painter, std::size_t row, std::optional<Bar> pointed) const
+void Histograms::paintBars(QPainter &painter, std::size_t row, std::optional<Bar> hovered) const
 {
     std::size_t highest = 1;
-    for (Bar bar{row, 0}; bar.place < m_columns; ++bar.place)
-        highest = std::max(highest, countOf(bar));
+    for (Bar bar{row, 0}; bar.column < m_barSlotCount; ++bar.column)
+        highest = std::max(highest, runCountOf(bar));
     const Distribution &all = m_rows[row].distribution;
-    const std::optional<Duration> own = m_rows[row].own;
-    for (Bar bar{row, 0}; bar.place < m_columns; ++bar.place) {
-        const bool isOnAxis = bar.place + 1 < m_edges.size();
-        const bool isOwn =
-            own && isOnAxis && m_edges[bar.place] <= *own && *own < m_edges[bar.place + 1];
-        const qreal share = static_cast<qreal>(countOf(bar)) / static_cast<qreal>(highest);
-        QRectF box = columnOf(bar).adjusted(1, 0, -1, 0);
+    const std::optional<Duration> ownRunDuration = m_rows[row].ownRunDuration;
+    for (Bar bar{row, 0}; bar.column < m_barSlotCount; ++bar.column) {
+        const bool isOnAxis = bar.column + 1 < m_binEdges.size();
+        const bool isOwn = ownRunDuration && isOnAxis && m_binEdges[bar.column] <= *ownRunDuration
+                           && *ownRunDuration < m_binEdges[bar.column + 1];
+        const qreal share = static_cast<qreal>(runCountOf(bar)) / static_cast<qreal>(highest);
+        QRectF box = barSlotRect(bar).adjusted(1, 0, -1, 0);
         box.setTop(box.bottom() - std::max(share * m_barHeight, share > 0 ? 2.0 : 0.0));
-        painter.fillRect(box, pointed == bar ? m_theme.accent
+        painter.fillRect(box, hovered == bar ? m_theme.accent
                               : isOwn        ? m_theme.ink
                               : isOnAxis     ? mixed(m_theme.thin, m_theme.quiet, 0.5)
                                              : m_theme.alarm);
         if (!isOwn)
             continue;
-        const qreal top = columnOf(bar).top() - m_em * 0.15;
+        const qreal top = barSlotRect(bar).top() - m_em * 0.15;
         painter.setPen(m_theme.ink);
         painter.drawLine(QLineF(box.center().x(), box.top(), box.center().x(), top));
         painter.setFont(m_theme.font(m_em * 0.85, true));
         const QString words =
             Text::tr("your run: %1 of %2 took longer")
-                .arg(QString::number(all.runs() - all.between({}, *own + Duration{1}).size()),
+                .arg(QString::number(all.runs()
+                                     - all.between({}, *ownRunDuration + Duration{1}).size()),
                      QString::number(all.runs()));
         const qreal width = QFontMetricsF(painter.font()).horizontalAdvance(words);
         const qreal left = std::max(0.0, std::min(box.center().x() - width / 2, m_width - width));
@@ -167,7 +169,7 @@ void Histograms::paintBars(QPainter &painter, std::size_t row, std::optional<Bar
 /// The labels are set from the right, so that "no end" always has its place.
 void Histograms::paintAxis(QPainter &painter, std::size_t row) const
 {
-    const qreal base = m_bases[row];
+    const qreal base = m_barBottomYs[row];
     painter.setPen(m_theme.quiet);
     painter.drawLine(QLineF(0, base, m_width, base));
     painter.setFont(m_theme.font(m_em * 0.85));
@@ -183,19 +185,19 @@ void Histograms::paintAxis(QPainter &painter, std::size_t row) const
         painter.drawText(QPointF(left, base + m_em * 1.2), words);
     };
     if (std::ranges::any_of(m_rows, [](const Row &any) { return any.distribution.notReached(); }))
-        label(columnOf({row, m_columns - 1}).center().x(), Text::tr("no end"));
+        label(barSlotRect({row, m_barSlotCount - 1}).center().x(), Text::tr("no end"));
     const auto zeros = [](Duration edge) {
         int count = 0;
         for (std::int64_t unit = 10; count < 12 && edge.micros % unit == 0; unit *= 10)
             ++count;
         return count;
     };
-    const auto roundest = std::ranges::max_element(m_edges, {}, zeros) - m_edges.begin();
-    const qreal columns = m_em * 4.2 / columnOf({row, 0}).width(); // that a label needs
+    const auto roundest = std::ranges::max_element(m_binEdges, {}, zeros) - m_binEdges.begin();
+    const qreal columns = m_em * 4.2 / barSlotRect({row, 0}).width(); // that a label needs
     const int stride = columns > 10 ? 20 : columns > 5 ? 10 : columns > 2 ? 5 : columns > 1 ? 2 : 1;
-    for (std::size_t place = m_edges.size(); place-- > 0;)
-        if ((static_cast<std::ptrdiff_t>(place) - roundest) % stride == 0)
-            label(columnOf({row, place}).left(), lengthWords(m_edges[place], true));
+    for (std::size_t column = m_binEdges.size(); column-- > 0;)
+        if ((static_cast<std::ptrdiff_t>(column) - roundest) % stride == 0)
+            label(barSlotRect({row, column}).left(), lengthWords(m_binEdges[column], true));
 }
 
 } // namespace flotilla

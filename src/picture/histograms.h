@@ -19,34 +19,34 @@ public:
     struct Row {
         QString title;
         Distribution distribution;
-        QString notReached = {};          ///< says how many never ended
-        std::optional<Duration> own = {}; ///< the length that is marked as "your run"
+        QString unfinishedRunsText = {};             ///< says how many never ended
+        std::optional<Duration> ownRunDuration = {}; ///< the length that is marked as "your run"
     };
     /// The bar behind those of the axis has the runs that never ended.
     struct Bar {
         std::size_t row = 0;
-        std::size_t place = 0;
+        std::size_t column = 0;
         bool operator==(const Bar &) const = default;
     };
 
     /// barHeight: in sizes of type.
     Histograms(std::vector<Row> rows, qreal width, qreal barHeight, Theme theme);
 
-    [[nodiscard]] qreal height() const { return m_tops.back(); }
-    void paint(QPainter &painter, std::optional<Bar> pointed = {}) const;
+    [[nodiscard]] qreal height() const { return m_rowTops.back(); }
+    void paint(QPainter &painter, std::optional<Bar> hovered = {}) const;
     /// Returns the bar at or below a point, if it has runs.
     [[nodiscard]] std::optional<Bar> barAt(QPointF point) const;
     /// Returns a run of a bar; nothing for the bar of those that never ended.
-    [[nodiscard]] std::optional<std::size_t> runOf(Bar bar) const;
+    [[nodiscard]] std::optional<std::size_t> medianRunOf(Bar bar) const;
     [[nodiscard]] QString wordsOf(Bar bar) const;
     /// Returns all rows as text.
     [[nodiscard]] QString words() const;
 
 private:
-    [[nodiscard]] std::size_t countOf(Bar bar) const;
-    [[nodiscard]] QRectF columnOf(Bar bar) const;
+    [[nodiscard]] std::size_t runCountOf(Bar bar) const;
+    [[nodiscard]] QRectF barSlotRect(Bar bar) const;
     [[nodiscard]] qreal textHeight(const QString &text, bool isBold) const;
-    void paintBars(QPainter &painter, std::size_t row, std::optional<Bar> pointed) const;
+    void paintBars(QPainter &painter, std::size_t row, std::optional<Bar> hovered) const;
     void paintAxis(QPainter &painter, std::size_t row) const;
 
     std::vector<Row> m_rows;
@@ -54,10 +54,10 @@ private:
     Theme m_theme;
     qreal m_em;
     qreal m_barHeight;
-    std::vector<Duration> m_edges;
-    std::size_t m_columns = 0;
-    std::vector<qreal> m_tops{0}; ///< of the rows, and the end of the last
-    std::vector<qreal> m_bases;   ///< on which the bars of each row stand
+    std::vector<Duration> m_binEdges;
+    std::size_t m_barSlotCount = 0;
+    std::vector<qreal> m_rowTops{0};  ///< of the rows, and the end of the last
+    std::vector<qreal> m_barBottomYs; ///< on which the bars of each row stand
 };
 
 } // namespace flotilla

@@ -10,18 +10,18 @@ namespace {
 constexpr qsizetype kShortestWordPart = 4;
 constexpr qsizetype kLongestPhrase = 16;
 
-qsizetype sharedBeginning(const QString &one, const QString &other)
+qsizetype sharedPrefixLength(const QString &one, const QString &other)
 {
     return std::mismatch(one.begin(), one.end(), other.begin(), other.end()).first - one.begin();
 }
 
-qsizetype sharedEnd(const QString &one, const QString &other)
+qsizetype sharedSuffixLength(const QString &one, const QString &other)
 {
     return std::mismatch(one.rbegin(), one.rend(), other.rbegin(), other.rend()).first
            - one.rbegin();
 }
 
-bool isBetweenWords(QChar sign)
+bool isWordSeparator(QChar sign)
 {
     return sign.isSpace() || (sign.isPunct() && sign != u'%');
 }
@@ -35,7 +35,7 @@ std::optional<qsizetype> endOfQuotation(const QString &text)
 
 } // namespace
 
-bool mayStandFor(QStringView label, QStringView text)
+bool couldAbbreviate(QStringView label, QStringView text)
 {
     const QList<QStringView> parts = label.split(u'…');
     if (parts.size() == 1)
@@ -51,237 +51,246 @@ bool mayStandFor(QStringView label, QStringView text)
     return text.endsWith(parts.back());
 }
 
-LabelMaker::LabelMaker(const QString &text, const QStringList &set, const LabelRoom &fits,
-                       const LabelRoom &fitsAlone)
-    : m_text(text), m_fits(fits), m_fitsAlone(fitsAlone), m_cuts(text)
+LabelMaker::LabelMaker(const QString &text, const QStringList &set, const LabelFitTest &fits,
+                       const LabelFitTest &fitsAlone)
+    : m_text(text), m_labelFitTest(fits), m_fitsWithoutOtherText(fitsAlone), m_cutTester(text)
 {
-    std::vector<std::pair<qsizetype, QString>> rivals;
+    std::vector<std::pair<qsizetype, QString>> otherTexts;
     for (const QString &other : set)
         if (other != text)
-            rivals.emplace_back(sharedBeginning(text, other), other);
-    std::sort(rivals.rbegin(), rivals.rend());
-    for (const auto &rival : rivals)
-        m_rivals << rival.second;
+            otherTexts.emplace_back(sharedPrefixLength(text, other), other);
+    std::sort(otherTexts.rbegin(), otherTexts.rend());
+    for (const auto &otherText : otherTexts)
+        m_otherTexts << otherText.second;
 
     qsizetype word = 0;
     for (qsizetype at = 1; at < std::min(text.size(), kLongestLabel); ++at) {
-        if (!m_cuts.splitsWord(at))
+        if (!m_cutTester.splitsWord(at))
             word = at;
         // A few letters of a later word add little, and may spell another word.
         const qsizetype least =
             word <= 2 * kShortestWordPart ? kShortestWordPart : 2 * kShortestWordPart;
-        if (word == at
-                ? !isBetweenWords(text[at - 1])
-                : at - word >= least && !m_cuts.splitsNumber(at) && !m_cuts.splitsGrapheme(at))
-            m_beginnings.push_back(at);
+        if (word == at ? !isWordSeparator(text[at - 1])
+                       : at - word >= least && !m_cutTester.splitsNumber(at)
+                             && !m_cutTester.splitsGrapheme(at))
+            m_readablePrefixLengths.push_back(at);
     }
 }
 
-QString LabelMaker::inWords(bool keepsEnd) const
+QString LabelMaker::labelFromWords(bool keepsEnd) const
 {
-    Parts beginning = withBeginning({});
+    KeptRanges beginning = withBeginning({});
     const bool isWord = !beginning.empty();
-    for (qsizetype to = 1; !isWord && to < m_text.size() && keep(beginning, cuttable({0, to}));)
+    for (qsizetype to = 1;
+         !isWord && to < m_text.size() && keepIfFits(beginning, extendedToSafeCuts({0, to}));)
         ++to;
-    const bool isEnough = tellsApart(beginning);
+    const bool isEnough = distinguishesFromAll(beginning);
     if (const auto both = isEnough && !keepsEnd ? std::nullopt : beginningAndEnd())
         return labelOf(*both);
     if (isEnough)
         return labelOf(beginning);
 
-    Parts differences;
-    Parts all = beginning;
+    KeptRanges differences;
+    KeptRanges all = beginning;
     // A difference takes room from the beginning, which may have told another rival apart.
-    for (QStringList open = m_rivals; !open.isEmpty();) {
-        const auto rival =
-            std::ranges::find_if(open, [&](const QString &one) { return !tellsFrom(all, one); });
-        if (rival == open.end())
+    for (QStringList open = m_otherTexts; !open.isEmpty();) {
+        const auto otherText = std::ranges::find_if(
+            open, [&](const QString &one) { return !distinguishesFrom(all, one); });
+        if (otherText == open.end())
             break;
-        keepDifference(differences, *rival);
-        open.erase(rival);
+        keepDifference(differences, *otherText);
+        open.erase(otherText);
         if (!differences.empty())
             all = withBeginning(differences);
     }
     if (keepsEnd)
-        keep(differences,
-             {endOfQuotation(m_text).value_or(wordBefore(m_text.size()) - 1), m_text.size()});
-    return labelOf(differences.empty() ? beginning : filled(differences));
+        keepIfFits(
+            differences,
+            {endOfQuotation(m_text).value_or(previousWordStart(m_text.size()) - 1), m_text.size()});
+    return labelOf(differences.empty() ? beginning : extendedToFillRoom(differences));
 }
 
-QString LabelMaker::inCharacters() const
+QString LabelMaker::labelFromDifferingChars() const
 {
-    Parts parts;
+    KeptRanges parts;
     std::vector<qsizetype> differences;
-    for (const QString &rival : m_rivals)
-        if (const qsizetype at = firstDifference(rival);
-            mayStandFor(labelOf(parts), rival) && keep(parts, cuttable({at, at + 1})))
+    for (const QString &otherText : m_otherTexts)
+        if (const qsizetype at = firstDifference(otherText);
+            couldAbbreviate(labelOf(parts), otherText)
+            && keepIfFits(parts, extendedToSafeCuts({at, at + 1})))
             differences.push_back(at);
     // That character may occur elsewhere in the rival. Then its neighbours have to decide.
-    for (const QString &rival : m_rivals)
-        for (const qsizetype at :
-             {firstDifference(rival), m_text.size() - 1 - sharedEnd(m_text, rival)})
+    for (const QString &otherText : m_otherTexts)
+        for (const qsizetype at : {firstDifference(otherText),
+                                   m_text.size() - 1 - sharedSuffixLength(m_text, otherText)})
             for (qsizetype length = 1;
-                 length < kLongestPhrase && mayStandFor(labelOf(parts), rival); ++length)
+                 length < kLongestPhrase && couldAbbreviate(labelOf(parts), otherText); ++length)
                 for (qsizetype from = at; from > at - length; --from)
-                    if (const TextRange range = cuttable({from, from + length});
-                        !mayStandFor(labelOf(with(parts, range)), rival) && keep(parts, range))
+                    if (const TextRange range = extendedToSafeCuts({from, from + length});
+                        !couldAbbreviate(labelOf(withRange(parts, range)), otherText)
+                        && keepIfFits(parts, range))
                         break;
     for (const qsizetype at : differences)
         keepPartOfWord(parts, at);
-    return parts.empty() ? inWords(false) : labelOf(filled(parts));
+    return parts.empty() ? labelFromWords(false) : labelOf(extendedToFillRoom(parts));
 }
 
-std::optional<LabelMaker::Parts> LabelMaker::beginningAndEnd() const
+std::optional<LabelMaker::KeptRanges> LabelMaker::beginningAndEnd() const
 {
-    Parts end;
-    for (qsizetype from = endOfQuotation(m_text).value_or(wordBefore(m_text.size())); from > 0;
-         from = wordBefore(from)) {
-        if (isOfUnspacedScript(m_text[from]) && end.empty())
-            from = wordBefore(from); // one character is rarely a word
+    KeptRanges end;
+    for (qsizetype from = endOfQuotation(m_text).value_or(previousWordStart(m_text.size()));
+         from > 0; from = previousWordStart(from)) {
+        if (isInUnspacedScript(m_text[from]) && end.empty())
+            from = previousWordStart(from); // one character is rarely a word
         const bool isJoined = from > 0 && QStringView(u"-_/#").contains(m_text[from - 1]);
-        if (!keep(end, {isJoined ? from - 1 : from, m_text.size()}))
+        if (!keepIfFits(end, {isJoined ? from - 1 : from, m_text.size()}))
             break;
-        const Parts both = withBeginning(end);
+        const KeptRanges both = withBeginning(end);
         if (both.front().from > 0)
             break;
-        if (tellsApart(both))
-            return filled(end);
+        if (distinguishesFromAll(both))
+            return extendedToFillRoom(end);
         if (m_text.size() - from > kLongestPhrase / 2)
             break;
     }
     return std::nullopt;
 }
 
-void LabelMaker::keepDifference(Parts &parts, const QString &rival) const
+void LabelMaker::keepDifference(KeptRanges &parts, const QString &otherText) const
 {
-    const qsizetype at = firstDifference(rival);
-    const TextRange all = differingWords(rival);
-    const TextRange word{all.from,
-                         std::max(wordAfter(all.from), m_cuts.wholeWords({at, at + 1}).to)};
+    const qsizetype at = firstDifference(otherText);
+    const TextRange all = differingWords(otherText);
+    const TextRange word{
+        all.from, std::max(nextWordEnd(all.from), m_cutTester.extendedToWords({at, at + 1}).to)};
     std::vector<TextRange> choices;
-    if (isOfUnspacedScript(m_text[at]))
-        choices.push_back({wordBefore(word.from), wordAfter(word.to)});
+    if (isInUnspacedScript(m_text[at]))
+        choices.push_back({previousWordStart(word.from), nextWordEnd(word.to)});
     if (all.to - all.from <= kLongestPhrase)
         choices.push_back(all);
     choices.insert(choices.end(), {word,
-                                   {wordBefore(word.from), word.to},
-                                   {word.from, wordAfter(word.to)},
-                                   {wordBefore(all.to), all.to}});
+                                   {previousWordStart(word.from), word.to},
+                                   {word.from, nextWordEnd(word.to)},
+                                   {previousWordStart(all.to), all.to}});
     for (const TextRange choice : choices)
-        if (!mayStandFor(labelOf(withBeginning(with(parts, choice))), rival) && keep(parts, choice))
+        if (!couldAbbreviate(labelOf(withBeginning(withRange(parts, choice))), otherText)
+            && keepIfFits(parts, choice))
             return;
-    if (!keep(parts, word) && parts.empty())
+    if (!keepIfFits(parts, word) && parts.empty())
         keepPartOfWord(parts, at);
 }
 
-void LabelMaker::keepPartOfWord(Parts &parts, qsizetype at) const
+void LabelMaker::keepPartOfWord(KeptRanges &parts, qsizetype at) const
 {
-    const TextRange word = m_cuts.wholeWords({at, at + 1});
+    const TextRange word = m_cutTester.extendedToWords({at, at + 1});
     qsizetype to = at + 1;
     qsizetype from = at;
-    if (!keep(parts, cuttable({from, to})))
+    if (!keepIfFits(parts, extendedToSafeCuts({from, to})))
         return;
     const auto growToBeginning = [&] {
-        while (from > word.from && keep(parts, cuttable({from - 1, to})))
+        while (from > word.from && keepIfFits(parts, extendedToSafeCuts({from - 1, to})))
             --from;
     };
     if (at - word.from < kShortestWordPart)
         growToBeginning();
-    while (to < word.to && keep(parts, cuttable({from, to + 1})))
+    while (to < word.to && keepIfFits(parts, extendedToSafeCuts({from, to + 1})))
         ++to;
-    if (!m_cuts.splitsNumber(from) && (m_text[at].isDigit() || m_text[at].isUpper()))
+    if (!m_cutTester.splitsNumber(from) && (m_text[at].isDigit() || m_text[at].isUpper()))
         parts = withBeginning(parts); // as in node12 or userName
     growToBeginning();
 }
 
-LabelMaker::Parts LabelMaker::withBeginning(const Parts &parts) const
+LabelMaker::KeptRanges LabelMaker::withBeginning(const KeptRanges &parts) const
 {
-    const auto tooLong = std::ranges::partition_point(m_beginnings, [&](qsizetype to) {
-        return m_fits(labelOf(with(parts, {0, to})));
+    const auto tooLong = std::ranges::partition_point(m_readablePrefixLengths, [&](qsizetype to) {
+        return m_labelFitTest(labelOf(withRange(parts, {0, to})));
     });
-    return tooLong == m_beginnings.begin() ? parts : with(parts, {0, *(tooLong - 1)});
+    return tooLong == m_readablePrefixLengths.begin() ? parts
+                                                      : withRange(parts, {0, *(tooLong - 1)});
 }
 
-LabelMaker::Parts LabelMaker::filled(Parts parts) const
+LabelMaker::KeptRanges LabelMaker::extendedToFillRoom(KeptRanges parts) const
 {
     parts = withBeginning(parts);
     for (bool hasGrown = true; hasGrown;) {
         const auto [from, to] = parts.back();
-        hasGrown = (to < m_text.size() && keep(parts, {from, wordAfter(to)}))
-                   || (from > 0 && keep(parts, {wordBefore(from), to}));
+        hasGrown = (to < m_text.size() && keepIfFits(parts, {from, nextWordEnd(to)}))
+                   || (from > 0 && keepIfFits(parts, {previousWordStart(from), to}));
     }
     return parts;
 }
 
-bool LabelMaker::tellsApart(const Parts &parts) const
+bool LabelMaker::distinguishesFromAll(const KeptRanges &parts) const
 {
-    return std::ranges::all_of(m_rivals,
-                               [&](const QString &rival) { return tellsFrom(parts, rival); });
+    return std::ranges::all_of(m_otherTexts, [&](const QString &otherText) {
+        return distinguishesFrom(parts, otherText);
+    });
 }
 
-bool LabelMaker::tellsFrom(const Parts &parts, const QString &rival) const
+bool LabelMaker::distinguishesFrom(const KeptRanges &parts, const QString &otherText) const
 {
-    if (mayStandFor(labelOf(parts), rival))
+    if (couldAbbreviate(labelOf(parts), otherText))
         return false;
     // Half of a few inserted words misleads, as "Please do…" for "Please do not".
-    const TextRange words = differingWords(rival);
+    const TextRange words = differingWords(otherText);
     const qsizetype cut = parts.empty() ? 0 : parts.front().to;
-    return m_text.size() <= rival.size()
-           || sharedBeginning(m_text, rival) + sharedEnd(m_text, rival) < rival.size()
+    return m_text.size() <= otherText.size()
+           || sharedPrefixLength(m_text, otherText) + sharedSuffixLength(m_text, otherText)
+                  < otherText.size()
            || words.to - words.from > kLongestPhrase || cut <= words.from || cut >= words.to;
 }
 
-qsizetype LabelMaker::firstDifference(const QString &rival) const
+qsizetype LabelMaker::firstDifference(const QString &otherText) const
 {
-    return std::min(sharedBeginning(m_text, rival), m_text.size() - 1);
+    return std::min(sharedPrefixLength(m_text, otherText), m_text.size() - 1);
 }
 
-TextRange LabelMaker::differingWords(const QString &rival) const
+TextRange LabelMaker::differingWords(const QString &otherText) const
 {
-    const qsizetype at = firstDifference(rival);
-    TextRange words =
-        m_cuts.wholeWords({at, std::max(at + 1, m_text.size() - sharedEnd(m_text, rival))});
+    const qsizetype at = firstDifference(otherText);
+    TextRange words = m_cutTester.extendedToWords(
+        {at, std::max(at + 1, m_text.size() - sharedSuffixLength(m_text, otherText))});
     // The rival's word goes on, or the rival has further words.
-    if (isBetweenWords(m_text[at]) && words.to == at + 1)
-        words.from = wordBefore(at);
+    if (isWordSeparator(m_text[at]) && words.to == at + 1)
+        words.from = previousWordStart(at);
     return words;
 }
 
-qsizetype LabelMaker::wordBefore(qsizetype at) const
+qsizetype LabelMaker::previousWordStart(qsizetype at) const
 {
-    while (at > 0 && isBetweenWords(m_text[at - 1]))
+    while (at > 0 && isWordSeparator(m_text[at - 1]))
         --at;
-    return m_cuts.wholeWords({at - 1, at}).from;
+    return m_cutTester.extendedToWords({at - 1, at}).from;
 }
 
-qsizetype LabelMaker::wordAfter(qsizetype at) const
+qsizetype LabelMaker::nextWordEnd(qsizetype at) const
 {
-    while (at < m_text.size() && isBetweenWords(m_text[at]))
+    while (at < m_text.size() && isWordSeparator(m_text[at]))
         ++at;
-    return m_cuts.wholeWords({at, at + 1}).to;
+    return m_cutTester.extendedToWords({at, at + 1}).to;
 }
 
-TextRange LabelMaker::cuttable(TextRange range) const
+TextRange LabelMaker::extendedToSafeCuts(TextRange range) const
 {
     const auto around = [this](qsizetype at) {
-        const TextRange number = m_cuts.wholeNumbers({at, at});
-        const bool staysWhole = number.from == number.to || m_fitsAlone(labelOf(with({}, number)));
-        return staysWhole ? number : m_cuts.wholeGraphemes({at, at});
+        const TextRange number = m_cutTester.extendedToNumbers({at, at});
+        const bool staysWhole =
+            number.from == number.to || m_fitsWithoutOtherText(labelOf(withRange({}, number)));
+        return staysWhole ? number : m_cutTester.extendedToGraphemes({at, at});
     };
     return {around(range.from).from, around(range.to).to};
 }
 
-bool LabelMaker::keep(Parts &parts, TextRange added) const
+bool LabelMaker::keepIfFits(KeptRanges &parts, TextRange added) const
 {
-    Parts more = with(parts, added);
-    if (added.to - added.from > kLongestLabel || !m_fits(labelOf(more)))
+    KeptRanges more = withRange(parts, added);
+    if (added.to - added.from > kLongestLabel || !m_labelFitTest(labelOf(more)))
         return false;
     parts = std::move(more);
     return true;
 }
 
 /// An ellipsis is no narrower than one character, or than a full stop and a quote.
-LabelMaker::Parts LabelMaker::with(const Parts &parts, TextRange added) const
+LabelMaker::KeptRanges LabelMaker::withRange(const KeptRanges &parts, TextRange added) const
 {
     if (added.from >= added.to)
         return parts;
@@ -290,7 +299,7 @@ LabelMaker::Parts LabelMaker::with(const Parts &parts, TextRange added) const
         rest <= 1
         || (rest == 2 && QStringView(u".!?").contains(m_text[added.to]) && m_text.back().isPunct());
     added = {added.from <= 1 ? 0 : added.from, ends ? m_text.size() : added.to};
-    Parts more;
+    KeptRanges more;
     for (const TextRange &range : parts)
         if (range.to + 1 < added.from || added.to + 1 < range.from)
             more.push_back(range);
@@ -300,7 +309,7 @@ LabelMaker::Parts LabelMaker::with(const Parts &parts, TextRange added) const
     return more;
 }
 
-QString LabelMaker::labelOf(const Parts &parts) const
+QString LabelMaker::labelOf(const KeptRanges &parts) const
 {
     QString label;
     for (const auto &[from, to] : parts)

@@ -16,25 +16,26 @@ namespace flotilla::situation {
 namespace {
 
 constexpr qreal kIndexRowHeight = 1.8; ///< in ems
-constexpr qreal kKeyLineHeight = 1.9;
+constexpr qreal kGridLegendLineHeight = 1.9;
 constexpr std::uint32_t kMostFigureColumns = 60;
 
-QString ballotOf(const Annotation &answers, NodeId id)
+QString electionChanceOf(const Annotation &answers, NodeId id)
 {
     return id.value < answers.electionChanceLabels.size()
                ? QString::fromStdString(answers.electionChanceLabels[id.value])
                : QString();
 }
 
-QString rowNote(const Situation &situation, const Annotation &answers, NodeId id, bool withBallots)
+QString rowNote(const Situation &situation, const Annotation &answers, NodeId id,
+                bool withElectionNotes)
 {
     const Row &row = situation[id];
     QStringList parts;
-    if (row.leads && withBallots)
+    if (row.leads && withElectionNotes)
         parts << Text::tr("leader");
-    if (row.isCrashed && withBallots)
+    if (row.isCrashed && withElectionNotes)
         parts << Text::tr("crashed");
-    if (row.term && withBallots)
+    if (row.term && withElectionNotes)
         parts << Text::tr("term %1").arg(*row.term);
     if (row.votedFor)
         parts << QStringLiteral("votedFor %1")
@@ -43,8 +44,8 @@ QString rowNote(const Situation &situation, const Annotation &answers, NodeId id
                               : QString::fromStdString(situation[*row.votedFor].name));
     if (row.commitIndex)
         parts << QStringLiteral("commitIndex %1").arg(*row.commitIndex);
-    if (withBallots && !ballotOf(answers, id).isEmpty())
-        parts << ballotOf(answers, id);
+    if (withElectionNotes && !electionChanceOf(answers, id).isEmpty())
+        parts << electionChanceOf(answers, id);
     return parts.join(QStringLiteral(" · "));
 }
 
@@ -72,7 +73,7 @@ public:
                    const QStringList &commands)
     {
         if (cell.isHole)
-            return drawFree(box, false);
+            return drawEmptyCell(box, false);
         const Term term{cell.term};
         drawShape(box, term, fate);
         const QColor ink = fate == EntryFate::Safe ? m_theme.termInk(term) : m_theme.ink;
@@ -88,7 +89,7 @@ public:
                              small, ink);
     }
 
-    void drawFree(const QRectF &box, bool isNext)
+    void drawEmptyCell(const QRectF &box, bool isNext)
     {
         m_painter.setPen(Qt::NoPen);
         m_painter.setBrush(mixed(m_theme.thin, m_theme.paper, 0.3));
@@ -106,14 +107,14 @@ public:
                                   box.height() * 0.17);
     }
 
-    void drawKey(QPointF start, qreal width, qreal em, const std::vector<EntryFate> &fates)
+    void drawFateLegend(QPointF start, qreal width, qreal em, const std::vector<EntryFate> &fates)
     {
         QPointF at = start;
         for (const EntryFate fate : fates) {
             const QString words = QString::fromStdString(fateWords(fate));
             const qreal needed = em * 2 + m_lettering.width(words, {em});
             if (at.x() > start.x() && at.x() + needed > start.x() + width)
-                at = {start.x(), at.y() + em * kKeyLineHeight};
+                at = {start.x(), at.y() + em * kGridLegendLineHeight};
             drawShape({at.x(), at.y() - em * 0.55, em * 1.5, em * 1.1}, Term{}, fate);
             m_lettering.draw(at + QPointF(em * 2, 0), words, {em}, m_theme.quiet,
                              Lettering::Anchor::Left);
@@ -128,8 +129,8 @@ private:
     {
         PaintOptions options;
         options.hidesCommits = fate != EntryFate::Safe && fate != EntryFate::Open;
-        drawEntryShape({m_painter, m_noView, {}, m_theme, m_noLayout, options, m_lettering}, box,
-                       term, fate == EntryFate::Safe);
+        drawEntryShape({m_painter, m_emptyView, {}, m_theme, m_emptyLayout, options, m_lettering},
+                       box, term, fate == EntryFate::Safe);
         if (fate != EntryFate::Doomed)
             return;
         const qreal inset = box.height() * 0.08;
@@ -141,8 +142,8 @@ private:
     QPainter &m_painter;
     const Theme &m_theme;
     Lettering m_lettering;
-    ClusterView m_noView;
-    ClusterLayout m_noLayout;
+    ClusterView m_emptyView;
+    ClusterLayout m_emptyLayout;
 };
 
 } // namespace
@@ -157,7 +158,7 @@ QRectF LogGrid::cell(CellPosition spot) const
             pitch - gap};
 }
 
-std::optional<CellPosition> LogGrid::spotAt(QPointF point) const
+std::optional<CellPosition> LogGrid::cellPositionAt(QPointF point) const
 {
     const QPointF inside = point - origin - QPointF(namesWidth, em * kIndexRowHeight);
     if (!rect().contains(point) || inside.y() < 0 || inside.y() >= pitch * qreal(rows))
@@ -174,14 +175,14 @@ QRectF LogGrid::rect() const
 }
 
 LogGrid logGridOf(const Situation &situation, const Annotation &answers, const Theme &theme,
-                  qreal em, bool withBallots)
+                  qreal em, bool withElectionNotes)
 {
     LogGrid grid{{}, std::round(em * 2.8),  em, 0,
                  0,  situation.rows.size(), 1,  situation.longestLogLength()};
     const QFontMetricsF names(theme.font(em, true));
     const QFontMetricsF notes(theme.font(em));
     for (const NodeId id : idsOf(situation.all())) {
-        const QString note = rowNote(situation, answers, id, withBallots);
+        const QString note = rowNote(situation, answers, id, withElectionNotes);
         grid.namesWidth =
             std::max(grid.namesWidth,
                      std::ceil(names.horizontalAdvance(QString::fromStdString(situation[id].name))
@@ -193,8 +194,8 @@ LogGrid logGridOf(const Situation &situation, const Annotation &answers, const T
 }
 
 void paintLogGrid(QPainter &painter, const Theme &theme, const LogGrid &grid,
-                  const Situation &situation, const Annotation &answers, const GridMarks &marks,
-                  qreal keyWidth)
+                  const Situation &situation, const Annotation &answers,
+                  const GridEditorMarks &marks, qreal legendWidth)
 {
     GridPainter pen(painter, theme);
     Lettering &lettering = pen.lettering();
@@ -224,26 +225,26 @@ void paintLogGrid(QPainter &painter, const Theme &theme, const LogGrid &grid,
                               fate == answers.fates.end() ? std::nullopt
                                                           : std::optional(fate->second),
                               commands);
-            else if (marks.hasFreeCells)
-                pen.drawFree(grid.cell({id, index}), index == row.length() + 1);
+            else if (marks.showsEmptyCells)
+                pen.drawEmptyCell(grid.cell({id, index}), index == row.length() + 1);
         }
         if (grid.notesWidth > 0)
             lettering.draw({grid.cell({id, end}).left() + grid.em * 0.5, name.center().y()},
-                           rowNote(situation, answers, id, marks.hasBallots), {grid.em},
+                           rowNote(situation, answers, id, marks.hasElectionNotes), {grid.em},
                            theme.quiet, Lettering::Anchor::Left);
     }
     const auto frame = [&](CellPosition spot, const QColor &colour, qreal width) {
         if (spot.index == 0 || (spot.index >= grid.firstIndex && spot.index < end))
             pen.drawFrame(grid.cell(spot), colour, width);
     };
-    for (const CellPosition spot : marks.lit)
+    for (const CellPosition spot : marks.highlighted)
         frame(spot, theme.ink, 1.2);
     for (const CellPosition spot : answers.impossibleCells)
         frame(spot, theme.alarm, 2.5);
     if (marks.cursor)
         frame(*marks.cursor, theme.accent, 2.5);
-    pen.drawKey(grid.rect().bottomLeft() + QPointF(grid.em * 0.4, grid.em * 1.2), keyWidth, grid.em,
-                fatesIn(answers));
+    pen.drawFateLegend(grid.rect().bottomLeft() + QPointF(grid.em * 0.4, grid.em * 1.2),
+                       legendWidth, grid.em, fatesIn(answers));
 }
 
 Picture logFigureOf(const Situation &situation, const Annotation &answers, const QFont &font)
@@ -255,16 +256,16 @@ Picture logFigureOf(const Situation &situation, const Annotation &answers, const
     grid.columns = std::min(grid.columns, kMostFigureColumns);
     const QString headline = QString::fromStdString(answers.headline);
     grid.origin = {kEm / 2, kEm * (headline.isEmpty() ? 0.5 : 2.6)};
-    qreal keyWidth = 0;
+    qreal legendWidth = 0;
     for (const EntryFate fate : fatesIn(answers))
-        keyWidth += QFontMetricsF(theme.font(kEm))
-                        .horizontalAdvance(QString::fromStdString(fateWords(fate)))
-                    + kEm * 3.4;
+        legendWidth += QFontMetricsF(theme.font(kEm))
+                           .horizontalAdvance(QString::fromStdString(fateWords(fate)))
+                       + kEm * 3.4;
     const qreal width =
-        std::max({grid.rect().width(), keyWidth,
+        std::max({grid.rect().width(), legendWidth,
                   QFontMetricsF(theme.font(kEm, true)).horizontalAdvance(headline) + kEm});
     const QSize size(qCeil(width + kEm),
-                     qCeil(grid.rect().bottom() + kEm * (keyWidth > 0 ? 2.5 : 0.5)));
+                     qCeil(grid.rect().bottom() + kEm * (legendWidth > 0 ? 2.5 : 0.5)));
     return {nullptr, theme, size, {}, {}, [=](QPainter &painter) {
                 painter.setRenderHint(QPainter::Antialiasing);
                 painter.fillRect(QRect(QPoint(), size), theme.paper);
@@ -276,7 +277,7 @@ Picture logFigureOf(const Situation &situation, const Annotation &answers, const
             }};
 }
 
-QRectF ballotDisc(const QRectF &rect, std::size_t servers, NodeId server)
+QRectF serverRectInElectionCircle(const QRectF &rect, std::size_t servers, NodeId server)
 {
     const qreal side = std::min(rect.width(), rect.height());
     const qreal radius = side * std::min(0.105, 0.62 / qreal(servers));
@@ -286,16 +287,16 @@ QRectF ballotDisc(const QRectF &rect, std::size_t servers, NodeId server)
     return {centre - QPointF(radius, radius), QSizeF(2 * radius, 2 * radius)};
 }
 
-void paintBallotCircle(QPainter &painter, const Theme &theme, const QRectF &rect,
-                       const Situation &situation, const Annotation &answers, NodeSet lit,
-                       NodeSet flawed)
+void paintElectionCircle(QPainter &painter, const Theme &theme, const QRectF &rect,
+                         const Situation &situation, const Annotation &answers, NodeSet highlighted,
+                         NodeSet flawed)
 {
     Lettering lettering(painter, theme);
     const std::vector<NodeId> ids = idsOf(situation.all());
     QStringList names;
     for (const NodeId id : ids)
         names << QString::fromStdString(situation[id].name);
-    const auto discOf = [&](NodeId id) { return ballotDisc(rect, ids.size(), id); };
+    const auto discOf = [&](NodeId id) { return serverRectInElectionCircle(rect, ids.size(), id); };
     painter.setPen(QPen(theme.thin, theme.lineScale));
     for (const NodeId one : ids)
         for (const NodeId other : ids)
@@ -306,10 +307,10 @@ void paintBallotCircle(QPainter &painter, const Theme &theme, const QRectF &rect
         const QRectF disc = discOf(id);
         const qreal radius = disc.width() / 2;
         const Term term{row.term.value_or(0)};
-        const QColor edge = flawed.contains(id) ? theme.alarm
-                            : lit.contains(id)  ? theme.accent
-                            : row.isCrashed     ? theme.quiet
-                                                : theme.termEdge(term);
+        const QColor edge = flawed.contains(id)        ? theme.alarm
+                            : highlighted.contains(id) ? theme.accent
+                            : row.isCrashed            ? theme.quiet
+                                                       : theme.termEdge(term);
         painter.setPen(QPen(edge, (row.isCrashed ? 1.5 : 3) * theme.lineScale,
                             row.isCrashed ? Qt::DashLine : Qt::SolidLine));
         painter.setBrush(row.isCrashed ? theme.paper
@@ -327,7 +328,7 @@ void paintBallotCircle(QPainter &painter, const Theme &theme, const QRectF &rect
                            Text::tr("term %1").arg(*row.term), small, theme.quiet);
         if (row.leads)
             drawCrown(painter, disc.center() - QPointF(0, radius * 0.6), radius * 0.24, theme.ink);
-        const QString ballot = row.isCrashed ? Text::tr("crashed") : ballotOf(answers, id);
+        const QString ballot = row.isCrashed ? Text::tr("crashed") : electionChanceOf(answers, id);
         if (ballot.isEmpty())
             continue;
         QRectF pill(0, 0, lettering.width(ballot, small) + small.pixels * 1.4, small.pixels * 1.7);

@@ -15,21 +15,21 @@ public:
     void set(const QString &text, const QFont &font, QSizeF box);
     void draw(QPainter &painter, QPointF topLeft, const QColor &colour) const;
 
-    [[nodiscard]] bool isCut() const { return m_isCut; }
+    [[nodiscard]] bool isElided() const { return m_isElided; }
     [[nodiscard]] qsizetype lineCount() const { return m_lines.size(); }
     /// Returns the width of the longest line, in pixels.
-    [[nodiscard]] qreal width() const { return m_width; }
+    [[nodiscard]] qreal width() const { return m_longestLineWidth; }
 
 private:
     void wrap(const QFont &font);
 
     QString m_text;
-    QFont m_wanted;
-    QSizeF m_box;
-    QFont m_font;
+    QFont m_requestedFont;
+    QSizeF m_availableSize;
+    QFont m_fittedFont;
     QList<QStaticText> m_lines;
-    qreal m_width = 0;
-    bool m_isCut = false;
+    qreal m_longestLineWidth = 0;
+    bool m_isElided = false;
 };
 
 } // namespace flotilla

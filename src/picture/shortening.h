@@ -10,7 +10,7 @@ namespace flotilla {
 inline constexpr qsizetype kLongestLabel = 120;
 
 /// True if there is room for a label.
-using LabelRoom = std::function<bool(const QString &)>;
+using LabelFitTest = std::function<bool(const QString &)>;
 
 /// Returns a label for one text of a set: parts of the text, with an ellipsis for each gap. The order
 /// of the set does not matter. Where room is short, these come first: numbers that are whole or absent,
@@ -18,7 +18,7 @@ using LabelRoom = std::function<bool(const QString &)>;
 ///
 /// keepsEnd: the last word stays even if the beginning tells the text apart.
 [[nodiscard]] QString shortenedAmong(const QString &text, const QStringList &set,
-                                     const LabelRoom &fits, bool keepsEnd = false);
+                                     const LabelFitTest &fits, bool keepsEnd = false);
 
 /// Returns the set for a sentence that quotes a text: the sentence with each other text in its place.
 [[nodiscard]] QStringList withEachOf(const QString &sentence, const QString &quoted,

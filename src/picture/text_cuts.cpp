@@ -5,12 +5,12 @@
 
 namespace flotilla {
 
-bool isOfUnspacedScript(QChar sign)
+bool isInUnspacedScript(QChar character)
 {
     constexpr std::array kScripts{
         QChar::Script_Han, QChar::Script_Hiragana, QChar::Script_Katakana, QChar::Script_Thai,
         QChar::Script_Lao, QChar::Script_Khmer,    QChar::Script_Myanmar};
-    return std::ranges::count(kScripts, sign.script()) > 0;
+    return std::ranges::count(kScripts, character.script()) > 0;
 }
 
 qsizetype keyLengthOf(QStringView text)
@@ -23,7 +23,7 @@ qsizetype keyLengthOf(QStringView text)
     return 0;
 }
 
-QChar TextCuts::signAt(qsizetype at) const
+QChar TextCuts::charAt(qsizetype at) const
 {
     return at >= 0 && at < m_text.size() ? m_text[at] : QChar(u' ');
 }
@@ -35,44 +35,44 @@ bool TextCuts::splitsGrapheme(qsizetype at) const
     if (at <= 0 || at >= m_text.size()
         || std::max(m_text[at - 1], m_text[at]).unicode() < kFirstMark)
         return false;
-    if (!m_graphemes)
-        m_graphemes.emplace(QTextBoundaryFinder::Grapheme, m_text.toString());
-    m_graphemes->setPosition(at);
-    return !m_graphemes->isAtBoundary()
+    if (!m_graphemeFinder)
+        m_graphemeFinder.emplace(QTextBoundaryFinder::Grapheme, m_text.toString());
+    m_graphemeFinder->setPosition(at);
+    return !m_graphemeFinder->isAtBoundary()
            || (m_text[at - 1].combiningClass() == kVirama && m_text[at].isLetter());
 }
 
-bool TextCuts::isOfNumber(qsizetype at) const
+bool TextCuts::isPartOfNumber(qsizetype at) const
 {
-    const QChar sign = signAt(at);
-    const bool follows = signAt(at - 1).isDigit();
-    const bool precedes = signAt(at + 1).isDigit();
-    if (sign == u' ') // as in 10 000
-        return follows && precedes && signAt(at + 2).isDigit() && signAt(at + 3).isDigit();
-    if (sign == u'%' || sign.category() == QChar::Symbol_Currency)
+    const QChar character = charAt(at);
+    const bool follows = charAt(at - 1).isDigit();
+    const bool precedes = charAt(at + 1).isDigit();
+    if (character == u' ') // as in 10 000
+        return follows && precedes && charAt(at + 2).isDigit() && charAt(at + 3).isDigit();
+    if (character == u'%' || character.category() == QChar::Symbol_Currency)
         return follows || precedes;
-    if (follows && precedes && QStringView(u".,:/-'").contains(sign))
+    if (follows && precedes && QStringView(u".,:/-'").contains(character))
         return true;
-    return sign.isDigit()
-           || (precedes && !signAt(at - 1).isLetter() && QStringView(u"+-−.").contains(sign));
+    return character.isDigit()
+           || (precedes && !charAt(at - 1).isLetter() && QStringView(u"+-−.").contains(character));
 }
 
-bool TextCuts::isOfWord(qsizetype at) const
+bool TextCuts::isPartOfWord(qsizetype at) const
 {
-    const QChar sign = signAt(at);
-    if (sign == u'\'' || sign == u'’')
-        return signAt(at - 1).isLetter() && signAt(at + 1).isLetter();
-    return (sign.isLetterOrNumber() || sign.isMark()) && !isOfUnspacedScript(sign);
+    const QChar character = charAt(at);
+    if (character == u'\'' || character == u'’')
+        return charAt(at - 1).isLetter() && charAt(at + 1).isLetter();
+    return (character.isLetterOrNumber() || character.isMark()) && !isInUnspacedScript(character);
 }
 
 bool TextCuts::splitsNumber(qsizetype at) const
 {
-    return isOfNumber(at - 1) && isOfNumber(at);
+    return isPartOfNumber(at - 1) && isPartOfNumber(at);
 }
 
 bool TextCuts::splitsWord(qsizetype at) const
 {
-    return (isOfWord(at - 1) && isOfWord(at)) || splitsNumber(at) || splitsGrapheme(at);
+    return (isPartOfWord(at - 1) && isPartOfWord(at)) || splitsNumber(at) || splitsGrapheme(at);
 }
 
 template <typename Splits>
@@ -89,17 +89,17 @@ TextRange TextCuts::extended(TextRange range, Splits splits) const
     return range;
 }
 
-TextRange TextCuts::wholeGraphemes(TextRange range) const
+TextRange TextCuts::extendedToGraphemes(TextRange range) const
 {
     return extended(range, [this](qsizetype at) { return splitsGrapheme(at); });
 }
 
-TextRange TextCuts::wholeNumbers(TextRange range) const
+TextRange TextCuts::extendedToNumbers(TextRange range) const
 {
     return extended(range, [this](qsizetype at) { return splitsNumber(at) || splitsGrapheme(at); });
 }
 
-TextRange TextCuts::wholeWords(TextRange range) const
+TextRange TextCuts::extendedToWords(TextRange range) const
 {
     return extended(range, [this](qsizetype at) { return splitsWord(at); });
 }

@@ -26,25 +26,25 @@ public:
     [[nodiscard]] bool splitsWord(qsizetype at) const;
 
     /// Returns the range, extended until neither end splits a grapheme.
-    [[nodiscard]] TextRange wholeGraphemes(TextRange range) const;
+    [[nodiscard]] TextRange extendedToGraphemes(TextRange range) const;
     /// Likewise for graphemes and numbers.
-    [[nodiscard]] TextRange wholeNumbers(TextRange range) const;
-    [[nodiscard]] TextRange wholeWords(TextRange range) const;
+    [[nodiscard]] TextRange extendedToNumbers(TextRange range) const;
+    [[nodiscard]] TextRange extendedToWords(TextRange range) const;
 
 private:
     /// Returns a space outside of the text.
-    [[nodiscard]] QChar signAt(qsizetype at) const;
-    [[nodiscard]] bool isOfNumber(qsizetype at) const;
-    [[nodiscard]] bool isOfWord(qsizetype at) const;
+    [[nodiscard]] QChar charAt(qsizetype at) const;
+    [[nodiscard]] bool isPartOfNumber(qsizetype at) const;
+    [[nodiscard]] bool isPartOfWord(qsizetype at) const;
     template <typename Splits>
     [[nodiscard]] TextRange extended(TextRange range, Splits splits) const;
 
     QStringView m_text;
-    mutable std::optional<QTextBoundaryFinder> m_graphemes; ///< ASCII needs none
+    mutable std::optional<QTextBoundaryFinder> m_graphemeFinder; ///< ASCII needs none
 };
 
 /// True for Chinese, Japanese, Thai and other scripts without spaces between their words.
-[[nodiscard]] bool isOfUnspacedScript(QChar sign);
+[[nodiscard]] bool isInUnspacedScript(QChar character);
 /// Returns the length of the key in `key=value` or `key+=value`; 0 for any other text.
 [[nodiscard]] qsizetype keyLengthOf(QStringView text);
 

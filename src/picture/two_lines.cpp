@@ -11,7 +11,7 @@ namespace flotilla {
 namespace {
 
 /// The best one comes first.
-enum class LineBreak { AtSign, BetweenWords, AtPunctuation, InWord };
+enum class LineBreak { AtAssignment, BetweenWords, AtPunctuation, InWord };
 
 std::optional<LineBreak> lineBreakAt(QStringView text, const TextCuts &cuts, qsizetype at)
 {
@@ -20,7 +20,7 @@ std::optional<LineBreak> lineBreakAt(QStringView text, const TextCuts &cuts, qsi
     if (cuts.splitsWord(at))
         return LineBreak::InWord;
     const QChar before = text[at - 1];
-    if (before == u' ' || before == u'…' || (isOfUnspacedScript(text[at]) && before != u'"'))
+    if (before == u' ' || before == u'…' || (isInUnspacedScript(text[at]) && before != u'"'))
         return LineBreak::BetweenWords;
     // A quote or a comma stays with its word.
     const bool isStranded = before == u'"' || before == u'(' || at + 1 == text.size()
@@ -30,11 +30,11 @@ std::optional<LineBreak> lineBreakAt(QStringView text, const TextCuts &cuts, qsi
 
 } // namespace
 
-QString brokenInTwo(const QString &text, qreal first, qreal second,
+QString brokenInTwo(const QString &text, qreal firstWidth, qreal secondWidth,
                     const std::function<qreal(QStringView)> &widthOf)
 {
     const QStringView all(text);
-    if (widthOf(all) > first + second + widthOf(u" "))
+    if (widthOf(all) > firstWidth + secondWidth + widthOf(u" "))
         return {};
     const TextCuts cuts(all);
     const qsizetype key = keyLengthOf(all);
@@ -42,21 +42,21 @@ QString brokenInTwo(const QString &text, qreal first, qreal second,
     qsizetype best = 0;
     for (qsizetype at = text.contains(u'…') ? std::max<qsizetype>(key, 1) : 1; at < all.size();
          ++at) {
-        const auto kind = at == key ? LineBreak::AtSign : lineBreakAt(all, cuts, at);
+        const auto kind = at == key ? LineBreak::AtAssignment : lineBreakAt(all, cuts, at);
         if (!kind || (least && *kind > least->first))
             continue;
         if (kind == LineBreak::InWord) { // only one that has no room in a line of its own
-            const TextRange word = cuts.wholeWords({at, at});
-            if (widthOf(all.sliced(word.from, word.to - word.from)) + widthOf(u"…") <= second
+            const TextRange word = cuts.extendedToWords({at, at});
+            if (widthOf(all.sliced(word.from, word.to - word.from)) + widthOf(u"…") <= secondWidth
                 || at - word.from < 3 || word.to - at < 3)
                 continue;
         }
         const qreal upper = widthOf(all.first(at).trimmed());
-        if (upper > first)
+        if (upper > firstWidth)
             break;
         const qreal lower = widthOf(all.sliced(at));
         if (const std::pair cost(*kind, std::max(upper, lower));
-            lower <= second && (!least || cost < *least)) {
+            lower <= secondWidth && (!least || cost < *least)) {
             least = cost;
             best = at;
         }

@@ -190,14 +190,14 @@ Histograms::Row LuckView::histogramRowOf(const RerunSeries &series) const
     if (series.samples.size() < kRunsPerHistogram)
         row.title =
             tr("%1 (%2 runs so far)").arg(row.title, QString::number(series.samples.size()));
-    row.notReached = tr("%1 of %2 did not end within %3")
-                         .arg(QString::number(row.distribution.notReached()),
-                              QString::number(row.distribution.runs()),
-                              lengthWords(reruns.patience(series.settings)));
+    row.unfinishedRunsText = tr("%1 of %2 did not end within %3")
+                                 .arg(QString::number(row.distribution.notReached()),
+                                      QString::number(row.distribution.runs()),
+                                      lengthWords(reruns.patience(series.settings)));
     if (!isOwn)
         return row;
     if (reruns.wait.end && reruns.areComparable())
-        row.own = reruns.wait.length;
+        row.ownRunDuration = reruns.wait.length;
     const QString verdict =
         reruns.areComparable()
             ? QString::fromStdString(
@@ -296,7 +296,7 @@ bool LuckView::event(QEvent *event)
         update();
     }
     if (bar && type == QEvent::MouseButtonPress && mouse->button() == Qt::LeftButton)
-        playRunAsBranch(m_rerunSeries[bar->row], m_histograms.runOf(*bar));
+        playRunAsBranch(m_rerunSeries[bar->row], m_histograms.medianRunOf(*bar));
     return true;
 }
 

@@ -121,9 +121,9 @@ void SituationStage::paintEvent(QPaintEvent *)
     m_hintText.draw(painter, m_tableBox.topLeft() + QPointF(em * 0.4, em * 0.4), m_theme.quiet);
     const NodeSet flawed = m_isSituationImpossible ? m_detailReason.servers : NodeSet();
     if (!m_electionCircleBox.isEmpty())
-        paintBallotCircle(painter, m_theme, m_electionCircleBox, m_logs, m_verdictAnnotation,
-                          m_selectedCell.index == 0 ? only(m_selectedCell.server) : NodeSet(),
-                          flawed);
+        paintElectionCircle(painter, m_theme, m_electionCircleBox, m_logs, m_verdictAnnotation,
+                            m_selectedCell.index == 0 ? only(m_selectedCell.server) : NodeSet(),
+                            flawed);
     situation::Annotation answers = m_verdictAnnotation;
     flawed.forEach([&answers](NodeId id) { answers.impossibleCells.push_back({id, 0}); });
     paintLogGrid(painter, m_theme, m_grid, m_logs, answers,
@@ -138,11 +138,11 @@ void SituationStage::resizeEvent(QResizeEvent *)
 
 void SituationStage::mousePressEvent(QMouseEvent *event)
 {
-    if (const auto spot = m_grid.spotAt(event->position()))
+    if (const auto spot = m_grid.cellPositionAt(event->position()))
         return select(*spot);
     for (const NodeId id : situation::idsOf(m_logs.all()))
         if (!m_electionCircleBox.isEmpty()
-            && situation::ballotDisc(m_electionCircleBox, m_logs.rows.size(), id)
+            && situation::serverRectInElectionCircle(m_electionCircleBox, m_logs.rows.size(), id)
                    .contains(event->position()))
             select({id, 0});
 }

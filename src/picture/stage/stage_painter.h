@@ -40,7 +40,7 @@ public:
                const StageLayout &layout, const StageContent &content);
 
     /// True if the headline of the last frame did not fit.
-    [[nodiscard]] bool hasCutHeadline() const { return m_title.isCut() || m_detail.isCut(); }
+    [[nodiscard]] bool hasCutHeadline() const { return m_title.isElided() || m_detail.isElided(); }
     [[nodiscard]] AppliedValues &values() { return m_values; }
 
 private:
