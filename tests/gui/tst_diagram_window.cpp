@@ -64,7 +64,7 @@ private Q_SLOTS:
     void aClickOnAServerCrashesIt()
     {
         QSignalSpy acted(&m_window->session(), &SessionLink::actionRequested);
-        click(diagram().lanes[S4.value].head.center());
+        click(diagram().lanes[S4.value].nameBox.center());
         QCOMPARE(acted.size(), 1);
         QCOMPARE(std::get<act::Crash>(acted[0][0].value<Action>()).server, S4);
     }
@@ -89,7 +89,7 @@ private Q_SLOTS:
 
     void aClickOnAFoldGoesToItsTime()
     {
-        const Diagram::Fold fold = diagram().folds.back();
+        const Diagram::FoldedWait fold = diagram().foldedWaits.back();
         const QPointF at(fold.band.center().x(), fold.band.top() + 2);
         click(at);
         QVERIFY(m_window->cursor().isPast());
@@ -121,12 +121,12 @@ private Q_SLOTS:
     void staysWhereItWasScrolledWhileTheRunGoesOn()
     {
         goOn();
-        const std::uint64_t live = diagram().moments().first;
+        const std::uint64_t live = diagram().visibleMoments().first;
         drag(300);
-        const std::uint64_t scrolled = diagram().moments().first;
+        const std::uint64_t scrolled = diagram().visibleMoments().first;
         QVERIFY(scrolled < live && !m_window->cursor().isPast());
         goOn();
-        QCOMPARE(diagram().moments().first, scrolled);
+        QCOMPARE(diagram().visibleMoments().first, scrolled);
         for (int i = 0; i < 8; ++i)
             drag(-300);
         goOn();
@@ -145,7 +145,7 @@ private Q_SLOTS:
     void listingEveryEventDrawsTheHeartbeats()
     {
         const auto hidesSome = [this] {
-            return std::ranges::any_of(diagram().folds,
+            return std::ranges::any_of(diagram().foldedWaits,
                                        [](const auto &fold) { return fold.idle.heartbeats > 0; });
         };
         QVERIFY(hidesSome());

@@ -30,7 +30,7 @@ void draw(const Timeline &timeline, std::uint64_t moment, const ClusterView &vie
         const Diagram diagram = DiagramMaker().make({timeline, moment, view.now, moment % 2 == 0},
                                                     image.rect(), 11, theme);
         paintDiagram(painter, diagram, view, theme, {});
-        (void)mermaidOf(timeline, diagram.moments().first, diagram.moments().second);
+        (void)mermaidOf(timeline, diagram.visibleMoments().first, diagram.visibleMoments().second);
     } else {
         paintMoving(painter, view, view.now, theme, circleAloneIn(view, image.rect(), theme));
     }

@@ -102,12 +102,12 @@ private Q_SLOTS:
         perform(run, act::Propose{S1, "put x 1"});
         perform(run, act::Timeout{S2});
         runFor(run, Duration::millis(100));
-        QVERIFY(diagramOf(run).deletions.empty());
+        QVERIFY(diagramOf(run).deletionMarks.empty());
         perform(run, act::Heal{});
         runFor(run, Duration::millis(100));
         const Diagram diagram = diagramOf(run);
-        QCOMPARE(diagram.deletions.size(), std::size_t{1});
-        QCOMPARE(diagram.deletions.front().y(), diagram.y(S1));
+        QCOMPARE(diagram.deletionMarks.size(), std::size_t{1});
+        QCOMPARE(diagram.deletionMarks.front().y(), diagram.y(S1));
         QVERIFY(std::ranges::any_of(diagram.labels, [&](const Diagram::Label &label) {
             return label.text.startsWith(u"S2 elected") && label.y == diagram.y(S2);
         }));
@@ -116,7 +116,7 @@ private Q_SLOTS:
     void twoElectionsAndThreeCommitsFitALaptop()
     {
         const Diagram diagram = diagramOf(*takeOver());
-        QCOMPARE(diagram.moments().first, std::uint64_t{0});
+        QCOMPARE(diagram.visibleMoments().first, std::uint64_t{0});
         const QStringList labels = labelsOf(diagram);
         MUST_HAVE(labels, "S2 elected: 3 of 5 votes");
         MUST_HAVE(labels, "crashes");
@@ -141,9 +141,11 @@ private Q_SLOTS:
         runFor(run, Duration::millis(140));
         const Diagram diagram = diagramOf(run);
         QCOMPARE(labelsOf(diagram).filter(QStringLiteral("disk")).size(), 1);
-        const auto isBlocked = [](const Diagram::Stretch &one) { return one.standing.blocked; };
-        QCOMPARE(std::ranges::count_if(diagram.stretches, isBlocked), 1);
-        const QLineF line = std::ranges::find_if(diagram.stretches, isBlocked)->line;
+        const auto isBlocked = [](const Diagram::StateSegment &one) {
+            return one.standing.blocked;
+        };
+        QCOMPARE(std::ranges::count_if(diagram.stateSegments, isBlocked), 1);
+        const QLineF line = std::ranges::find_if(diagram.stateSegments, isBlocked)->line;
         QVERIFY(line.y1() == diagram.y(S1) && line.x2() < diagram.now);
         QVERIFY(mermaidOf(run.timeline(), 0, run.timeline().end() - 1)
                     ->contains(u"Note over s1: waits for its disk"));
@@ -153,16 +155,17 @@ private Q_SLOTS:
     {
         const Diagram diagram = diagramOf(*takeOver());
         const auto startOf = [&](NodeId server, auto is) {
-            return std::ranges::find_if(diagram.stretches,
-                                        [&](const Diagram::Stretch &stretch) {
+            return std::ranges::find_if(diagram.stateSegments,
+                                        [&](const Diagram::StateSegment &stretch) {
                                             return stretch.standing.server == server
                                                    && is(stretch.standing);
                                         })
                 ->line.x1();
         };
-        QCOMPARE(diagram.brackets.size(), std::size_t{2});
-        QCOMPARE(diagram.brackets[1].x1(), startOf(S1, [](const Standing &s) { return !s.up; }));
-        QCOMPARE(diagram.brackets[1].x2(),
+        QCOMPARE(diagram.leaderlessBrackets.size(), std::size_t{2});
+        QCOMPARE(diagram.leaderlessBrackets[1].x1(),
+                 startOf(S1, [](const Standing &s) { return !s.up; }));
+        QCOMPARE(diagram.leaderlessBrackets[1].x2(),
                  startOf(S2, [](const Standing &s) { return s.role == Role::Leader; }));
     }
 
@@ -183,8 +186,8 @@ private Q_SLOTS:
         MUST_HAVE(labelsOf(diagram), "pauses");
         MUST_HAVE(labelsOf(diagram), "resumes");
         MUST_HAVE(labelsOf(diagram), "partition: S1 S2 S3 | S4 S5");
-        QCOMPARE(diagram.walls.size(), std::size_t{1});
-        const QRectF wall = diagram.walls.front();
+        QCOMPARE(diagram.partitionBoxes.size(), std::size_t{1});
+        const QRectF wall = diagram.partitionBoxes.front();
         QVERIFY(wall.top() > diagram.y(S3) && wall.top() < diagram.y(S4));
         QVERIFY(wall.bottom() > diagram.y(S5) && wall.bottom() < diagram.y(C1));
         QVERIFY(std::ranges::any_of(diagram.arrows, [&](const Diagram::Arrow &arrow) {
@@ -214,8 +217,8 @@ private Q_SLOTS:
                 QVERIFY(isHeartbeat(message) || isSuccess
                         || (isOfLeader(message) && passage.fate != Fate::Arrived));
             }
-            QVERIFY(diagram.folds.size() > 3);
-            for (const Diagram::Fold &fold : diagram.folds) {
+            QVERIFY(diagram.foldedWaits.size() > 3);
+            for (const Diagram::FoldedWait &fold : diagram.foldedWaits) {
                 const TimeAxis::Point from = diagram.axis.pointAt(fold.band.left());
                 const TimeAxis::Point to = diagram.axis.pointAt(fold.band.right() + 13.001);
                 const auto isInside = [&](const Passage &passage) {
@@ -258,8 +261,8 @@ private Q_SLOTS:
         pieces.read(timeline, 0, timeline.end(), true);
         QCOMPARE(drawnIn(pieces), drawnIn(whole));
         QCOMPARE(pieces.steps().size(), whole.steps().size());
-        QCOMPARE(pieces.idleIn(0, timeline.end()).heartbeats,
-                 whole.idleIn(0, timeline.end()).heartbeats);
+        QCOMPARE(pieces.countIdle(0, timeline.end()).heartbeats,
+                 whole.countIdle(0, timeline.end()).heartbeats);
     }
 
     void labelsStayApartAndInside()
@@ -271,7 +274,7 @@ private Q_SLOTS:
                 const Diagram diagram = diagramOf(*run, rect);
                 QVERIFY(!diagram.labels.empty());
                 for (const Diagram::Lane &lane : diagram.lanes)
-                    QVERIFY(rect.contains(lane.head));
+                    QVERIFY(rect.contains(lane.nameBox));
                 for (const Diagram::Label &label : diagram.labels) {
                     QVERIFY(rect.contains(label.rect));
                     for (const Diagram::Label &other : diagram.labels)
@@ -285,15 +288,15 @@ private Q_SLOTS:
     {
         Recorded run(clusterOf(15));
         perform(run, act::Timeout{S1});
-        while (run.timeline().end() < 3 * DiagramMaker::kReach)
+        while (run.timeline().end() < 3 * DiagramMaker::kMomentsAroundFocus)
             runFor(run, Duration::seconds(10));
         const Timeline timeline = run.timeline();
         const std::uint64_t first = diagramOf(run).axis.points().front().moment;
-        QVERIFY(timeline.end() - first <= 2 * DiagramMaker::kReach);
+        QVERIFY(timeline.end() - first <= 2 * DiagramMaker::kMomentsAroundFocus);
         const Diagram early =
             DiagramMaker().make({timeline, 0, {}, true}, kLaptop, 13, Theme::light());
-        QCOMPARE(early.axis.points().back().moment, 2 * DiagramMaker::kReach);
-        QVERIFY(!mermaidOf(timeline, 0, DiagramMaker::kReach, false));
+        QCOMPARE(early.axis.points().back().moment, 2 * DiagramMaker::kMomentsAroundFocus);
+        QVERIFY(!mermaidOf(timeline, 0, DiagramMaker::kMomentsAroundFocus, false));
     }
 
     void looksAsItDid()

@@ -65,7 +65,7 @@ Result<QString> DiagramControl::toMermaid()
 {
     if (m_diagramSource.timeline.isEmpty())
         return Error{tr("There is no run to copy.").toStdString(), Fault::Refused};
-    const auto [first, last] = layOutDiagram().moments();
+    const auto [first, last] = layOutDiagram().visibleMoments();
     return mermaidOf(m_diagramSource.timeline, first, last, m_diagramSource.wishes.hidesIdle);
 }
 
@@ -78,11 +78,11 @@ void DiagramControl::showFrame(const Snapshot &snapshot)
         snapshot.past ? snapshot.past->number : snapshot.timeline.end() - 1;
     const bool hasMoved =
         moment != m_diagramSource.moment || snapshot.view->now != m_diagramSource.now;
-    const bool followsTime = m_diagramSource.wishes.followsTime
-                             || (hasMoved && (snapshot.past || m_diagramSource.showsLater));
+    const bool followsCurrentTime = m_diagramSource.wishes.followsCurrentTime
+                                    || (hasMoved && (snapshot.past || m_diagramSource.showsFuture));
     m_diagramSource = {snapshot.timeline, moment, snapshot.view->now, snapshot.past.has_value(),
                        m_diagramSource.wishes};
-    m_diagramSource.wishes.followsTime = followsTime;
+    m_diagramSource.wishes.followsCurrentTime = followsCurrentTime;
     refresh();
 }
 
@@ -112,8 +112,9 @@ void DiagramControl::scrollBy(qreal pixels)
     wishes.anchor = diagram.anchor();
     wishes.anchor->x += pixels;
     const bool reachesEnd = diagram.axis.points().back().x + pixels <= diagram.plot.right() + 1;
-    wishes.followsTime = !m_diagramSource.showsLater && reachesEnd
-                         && diagram.axis.points().back().moment == m_diagramSource.timeline.end();
+    wishes.followsCurrentTime =
+        !m_diagramSource.showsFuture && reachesEnd
+        && diagram.axis.points().back().moment == m_diagramSource.timeline.end();
     refresh();
 }
 
@@ -228,7 +229,7 @@ bool DiagramControl::handleKeyPress(const QKeyEvent &event)
 /// Goes to the next or previous step that is drawn, and tells a screen reader what happens there.
 void DiagramControl::goToAdjacentEvent(bool isForward)
 {
-    m_diagramSource.wishes.followsTime = true;
+    m_diagramSource.wishes.followsCurrentTime = true;
     refresh();
     const std::vector<TimeAxis::Point> &points = m_canvas->diagram()->axis.points();
     const bool isAfterMoment =
@@ -244,7 +245,8 @@ void DiagramControl::goToAdjacentEvent(bool isForward)
     Q_EMIT goToMomentRequested(moment);
     QStringList words{clockText(m_diagramSource.now)};
     for (const DiagramNote &note : m_diagramMaker.notes(m_diagramSource.timeline, moment))
-        words << (nameOf(*m_canvas->view(), note.who) + QStringLiteral(" ") + note.text).trimmed();
+        words << (nameOf(*m_canvas->view(), note.endpoint) + QStringLiteral(" ") + note.text)
+                     .trimmed();
     for (const Diagram::Arrow &arrow : m_canvas->diagram()->arrows)
         if (arrow.passage.fate != Fate::UnderWay && arrow.passage.endMoment == moment)
             words << arrowWords(arrow.passage);
@@ -266,9 +268,9 @@ QString DiagramControl::hoverWordsAt(QPointF point) const
     const Diagram &diagram = *m_canvas->diagram();
     if (const Diagram::Arrow *arrow = diagram.arrowAt(point))
         return arrow->isInFlight ? QString() : arrowWords(arrow->passage);
-    for (const Diagram::Fold &fold : diagram.folds)
+    for (const Diagram::FoldedWait &fold : diagram.foldedWaits)
         if (fold.band.contains(point) && point.x() >= diagram.plot.left())
-            return tr("Folded: %1").arg(foldWords(fold.length, fold.idle));
+            return tr("Folded: %1").arg(foldedWaitWords(fold.length, fold.idle));
     return {};
 }
 

@@ -9,7 +9,7 @@ namespace flotilla {
 qreal Diagram::y(NodeId id) const
 {
     const auto lane = std::ranges::find(lanes, id, &Lane::id);
-    return lane == lanes.end() ? plot.bottom() : lane->head.center().y();
+    return lane == lanes.end() ? plot.bottom() : lane->nameBox.center().y();
 }
 
 const Diagram::Arrow *Diagram::arrowAt(QPointF point) const
@@ -30,7 +30,7 @@ const Diagram::Arrow *Diagram::arrowAt(QPointF point) const
 Hit Diagram::hitAt(QPointF point) const
 {
     for (const Lane &lane : lanes)
-        if (lane.head.contains(point))
+        if (lane.nameBox.contains(point))
             return lane.id;
     const Arrow *arrow = arrowAt(point);
     return arrow != nullptr && arrow->isInFlight ? Hit(MessageHit{arrow->passage.id}) : Hit();
@@ -40,14 +40,14 @@ QRectF Diagram::rectOf(const Hit &what) const
 {
     for (const Lane &lane : lanes)
         if (what == Hit(lane.id))
-            return lane.head;
+            return lane.nameBox;
     for (const Arrow &arrow : arrows)
         if (what == Hit(MessageHit{arrow.passage.id}))
             return QRectF(arrow.line.p1(), arrow.line.p2()).normalized().adjusted(-2, -2, 2, 2);
     return {};
 }
 
-std::pair<std::uint64_t, std::uint64_t> Diagram::moments() const
+std::pair<std::uint64_t, std::uint64_t> Diagram::visibleMoments() const
 {
     return {axis.pointAt(plot.left()).moment,
             std::min(axis.pointAt(rect.right()).moment, axis.points().back().moment - 1)};

@@ -21,7 +21,8 @@ struct DiagramWishes {
     };
 
     std::optional<Anchor> anchor;
-    bool followsTime = true; ///< the diagram scrolls as far as needed to show the current time
+    bool followsCurrentTime =
+        true; ///< the diagram scrolls as far as needed to show the current time
     bool hidesIdle = true;
     qreal zoom = 1;
 };
@@ -32,10 +33,10 @@ struct Diagram {
     struct Lane {
         NodeId id;
         QString name;
-        QRectF head; ///< has the name; the line is at its middle
+        QRectF nameBox; ///< has the name; the line is at its middle
     };
     /// A part of a server's line.
-    struct Stretch {
+    struct StateSegment {
         QLineF line;
         Standing standing;
     };
@@ -45,10 +46,10 @@ struct Diagram {
         bool isInFlight = false; ///< at the current time
         bool isDrawn = true;     ///< false: idle, and drawn only while it is selected
     };
-    struct Fold {
+    struct FoldedWait {
         QRectF band;
         Duration length;
-        MessageHistory::Idle idle;
+        MessageHistory::IdleMessageCounts idle;
     };
     struct Label {
         enum class Tone { Quiet, Strong, Alarm };
@@ -64,18 +65,18 @@ struct Diagram {
     QRectF plot; ///< the lines, without their heads and the labels above and below
     qreal em = 0;
     qreal labelSize = 0;
-    qreal pitch = 0; ///< from line to line
+    qreal laneSpacing = 0; ///< from line to line
     TimeAxis axis;
     qreal now = 0; ///< the place of the current time
     std::vector<Lane> lanes;
-    std::vector<Stretch> stretches;
+    std::vector<StateSegment> stateSegments;
     std::vector<Arrow> arrows; ///< by id
-    std::vector<Fold> folds;
-    std::vector<QRectF> walls; ///< around the lines that are cut off from the largest side
-    std::vector<QPointF> commits;
-    std::vector<QPointF> deletions; ///< of entries that conflict
-    std::vector<QLineF> brackets;   ///< times without a leader
-    std::vector<Label> labels;      ///< no two overlap
+    std::vector<FoldedWait> foldedWaits;
+    std::vector<QRectF> partitionBoxes; ///< around the lines that are cut off from the largest side
+    std::vector<QPointF> commitMarks;
+    std::vector<QPointF> deletionMarks;     ///< of entries that conflict
+    std::vector<QLineF> leaderlessBrackets; ///< times without a leader
+    std::vector<Label> labels;              ///< no two overlap
 
     /// Returns the height of an endpoint's line.
     [[nodiscard]] qreal y(NodeId id) const;
@@ -86,7 +87,7 @@ struct Diagram {
     /// Returns the box around a name or a message; empty for links and entries.
     [[nodiscard]] QRectF rectOf(const Hit &what) const;
     /// Returns the first and the last moment in sight.
-    [[nodiscard]] std::pair<std::uint64_t, std::uint64_t> moments() const;
+    [[nodiscard]] std::pair<std::uint64_t, std::uint64_t> visibleMoments() const;
     /// Returns the anchor that keeps the diagram where it is.
     [[nodiscard]] DiagramWishes::Anchor anchor() const;
 };
@@ -96,7 +97,7 @@ struct DiagramSource {
     Timeline timeline;
     std::uint64_t moment = 0; ///< the last one up to the current time
     Instant now;
-    bool showsLater = false; ///< what has happened after the current time is drawn too, but pale
+    bool showsFuture = false; ///< what has happened after the current time is drawn too, but pale
     DiagramWishes wishes = {};
 };
 
@@ -105,18 +106,18 @@ class DiagramMaker {
 public:
     /// A diagram reaches between one and two times so many moments to each side. That bounds the
     /// cost of a frame.
-    static constexpr std::uint64_t kReach = std::uint64_t{16} * Timeline::kChunk;
+    static constexpr std::uint64_t kMomentsAroundFocus = std::uint64_t{16} * Timeline::kChunk;
 
     /// em: the size of labels on the stage, in pixels.
     [[nodiscard]] Diagram make(const DiagramSource &source, const QRectF &rect, qreal em,
                                const Theme &theme);
-    /// As notesOn().
+    /// As diagramNotesAt().
     [[nodiscard]] const std::vector<DiagramNote> &notes(const Timeline &timeline,
                                                         std::uint64_t moment);
 
 private:
-    MessageHistory m_history;
-    std::map<std::uint64_t, std::vector<DiagramNote>> m_notes;
+    MessageHistory m_messageHistory;
+    std::map<std::uint64_t, std::vector<DiagramNote>> m_notesByMoment;
 };
 
 /// view: of the current time. marks: the selection.

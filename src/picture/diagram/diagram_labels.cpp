@@ -13,13 +13,13 @@ namespace flotilla {
 
 namespace {
 
-class Labeller {
+class DiagramLabelPlacer {
 public:
     using Tone = Diagram::Label::Tone;
 
-    Labeller(Diagram &diagram, const Theme &theme)
-        : m_diagram(diagram), m_lettering(m_unused, theme), m_size(diagram.labelSize),
-          m_row(diagram.em * kDiagramRow)
+    DiagramLabelPlacer(Diagram &diagram, const Theme &theme)
+        : m_diagram(diagram), m_lettering(m_measuringPainter, theme), m_fontSize(diagram.labelSize),
+          m_rowHeight(diagram.em * kDiagramLabelRowHeight)
     {
     }
 
@@ -28,25 +28,25 @@ public:
     {
         for (const PlacedNote &placed : notes)
             if (placed.note.kind == kind)
-                m_set << placed.note.text;
+                m_peerTexts << placed.note.text;
         for (const PlacedNote &placed : notes)
             if (placed.note.kind == kind)
                 addNote(placed.note, placed.x);
-        m_set.clear();
+        m_peerTexts.clear();
     }
 
     void addNote(const DiagramNote &note, qreal x)
     {
         using enum DiagramNote::Kind;
         const qreal top = m_diagram.plot.top();
-        const qreal y = m_diagram.y(note.who);
-        const qreal away = m_size * 0.95;
+        const qreal y = m_diagram.y(note.endpoint);
+        const qreal away = m_fontSize * 0.95;
         if (note.kind == Commit)
-            m_diagram.commits.emplace_back(x, y);
+            m_diagram.commitMarks.emplace_back(x, y);
         if (note.kind == Deleted)
-            m_diagram.deletions.emplace_back(x, y);
-        if (note.kind == Wait)
-            addBracket(note.text, m_diagram.axis.x(note.since, {}), x);
+            m_diagram.deletionMarks.emplace_back(x, y);
+        if (note.kind == LeaderWait)
+            addLeaderlessSpan(note.text, m_diagram.axis.x(note.waitStartMoment, {}), x);
         else if (note.kind == Client)
             add({{}, note.text, Tone::Strong, false, x}, {y + away, y - away}, {0, -1, 1});
         else if (note.kind == Deleted)
@@ -62,89 +62,92 @@ public:
                  false,
                  x,
                  y},
-                {top - m_row * 0.6, top - m_row * 1.6},
+                {top - m_rowHeight * 0.6, top - m_rowHeight * 1.6},
                 {note.kind == Elected ? -0.75 : 0, 0.7, -0.7}); // the votes are left of an election
     }
 
     /// A leader has a crown. Its term is written, and that of other servers if colours do not tell.
-    void addTerm(const Diagram::Stretch &stretch, bool spellsOut)
+    void addTermLabel(const Diagram::StateSegment &segment, bool spellsOut)
     {
-        const Standing &standing = stretch.standing;
+        const Standing &standing = segment.standing;
         const bool leads = standing.role == Role::Leader;
-        if (!standing.up || stretch.line.x2() < m_diagram.plot.left() + m_size)
+        if (!standing.up || segment.line.x2() < m_diagram.plot.left() + m_fontSize)
             return;
         const std::tuple named{standing.server, standing.term, leads};
-        if (std::exchange(m_named, named) == named) // it was only paused or resumed
+        if (std::exchange(m_lastTermLabel, named) == named) // it was only paused or resumed
             return;
-        const qreal x = std::max(stretch.line.x1(), m_diagram.plot.left());
-        const qreal y = stretch.line.y1();
+        const qreal x = std::max(segment.line.x1(), m_diagram.plot.left());
+        const qreal y = segment.line.y1();
         const QString number = QString::number(standing.term.value);
         if (leads)
             add({{}, Text::tr("term %1").arg(number), Tone::Quiet, true, x},
-                {y - m_size * 1.05, y + m_size * 1.05}, {1}, stretch.line.x2());
+                {y - m_fontSize * 1.05, y + m_fontSize * 1.05}, {1}, segment.line.x2());
         else if (spellsOut)
-            add({{}, number, Tone::Quiet, false, x}, {y - m_size, y + m_size}, {1});
+            add({{}, number, Tone::Quiet, false, x}, {y - m_fontSize, y + m_fontSize}, {1});
     }
 
     /// A pause is hatched too, so a blocked server says why.
-    void addBlocked(const Diagram::Stretch &stretch)
+    void addBlockedLabel(const Diagram::StateSegment &segment)
     {
-        const qreal left = std::max(stretch.line.x1(), m_diagram.plot.left());
-        const qreal right = stretch.line.x2();
-        if (!stretch.standing.blocked || stretch.standing.paused || right <= left)
+        const qreal left = std::max(segment.line.x1(), m_diagram.plot.left());
+        const qreal right = segment.line.x2();
+        if (!segment.standing.blocked || segment.standing.paused || right <= left)
             return;
-        const qreal y = stretch.line.y1();
-        const bool fits = m_lettering.width(blockedNote(), {m_size, false}) < right - left;
-        add({{}, fits ? blockedNote() : Text::tr("disk"), Tone::Quiet, false, left},
-            {y - m_size * 1.05, y + m_size * 1.05}, {1}, right);
+        const qreal y = segment.line.y1();
+        const bool fits =
+            m_lettering.width(blockedByDiskText(), {m_fontSize, false}) < right - left;
+        add({{}, fits ? blockedByDiskText() : Text::tr("disk"), Tone::Quiet, false, left},
+            {y - m_fontSize * 1.05, y + m_fontSize * 1.05}, {1}, right);
     }
 
     /// The note on a partition may be out of sight.
-    void addWall(const QRectF &wall)
+    void addPartitionLabel(const QRectF &wall)
     {
-        if (wall.left() < m_diagram.plot.left() && wall.width() > m_size * 7)
+        if (wall.left() < m_diagram.plot.left() && wall.width() > m_fontSize * 7)
             add({{}, Text::tr("cut off"), Tone::Alarm, false, m_diagram.plot.left()},
-                {wall.bottom() - m_size * 0.8}, {1}, wall.right());
+                {wall.bottom() - m_fontSize * 0.8}, {1}, wall.right());
     }
 
-    void addFold(const Diagram::Fold &fold)
+    void addFoldLabels(const Diagram::FoldedWait &fold)
     {
-        const qreal x = middleOf(fold.band.left(), fold.band.right());
+        const qreal x = visibleMiddleOf(fold.band.left(), fold.band.right());
         const qreal top = m_diagram.plot.bottom();
-        add({{}, lengthWords(fold.length), Tone::Quiet, false, x}, {top + m_row * 0.55}, {0});
-        add({{}, heartbeatWords(fold.idle), Tone::Quiet, false, x},
-            {top + m_row * 0.55 + m_size * 1.15}, {0, 0.7});
+        add({{}, lengthWords(fold.length), Tone::Quiet, false, x}, {top + m_rowHeight * 0.55}, {0});
+        add({{}, idleHeartbeatCountWords(fold.idle), Tone::Quiet, false, x},
+            {top + m_rowHeight * 0.55 + m_fontSize * 1.15}, {0, 0.7});
     }
 
 private:
-    static constexpr qreal kLongest = 21; ///< of a label, in sizes of type
+    static constexpr qreal kMostLabelWidth = 21; ///< of a label, in sizes of type
 
     /// Returns the text of a note. In that of an election, only the name is shortened.
     [[nodiscard]] QString textOf(const DiagramNote &note)
     {
-        const auto lane = std::ranges::find_if(m_diagram.lanes,
-                                               [&](const auto &one) { return one.id == note.who; });
+        const auto lane = std::ranges::find_if(
+            m_diagram.lanes, [&](const auto &one) { return one.id == note.endpoint; });
         if (note.kind != DiagramNote::Kind::Elected || lane == m_diagram.lanes.end()
             || !note.text.startsWith(lane->name))
             return note.text;
-        const Lettering::Type type{m_size, true};
+        const Lettering::Type type{m_fontSize, true};
         const QString rest = note.text.mid(lane->name.size());
-        const qreal room =
-            std::max(m_size * 5, m_size * kLongest - m_lettering.width(rest, type) - 1);
+        const qreal room = std::max(m_fontSize * 5, m_fontSize * kMostLabelWidth
+                                                        - m_lettering.width(rest, type) - 1);
         return m_lettering.fittedAmong(lane->name, namesIn(m_diagram.lanes), type, room) + rest;
     }
 
-    void addBracket(const QString &text, qreal left, qreal right)
+    void addLeaderlessSpan(const QString &text, qreal left, qreal right)
     {
-        const qreal y = m_diagram.plot.bottom() + m_row * 2.25;
+        const qreal y = m_diagram.plot.bottom() + m_rowHeight * 2.25;
         if (y > m_diagram.rect.bottom())
             return;
-        m_diagram.brackets.emplace_back(std::max(left, m_diagram.rect.left()), y, right, y);
-        add({{}, text, Tone::Strong, false, middleOf(left, right)}, {y + m_row * 0.75}, {0});
+        m_diagram.leaderlessBrackets.emplace_back(std::max(left, m_diagram.rect.left()), y, right,
+                                                  y);
+        add({{}, text, Tone::Strong, false, visibleMiddleOf(left, right)}, {y + m_rowHeight * 0.75},
+            {0});
     }
 
     /// Returns the middle of the part that is in sight.
-    [[nodiscard]] qreal middleOf(qreal left, qreal right) const
+    [[nodiscard]] qreal visibleMiddleOf(qreal left, qreal right) const
     {
         return (std::max(left, m_diagram.plot.left()) + std::min(right, m_diagram.rect.right()))
                / 2;
@@ -153,53 +156,55 @@ private:
     /// Tries the heights, and at each the sides: -1 is left of the event, 1 right of it, 0 centred.
     /// Up to `until` the label may also move on to the right. It prefers a place without arrows.
     void add(Diagram::Label label, std::initializer_list<qreal> heights,
-             std::initializer_list<qreal> sides, qreal until = 0)
+             std::initializer_list<qreal> sides, qreal slideLimit = 0)
     {
-        const Lettering::Type type{m_size, label.tone != Tone::Quiet};
-        label.text =
-            m_lettering.fittedAmong(label.text, m_set, type, m_size * kLongest, Qt::ElideMiddle);
+        const Lettering::Type type{m_fontSize, label.tone != Tone::Quiet};
+        label.text = m_lettering.fittedAmong(label.text, m_peerTexts, type,
+                                             m_fontSize * kMostLabelWidth, Qt::ElideMiddle);
         const qreal width =
-            m_lettering.width(label.text, type) + (label.hasCrown ? m_size * 1.5 : 0);
+            m_lettering.width(label.text, type) + (label.hasCrown ? m_fontSize * 1.5 : 0);
         const qreal least = m_diagram.plot.left();
         const qreal most = m_diagram.rect.right() - width;
         std::vector<QRectF> places;
         const auto offer = [&](qreal left, qreal y) {
-            const QRectF place(std::max(least, std::min(left, most)), y - m_size * 0.55, width,
-                               m_size * 1.1);
-            if (isFree(place))
+            const QRectF place(std::max(least, std::min(left, most)), y - m_fontSize * 0.55, width,
+                               m_fontSize * 1.1);
+            if (hasRoomAt(place))
                 places.push_back(place);
         };
         for (const qreal y : heights)
             for (const qreal side : sides)
-                offer(label.x - width / 2 + side * (width / 2 + m_size * 0.3), y);
-        for (qreal left = label.x + m_size; left + width < std::min(until, m_diagram.plot.right());
-             left += m_size)
+                offer(label.x - width / 2 + side * (width / 2 + m_fontSize * 0.3), y);
+        for (qreal left = label.x + m_fontSize;
+             left + width < std::min(slideLimit, m_diagram.plot.right()); left += m_fontSize)
             offer(left, *heights.begin());
         if (label.text.isEmpty() || places.empty())
             return;
-        const auto clear =
-            std::ranges::find_if(places, [this](const QRectF &place) { return isClear(place); });
+        const auto clear = std::ranges::find_if(
+            places, [this](const QRectF &place) { return avoidsArrowsAndCommits(place); });
         label.rect = clear != places.end() ? *clear : places.front();
         m_diagram.labels.push_back(std::move(label));
     }
 
     /// True if no arrow and no commit is there.
-    [[nodiscard]] bool isClear(const QRectF &place) const
+    [[nodiscard]] bool avoidsArrowsAndCommits(const QRectF &place) const
     {
         const auto crosses = [&](const Diagram::Arrow &arrow) {
             return arrow.isDrawn && arrow.line.x1() < place.right()
                    && arrow.line.x2() > place.left() && passes(arrow.line, place, 1);
         };
-        const auto touches = [&](QPointF commit) { return distance(place, commit) < m_size * 0.8; };
+        const auto touches = [&](QPointF commit) {
+            return distance(place, commit) < m_fontSize * 0.8;
+        };
         return std::ranges::none_of(m_diagram.arrows, crosses)
-               && std::ranges::none_of(m_diagram.commits, touches);
+               && std::ranges::none_of(m_diagram.commitMarks, touches);
     }
 
     /// True if it is in the diagram, and no other label is there.
-    [[nodiscard]] bool isFree(const QRectF &place) const
+    [[nodiscard]] bool hasRoomAt(const QRectF &place) const
     {
         // The sentences above the lines must not read as one.
-        const qreal gap = m_size * (place.bottom() < m_diagram.plot.top() ? 1.4 : 0.6);
+        const qreal gap = m_fontSize * (place.bottom() < m_diagram.plot.top() ? 1.4 : 0.6);
         const QRectF around = place.adjusted(-gap, 0, gap, 0);
         return m_diagram.rect.contains(place)
                && std::ranges::none_of(m_diagram.labels, [&](const Diagram::Label &other) {
@@ -208,31 +213,31 @@ private:
     }
 
     Diagram &m_diagram;
-    QPainter m_unused; ///< texts are only measured
+    QPainter m_measuringPainter; ///< texts are only measured
     Lettering m_lettering;
-    QStringList m_set;
-    qreal m_size;
-    qreal m_row;
-    std::tuple<NodeId, Term, bool> m_named; ///< by the last label of a term
+    QStringList m_peerTexts;
+    qreal m_fontSize;
+    qreal m_rowHeight;
+    std::tuple<NodeId, Term, bool> m_lastTermLabel; ///< by the last label of a term
 };
 
 } // namespace
 
-void addLabels(Diagram &diagram, const Theme &theme, const std::vector<PlacedNote> &notes)
+void addDiagramLabels(Diagram &diagram, const Theme &theme, const std::vector<PlacedNote> &notes)
 {
     using enum DiagramNote::Kind;
-    Labeller labeller(diagram, theme);
+    DiagramLabelPlacer labeller(diagram, theme);
     for (const auto kind :
-         {Violation, Fault, Deleted, Elected, Network, Commit, Client, Wait, Plain})
+         {Violation, Fault, Deleted, Elected, Network, Commit, Client, LeaderWait, Plain})
         labeller.addNotes(notes, kind);
-    for (const Diagram::Stretch &stretch : diagram.stretches)
-        labeller.addTerm(stretch, theme.spellsOut);
-    for (const Diagram::Stretch &stretch : diagram.stretches)
-        labeller.addBlocked(stretch);
-    for (const QRectF &wall : diagram.walls)
-        labeller.addWall(wall);
-    for (const Diagram::Fold &fold : diagram.folds)
-        labeller.addFold(fold);
+    for (const Diagram::StateSegment &segment : diagram.stateSegments)
+        labeller.addTermLabel(segment, theme.spellsOut);
+    for (const Diagram::StateSegment &segment : diagram.stateSegments)
+        labeller.addBlockedLabel(segment);
+    for (const QRectF &wall : diagram.partitionBoxes)
+        labeller.addPartitionLabel(wall);
+    for (const Diagram::FoldedWait &fold : diagram.foldedWaits)
+        labeller.addFoldLabels(fold);
 }
 
 } // namespace flotilla

@@ -11,10 +11,10 @@ struct PlacedNote {
 };
 
 /// The rows of labels above and below the lines, in sizes of type.
-inline constexpr qreal kDiagramRow = 1.35;
+inline constexpr qreal kDiagramLabelRowHeight = 1.35;
 
 /// Adds the labels, and the signs of the notes, to a diagram that is complete otherwise. The more
 /// important labels take their places first, and one without room is left out.
-void addLabels(Diagram &diagram, const Theme &theme, const std::vector<PlacedNote> &notes);
+void addDiagramLabels(Diagram &diagram, const Theme &theme, const std::vector<PlacedNote> &notes);
 
 } // namespace flotilla

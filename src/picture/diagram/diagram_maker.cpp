@@ -22,18 +22,19 @@ void addLanes(Diagram &diagram, const Names &names, const Theme &theme)
         widest = std::max(widest, metrics.horizontalAdvance(QString::fromStdString(names.of(id))));
     const qreal width = std::min(widest, em * 6) + em * 1.3;
     // On a low stage, the lines get the outer rows of labels.
-    const bool isLow = diagram.rect.height() < em * (kDiagramRow * 6 + count * 1.2);
-    diagram.plot = diagram.rect.adjusted(width + em * 0.6, em * kDiagramRow * (isLow ? 1.1 : 2.1),
-                                         -em * 2, -em * kDiagramRow * (isLow ? 1.1 : 3.5));
-    diagram.pitch = std::clamp(diagram.plot.height() / count, 1.0, em * 9);
-    diagram.plot.setHeight(diagram.pitch * count);
-    const qreal height = std::min(em * 2.1, diagram.pitch * 0.9);
-    qreal y = diagram.plot.top() + diagram.pitch / 2;
+    const bool isLow = diagram.rect.height() < em * (kDiagramLabelRowHeight * 6 + count * 1.2);
+    diagram.plot =
+        diagram.rect.adjusted(width + em * 0.6, em * kDiagramLabelRowHeight * (isLow ? 1.1 : 2.1),
+                              -em * 2, -em * kDiagramLabelRowHeight * (isLow ? 1.1 : 3.5));
+    diagram.laneSpacing = std::clamp(diagram.plot.height() / count, 1.0, em * 9);
+    diagram.plot.setHeight(diagram.laneSpacing * count);
+    const qreal height = std::min(em * 2.1, diagram.laneSpacing * 0.9);
+    qreal y = diagram.plot.top() + diagram.laneSpacing / 2;
     for (const NodeId id : ids) {
         diagram.lanes.push_back(
             {id, QString::fromStdString(names.of(id)),
              QRectF(diagram.rect.left() + 2, std::round(y) - height / 2, width - 2, height)});
-        y += diagram.pitch;
+        y += diagram.laneSpacing;
     }
 }
 
@@ -46,7 +47,7 @@ void scrollIntoPlace(Diagram &diagram, const DiagramSource &source)
     const auto &anchor = source.wishes.anchor;
     const qreal now = axis.x(source.moment, source.now);
     qreal shift = anchor ? anchor->x - axis.x(anchor->moment, {}) : plot.right() - now;
-    if (source.wishes.followsTime) {
+    if (source.wishes.followsCurrentTime) {
         const qreal margin = std::max(0.0, plot.width() / 10);
         shift = std::min(std::max(shift, plot.left() + margin - now), plot.right() - margin - now);
     }
@@ -57,10 +58,10 @@ void scrollIntoPlace(Diagram &diagram, const DiagramSource &source)
 
 /// Calls visit with the left and right end of each value's time, if that is in sight.
 template <typename Value, typename Visit>
-void forEachInSight(const Diagram &diagram, const std::map<std::uint64_t, Value> &values,
-                    const Visit &visit)
+void forEachVisibleSpan(const Diagram &diagram, const std::map<std::uint64_t, Value> &values,
+                        const Visit &visit)
 {
-    const auto [first, last] = diagram.moments();
+    const auto [first, last] = diagram.visibleMoments();
     auto value = values.upper_bound(first);
     if (value != values.begin())
         --value;
@@ -74,24 +75,25 @@ void forEachInSight(const Diagram &diagram, const std::map<std::uint64_t, Value>
     }
 }
 
-void addWalls(Diagram &diagram, qreal left, qreal right, const std::vector<NodeSet> &sides)
+void addPartitionBoxes(Diagram &diagram, qreal left, qreal right, const std::vector<NodeSet> &sides)
 {
     const auto largest = std::ranges::max_element(sides, {}, &NodeSet::size);
     for (const NodeSet side : sides) {
         if (side == *largest)
             continue;
         side.forEach([&](NodeId id) {
-            const QRectF row(left, diagram.y(id) - diagram.pitch / 2, right - left, diagram.pitch);
+            const QRectF row(left, diagram.y(id) - diagram.laneSpacing / 2, right - left,
+                             diagram.laneSpacing);
             if (id.value > 0 && side.contains(Names::serverId(id.value - 1U)))
-                diagram.walls.back() |= row;
+                diagram.partitionBoxes.back() |= row;
             else
-                diagram.walls.push_back(row);
+                diagram.partitionBoxes.push_back(row);
         });
     }
 }
 
 /// A dropped message stops short of its receiver, and so does one that is held.
-QLineF lineOf(const Diagram &diagram, const Passage &passage, bool hasEnded)
+QLineF arrowLineOf(const Diagram &diagram, const Passage &passage, bool hasEnded)
 {
     const TimeAxis::Point &end = diagram.axis.points().back();
     const QPointF from(diagram.axis.x(passage.sentMoment, passage.sent),
@@ -101,7 +103,8 @@ QLineF lineOf(const Diagram &diagram, const Passage &passage, bool hasEnded)
     if (hasEnded && passage.fate == Fate::Arrived)
         return {from, QPointF(x, from.y() + fall)};
     if (hasEnded || passage.due.isNever()) {
-        const qreal rest = std::copysign(std::min(diagram.pitch * 0.4, diagram.em * 1.3), fall);
+        const qreal rest =
+            std::copysign(std::min(diagram.laneSpacing * 0.4, diagram.em * 1.3), fall);
         return {from, QPointF(std::max(x, from.x() + diagram.em * 1.4), from.y() + fall - rest)};
     }
     const qreal share = std::min(ratioOf(end.at - passage.sent, passage.due - passage.sent), 1.0);
@@ -110,7 +113,7 @@ QLineF lineOf(const Diagram &diagram, const Passage &passage, bool hasEnded)
 
 void addArrows(Diagram &diagram, const MessageHistory &history, std::uint64_t now)
 {
-    const auto [first, last] = diagram.moments();
+    const auto [first, last] = diagram.visibleMoments();
     for (const auto &[id, passage] : history.arrows()) {
         const bool hasEnded = passage.fate != Fate::UnderWay;
         if (passage.sentMoment > last)
@@ -119,13 +122,13 @@ void addArrows(Diagram &diagram, const MessageHistory &history, std::uint64_t no
             && diagram.axis.x(first, {}) < diagram.plot.left())
             continue;
         diagram.arrows.push_back(
-            {passage, lineOf(diagram, passage, hasEnded),
+            {passage, arrowLineOf(diagram, passage, hasEnded),
              passage.sentMoment <= now && (!hasEnded || passage.endMoment > now),
              !passage.isIdle || passage.due.isNever()});
     }
 }
 
-void addFolds(Diagram &diagram, const MessageHistory &history)
+void addFoldedWaits(Diagram &diagram, const MessageHistory &history)
 {
     const QRectF &plot = diagram.plot;
     const std::vector<TimeAxis::Point> &points = diagram.axis.points();
@@ -134,9 +137,9 @@ void addFolds(Diagram &diagram, const MessageHistory &history)
         const TimeAxis::Point &to = points[i];
         const QRectF band(QPointF(from.x + diagram.em, plot.top()),
                           QPointF(to.x - diagram.em, plot.bottom()));
-        if (to.endsFold && band.right() > plot.left() && band.left() < diagram.rect.right())
-            diagram.folds.push_back(
-                {band, to.at - from.at, history.idleIn(from.moment, to.moment)});
+        if (to.endsFoldedWait && band.right() > plot.left() && band.left() < diagram.rect.right())
+            diagram.foldedWaits.push_back(
+                {band, to.at - from.at, history.countIdle(from.moment, to.moment)});
     }
 }
 
@@ -147,17 +150,19 @@ Diagram DiagramMaker::make(const DiagramSource &source, const QRectF &rect, qrea
 {
     const Timeline &timeline = source.timeline;
     const DiagramWishes &wishes = source.wishes;
-    const std::uint64_t limit = source.showsLater ? timeline.end() : source.moment + 1;
-    const std::uint64_t focus =
-        std::clamp(wishes.anchor && !wishes.followsTime ? wishes.anchor->moment : source.moment,
-                   timeline.first(), limit - 1);
+    const std::uint64_t limit = source.showsFuture ? timeline.end() : source.moment + 1;
+    const std::uint64_t focus = std::clamp(
+        wishes.anchor && !wishes.followsCurrentTime ? wishes.anchor->moment : source.moment,
+        timeline.first(), limit - 1);
     const std::uint64_t from =
-        std::max(timeline.first(), (std::max(focus, kReach) / kReach - 1) * kReach);
-    const std::uint64_t to = std::min(limit, (focus / kReach + 2) * kReach);
-    m_history.read(timeline, from, to, wishes.hidesIdle);
-    const Instant end = to < limit          ? timeline.moment(to).at
-                        : source.showsLater ? std::max(timeline.frontier(), source.now)
-                                            : source.now;
+        std::max(timeline.first(), (std::max(focus, kMomentsAroundFocus) / kMomentsAroundFocus - 1)
+                                       * kMomentsAroundFocus);
+    const std::uint64_t to =
+        std::min(limit, (focus / kMomentsAroundFocus + 2) * kMomentsAroundFocus);
+    m_messageHistory.read(timeline, from, to, wishes.hidesIdle);
+    const Instant end = to < limit           ? timeline.moment(to).at
+                        : source.showsFuture ? std::max(timeline.frontier(), source.now)
+                                             : source.now;
 
     Diagram diagram;
     diagram.rect = rect;
@@ -165,42 +170,45 @@ Diagram DiagramMaker::make(const DiagramSource &source, const QRectF &rect, qrea
     diagram.labelSize = std::max(11.0, std::round(em * 0.92));
     addLanes(diagram, timeline.names(), theme);
     diagram.axis =
-        TimeAxis(m_history, {to, end}, TimeAxis::hopOf(timeline.at(to - 1).links), em, wishes.zoom);
+        TimeAxis(m_messageHistory, {to, end},
+                 TimeAxis::typicalMessageDelay(timeline.at(to - 1).links), em, wishes.zoom);
     scrollIntoPlace(diagram, source);
     for (const NodeId id : timeline.names().serverIds())
-        forEachInSight(diagram, m_history.standings(id),
-                       [&](qreal left, qreal right, const Standing &standing) {
-                           const qreal y = diagram.y(id);
-                           diagram.stretches.push_back({QLineF(left, y, right, y), standing});
+        forEachVisibleSpan(
+            diagram, m_messageHistory.standings(id),
+            [&](qreal left, qreal right, const Standing &standing) {
+                const qreal y = diagram.y(id);
+                diagram.stateSegments.push_back({QLineF(left, y, right, y), standing});
+            });
+    forEachVisibleSpan(diagram, m_messageHistory.sides(),
+                       [&](qreal left, qreal right, const auto &sides) {
+                           addPartitionBoxes(diagram, left, right, sides);
                        });
-    forEachInSight(diagram, m_history.sides(), [&](qreal left, qreal right, const auto &sides) {
-        addWalls(diagram, left, right, sides);
-    });
-    addArrows(diagram, m_history, source.moment);
+    addArrows(diagram, m_messageHistory, source.moment);
 
-    addFolds(diagram, m_history);
+    addFoldedWaits(diagram, m_messageHistory);
 
     std::vector<PlacedNote> placed;
     for (const TimeAxis::Point &point : diagram.axis.points())
-        if (point.hasNews && point.x >= diagram.plot.left() && point.x <= rect.right())
+        if (point.mayHaveNotes && point.x >= diagram.plot.left() && point.x <= rect.right())
             for (const DiagramNote &note : notes(timeline, point.moment))
                 placed.push_back({note, point.x});
-    if (const auto wait = openWaitAt(timeline, diagram.moments().second, end))
+    if (const auto wait = ongoingLeaderWaitNote(timeline, diagram.visibleMoments().second, end))
         placed.push_back({*wait, std::min(diagram.axis.points().back().x, rect.right() + em)});
-    addLabels(diagram, theme, placed);
+    addDiagramLabels(diagram, theme, placed);
     return diagram;
 }
 
 const std::vector<DiagramNote> &DiagramMaker::notes(const Timeline &timeline, std::uint64_t moment)
 {
     constexpr std::size_t kMostKept = 4096;
-    if (const auto kept = m_notes.find(moment); kept != m_notes.end())
+    if (const auto kept = m_notesByMoment.find(moment); kept != m_notesByMoment.end())
         return kept->second;
-    if (m_notes.size() >= kMostKept)
-        m_notes.clear();
+    if (m_notesByMoment.size() >= kMostKept)
+        m_notesByMoment.clear();
     constexpr std::size_t kMostCompared = 4096; // characters; the labels are shortened together
     const SentenceRoom room(kMostCompared);
-    return m_notes[moment] = notesOn(timeline, moment);
+    return m_notesByMoment[moment] = diagramNotesAt(timeline, moment);
 }
 
 } // namespace flotilla

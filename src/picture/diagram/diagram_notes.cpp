@@ -167,7 +167,7 @@ QString waitNote(const Timeline &timeline, const Wait &wait, bool isOver)
 
 } // namespace
 
-std::vector<DiagramNote> notesOn(const Timeline &timeline, std::uint64_t number)
+std::vector<DiagramNote> diagramNotesAt(const Timeline &timeline, std::uint64_t number)
 {
     std::vector<DiagramNote> notes;
     if (number == timeline.first())
@@ -182,11 +182,12 @@ std::vector<DiagramNote> notesOn(const Timeline &timeline, std::uint64_t number)
     });
     if (const auto wait = waitForLeader(timeline, number);
         wait && wait->end == number && wait->cause < number) {
-        notes.push_back({NoteKind::Wait, moment.who, waitNote(timeline, *wait, true), wait->cause});
+        notes.push_back(
+            {NoteKind::LeaderWait, moment.who, waitNote(timeline, *wait, true), wait->cause});
     }
     for (const ServerView &server : before.servers)
         if (!server.isBlocked() && now.servers.at(server.id.value).isBlocked())
-            notes.push_back({NoteKind::Disk, server.id, blockedNote()});
+            notes.push_back({NoteKind::BlockedByDisk, server.id, blockedByDiskText()});
     for (std::size_t place = 0; place < now.clients.size(); ++place)
         addClientNotes(notes, timeline, number,
                        place < before.clients.size() ? before.clients[place] : ClientView{}, now,
@@ -199,22 +200,23 @@ std::vector<DiagramNote> notesOn(const Timeline &timeline, std::uint64_t number)
     return notes;
 }
 
-std::optional<DiagramNote> openWaitAt(const Timeline &timeline, std::uint64_t moment, Instant now)
+std::optional<DiagramNote> ongoingLeaderWaitNote(const Timeline &timeline, std::uint64_t moment,
+                                                 Instant now)
 {
     auto wait = waitForLeader(timeline, moment);
     if (!wait || (wait->end && *wait->end <= moment) || now <= wait->from)
         return std::nullopt;
     const bool isOver = wait->end && wait->from + wait->length <= now;
     wait->length = isOver ? wait->length : now - wait->from;
-    return DiagramNote{NoteKind::Wait, {}, waitNote(timeline, *wait, isOver), wait->cause};
+    return DiagramNote{NoteKind::LeaderWait, {}, waitNote(timeline, *wait, isOver), wait->cause};
 }
 
-QString blockedNote()
+QString blockedByDiskText()
 {
     return Text::tr("waits for its disk");
 }
 
-QString heartbeatWords(MessageHistory::Idle idle)
+QString idleHeartbeatCountWords(MessageHistory::IdleMessageCounts idle)
 {
     if (idle.heartbeats == 0)
         return {};
@@ -222,11 +224,11 @@ QString heartbeatWords(MessageHistory::Idle idle)
                                 : Text::tr("%1 heartbeats").arg(idle.heartbeats);
 }
 
-QString foldWords(Duration length, MessageHistory::Idle idle)
+QString foldedWaitWords(Duration length, MessageHistory::IdleMessageCounts idle)
 {
     QString words = lengthWords(length);
     if (idle.heartbeats > 0)
-        words = Text::tr("%1, %2").arg(words, heartbeatWords(idle));
+        words = Text::tr("%1, %2").arg(words, idleHeartbeatCountWords(idle));
     if (idle.dropped > 0)
         words = Text::tr("%1, %2").arg(
             words, idle.dropped == 1 ? Text::tr("1 message dropped")

@@ -16,8 +16,9 @@ class DiagramPainter {
 public:
     DiagramPainter(QPainter &painter, const Diagram &diagram, const Theme &theme,
                    const PaintOptions &marks)
-        : m_painter(painter), m_diagram(diagram), m_theme(theme), m_marks(marks),
-          m_lettering(painter, theme), m_unit(std::min(diagram.em, diagram.pitch / 2) / 13)
+        : m_painter(painter), m_diagram(diagram), m_theme(theme), m_options(marks),
+          m_lettering(painter, theme),
+          m_markScale(std::min(diagram.em, diagram.laneSpacing / 2) / 13)
     {
     }
 
@@ -28,18 +29,18 @@ public:
         m_painter.save();
         m_painter.setClipRect(QRectF(QPointF(plot.left(), rect.top()), rect.bottomRight()),
                               Qt::IntersectClip);
-        drawGround();
+        drawBackground();
         for (const Diagram::Label &label : m_diagram.labels)
-            drawPointer(label);
-        for (const Diagram::Stretch &stretch : m_diagram.stretches)
-            drawStretch(stretch);
+            drawCalloutLine(label);
+        for (const Diagram::StateSegment &segment : m_diagram.stateSegments)
+            drawStateSegment(segment);
         for (const Diagram::Arrow &arrow : m_diagram.arrows)
-            if (arrow.isDrawn && !isMarked(arrow))
+            if (arrow.isDrawn && !isSelectedOrHovered(arrow))
                 drawArrow(arrow, false);
         drawEvents();
-        drawLater();
+        dimFuture();
         for (const Diagram::Arrow &arrow : m_diagram.arrows)
-            if (isMarked(arrow))
+            if (isSelectedOrHovered(arrow))
                 drawArrow(arrow, true);
         m_painter.restore();
         // The SVG of Qt 6.4 has no clips.
@@ -50,7 +51,7 @@ public:
         for (const Diagram::Label &label : m_diagram.labels)
             drawLabel(label);
         for (const Diagram::Lane &lane : m_diagram.lanes)
-            drawHead(lane, view.server(lane.id));
+            drawLaneName(lane, view.server(lane.id));
     }
 
 private:
@@ -62,21 +63,21 @@ private:
         return made;
     }
 
-    void drawGround()
+    void drawBackground()
     {
         m_painter.setPen(Qt::NoPen);
         m_painter.setBrush(mixed(m_theme.ink, m_theme.paper, 0.05));
-        for (const Diagram::Fold &fold : m_diagram.folds)
+        for (const Diagram::FoldedWait &fold : m_diagram.foldedWaits)
             m_painter.drawRoundedRect(fold.band, 5, 5);
         m_painter.setPen(pen(m_theme.alarm, 1, {5, 4}));
-        for (const QRectF &wall : m_diagram.walls) {
+        for (const QRectF &wall : m_diagram.partitionBoxes) {
             m_painter.fillRect(wall, translucent(m_theme.alarm, 0.06F));
             m_painter.drawLine(wall.topLeft(), wall.topRight());
             m_painter.drawLine(wall.bottomLeft(), wall.bottomRight());
         }
         const qreal end = std::min(m_diagram.axis.points().back().x, m_diagram.rect.right());
         for (const Diagram::Lane &lane : m_diagram.lanes) {
-            const qreal y = lane.head.center().y();
+            const qreal y = lane.nameBox.center().y();
             m_painter.setPen(pen(m_theme.thin, 1));
             m_painter.drawLine(QLineF(end, y, m_diagram.rect.right(), y));
             m_painter.setPen(pen(mixed(m_theme.quiet, m_theme.paper, 0.6), 1.2));
@@ -85,40 +86,40 @@ private:
         }
         m_painter.setPen(pen(m_theme.quiet, 1.2));
         const QPointF half(0, m_diagram.em * 0.3);
-        for (const QLineF &bracket : m_diagram.brackets) {
+        for (const QLineF &bracket : m_diagram.leaderlessBrackets) {
             m_painter.drawLine(bracket);
             for (const QPointF &point : {bracket.p1(), bracket.p2()})
                 m_painter.drawLine(point - half, point + half);
         }
     }
 
-    void drawStretch(const Diagram::Stretch &stretch)
+    void drawStateSegment(const Diagram::StateSegment &segment)
     {
-        const Standing &standing = stretch.standing;
+        const Standing &standing = segment.standing;
         const QColor colour = standing.term == Term{} ? mixed(m_theme.quiet, m_theme.paper, 0.4)
                               : m_theme.spellsOut     ? m_theme.termEdge(standing.term)
                                                       : m_theme.termColour(standing.term);
-        const qreal width = std::max(2.0, (standing.role == Role::Leader ? 8 : 3) * m_unit);
+        const qreal width = std::max(2.0, (standing.role == Role::Leader ? 8 : 3) * m_markScale);
         if (!standing.up)
             m_painter.setPen(pen(mixed(m_theme.quiet, m_theme.paper, 0.6), 1.2, {2, 3}));
         else if (standing.paused || standing.blocked)
-            m_painter.setPen(pen(colour, 8 * m_unit, {0.2, 0.4}));
+            m_painter.setPen(pen(colour, 8 * m_markScale, {0.2, 0.4}));
         else if (seeksVotes(standing.role))
             m_painter.setPen(pen(colour, width * 1.6, {1.2, 0.6}));
         else
             m_painter.setPen(pen(colour, width));
-        m_painter.drawLine(stretch.line);
+        m_painter.drawLine(segment.line);
     }
 
-    [[nodiscard]] bool isChosen(const Diagram::Arrow &arrow) const
+    [[nodiscard]] bool isSelected(const Diagram::Arrow &arrow) const
     {
-        return m_marks.focusedMessage == arrow.passage.id
-               || std::ranges::binary_search(m_marks.litMessages, arrow.passage.id);
+        return m_options.focusedMessage == arrow.passage.id
+               || std::ranges::binary_search(m_options.litMessages, arrow.passage.id);
     }
 
-    [[nodiscard]] bool isMarked(const Diagram::Arrow &arrow) const
+    [[nodiscard]] bool isSelectedOrHovered(const Diagram::Arrow &arrow) const
     {
-        return isChosen(arrow) || m_marks.hoveredMessage == arrow.passage.id;
+        return isSelected(arrow) || m_options.hoveredMessage == arrow.passage.id;
     }
 
     void drawArrow(const Diagram::Arrow &arrow, bool isBold)
@@ -130,34 +131,34 @@ private:
         const bool isOfClient = message.from.isClient() || message.to.isClient();
         const bool isLost = passage.fate == Fate::Lost;
         QColor colour = isOfClient ? m_theme.ink : m_theme.termEdge(message.term);
-        if (isChosen(arrow))
+        if (isSelected(arrow))
             colour = m_theme.accent;
         else if (isLost && !isBold)
             colour = mixed(colour, m_theme.paper, 0.55);
         m_painter.setPen(isReply(message) ? pen(colour, isBold ? 2 : 1, {4, 2.5})
                                           : pen(colour, isBold ? 2.4 : 1.2));
-        const qreal head = std::max(5.0, 7.5 * m_unit);
+        const qreal head = std::max(5.0, 7.5 * m_markScale);
         const QPointF heading = (arrow.line.p2() - arrow.line.p1()) / arrow.line.length();
-        const QPointF tip = arrow.line.p2() - heading * 2.5 * m_unit;
+        const QPointF tip = arrow.line.p2() - heading * 2.5 * m_markScale;
         m_painter.drawLine(arrow.line.p1(), isLost ? tip : tip - heading * head / 2);
         if (isLost)
             drawCross(m_painter, tip, head / 2, m_theme.alarm);
         else
             drawArrowHead(m_painter, tip, heading, head, colour);
         if (!isOfClient && arrow.line.length() > head * 3)
-            drawKind(message, signPlaceOf(arrow.line), head * 0.62, colour);
+            drawMessageTypeMark(message, typeMarkPositionOf(arrow.line), head * 0.62, colour);
     }
 
     /// Returns a point near the end of an arrow, between two lines of servers.
-    [[nodiscard]] QPointF signPlaceOf(const QLineF &line) const
+    [[nodiscard]] QPointF typeMarkPositionOf(const QLineF &line) const
     {
         return line.pointAt(
-            1 - 0.5 * m_diagram.pitch / std::max(std::abs(line.dy()), m_diagram.pitch));
+            1 - 0.5 * m_diagram.laneSpacing / std::max(std::abs(line.dy()), m_diagram.laneSpacing));
     }
 
     /// As on the stage, a diamond is about a vote, a square has entries, and a reply is hollow. A
     /// refusal is a barred circle, since the cross means a loss here.
-    void drawKind(const Message &message, QPointF at, qreal half, const QColor &colour)
+    void drawMessageTypeMark(const Message &message, QPointF at, qreal half, const QColor &colour)
     {
         m_painter.setPen(pen(colour, 1.2));
         m_painter.setBrush(isReply(message) ? m_theme.paper : colour);
@@ -177,7 +178,7 @@ private:
     }
 
     /// Draws a dotted line from a label above the diagram to its event. It passes behind labels.
-    void drawPointer(const Diagram::Label &label)
+    void drawCalloutLine(const Diagram::Label &label)
     {
         if (!label.y)
             return;
@@ -187,7 +188,7 @@ private:
 
     void drawDeletion(QPointF at)
     {
-        const QRectF cell = boxAround(at, QSizeF(1.3, 1) * std::max(8.0, 13 * m_unit));
+        const QRectF cell = boxAround(at, QSizeF(1.3, 1) * std::max(8.0, 13 * m_markScale));
         m_painter.setPen(pen(m_theme.alarm, 1.5));
         m_painter.setBrush(m_theme.paper);
         m_painter.drawRoundedRect(cell, 2, 2);
@@ -197,23 +198,24 @@ private:
     /// Draws the crashes, the commits and the deleted entries.
     void drawEvents()
     {
-        const Diagram::Stretch *last = nullptr;
-        for (const Diagram::Stretch &stretch : m_diagram.stretches) {
-            if (last != nullptr && last->standing.server == stretch.standing.server
-                && last->standing.up && !stretch.standing.up)
-                drawCross(m_painter, stretch.line.p1(), std::max(4.0, 6.5 * m_unit), m_theme.alarm);
-            last = &stretch;
+        const Diagram::StateSegment *last = nullptr;
+        for (const Diagram::StateSegment &segment : m_diagram.stateSegments) {
+            if (last != nullptr && last->standing.server == segment.standing.server
+                && last->standing.up && !segment.standing.up)
+                drawCross(m_painter, segment.line.p1(), std::max(4.0, 6.5 * m_markScale),
+                          m_theme.alarm);
+            last = &segment;
         }
         m_painter.setPen(pen(m_theme.ink, 2.4));
-        const QPointF half(0, 9 * m_unit);
-        for (const QPointF &commit : m_diagram.commits)
+        const QPointF half(0, 9 * m_markScale);
+        for (const QPointF &commit : m_diagram.commitMarks)
             m_painter.drawLine(commit - half, commit + half);
-        for (const QPointF &deletion : m_diagram.deletions)
+        for (const QPointF &deletion : m_diagram.deletionMarks)
             drawDeletion(deletion);
     }
 
     /// In the history, a line marks the current time, and everything after it is pale.
-    void drawLater()
+    void dimFuture()
     {
         const QRectF &rect = m_diagram.rect;
         const qreal now = m_diagram.now;
@@ -253,16 +255,16 @@ private:
     }
 
     /// A name looks as its server does on the stage: filled if it leads, hollow if it is down.
-    void drawHead(const Diagram::Lane &lane, const ServerView *server)
+    void drawLaneName(const Diagram::Lane &lane, const ServerView *server)
     {
         const bool isUp = server != nullptr && server->up;
         const Term term = isUp ? server->status.currentTerm : Term{};
         const bool leads = isUp && server->status.role == Role::Leader;
         const bool isDown = lane.id.isServer() && !isUp;
-        const bool isLit = m_marks.focused == lane.id
-                           || std::ranges::count(m_marks.lit, lane.id) > 0
-                           || std::ranges::count(m_marks.picked, Hit(lane.id)) > 0;
-        if (isLit || m_marks.hovered == lane.id)
+        const bool isLit = m_options.focused == lane.id
+                           || std::ranges::count(m_options.lit, lane.id) > 0
+                           || std::ranges::count(m_options.picked, Hit(lane.id)) > 0;
+        if (isLit || m_options.hovered == lane.id)
             m_painter.setPen(pen(isLit ? m_theme.accent : m_theme.quiet, 2));
         else
             m_painter.setPen(
@@ -272,12 +274,13 @@ private:
                            : term != Term{} ? m_theme.termTint(term)
                            : isDown         ? m_theme.paper
                                             : m_theme.panel);
-        const qreal radius = lane.head.height() * (lane.id.isServer() ? 0.5 : 0.2);
-        m_painter.drawRoundedRect(lane.head, radius, radius);
-        const Lettering::Type type{std::clamp(lane.head.height() * 0.8, 7.0, m_diagram.em), true};
-        m_lettering.draw(lane.head.center(),
+        const qreal radius = lane.nameBox.height() * (lane.id.isServer() ? 0.5 : 0.2);
+        m_painter.drawRoundedRect(lane.nameBox, radius, radius);
+        const Lettering::Type type{std::clamp(lane.nameBox.height() * 0.8, 7.0, m_diagram.em),
+                                   true};
+        m_lettering.draw(lane.nameBox.center(),
                          m_lettering.fittedAmong(lane.name, namesIn(m_diagram.lanes), type,
-                                                 lane.head.width() - 6),
+                                                 lane.nameBox.width() - 6),
                          type,
                          leads    ? m_theme.termInk(term)
                          : isDown ? m_theme.quiet
@@ -287,9 +290,9 @@ private:
     QPainter &m_painter;
     const Diagram &m_diagram;
     const Theme &m_theme;
-    const PaintOptions &m_marks;
+    const PaintOptions &m_options;
     Lettering m_lettering;
-    qreal m_unit; ///< a pixel of signs at their usual size
+    qreal m_markScale; ///< a pixel of signs at their usual size
 };
 
 } // namespace

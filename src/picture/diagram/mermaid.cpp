@@ -10,11 +10,12 @@ namespace flotilla {
 
 namespace {
 
-constexpr qsizetype kMostMermaid = 50'000; ///< characters: the default of Mermaid's maxTextSize
+constexpr qsizetype kMostMermaidCharacters =
+    50'000; ///< characters: the default of Mermaid's maxTextSize
 
 /// Returns a text in which nothing has a meaning to Mermaid, HTML or Markdown. A colon has one
 /// after "wrap", and before the # of an escape.
-QString mermaidText(const QString &text)
+QString escapedForMermaid(const QString &text)
 {
     QString escaped;
     for (qsizetype i = 0; i < text.size(); ++i) {
@@ -48,7 +49,7 @@ QString mermaidArrow(const Passage &passage, const Names &names)
                                                      : ")";
     return QStringLiteral("    %1%2%3%4: %5\n")
         .arg(participantOf(message.from), QLatin1StringView(isReply(message) ? "--" : "-"),
-             QLatin1StringView(head), participantOf(message.to), mermaidText(words));
+             QLatin1StringView(head), participantOf(message.to), escapedForMermaid(words));
 }
 
 QString mermaidNote(NodeId who, const QString &text, const Names &names)
@@ -57,7 +58,7 @@ QString mermaidNote(NodeId who, const QString &text, const Names &names)
     const QString over = who != NodeId{}
                              ? participantOf(who)
                              : participantOf(all.front()) + u',' + participantOf(all.back());
-    return QStringLiteral("    Note over %1: %2\n").arg(over, mermaidText(text));
+    return QStringLiteral("    Note over %1: %2\n").arg(over, escapedForMermaid(text));
 }
 
 } // namespace
@@ -69,7 +70,7 @@ Result<QString> mermaidOf(const Timeline &timeline, std::uint64_t first, std::ui
                                  "shorter one.")
                             .toStdString(),
                         Fault::BadInput};
-    if (last - first > 3 * DiagramMaker::kReach)
+    if (last - first > 3 * DiagramMaker::kMomentsAroundFocus)
         return tooLong;
     // The moments before tell which messages are idle.
     const std::uint64_t from =
@@ -88,24 +89,26 @@ Result<QString> mermaidOf(const Timeline &timeline, std::uint64_t first, std::ui
     const Names &names = timeline.names();
     QString text = QStringLiteral("sequenceDiagram\n");
     for (const NodeId id : names.all())
-        text += QStringLiteral("    participant %1 as %2\n")
-                    .arg(participantOf(id), mermaidText(QString::fromStdString(names.of(id))));
-    const Duration hop = TimeAxis::hopOf(timeline.at(last).links);
+        text +=
+            QStringLiteral("    participant %1 as %2\n")
+                .arg(participantOf(id), escapedForMermaid(QString::fromStdString(names.of(id))));
+    const Duration hop = TimeAxis::typicalMessageDelay(timeline.at(last).links);
     auto before = steps.begin();
     for (auto step = steps.begin(); step != steps.end(); before = step++) {
         const std::uint64_t moment = step->first;
         if (const Duration wait = step->second.at - before->second.at;
             TimeAxis::isFolded(wait, hop))
-            text += mermaidNote({}, foldWords(wait, history.idleIn(before->first, moment)), names);
+            text += mermaidNote({}, foldedWaitWords(wait, history.countIdle(before->first, moment)),
+                                names);
         QString dropped; // as soon as they were sent, so they follow the event
         for (auto [end, stop] = ends.equal_range(moment); end != stop; ++end)
             (end->second->sentMoment == moment ? dropped : text) +=
                 mermaidArrow(*end->second, names);
-        if (step->second.hasNews)
-            for (const DiagramNote &note : notesOn(timeline, moment))
-                text += mermaidNote(note.who, note.text, names);
+        if (step->second.mayHaveNotes)
+            for (const DiagramNote &note : diagramNotesAt(timeline, moment))
+                text += mermaidNote(note.endpoint, note.text, names);
         text += dropped;
-        if (text.size() > kMostMermaid)
+        if (text.size() > kMostMermaidCharacters)
             return tooLong;
     }
     return text;

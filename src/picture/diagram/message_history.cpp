@@ -25,13 +25,13 @@ int countIn(const std::vector<std::uint64_t> &sorted, std::uint64_t from, std::u
 void MessageHistory::read(const Timeline &timeline, std::uint64_t from, std::uint64_t to,
                           bool hidesIdle)
 {
-    if (from != m_from || to < m_to || hidesIdle != m_hidesIdle) {
+    if (from != m_firstReadMoment || to < m_firstUnreadMoment || hidesIdle != m_hidesIdle) {
         *this = {};
-        m_from = m_to = from;
+        m_firstReadMoment = m_firstUnreadMoment = from;
         m_hidesIdle = hidesIdle;
     }
-    const std::uint64_t first = std::exchange(m_to, to);
-    std::vector<Changed> changes(to - first);
+    const std::uint64_t first = std::exchange(m_firstUnreadMoment, to);
+    std::vector<MomentChanges> changes(to - first);
     timeline.forEach(first, to,
                      [&](const Moment &moment) { changes[moment.number - first].moment = moment; });
     timeline.forEachStanding(first, to, [&](const Moment &moment, const Standing &standing) {
@@ -47,104 +47,110 @@ void MessageHistory::read(const Timeline &timeline, std::uint64_t from, std::uin
             changes[passage.endMoment - first].ended.push_back(passage);
     };
     timeline.forEachPassage(first, to, takePassage,
-                            first == m_from ? Timeline::Passages::All
-                                            : Timeline::Passages::Changed);
-    for (const Changed &changed : changes)
-        take(timeline, changed);
+                            first == m_firstReadMoment ? Timeline::Passages::All
+                                                       : Timeline::Passages::Changed);
+    for (const MomentChanges &changed : changes)
+        recordMoment(timeline, changed);
 }
 
-MessageHistory::Idle MessageHistory::idleIn(std::uint64_t from, std::uint64_t to) const
+MessageHistory::IdleMessageCounts MessageHistory::countIdle(std::uint64_t from,
+                                                            std::uint64_t to) const
 {
-    return {countIn(m_heartbeats, from, to), countIn(m_dropped, from, to)};
+    return {countIn(m_idleHeartbeatMoments, from, to), countIn(m_idleDropMoments, from, to)};
 }
 
-void MessageHistory::take(const Timeline &timeline, const Changed &changed)
+void MessageHistory::recordMoment(const Timeline &timeline, const MomentChanges &changed)
 {
     const Moment &moment = changed.moment;
-    const bool isFirst = moment.number == m_from;
+    const bool isFirst = moment.number == m_firstReadMoment;
     const bool isAction = moment.marks.contains(Mark::Act);
     const bool changesLinks = moment.marks.touches(Mark::Cut | Mark::Heal);
     if (changesLinks || isFirst)
-        m_sides[moment.number] = partitionOf(timeline.at(moment.number));
-    bool hasNews = changesLinks || moment.marks.touches(Mark::Election | Mark::Violation);
+        m_partitionSides[moment.number] = partitionOf(timeline.at(moment.number));
+    bool mayHaveNotes = changesLinks || moment.marks.touches(Mark::Election | Mark::Violation);
     for (const Standing &standing : changed.standings)
-        hasNews = takeStanding(moment.number, standing) || hasNews;
+        mayHaveNotes = recordServerState(moment.number, standing) || mayHaveNotes;
     // A client's command is in no message if a cut link drops it within the action.
-    if (hasNews || isFirst || (isAction && !m_sides.rbegin()->second.empty()))
+    if (mayHaveNotes || isFirst || (isAction && !m_partitionSides.rbegin()->second.empty()))
         addStep(moment.number, moment.at, true);
 
     const bool refuses = std::ranges::any_of(
         changed.sent, [](const Passage &passage) { return isRefusal(*passage.message); });
-    bool isRoutine = isFirst || (!hasNews && !isAction);
+    bool isRoutine = isFirst || (!mayHaveNotes && !isAction);
     for (const Passage &passage : changed.ended)
         if (m_arrows.contains(passage.id))
-            isRoutine = !takeEnded(passage, hasNews || refuses || isAction) && isRoutine;
+            isRoutine =
+                !recordArrivalOrDrop(passage, mayHaveNotes || refuses || isAction) && isRoutine;
     for (const Passage &passage : changed.sent) {
-        takeSent(passage, isRoutine);
+        recordSent(passage, isRoutine);
         if (passage.fate != Fate::UnderWay && passage.endMoment == moment.number)
-            takeEnded(passage, false);
+            recordArrivalOrDrop(passage, false);
     }
 }
 
-bool MessageHistory::takeStanding(std::uint64_t moment, const Standing &now)
+bool MessageHistory::recordServerState(std::uint64_t moment, const Standing &now)
 {
-    Standing before = std::exchange(m_latest.at(now.server.value), now);
+    Standing before = std::exchange(m_latestServerStates.at(now.server.value), now);
     const bool commits = now.role == Role::Leader && now.commitIndex > before.commitIndex;
     before.commitIndex = now.commitIndex;
     if (before != now)
-        m_standings.at(now.server.value)[moment] = now;
+        m_stateChangesByServer.at(now.server.value)[moment] = now;
     return commits || before != now;
 }
 
-void MessageHistory::takeSent(const Passage &passage, bool isRoutine)
+void MessageHistory::recordSent(const Passage &passage, bool isRoutine)
 {
     const Message &message = *passage.message;
     Arrow &arrow = m_arrows[passage.id] = {passage};
     if (isOfLeader(message)) {
         const Standing receiver =
-            message.to.isServer() ? m_latest.at(message.to.value) : Standing{};
-        const bool isInVain = m_hasDropped[linkNumber(message.from, message.to)] || receiver.paused
-                              || receiver.blocked;
+            message.to.isServer() ? m_latestServerStates.at(message.to.value) : Standing{};
+        const bool isInVain = m_linkDroppedLastMessage[linkNumber(message.from, message.to)]
+                              || receiver.paused || receiver.blocked;
         arrow.isIdle = isRoutine && (isHeartbeat(message) || isInVain);
     } else if (const auto *reply = std::get_if<AppendEntriesReply>(&message.body)) {
         // A reply does not name its request, and a slow disk delays it beyond the next heartbeat.
-        Replies &replies = m_replies[linkNumber(message.to, message.from)];
-        const Index stored = replies.stored.value_or(reply->matchIndex);
-        arrow.isIdle = replies.owed == 0 && reply->success && reply->matchIndex <= stored;
-        replies = {std::max(replies.owed - 1, 0), std::max(stored, reply->matchIndex)};
+        FollowerReplyTracking &replies = m_replyStates[linkNumber(message.to, message.from)];
+        const Index highestMatchIndex = replies.highestMatchIndex.value_or(reply->matchIndex);
+        arrow.isIdle = replies.awaitedReplyCount == 0 && reply->success
+                       && reply->matchIndex <= highestMatchIndex;
+        replies = {std::max(replies.awaitedReplyCount - 1, 0),
+                   std::max(highestMatchIndex, reply->matchIndex)};
     }
     arrow.isIdle = arrow.isIdle && m_hidesIdle;
     if (!arrow.isIdle)
         addStep(passage.sentMoment, passage.sent, message.from.isClient());
     else if (isHeartbeat(message))
-        m_heartbeats.push_back(passage.sentMoment);
+        m_idleHeartbeatMoments.push_back(passage.sentMoment);
 }
 
-bool MessageHistory::takeEnded(const Passage &passage, bool hasEffect)
+bool MessageHistory::recordArrivalOrDrop(const Passage &passage, bool hasEffect)
 {
     Arrow &arrow = m_arrows.at(passage.id);
     const Message &message = *arrow.message;
     const std::size_t link = linkNumber(message.from, message.to);
     const bool isLost = passage.fate == Fate::Lost;
     const bool wasInVain =
-        m_hasDropped[link] || (message.to.isServer() && !m_latest.at(message.to.value).up);
-    m_hasDropped[link] = isLost;
+        m_linkDroppedLastMessage[link]
+        || (message.to.isServer() && !m_latestServerStates.at(message.to.value).up);
+    m_linkDroppedLastMessage[link] = isLost;
     const bool isEmpty = isHeartbeat(message) || isReply(message);
     if (arrow.isIdle && (isLost ? wasInVain : isEmpty && !hasEffect)) {
         if (isLost)
-            m_dropped.push_back(passage.endMoment);
+            m_idleDropMoments.push_back(passage.endMoment);
         else if (isHeartbeat(message))
-            m_replies[link].owed = 0; // etcd does not reply to every AppendEntries
+            m_replyStates[link].awaitedReplyCount = 0; // etcd does not reply to every AppendEntries
         m_arrows.erase(passage.id);
         return false;
     }
     if (std::exchange(arrow.isIdle, false)) {
         addStep(arrow.sentMoment, arrow.sent, false);
         if (isHeartbeat(message))
-            m_heartbeats.erase(std::ranges::lower_bound(m_heartbeats, arrow.sentMoment));
+            m_idleHeartbeatMoments.erase(
+                std::ranges::lower_bound(m_idleHeartbeatMoments, arrow.sentMoment));
     }
     if (!isLost && std::holds_alternative<AppendEntries>(message.body))
-        ++m_replies[link].owed;
+        ++m_replyStates[link].awaitedReplyCount;
     arrow.fate = passage.fate;
     arrow.ended = passage.ended;
     arrow.endMoment = passage.endMoment;
@@ -153,15 +159,15 @@ bool MessageHistory::takeEnded(const Passage &passage, bool hasEffect)
     const bool mayDelete =
         !isLost && append != nullptr && !isEmpty && append->prevLogTerm < message.term;
     addStep(passage.endMoment, passage.ended, message.to.isClient() || mayDelete);
-    Duration &flight = m_steps[passage.endMoment].flight;
-    flight = std::max(flight, passage.ended - passage.sent);
+    Duration &flightTime = m_steps[passage.endMoment].flightTime;
+    flightTime = std::max(flightTime, passage.ended - passage.sent);
     return true;
 }
 
-void MessageHistory::addStep(std::uint64_t moment, Instant at, bool hasNews)
+void MessageHistory::addStep(std::uint64_t moment, Instant at, bool mayHaveNotes)
 {
     Step &step = m_steps.try_emplace(moment, Step{at, {}}).first->second;
-    step.hasNews = step.hasNews || hasNews;
+    step.mayHaveNotes = step.mayHaveNotes || mayHaveNotes;
 }
 
 } // namespace flotilla

@@ -19,13 +19,14 @@ public:
     /// A moment at which a drawn message leaves or ends, or at which a server or a link changes.
     struct Step {
         Instant at;
-        Duration flight;      ///< of the message that ends here; 0 if there is none
-        bool hasNews = false; ///< the states before and after it may differ in more than messages
+        Duration flightTime; ///< of the message that ends here; 0 if there is none
+        bool mayHaveNotes =
+            false; ///< the states before and after it may differ in more than messages
     };
     struct Arrow : Passage {
         bool isIdle = false; ///< so far; it is kept only while it is in flight
     };
-    struct Idle {
+    struct IdleMessageCounts {
         int heartbeats = 0;
         int dropped = 0;
     };
@@ -41,19 +42,19 @@ public:
     /// Returns a server's term, role and health, by the moment from which they apply.
     [[nodiscard]] const std::map<std::uint64_t, Standing> &standings(NodeId server) const
     {
-        return m_standings.at(server.value);
+        return m_stateChangesByServer.at(server.value);
     }
     /// Returns the sides of partitions, as partitionOf() does, by the moment from which they apply.
     [[nodiscard]] const std::map<std::uint64_t, std::vector<NodeSet>> &sides() const
     {
-        return m_sides;
+        return m_partitionSides;
     }
     /// Counts the idle messages of the moments [from, to).
-    [[nodiscard]] Idle idleIn(std::uint64_t from, std::uint64_t to) const;
+    [[nodiscard]] IdleMessageCounts countIdle(std::uint64_t from, std::uint64_t to) const;
 
 private:
     /// Everything that one moment has changed.
-    struct Changed {
+    struct MomentChanges {
         Moment moment;
         std::vector<Standing> standings;
         std::vector<Passage> sent;
@@ -61,33 +62,34 @@ private:
     };
 
     /// The replies of one follower to one leader.
-    struct Replies {
-        int owed = 0;                ///< to drawn AppendEntries
-        std::optional<Index> stored; ///< the highest matchIndex
+    struct FollowerReplyTracking {
+        int awaitedReplyCount = 0;              ///< to drawn AppendEntries
+        std::optional<Index> highestMatchIndex; ///< the highest matchIndex
     };
 
-    void take(const Timeline &timeline, const Changed &changed);
+    void recordMoment(const Timeline &timeline, const MomentChanges &changed);
     /// Returns true if the change is drawn.
-    bool takeStanding(std::uint64_t moment, const Standing &now);
+    bool recordServerState(std::uint64_t moment, const Standing &now);
     /// isRoutine: neither an action nor a drawn message has caused it.
-    void takeSent(const Passage &passage, bool isRoutine);
+    void recordSent(const Passage &passage, bool isRoutine);
     /// hasEffect: its arrival has changed something. Returns true if the message is drawn.
-    bool takeEnded(const Passage &passage, bool hasEffect);
-    void addStep(std::uint64_t moment, Instant at, bool hasNews);
+    bool recordArrivalOrDrop(const Passage &passage, bool hasEffect);
+    void addStep(std::uint64_t moment, Instant at, bool mayHaveNotes);
 
-    std::uint64_t m_from = 0;
-    std::uint64_t m_to = 0;
+    std::uint64_t m_firstReadMoment = 0;
+    std::uint64_t m_firstUnreadMoment = 0;
     bool m_hidesIdle = true;
     std::map<std::uint64_t, Step> m_steps;
     std::map<std::uint32_t, Arrow> m_arrows;
-    std::array<std::map<std::uint64_t, Standing>, kMaxServers> m_standings;
-    std::map<std::uint64_t, std::vector<NodeSet>> m_sides;
-    std::vector<std::uint64_t> m_heartbeats; ///< the moments at which idle ones were sent
-    std::vector<std::uint64_t> m_dropped;    ///< the moments at which idle messages were dropped
-    std::array<Standing, kMaxServers> m_latest;
+    std::array<std::map<std::uint64_t, Standing>, kMaxServers> m_stateChangesByServer;
+    std::map<std::uint64_t, std::vector<NodeSet>> m_partitionSides;
+    std::vector<std::uint64_t> m_idleHeartbeatMoments; ///< the moments at which idle ones were sent
+    std::vector<std::uint64_t>
+        m_idleDropMoments; ///< the moments at which idle messages were dropped
+    std::array<Standing, kMaxServers> m_latestServerStates;
     // By link:
-    std::bitset<kEndpoints * kEndpoints> m_hasDropped; ///< its last message
-    std::map<std::size_t, Replies> m_replies;          ///< by the link from the leader
+    std::bitset<kEndpoints * kEndpoints> m_linkDroppedLastMessage; ///< its last message
+    std::map<std::size_t, FollowerReplyTracking> m_replyStates;    ///< by the link from the leader
 };
 
 } // namespace flotilla

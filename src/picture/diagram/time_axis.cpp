@@ -8,40 +8,44 @@ namespace flotilla {
 namespace {
 
 // Widths, in sizes of type.
-constexpr qreal kHopWidth = 2.9;
+constexpr qreal kMessageDelayWidth = 2.9;
 constexpr qreal kFoldWidth = 4.4;
 constexpr qreal kLeastArrowWidth = 0.9;
 constexpr qreal kLeastStepWidth = 0.12;
 
 } // namespace
 
-Duration TimeAxis::hopOf(const LinkTable &links)
+Duration TimeAxis::typicalMessageDelay(const LinkTable &links)
 {
     const LinkTraits &traits = links.commonTraits();
     return std::max(Duration{(traits.delayMin + traits.delayMax).micros / 2}, Duration::millis(10));
 }
 
-bool TimeAxis::isFolded(Duration wait, Duration hop)
+bool TimeAxis::isFolded(Duration wait, Duration messageDelay)
 {
-    return ratioOf(wait, hop) * kHopWidth > kFoldWidth;
+    return ratioOf(wait, messageDelay) * kMessageDelayWidth > kFoldWidth;
 }
 
-TimeAxis::TimeAxis(const MessageHistory &history, Point end, Duration hop, qreal em, qreal zoom)
+TimeAxis::TimeAxis(const MessageHistory &history, Point end, Duration messageDelay, qreal em,
+                   qreal zoom)
 {
-    const auto widthOf = [&](Duration time) { return ratioOf(time, hop) * kHopWidth; };
+    const auto widthOf = [&](Duration time) {
+        return ratioOf(time, messageDelay) * kMessageDelayWidth;
+    };
     const auto add = [&](Point point, qreal least) {
         if (!m_points.empty()) {
             const Duration wait = point.at - m_points.back().at;
-            point.endsFold = isFolded(wait, hop);
-            point.x = m_points.back().x
-                      + em * (point.endsFold ? kFoldWidth : std::max(widthOf(wait), least) * zoom);
+            point.endsFoldedWait = isFolded(wait, messageDelay);
+            point.x =
+                m_points.back().x
+                + em * (point.endsFoldedWait ? kFoldWidth : std::max(widthOf(wait), least) * zoom);
         }
         m_points.push_back(point);
     };
     m_points.reserve(history.steps().size() + 1);
     for (const auto &[moment, step] : history.steps()) {
-        const bool isSteep = widthOf(step.flight) < kLeastArrowWidth;
-        add({moment, step.at, 0, false, step.hasNews},
+        const bool isSteep = widthOf(step.flightTime) < kLeastArrowWidth;
+        add({moment, step.at, 0, false, step.mayHaveNotes},
             isSteep ? kLeastArrowWidth : kLeastStepWidth);
     }
     add(end, 0);

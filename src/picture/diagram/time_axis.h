@@ -16,19 +16,19 @@ public:
         std::uint64_t moment = 0;
         Instant at;
         qreal x = 0;
-        bool endsFold = false; ///< the time since the point before it is folded
-        bool hasNews = false;  ///< as in MessageHistory::Step
+        bool endsFoldedWait = false; ///< the time since the point before it is folded
+        bool mayHaveNotes = false;   ///< as in MessageHistory::Step
     };
 
     /// Returns the time that a message usually takes in this network, which sets the scale.
-    [[nodiscard]] static Duration hopOf(const LinkTable &links);
+    [[nodiscard]] static Duration typicalMessageDelay(const LinkTable &links);
     /// True if a wait of this length is folded.
-    [[nodiscard]] static bool isFolded(Duration wait, Duration hop);
+    [[nodiscard]] static bool isFolded(Duration wait, Duration messageDelay);
 
     TimeAxis() = default;
     /// end: the moment after the last one that was read, and the time up to which the run is drawn.
     /// em: the size of labels, in pixels.
-    TimeAxis(const MessageHistory &history, Point end, Duration hop, qreal em, qreal zoom);
+    TimeAxis(const MessageHistory &history, Point end, Duration messageDelay, qreal em, qreal zoom);
 
     /// Returns the steps, followed by the end.
     [[nodiscard]] const std::vector<Point> &points() const { return m_points; }
