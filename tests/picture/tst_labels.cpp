@@ -82,8 +82,8 @@ private Q_SLOTS:
             const Drawn drawn(run, QSizeF(1000, height));
             const qreal type = drawn.layout.table.type;
             const QRectF cell = drawn.columns.cell(run.leader(), *drawn.columns.find(Index{5}));
-            const qreal radius = type * kTickRadius;
-            const QPointF tick = cell.topRight() + kTickCentre * radius;
+            const qreal radius = type * kMatchIndexTickRadius;
+            const QPointF tick = cell.topRight() + kMatchIndexTickOffset * radius;
             for (const Ink &ink : drawn.sheet.recorder.inks) {
                 if (!isTallCell(cell.height(), type) || !cell.contains(ink.box.center())
                     || !ink.text.startsWith(u"\"The") || ink.box.center().y() > cell.center().y())
@@ -231,8 +231,8 @@ private Q_SLOTS:
         StageRun run;
         const LogTable table = logTableOf(5, {0, 0, 520, 450}, 13, 20);
         run.commit("put x 1");
-        QCOMPARE(LogColumns(table, run.view(), {}, {}, {Index{1}}).edgeAfter(Index{1}),
-                 LogColumns(table, run.view()).edgeAfter(Index{1}));
+        QCOMPARE(LogColumns(table, run.view(), {}, {}, {Index{1}}).xAfterIndex(Index{1}),
+                 LogColumns(table, run.view()).xAfterIndex(Index{1}));
         for (std::uint32_t last = 3; last < 30; ++last) {
             run.commit("This is message number " + std::to_string(last));
             const ClusterView view = run.view();
@@ -241,7 +241,7 @@ private Q_SLOTS:
                 QVERIFY(columns.shows(at) && columns.find(at)->width > 13 * 6);
                 const LogColumns before(table, view);
                 if (before.shows(at) && before.find(at)->width > 13 * 6)
-                    QCOMPARE(columns.edgeAfter(at), before.edgeAfter(at));
+                    QCOMPARE(columns.xAfterIndex(at), before.xAfterIndex(at));
                 QVERIFY(before.isFolded() || !columns.isFolded());
                 QVERIFY(columns.all().back().left + columns.all().back().width <= 521);
             }

@@ -29,7 +29,7 @@ private Q_SLOTS:
             QCOMPARE(log.lastIndex(), Index{10});
             for (Index at{1}; log.has(at); at = at.next())
                 QVERIFY(!log.at(at).command || columns.find(at)->kind == LogColumn::Kind::Wide);
-            QCOMPARE(columns.leavesValues(), prefix[0] == 'p');
+            QCOMPARE(columns.leavesRoomForValues(), prefix[0] == 'p');
         }
     }
 
@@ -102,8 +102,8 @@ private Q_SLOTS:
                 }
                 QVERIFY(columns.shows(end) && columns.shows(end.next()));
                 QVERIFY(columns.all().back().left + columns.all().back().width <= width + 1);
-                QCOMPARE(LogColumns(table, run.view(), {}, named).edgeAfter(end.previous()),
-                         columns.edgeAfter(end.previous()));
+                QCOMPARE(LogColumns(table, run.view(), {}, named).xAfterIndex(end.previous()),
+                         columns.xAfterIndex(end.previous()));
             }
         }
     }
@@ -145,7 +145,7 @@ private:
     static LogTable tableOf(const ClusterView &view)
     {
         return stageLayoutOf(view, {0, 0, 1000, 597}, Theme::light(),
-                             {.wishes = {}, .hasFoot = true})
+                             {.wishes = {}, .hasFooter = true})
             .table;
     }
 

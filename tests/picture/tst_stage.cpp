@@ -47,7 +47,7 @@ bool isDrawnSolid(const ClusterView &view, NodeId server, Index at)
 QString valuesOf(const ClusterView &view, NodeId server, AppliedValues &values)
 {
     const auto known = values.of(view, *view.server(server));
-    return known ? valueTexts(*known, 3).join(u' ') : QStringLiteral("unknown");
+    return known ? recentKeyValueTexts(*known, 3).join(u' ') : QStringLiteral("unknown");
 }
 
 /// A leader of term 2 with an uncommitted entry, and a crashed leader of term 1 with another.
@@ -138,7 +138,7 @@ private Q_SLOTS:
     void aClientShowsItsLastAnswer()
     {
         StageRun run;
-        const auto text = [&] { return clientText(run.view(), run.view().clients.front()); };
+        const auto text = [&] { return clientStatusText(run.view(), run.view().clients.front()); };
         QCOMPARE(text(), QStringLiteral("idle"));
         run.commit("put x one");
         QCOMPARE(text(), QStringLiteral("x=one is done"));
@@ -161,7 +161,7 @@ private Q_SLOTS:
         run.act(act::Submit{client, "get x", run.leader()});
         const ClientReply reply{1, Outcome::Fail, "timed out", {}};
         run.act(act::Inject{*makeMessage(run.leader(), client, {}, reply)});
-        QCOMPARE(clientText(run.view(), run.view().clients.front()), u"request failed");
+        QCOMPARE(clientStatusText(run.view(), run.view().clients.front()), u"request failed");
     }
 
     void aRemovedServerStandsOutsideTheCircle()
@@ -219,7 +219,7 @@ private Q_SLOTS:
             const LogColumns columns(table, run.view());
             QCOMPARE(columns.find(Index{last})->kind, Wide);
             QVERIFY(last > 12 || !columns.isFolded()); // the paper's Figure 7 has 12 indexes
-            QVERIFY(columns.edgeAfter(Index{last + 1}) > columns.edgeAfter(Index{last}));
+            QVERIFY(columns.xAfterIndex(Index{last + 1}) > columns.xAfterIndex(Index{last}));
             QVERIFY(columns.all().back().left + columns.all().back().width <= table.cellsRight);
         }
         const ClusterView view = run.view();

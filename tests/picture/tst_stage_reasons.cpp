@@ -208,7 +208,7 @@ private Q_SLOTS:
                 continue;
             moves.push_back(probes.front());
             const SeenStage seen(view);
-            QVERIFY(seen.textsIn(seen.layout.table.key).contains(u"nextIndex"));
+            QVERIFY(seen.textsIn(seen.layout.table.legend).contains(u"nextIndex"));
         }
         QVERIFY(
             (moves == std::vector<LogProbe>{{behind, Index{2}, false}, {behind, Index{1}, true}}));

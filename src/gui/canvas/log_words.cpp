@@ -125,7 +125,7 @@ QStringList logRowWords(const ClusterView &view, const ServerView &server, Appli
                      .arg(status.commitIndex.value)
                      .arg(status.lastApplied.value);
     if (const auto known = values.of(view, server); known && !known->store.all().empty())
-        words << valueTexts(*known, kMostValues).join(QStringLiteral(", "));
+        words << recentKeyValueTexts(*known, kMostValues).join(QStringLiteral(", "));
     for (const ServerView &leader : view.servers)
         if (leader.leads() && leader.status.peers.contains(server.id))
             words << Phrases::tr("in the leader %1: matchIndex %2, nextIndex %3")
@@ -182,7 +182,7 @@ QString termWords(const ClusterView &view, EntryHit hit, bool withCommits)
         return {};
     const Entry &entry = server->log.at(hit.index);
     QStringList words{logName(view, hit), Phrases::tr("term %1").arg(entry.term.value)};
-    if (!isToldByTerm(view, entry, hit.index))
+    if (!isIdentifiedByTerm(view, entry, hit.index))
         words << entryContentWords(view, entry);
     if (withCommits)
         words << entryCommitStateWords(view, *server, hit.index);

@@ -11,9 +11,9 @@ namespace flotilla {
 
 namespace {
 
-constexpr qreal kLargestDisc = 4.4;  ///< radius, in sizes of type
-constexpr qreal kOutsidePitch = 2.5; ///< between servers outside the circle, in radii of a disc
-constexpr std::size_t kClientsWithText = 4;
+constexpr qreal kLargestDisc = 4.4;      ///< radius, in sizes of type
+constexpr qreal kNonMemberSpacing = 2.5; ///< between servers outside the circle, in radii of a disc
+constexpr std::size_t kMostClientsWithText = 4;
 
 /// Places on a circle of radius 1, clockwise from its top, and the box around them.
 struct UnitCircle {
@@ -52,7 +52,7 @@ qreal placeClientRows(ClusterLayout &layout, const ClusterView &view, qreal em)
     const QRectF &rect = layout.rect;
     const qreal gap = em * 0.6;
     const qreal share = (rect.width() + gap) / static_cast<qreal>(count) - gap;
-    layout.clientsTell = count <= kClientsWithText && share >= em * 7;
+    layout.clientsTell = count <= kMostClientsWithText && share >= em * 7;
     const bool isLow = rect.height() < em * 22;
     const QSizeF size = layout.clientsTell
                             ? QSizeF(std::min(share, em * 24), em * (isLow ? 1.9 : 3.4))
@@ -102,11 +102,11 @@ ClusterLayout circleLayoutOf(const ClusterView &view, const QRectF &rect, qreal 
     const UnitCircle circle(view.servers.size() - static_cast<std::size_t>(outside));
     const QPointF span = circle.high - circle.low;
     const auto perColumn = [&](qreal disc) {
-        return std::max(1, qFloor((room.height() / disc - 2) / kOutsidePitch) + 1);
+        return std::max(1, qFloor((room.height() / disc - 2) / kNonMemberSpacing) + 1);
     };
     const auto besideWidth = [&](qreal disc) {
         const int columns = (outside + perColumn(disc) - 1) / perColumn(disc);
-        return columns == 0 ? 0 : (columns * kOutsidePitch + 0.5) * disc;
+        return columns == 0 ? 0 : (columns * kNonMemberSpacing + 0.5) * disc;
     };
     const auto radiusFor = [&](qreal disc) {
         return std::min((room.width() - besideWidth(disc) - 2 * disc) / std::max(span.x(), 1e-6),
@@ -131,7 +131,7 @@ ClusterLayout circleLayoutOf(const ClusterView &view, const QRectF &rect, qreal 
             const int column = others / perColumn(disc);
             const int row = others++ % perColumn(disc);
             place.centre =
-                room.topLeft() + (QPointF(1, 1) + QPointF(column, row) * kOutsidePitch) * disc;
+                room.topLeft() + (QPointF(1, 1) + QPointF(column, row) * kNonMemberSpacing) * disc;
         } else {
             place.centre = middle + circle.places[members++] * radius;
         }

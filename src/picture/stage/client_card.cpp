@@ -71,7 +71,7 @@ bool fitsOnCard(const Drawing &drawing, const QLineF &row, const QString &text, 
 }
 
 /// Returns how long the last answer took, with a long wait in the queue; "" if that is not known.
-QString tookText(const ClusterView &view, const ClientView &client)
+QString answerLatencyText(const ClusterView &view, const ClientView &client)
 {
     const ClientAnswer *answer = view.lastAnswer(client);
     return answer != nullptr && answer->took != Duration{}
@@ -96,7 +96,7 @@ QString cardTitle(const Drawing &drawing, const ClientView &client, const QLineF
                     .arg(name, lengthWords(answer->timeQueued), lengthWords(answer->took));
             fitsOnCard(drawing, row, both, true))
             return both;
-    const QString took = tookText(drawing.view, client);
+    const QString took = answerLatencyText(drawing.view, client);
     const QString waited = Text::tr("%1 waited %2").arg(name, took);
     return !took.isEmpty() && fitsOnCard(drawing, row, waited, true)
                ? waited
@@ -110,7 +110,7 @@ void writeCommands(const Drawing &drawing, const ClientView &client, QLineF row,
     Lettering &lettering = drawing.lettering;
     const qreal em = drawing.layout.readingSize;
     const Lettering::Type small{em * 0.92};
-    QString text = prefix + clientText(drawing.view, client);
+    QString text = prefix + clientStatusText(drawing.view, client);
     const QString queue = queueText(
         drawing, client, small, row.dx() - lettering.width(text.left(kLongestLabel), {em}) - em);
     if (const qreal width = lettering.width(queue, small) + em / 2;
@@ -118,7 +118,7 @@ void writeCommands(const Drawing &drawing, const ClientView &client, QLineF row,
         lettering.draw(row.p2(), queue, small, drawing.theme.quiet, Lettering::Anchor::Right);
         row.setP2(row.p2() - QPointF(width, 0));
     }
-    const QString took = prefix.isEmpty() ? QString() : tookText(drawing.view, client);
+    const QString took = prefix.isEmpty() ? QString() : answerLatencyText(drawing.view, client);
     if (const QString timed = text + QStringLiteral(" · ") + took;
         !took.isEmpty() && fitsOnCard(drawing, row, timed, false))
         text = timed;
@@ -149,9 +149,9 @@ void drawClientCard(const Drawing &drawing, const ClientView &client, const Clie
     const QRectF &box = place.box;
     if (!options.exposes(box.adjusted(-em, -em, em, em)))
         return;
-    drawSelectionPlate(drawing, box.adjusted(-3, -3, 3, 3), options.hovered == client.id,
-                       options.focused == client.id,
-                       std::ranges::count(options.lit, client.id) > 0);
+    drawHighlightBackground(drawing, box.adjusted(-3, -3, 3, 3), options.hovered == client.id,
+                            options.focused == client.id,
+                            std::ranges::count(options.lit, client.id) > 0);
     const qreal edge = drawing.line(1.2);
     drawStamped(drawing,
                 Stamps::look(Stamps::Figure::Card, client.status.open, qRound(box.width() * 8),

@@ -25,20 +25,20 @@ qreal progressOfSave(const Drawing &drawing, const DiskView &disk)
 }
 
 /// A word in a row of the logs.
-struct RowWord {
+struct LogRowNote {
     QString text;
     Lettering::Type type;
-    QRectF box;          ///< null if there is no room
-    qreal arrow = 0;     ///< the width of the arrow that points back at its entries
-    QString struck = {}; ///< follows the text
+    QRectF box;                 ///< null if there is no room
+    qreal arrowWidth = 0;       ///< the width of the arrow that points back at its entries
+    QString struckOutText = {}; ///< follows the text
 };
 
 /// Returns the place of a word behind an index, and behind the buttons that are there.
-QRectF boxBehind(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
-                 EntryHit last, QSizeF size)
+QRectF noteBoxAfter(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
+                    EntryHit last, QSizeF size)
 {
     const qreal gap = table.type * 0.5;
-    QRectF box({columns.edgeAfter(last.index) + gap, table.row(last.server).top()}, size);
+    QRectF box({columns.xAfterIndex(last.index) + gap, table.row(last.server).top()}, size);
     for (const QRectF &button : drawing.options.buttons)
         if (button.intersects(box))
             box.moveLeft(button.right() + gap);
@@ -55,9 +55,9 @@ bool isReplaced(const LostEntries &lost, const ServerView &server, const LogColu
 
 /// Half of a low row has no room for a text. So the overwritten commands are named behind the row,
 /// if they fit there.
-std::optional<RowWord> overwrittenBehindRow(const Drawing &drawing, const LogTable &table,
-                                            const LogColumns &columns, const LostEntries &lost,
-                                            const ServerView &server)
+std::optional<LogRowNote> overwrittenCommandsNote(const Drawing &drawing, const LogTable &table,
+                                                  const LogColumns &columns,
+                                                  const LostEntries &lost, const ServerView &server)
 {
     constexpr std::uint32_t kMostNamed = 3;
     const Index last = lost.logBeforeLoss.lastIndex();
@@ -66,61 +66,64 @@ std::optional<RowWord> overwrittenBehindRow(const Drawing &drawing, const LogTab
         || last.value - lost.firstLostIndex.value >= kMostNamed
         || !columns.shows(lost.firstLostIndex))
         return std::nullopt;
-    RowWord word{Text::tr("overwritten: "), {table.type * 0.92}, {}, table.type * 0.75};
+    LogRowNote word{Text::tr("overwritten: "), {table.type * 0.92}, {}, table.type * 0.75};
     if (last < server.log.lastIndex()) { // the arrow would point at a later entry
         if (last != lost.firstLostIndex)
             return std::nullopt;
         word.text = Text::tr("entry %1 was ").arg(last.value);
-        word.arrow = 0;
+        word.arrowWidth = 0;
     }
     for (Index at = lost.firstLostIndex; at <= last; at = at.next())
-        word.struck += QString(at == lost.firstLostIndex ? 0 : 1, u' ')
-                       + entryText(drawing.view, lost.logBeforeLoss.at(at), at, lost.logBeforeLoss);
-    if (word.struck.size() > kLongestLabel)
+        word.struckOutText +=
+            QString(at == lost.firstLostIndex ? 0 : 1, u' ')
+            + entryText(drawing.view, lost.logBeforeLoss.at(at), at, lost.logBeforeLoss);
+    if (word.struckOutText.size() > kLongestLabel)
         return std::nullopt;
-    const qreal width = word.arrow + drawing.lettering.width(word.text + word.struck, word.type);
-    word.box = boxBehind(drawing, table, columns, {server.id, server.log.lastIndex()},
-                         {width, table.cellHeight});
+    const qreal width =
+        word.arrowWidth + drawing.lettering.width(word.text + word.struckOutText, word.type);
+    word.box = noteBoxAfter(drawing, table, columns, {server.id, server.log.lastIndex()},
+                            {width, table.cellHeight});
     return word.box.isNull() ? std::nullopt : std::optional(word);
 }
 
 /// The word follows the last entry that is gone, at its height.
-RowWord wordOfLoss(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
-                   const LostEntries &lost, const ServerView &server)
+LogRowNote lostEntriesNote(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
+                           const LostEntries &lost, const ServerView &server)
 {
     const Index last = lost.logBeforeLoss.lastIndex();
     const bool isAboveEntries = last <= server.log.lastIndex();
     const qreal height = isAboveEntries ? std::floor(table.cellHeight / 2) - 1 : table.cellHeight;
-    RowWord word{server.up ? Text::tr("overwritten") : Text::tr("lost"),
-                 {std::min(table.type * 0.92, height)},
-                 {}};
-    word.arrow = server.up ? word.type.pixels * 0.8 : 0;
+    LogRowNote word{server.up ? Text::tr("overwritten") : Text::tr("lost"),
+                    {std::min(table.type * 0.92, height)},
+                    {}};
+    word.arrowWidth = server.up ? word.type.pixels * 0.8 : 0;
     if (word.type.pixels >= 8 && (server.up ? columns.shows(last) : !isAboveEntries))
-        word.box = boxBehind(drawing, table, columns, {server.id, last},
-                             {word.arrow + drawing.lettering.width(word.text, word.type), height});
+        word.box =
+            noteBoxAfter(drawing, table, columns, {server.id, last},
+                         {word.arrowWidth + drawing.lettering.width(word.text, word.type), height});
     return word;
 }
 
-void drawRowWord(const Drawing &drawing, const RowWord &word, const QColor &colour)
+void drawLogRowNote(const Drawing &drawing, const LogRowNote &word, const QColor &colour)
 {
     if (word.box.isNull())
         return;
     const QPointF start(word.box.left(), word.box.center().y());
-    if (word.arrow > 0)
-        drawArrowHead(drawing.painter, start, {-1, 0}, word.arrow * 0.7, colour);
-    drawing.lettering.draw(start + QPointF(word.arrow, 0), word.text, word.type, colour,
+    if (word.arrowWidth > 0)
+        drawArrowHead(drawing.painter, start, {-1, 0}, word.arrowWidth * 0.7, colour);
+    drawing.lettering.draw(start + QPointF(word.arrowWidth, 0), word.text, word.type, colour,
                            Lettering::Anchor::Left);
-    if (word.struck.isEmpty())
+    if (word.struckOutText.isEmpty())
         return;
     const QPointF end(word.box.right(), start.y());
-    drawing.lettering.draw(end, word.struck, word.type, drawing.theme.ink,
+    drawing.lettering.draw(end, word.struckOutText, word.type, drawing.theme.ink,
                            Lettering::Anchor::Right);
     drawing.painter.setPen(QPen(colour, drawing.line(1.2)));
-    drawing.painter.drawLine(end - QPointF(drawing.lettering.width(word.struck, word.type), 0),
-                             end);
+    drawing.painter.drawLine(
+        end - QPointF(drawing.lettering.width(word.struckOutText, word.type), 0), end);
 }
 
-QString placeWord(EntryPlace place)
+QString persistenceText(EntryPlace place)
 {
     switch (place) {
     case EntryPlace::Disk:
@@ -136,7 +139,7 @@ QString placeWord(EntryPlace place)
 }
 
 /// Draws the cell of an entry that is gone or unreadable, with its text struck out.
-void drawVoidCell(const Drawing &drawing, const QRectF &box, const QString &text, qreal size)
+void drawStruckOutCell(const Drawing &drawing, const QRectF &box, const QString &text, qreal size)
 {
     const Theme &theme = drawing.theme;
     const qreal round = std::min(box.width(), box.height()) * 0.14;
@@ -198,8 +201,8 @@ void drawPlaceMark(const Drawing &drawing, const QRectF &bar, EntryPlace place, 
                          colour);
 }
 
-void drawDiskLine(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
-                  const ServerView &server)
+void drawPersistenceBar(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
+                        const ServerView &server)
 {
     if (std::ranges::none_of(drawing.view.servers, [](const auto &one) { return bool(one.disk); }))
         return;
@@ -216,41 +219,41 @@ void drawDiskLine(const Drawing &drawing, const LogTable &table, const LogColumn
         const Index to = std::min(end, last);
         if (to <= from)
             continue;
-        const qreal left = std::round(columns.edgeAfter(from) + 1.5);
-        const qreal width = std::max(2.0, std::round(columns.edgeAfter(to) - 1.5) - left);
+        const qreal left = std::round(columns.xAfterIndex(from) + 1.5);
+        const qreal width = std::max(2.0, std::round(columns.xAfterIndex(to) - 1.5) - left);
         drawPlaceMark(drawing, {left, top, width, height}, placeOf(server, to),
                       progressOfSave(drawing, disk));
         from = to;
     }
     if (columns.shows(disk.damage.unreadable))
-        drawVoidCell(drawing, columns.cell(server.id, *columns.find(disk.damage.unreadable)), {},
-                     table.type * 1.4);
+        drawStruckOutCell(drawing, columns.cell(server.id, *columns.find(disk.damage.unreadable)),
+                          {}, table.type * 1.4);
 }
 
-void drawPlaceWord(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
-                   const ServerView &server)
+void drawPersistenceLabel(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
+                          const ServerView &server)
 {
     const Index last = server.log.lastIndex();
-    RowWord word{placeWord(placeOf(server, last)), {table.type * 0.92}, {}};
+    LogRowNote word{persistenceText(placeOf(server, last)), {table.type * 0.92}, {}};
     if (word.text.isEmpty() || !server.up)
         return;
-    word.box = boxBehind(drawing, table, columns, {server.id, last},
-                         {drawing.lettering.width(word.text, word.type), table.cellHeight});
-    drawRowWord(drawing, word, drawing.theme.quiet);
+    word.box = noteBoxAfter(drawing, table, columns, {server.id, last},
+                            {drawing.lettering.width(word.text, word.type), table.cellHeight});
+    drawLogRowNote(drawing, word, drawing.theme.quiet);
 }
 
-void makeRoomForLoss(const Drawing &drawing, const LogTable &table, LogColumns &columns,
-                     const LostEntries &lost)
+void makeRoomForLostEntries(const Drawing &drawing, const LogTable &table, LogColumns &columns,
+                            const LostEntries &lost)
 {
     const ServerView *server = drawing.view.server(lost.server);
-    if (server == nullptr || overwrittenBehindRow(drawing, table, columns, lost, *server))
+    if (server == nullptr || overwrittenCommandsNote(drawing, table, columns, lost, *server))
         return;
-    const QRectF word = wordOfLoss(drawing, table, columns, lost, *server).box;
+    const QRectF word = lostEntriesNote(drawing, table, columns, lost, *server).box;
     for (const LogColumn &column : columns.all())
         if (isReplaced(lost, *server, column)
             || (server->log.has(column.first)
                 && columns.cell(lost.server, column).adjusted(-3, 0, 3, 0).intersects(word)))
-            columns.lower(lost.server, column);
+            columns.makeHalfHeight(lost.server, column);
 }
 
 void drawLostEntries(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
@@ -260,8 +263,8 @@ void drawLostEntries(const Drawing &drawing, const LogTable &table, const LogCol
     const Index last = lost.logBeforeLoss.lastIndex();
     if (server == nullptr)
         return;
-    if (const auto word = overwrittenBehindRow(drawing, table, columns, lost, *server))
-        return drawRowWord(drawing, *word, drawing.theme.alarm);
+    if (const auto word = overwrittenCommandsNote(drawing, table, columns, lost, *server))
+        return drawLogRowNote(drawing, *word, drawing.theme.alarm);
     for (const LogColumn &column : columns.all()) {
         const Index at = column.first;
         QRectF box = columns.cell(lost.server, column);
@@ -270,17 +273,18 @@ void drawLostEntries(const Drawing &drawing, const LogTable &table, const LogCol
         else if (at < lost.firstLostIndex || at > last || at <= server->log.lastIndex())
             continue;
         LogCell cell;
-        cell.isLowered = true; // a stroke cannot cross out two lines
+        cell.isHalfHeight = true; // a stroke cannot cross out two lines
         if (column.kind == LogColumn::Kind::Wide && lost.logBeforeLoss.has(at)
             && box.height() >= 9) {
             if (table.termColumns > 0)
                 cell.text = QString::number(lost.logBeforeLoss.termAt(at).value);
             else
-                labels.fill(cell, at, lost.logBeforeLoss.at(at));
+                labels.setCellText(cell, at, lost.logBeforeLoss.at(at));
         }
-        drawVoidCell(drawing, box, cell.text, std::min(table.type, box.height() * 0.85));
+        drawStruckOutCell(drawing, box, cell.text, std::min(table.type, box.height() * 0.85));
     }
-    drawRowWord(drawing, wordOfLoss(drawing, table, columns, lost, *server), drawing.theme.alarm);
+    drawLogRowNote(drawing, lostEntriesNote(drawing, table, columns, lost, *server),
+                   drawing.theme.alarm);
 }
 
 void drawSaveBadge(const Drawing &drawing, QPointF centre, qreal radius, qreal progress)
@@ -327,7 +331,7 @@ void drawSave(const Drawing &drawing, const ServerView &server)
     }
 }
 
-void drawDiskKey(const Drawing &drawing, const QRectF &rect)
+void drawDiskLegend(const Drawing &drawing, const QRectF &rect)
 {
     const auto &servers = drawing.view.servers;
     std::vector<LegendItem> items{LegendItem::OnDisk};

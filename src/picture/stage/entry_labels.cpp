@@ -9,7 +9,7 @@ namespace flotilla {
 namespace {
 
 /// Returns the nearest committed index before an entry whose command begins alike, but differs.
-std::optional<Index> earlierTwinOf(const Entry &entry, Index at, const Log &committed)
+std::optional<Index> earlierSimilarCommand(const Entry &entry, Index at, const Log &committed)
 {
     constexpr std::size_t kAlike = 10; // bytes
     constexpr int kMostSearched = 30;
@@ -33,45 +33,49 @@ EntryLabels::EntryLabels(const Drawing &drawing, const LogTable &table, const Lo
     // Neighbours count too, so that a single wide entry shows what is new about it.
     for (const LogColumn &column : columns.all())
         if (const Index at = column.last; isWide(at) || isWide(at.next()) || isWide(at.previous()))
-            collect(drawing.view, at, losses);
+            collectEntriesAt(drawing.view, at, losses);
     for (std::size_t i = m_entries.size(); i-- > 0;)
-        if (const Labelled &one = m_entries[i]; isWide(one.at))
-            if (const auto twin = earlierTwinOf(one.entry, one.at, drawing.view.history.committed))
-                collect(drawing.view, *twin, losses);
+        if (const LabelledEntry &one = m_entries[i]; isWide(one.at))
+            if (const auto twin =
+                    earlierSimilarCommand(one.entry, one.at, drawing.view.history.committed))
+                collectEntriesAt(drawing.view, *twin, losses);
     QStringList set;
-    for (const Labelled &one : m_entries)
-        set << one.whole;
-    for (Labelled &one : m_entries) {
+    for (const LabelledEntry &one : m_entries)
+        set << one.fullText;
+    for (LabelledEntry &one : m_entries) {
         if (!isWide(one.at))
             continue;
         const LogColumn &column = *columns.find(one.at);
-        LogCell cell{LogCell::Shape::Entry, one.entry.term, true, one.whole, {},
+        LogCell cell{LogCell::Shape::Entry, one.entry.term, true, one.fullText, {},
                      table.termColumns > 0};
         const QRectF usual = columns.cell({}, column);
-        one.label = linesInCell(drawing.lettering, usual, cell, table.type, set);
+        one.label = wrappedCellLabel(drawing.lettering, usual, cell, table.type, set);
         if (losses.empty())
             continue;
-        one.lowered = labelInCell(drawing.lettering, usual, cell, table.type, set);
-        cell.isLowered = true;
+        one.halfHeightLabel = oneLineCellLabel(drawing.lettering, usual, cell, table.type, set);
+        cell.isHalfHeight = true;
         for (const ServerView &server : drawing.view.servers) {
             const QRectF box = columns.cell(server.id, column);
             if (box.height() >= table.cellHeight || !server.log.has(one.at)
                 || server.log.at(one.at) != one.entry)
                 continue;
-            cell.text = one.lowered;
-            if (labelInCell(drawing.lettering, box, cell, table.type, {}) != one.lowered) {
-                cell.text = one.whole;
-                one.lowered = labelInCell(drawing.lettering, box, cell, table.type, set);
+            cell.text = one.halfHeightLabel;
+            if (oneLineCellLabel(drawing.lettering, box, cell, table.type, {})
+                != one.halfHeightLabel) {
+                cell.text = one.fullText;
+                one.halfHeightLabel =
+                    oneLineCellLabel(drawing.lettering, box, cell, table.type, set);
             }
             cell.text = QStringLiteral("abcd…"); // a label with less room is not worth sharing
-            if (labelInCell(drawing.lettering, box, cell, table.type, {}) == cell.text)
-                one.label = one.lowered;
+            if (oneLineCellLabel(drawing.lettering, box, cell, table.type, {}) == cell.text)
+                one.label = one.halfHeightLabel;
             break;
         }
     }
 }
 
-void EntryLabels::collect(const ClusterView &view, Index at, std::span<const LostEntries> losses)
+void EntryLabels::collectEntriesAt(const ClusterView &view, Index at,
+                                   std::span<const LostEntries> losses)
 {
     const auto add = [&](const Entry &entry, const Log &log) {
         if (find(at, entry) == nullptr)
@@ -87,18 +91,18 @@ void EntryLabels::collect(const ClusterView &view, Index at, std::span<const Los
         add(*row, view.history.committed);
 }
 
-const EntryLabels::Labelled *EntryLabels::find(Index at, const Entry &entry) const
+const EntryLabels::LabelledEntry *EntryLabels::find(Index at, const Entry &entry) const
 {
     const auto found = std::ranges::find_if(
-        m_entries, [&](const Labelled &one) { return one.at == at && one.entry == entry; });
+        m_entries, [&](const LabelledEntry &one) { return one.at == at && one.entry == entry; });
     return found == m_entries.end() ? nullptr : &*found;
 }
 
-void EntryLabels::fill(LogCell &cell, Index at, const Entry &entry) const
+void EntryLabels::setCellText(LogCell &cell, Index at, const Entry &entry) const
 {
-    if (const Labelled *one = find(at, entry)) {
-        cell.text = cell.isLowered ? one->lowered : one->label;
-        cell.isShortened = cell.text != one->whole;
+    if (const LabelledEntry *one = find(at, entry)) {
+        cell.text = cell.isHalfHeight ? one->halfHeightLabel : one->label;
+        cell.isShortened = cell.text != one->fullText;
     }
 }
 

@@ -17,21 +17,21 @@ public:
                 std::span<const LostEntries> losses);
 
     /// Sets the text of an entry's cell. It stays empty in a column that is not wide.
-    void fill(LogCell &cell, Index at, const Entry &entry) const;
+    void setCellText(LogCell &cell, Index at, const Entry &entry) const;
 
 private:
-    struct Labelled {
+    struct LabelledEntry {
         Index at;
         Entry entry;
-        QString whole;
+        QString fullText;
         QString label = {};
-        QString lowered = {}; ///< in one line, for half a cell
+        QString halfHeightLabel = {}; ///< in one line, for half a cell
     };
 
-    [[nodiscard]] const Labelled *find(Index at, const Entry &entry) const;
-    void collect(const ClusterView &view, Index at, std::span<const LostEntries> losses);
+    [[nodiscard]] const LabelledEntry *find(Index at, const Entry &entry) const;
+    void collectEntriesAt(const ClusterView &view, Index at, std::span<const LostEntries> losses);
 
-    std::vector<Labelled> m_entries;
+    std::vector<LabelledEntry> m_entries;
 };
 
 } // namespace flotilla

@@ -12,14 +12,14 @@ namespace flotilla {
 
 namespace {
 
-qreal paddingOfCell(qreal type)
+qreal paddingOfCell(qreal fontSize)
 {
-    return std::max(1.5, type * 0.25);
+    return std::max(1.5, fontSize * 0.25);
 }
 
-Lettering::Type termTypeOfCell(qreal type)
+Lettering::Type termFontOfCell(qreal fontSize)
 {
-    return {std::max(7.0, type * 0.8), true};
+    return {std::max(7.0, fontSize * 0.8), true};
 }
 
 QString termOfCell(const LogCell &cell)
@@ -27,76 +27,81 @@ QString termOfCell(const LogCell &cell)
     return cell.term == Term{} ? QString() : QString::number(cell.term.value);
 }
 
-qreal typeOfCell(const QRectF &box, const LogCell &cell, qreal type)
+qreal fontSizeOfCell(const QRectF &box, const LogCell &cell, qreal fontSize)
 {
-    return cell.isLowered ? std::min(type, box.height() * 0.85) : type;
+    return cell.isHalfHeight ? std::min(fontSize, box.height() * 0.85) : fontSize;
 }
 
 /// The place of a cell's text, and the sizes of its type.
-struct CellField {
+struct CellTextArea {
     QRectF box;
-    qreal usual = 0;
-    qreal small = 0; ///< of a text that is short of room
-    qreal least = 0; ///< of one that has to read as in a larger cell
+    qreal usualFontSize = 0;
+    qreal smallFontSize = 0; ///< of a text that is short of room
+    qreal leastFontSize = 0; ///< of one that has to read as in a larger cell
 };
 
-CellField fieldOfCell(Lettering &lettering, const QRectF &box, const LogCell &cell, qreal type)
+CellTextArea textAreaOfCell(Lettering &lettering, const QRectF &box, const LogCell &cell,
+                            qreal fontSize)
 {
-    const qreal pad = paddingOfCell(type);
-    CellField field{box.adjusted(pad, type * 0.75, -pad, 0), type};
-    if (!isTallCell(box.height(), type))
-        field.box = box.adjusted(
-            pad * 2.2 + lettering.width(termOfCell(cell), termTypeOfCell(type)), 0, -pad * 1.9, 0);
+    const qreal pad = paddingOfCell(fontSize);
+    CellTextArea field{box.adjusted(pad, fontSize * 0.75, -pad, 0), fontSize};
+    if (!isTallCell(box.height(), fontSize))
+        field.box =
+            box.adjusted(pad * 2.2 + lettering.width(termOfCell(cell), termFontOfCell(fontSize)), 0,
+                         -pad * 1.9, 0);
     else if (cell.isTermLarge)
-        field = {box.adjusted(2, box.height() * 0.52, -2, -1), type * 0.88};
+        field = {box.adjusted(2, box.height() * 0.52, -2, -1), fontSize * 0.88};
     const auto downTo = [&field](qreal pixels) {
-        return field.usual - std::floor(std::max(0.0, field.usual - pixels));
+        return field.usualFontSize - std::floor(std::max(0.0, field.usualFontSize - pixels));
     };
-    field.small = downTo(std::max(7.0, field.usual * 0.78));
-    field.least = cell.isLowered ? std::min(field.small, downTo(std::max(8.0, field.usual * 0.62)))
-                                 : field.small;
+    field.smallFontSize = downTo(std::max(7.0, field.usualFontSize * 0.78));
+    field.leastFontSize =
+        cell.isHalfHeight
+            ? std::min(field.smallFontSize, downTo(std::max(8.0, field.usualFontSize * 0.62)))
+            : field.smallFontSize;
     return field;
 }
 
 /// Returns the first of two lines. It is beside the term, and below or beside the place of the tick.
-QRectF upperLineOfCell(Lettering &lettering, const QRectF &box, const LogCell &cell, qreal type,
-                       const CellField &field)
+QRectF upperLineOfCell(Lettering &lettering, const QRectF &box, const LogCell &cell, qreal fontSize,
+                       const CellTextArea &field)
 {
-    const qreal height = field.small * 1.15;
-    const qreal tick = type * kTickRadius;
-    const qreal belowTick = box.top() + (kTickCentre.y() + 1) * tick - field.small * 0.1;
+    const qreal height = field.smallFontSize * 1.15;
+    const qreal tick = fontSize * kMatchIndexTickRadius;
+    const qreal belowTick =
+        box.top() + (kMatchIndexTickOffset.y() + 1) * tick - field.smallFontSize * 0.1;
     QRectF line(box.left(), box.center().y() - height, box.width() - 1.5, height);
-    line.setLeft(box.left() + paddingOfCell(type) * 2.4
-                 + lettering.width(termOfCell(cell), termTypeOfCell(type)));
+    line.setLeft(box.left() + paddingOfCell(fontSize) * 2.4
+                 + lettering.width(termOfCell(cell), termFontOfCell(fontSize)));
     if (const qreal lowest = box.bottom() - 2 * height - 1; belowTick <= lowest)
-        line.moveTop(std::max(line.top(), std::min(belowTick + field.small * 0.2, lowest)));
+        line.moveTop(std::max(line.top(), std::min(belowTick + field.smallFontSize * 0.2, lowest)));
     else
-        line.setRight(box.right() + (kTickCentre.x() - 1) * tick - 1);
+        line.setRight(box.right() + (kMatchIndexTickOffset.x() - 1) * tick - 1);
     return line;
 }
 
-void writeTwoLines(Lettering &lettering, const CellField &field, const QRectF &upper,
+void writeTwoLines(Lettering &lettering, const CellTextArea &field, const QRectF &upper,
                    const QString &text, const QColor &ink)
 {
     const QString first = text.section(u'\n', 0, 0);
-    const qreal half = lettering.width(first, {field.small}) / 2;
+    const qreal half = lettering.width(first, {field.smallFontSize}) / 2;
     const qreal middle = field.box.center().x();
-    const qreal clearOfTerm = std::max(middle, upper.left() + half + field.small * 0.4);
+    const qreal clearOfTerm = std::max(middle, upper.left() + half + field.smallFontSize * 0.4);
     lettering.draw({std::min(clearOfTerm, upper.center().x()), upper.center().y()}, first,
-                   {field.small}, ink);
+                   {field.smallFontSize}, ink);
     lettering.draw({middle, upper.center().y() + upper.height()}, text.section(u'\n', 1),
-                   {field.small}, ink);
+                   {field.smallFontSize}, ink);
 }
 
 /// Writes a cell's text in the middle of its field, smaller or cut if it is too long.
-void writeInCell(Lettering &lettering, const CellField &field, const LogCell &cell,
+void writeInCell(Lettering &lettering, const CellTextArea &field, const LogCell &cell,
                  const QColor &ink)
 {
-    Lettering::Type type{cell.isShortened ? field.small : field.usual};
+    Lettering::Type type{cell.isShortened ? field.smallFontSize : field.usualFontSize};
     const qreal room = field.box.width();
-    while (type.pixels > field.small + 0.5 && lettering.width(cell.text, type) > room)
+    while (type.pixels > field.smallFontSize + 0.5 && lettering.width(cell.text, type) > room)
         type.pixels -= 1;
-    while (type.pixels > field.least + 0.5 && !lettering.fits(cell.text, type, room + 1))
+    while (type.pixels > field.leastFontSize + 0.5 && !lettering.fits(cell.text, type, room + 1))
         type.pixels -= 1;
     lettering.draw(field.box.center(),
                    cell.isShortened ? cell.text : lettering.fitted(cell.text, type, room + 1), type,
@@ -114,10 +119,10 @@ void writeTerm(Lettering &lettering, const QRectF &box, const QString &term, Let
 }
 
 /// Draws the edges of two more sheets at the left of a stack. Returns the top sheet.
-QRectF drawSheetEdges(const Drawing &drawing, QRectF box, const LogCell &cell, qreal type)
+QRectF drawSheetEdges(const Drawing &drawing, QRectF box, const LogCell &cell, qreal fontSize)
 {
-    const qreal edge = std::max(1.0, std::round(type * 0.14));
-    for (int i = 0; i < 2 && box.width() > type * 1.6; ++i) {
+    const qreal edge = std::max(1.0, std::round(fontSize * 0.14));
+    for (int i = 0; i < 2 && box.width() > fontSize * 1.6; ++i) {
         const qreal inset = box.height() * 0.09 * (2 - i);
         drawing.painter.fillRect(
             QRectF(box.left(), box.top() + inset, edge, box.height() - 2 * inset),
@@ -128,17 +133,17 @@ QRectF drawSheetEdges(const Drawing &drawing, QRectF box, const LogCell &cell, q
 }
 
 /// Draws a stripe for each earlier term of folded entries. Returns the room that is left.
-QRectF drawEarlierTerms(const Drawing &drawing, QRectF box, const LogCell &cell, qreal type)
+QRectF drawEarlierTerms(const Drawing &drawing, QRectF box, const LogCell &cell, qreal fontSize)
 {
     const qreal own = drawing.lettering.width(QString::number(cell.term.value),
-                                              {std::max(7.0, type * 0.8), true});
-    const qreal width =
-        std::clamp((box.width() - own - type * 0.65) / static_cast<qreal>(cell.earlierTerms.size()),
-                   0.0, type * 1.1);
-    for (const Term term : cell.earlierTerms) {
+                                              {std::max(7.0, fontSize * 0.8), true});
+    const qreal width = std::clamp((box.width() - own - fontSize * 0.65)
+                                       / static_cast<qreal>(cell.earlierFoldedTerms.size()),
+                                   0.0, fontSize * 1.1);
+    for (const Term term : cell.earlierFoldedTerms) {
         const QRectF stripe(box.left(), box.top(), width, box.height());
         const QString number = QString::number(term.value);
-        const Lettering::Type small{std::max(7.0, type * 0.8), true};
+        const Lettering::Type small{std::max(7.0, fontSize * 0.8), true};
         drawing.painter.fillRect(stripe.adjusted(0, 0, width > 3 ? -1 : 0, 0),
                                  cell.isCommitted ? drawing.theme.termColour(term)
                                                   : drawing.theme.termTint(term));
@@ -151,30 +156,30 @@ QRectF drawEarlierTerms(const Drawing &drawing, QRectF box, const LogCell &cell,
     return box;
 }
 
-void paintLogCell(const Drawing &drawing, QRectF box, const LogCell &cell, qreal type)
+void paintLogCell(const Drawing &drawing, QRectF box, const LogCell &cell, qreal fontSize)
 {
     const Theme &theme = drawing.theme;
-    if (cell.shape == LogCell::Shape::Free) {
+    if (cell.shape == LogCell::Shape::Empty) {
         const qreal round = std::min(box.width(), box.height()) * 0.14;
         drawing.painter.setPen(Qt::NoPen);
         drawing.painter.setBrush(mixed(theme.thin, theme.paper, 0.3));
         drawing.painter.drawRoundedRect(box, round, round);
         return;
     }
-    if (!cell.earlierTerms.empty())
-        box = drawEarlierTerms(drawing, box, cell, type);
+    if (!cell.earlierFoldedTerms.empty())
+        box = drawEarlierTerms(drawing, box, cell, fontSize);
     else if (cell.shape == LogCell::Shape::Stack)
-        box = drawSheetEdges(drawing, box, cell, type);
+        box = drawSheetEdges(drawing, box, cell, fontSize);
     drawEntryShape(drawing, box, cell.term, cell.isCommitted);
 
     Lettering &lettering = drawing.lettering;
     const bool isSolid = cell.isCommitted && !drawing.options.hidesCommits;
     const QColor ink = isSolid ? theme.termInk(cell.term) : theme.ink;
     const QString term = termOfCell(cell);
-    const Lettering::Type termType = termTypeOfCell(type);
-    const qreal pad = paddingOfCell(type);
-    const CellField field = fieldOfCell(lettering, box, cell, type);
-    const bool isTall = isTallCell(box.height(), type);
+    const Lettering::Type termType = termFontOfCell(fontSize);
+    const qreal pad = paddingOfCell(fontSize);
+    const CellTextArea field = textAreaOfCell(lettering, box, cell, fontSize);
+    const bool isTall = isTallCell(box.height(), fontSize);
     const qreal termWidth = lettering.width(term, termType);
     QRectF termBox = box.adjusted(1, 0, -1, 0);
     if (cell.isTermLarge && (cell.text.isEmpty() || isTall)) {
@@ -183,54 +188,56 @@ void paintLogCell(const Drawing &drawing, QRectF box, const LogCell &cell, qreal
             writeInCell(lettering, field, cell, ink);
         }
         const qreal pixels =
-            std::min(termBox.height() * 0.8, std::max(type * 1.5, box.height() * 0.6));
+            std::min(termBox.height() * 0.8, std::max(fontSize * 1.5, box.height() * 0.6));
         return writeTerm(lettering, termBox, term,
                          {std::max(7.0, std::min(pixels, box.width() * 0.75)), true}, ink);
     }
     if (isTall && !cell.text.isEmpty())
-        termBox.setHeight(type * 1.4);
+        termBox.setHeight(fontSize * 1.4);
     if (!cell.text.isEmpty() && pad * 1.3 + termWidth < box.width())
         termBox = QRectF(box.left() + pad * 1.3, termBox.top(), termWidth, termBox.height());
     writeTerm(lettering, termBox, term, termType, ink);
     if (cell.text.contains(u'\n'))
-        writeTwoLines(lettering, field, upperLineOfCell(lettering, box, cell, type, field),
+        writeTwoLines(lettering, field, upperLineOfCell(lettering, box, cell, fontSize, field),
                       cell.text, ink);
-    else if (!cell.text.isEmpty() && field.box.width() > type)
+    else if (!cell.text.isEmpty() && field.box.width() > fontSize)
         writeInCell(lettering, field, cell, ink);
 }
 
 } // namespace
 
-QString labelInCell(Lettering &lettering, const QRectF &box, const LogCell &cell, qreal type,
-                    const QStringList &set)
+QString oneLineCellLabel(Lettering &lettering, const QRectF &box, const LogCell &cell,
+                         qreal fontSize, const QStringList &set)
 {
-    const CellField field = fieldOfCell(lettering, box, cell, typeOfCell(box, cell, type));
-    return lettering.fittedAmong(cell.text, set, {field.least}, field.box.width() + 1);
+    const CellTextArea field =
+        textAreaOfCell(lettering, box, cell, fontSizeOfCell(box, cell, fontSize));
+    return lettering.fittedAmong(cell.text, set, {field.leastFontSize}, field.box.width() + 1);
 }
 
-QString linesInCell(Lettering &lettering, const QRectF &box, const LogCell &cell, qreal type,
-                    const QStringList &set)
+QString wrappedCellLabel(Lettering &lettering, const QRectF &box, const LogCell &cell,
+                         qreal fontSize, const QStringList &set)
 {
-    if (!isTallCell(box.height(), type) || cell.isTermLarge)
-        return labelInCell(lettering, box, cell, type, set);
-    const CellField field = fieldOfCell(lettering, box, cell, type);
-    return lettering.brokenAmong(cell.text, set, {field.small},
-                                 upperLineOfCell(lettering, box, cell, type, field).width(),
+    if (!isTallCell(box.height(), fontSize) || cell.isTermLarge)
+        return oneLineCellLabel(lettering, box, cell, fontSize, set);
+    const CellTextArea field = textAreaOfCell(lettering, box, cell, fontSize);
+    return lettering.brokenAmong(cell.text, set, {field.smallFontSize},
+                                 upperLineOfCell(lettering, box, cell, fontSize, field).width(),
                                  field.box.width() + 1);
 }
 
-void drawLogCell(const Drawing &drawing, const QRectF &box, const LogCell &cell, qreal type)
+void drawLogCell(const Drawing &drawing, const QRectF &box, const LogCell &cell, qreal fontSize)
 {
-    type = typeOfCell(box, cell, type);
+    fontSize = fontSizeOfCell(box, cell, fontSize);
     const int fill = drawing.options.hidesCommits ? 2 : int{cell.isCommitted};
     std::size_t content =
-        qHashMulti(0, cell.text, cell.isTermLarge, cell.isLowered, cell.isShortened);
-    for (const Term term : cell.earlierTerms)
+        qHashMulti(0, cell.text, cell.isTermLarge, cell.isHalfHeight, cell.isShortened);
+    for (const Term term : cell.earlierFoldedTerms)
         content = qHashMulti(content, term.value);
     drawStamped(drawing,
                 Stamps::look(Stamps::Figure::Cell, cell.shape, cell.term.value, fill, content,
-                             qRound(box.width() * 8), qRound(box.height() * 8), qRound(type * 8)),
-                box, [&](const Drawing &on) { paintLogCell(on, box, cell, type); });
+                             qRound(box.width() * 8), qRound(box.height() * 8),
+                             qRound(fontSize * 8)),
+                box, [&](const Drawing &on) { paintLogCell(on, box, cell, fontSize); });
 }
 
 } // namespace flotilla

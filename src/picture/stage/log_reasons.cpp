@@ -11,7 +11,7 @@ namespace flotilla {
 namespace {
 
 /// Returns the leader whose indexes the user or a lesson asks for, or nullptr.
-const ServerView *leaderAskedFor(const Drawing &drawing)
+const ServerView *explicitlyChosenLeader(const Drawing &drawing)
 {
     const PaintOptions &options = drawing.options;
     for (const std::optional<NodeId> id : {options.hovered, options.hoveredEntry.server,
@@ -24,7 +24,7 @@ const ServerView *leaderAskedFor(const Drawing &drawing)
 }
 
 /// A recording may lack a leader's indexes.
-bool showsIndexesOf(const ServerView &leader)
+bool hasKnownPeerIndexes(const ServerView &leader)
 {
     const auto isKnown = [&](NodeId peer) {
         return leader.status.nextIndex.at(peer.value) != Index{}
@@ -33,13 +33,14 @@ bool showsIndexesOf(const ServerView &leader)
     return leader.traits.showsLog && !leader.status.peers.where(isKnown).empty();
 }
 
-class ReasonPainter {
+class DecisionMarkPainter {
 public:
-    ReasonPainter(const Drawing &drawing, const LogTable &table, const LogColumns &columns)
+    DecisionMarkPainter(const Drawing &drawing, const LogTable &table, const LogColumns &columns)
         : m_drawing(drawing), m_table(table), m_columns(columns),
-          m_badge(
-              std::min(table.type * (isTallCell(table.cellHeight, table.type) ? kTickRadius : 0.44),
-                       table.cellHeight * 0.27))
+          m_badgeRadius(std::min(
+              table.type
+                  * (isTallCell(table.cellHeight, table.type) ? kMatchIndexTickRadius : 0.44),
+              table.cellHeight * 0.27))
     {
     }
 
@@ -54,8 +55,8 @@ public:
         frame(leader.id, probe.prevLogIndex);
         frame(probe.follower, probe.prevLogIndex);
         if (m_columns.shows(probe.prevLogIndex))
-            drawEqualityMark(m_drawing, cornerOf(probe.follower, probe.prevLogIndex),
-                             badgeOn(probe.follower, probe.prevLogIndex), probe.matches);
+            drawEqualityMark(m_drawing, badgeCentreOn(probe.follower, probe.prevLogIndex),
+                             badgeRadiusOn(probe.follower, probe.prevLogIndex), probe.matches);
         drawNextIndex(leader, probe.follower);
     }
 
@@ -68,7 +69,8 @@ public:
         else if (leader.status.peers.contains(server))
             match = leader.status.matchIndex.at(server.value);
         if (m_columns.find(match) != nullptr)
-            drawMatchIndexMark(m_drawing, cornerOf(server, match), badgeOn(server, match));
+            drawMatchIndexMark(m_drawing, badgeCentreOn(server, match),
+                               badgeRadiusOn(server, match));
     }
 
     void drawNextIndex(const ServerView &leader, NodeId peer) const
@@ -76,53 +78,54 @@ public:
         const Index next = leader.status.nextIndex.at(peer.value);
         if (next == Index{} || !leader.status.peers.contains(peer))
             return;
-        const qreal x = (m_columns.edgeAfter(next.previous()) + m_columns.edgeAfter(next)) / 2;
+        const qreal x = (m_columns.xAfterIndex(next.previous()) + m_columns.xAfterIndex(next)) / 2;
         const qreal y = m_table.row(peer).bottom() + (m_table.pitch - m_table.cellHeight) * 0.45;
         drawNextIndexMark(m_drawing, {x, y}, std::min(m_table.pitch * 0.11, m_table.type * 0.4));
     }
 
 private:
-    [[nodiscard]] qreal badgeOn(NodeId server, Index at) const
+    [[nodiscard]] qreal badgeRadiusOn(NodeId server, Index at) const
     {
-        return std::min(m_badge, m_columns.cell(server, *m_columns.find(at)).height() * 0.3);
+        return std::min(m_badgeRadius, m_columns.cell(server, *m_columns.find(at)).height() * 0.3);
     }
 
     /// Between low rows, a sign on the corner could belong to either, so it is on the edge.
-    [[nodiscard]] QPointF cornerOf(NodeId server, Index at) const
+    [[nodiscard]] QPointF badgeCentreOn(NodeId server, Index at) const
     {
         const LogColumn &column = *m_columns.find(at);
         const QRectF cell = m_columns.cell(server, column);
         if (cell.height() < m_table.cellHeight) // its text fills it
-            return {cell.right() + badgeOn(server, at) / 2, cell.center().y()};
+            return {cell.right() + badgeRadiusOn(server, at) / 2, cell.center().y()};
         if (!isTallCell(cell.height(), m_table.type) && column.kind != LogColumn::Kind::Narrow)
             return {cell.right(), cell.center().y()};
         const bool hasRoom = column.kind == LogColumn::Kind::Wide && m_table.termColumns == 0;
-        return cell.topRight() + (hasRoom ? kTickCentre : QPointF(-0.3, 0.15)) * m_badge;
+        return cell.topRight()
+               + (hasRoom ? kMatchIndexTickOffset : QPointF(-0.3, 0.15)) * m_badgeRadius;
     }
 
     const Drawing &m_drawing;
     const LogTable &m_table;
     const LogColumns &m_columns;
-    qreal m_badge; ///< radius
+    qreal m_badgeRadius; ///< radius
 };
 
 } // namespace
 
-const ServerView *leaderOfTicks(const Drawing &drawing, const LogTable &table)
+const ServerView *leaderWithMatchIndexTicks(const Drawing &drawing, const LogTable &table)
 {
-    const ServerView *asked = leaderAskedFor(drawing);
-    return asked == nullptr && table.grows ? drawing.view.leader() : asked;
+    const ServerView *asked = explicitlyChosenLeader(drawing);
+    return asked == nullptr && table.expectsNewEntries ? drawing.view.leader() : asked;
 }
 
-std::vector<LegendItem> drawLogReasons(const Drawing &drawing, const LogTable &table,
-                                       const LogColumns &columns)
+std::vector<LegendItem> drawLogDecisionMarks(const Drawing &drawing, const LogTable &table,
+                                             const LogColumns &columns)
 {
     const ClusterView &view = drawing.view;
-    const ReasonPainter painter(drawing, table, columns);
-    const ServerView *asked = leaderAskedFor(drawing);
-    const ServerView *leader = leaderOfTicks(drawing, table);
+    const DecisionMarkPainter painter(drawing, table, columns);
+    const ServerView *asked = explicitlyChosenLeader(drawing);
+    const ServerView *leader = leaderWithMatchIndexTicks(drawing, table);
     // An exercise must not give its answer away, and an explanation has frames of its own.
-    const bool mayFrame = table.grows && !drawing.options.hidesOutcome
+    const bool mayFrame = table.expectsNewEntries && !drawing.options.hidesOutcome
                           && drawing.options.argument.cells.empty()
                           && !showsContradictingSets(drawing);
 
@@ -131,7 +134,7 @@ std::vector<LegendItem> drawLogReasons(const Drawing &drawing, const LogTable &t
         painter.frame(cell.server, cell.index);
     std::vector<LegendItem> signs;
     std::vector<LogProbe> probes;
-    if (leader != nullptr && showsIndexesOf(*leader)) {
+    if (leader != nullptr && hasKnownPeerIndexes(*leader)) {
         if (mayFrame)
             probes = logProbesOf(view, *leader);
         for (const LogProbe &probe : probes)

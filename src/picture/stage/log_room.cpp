@@ -56,51 +56,54 @@ bool needsValues(const ClusterView &view)
 }
 
 /// What the entries at one index ask for. Widths are in pixels.
-struct ColumnWish {
-    enum class Rank : std::uint8_t { Named, Subject, Command, Noop };
+struct ColumnRequest {
+    enum class Priority : std::uint8_t { Named, NewestOrConflicting, Command, Noop };
 
     Index at;
-    Rank rank = Rank::Noop;
+    Priority priority = Priority::Noop;
     qreal least = 0; ///< in small type, and shortened
-    qreal whole = 0;
+    qreal fullWidth = 0;
     bool isCommand = false;
 };
 
-class RoomDivider {
+class LogColumnAllocator {
 public:
-    RoomDivider(const LogTable &table, const ClusterView &view, std::span<const Index> named)
-        : m_table(table), m_view(view), m_named(named.begin(), named.end()),
-          m_end(lastIndexOfTable(view)), m_term(termWidthOf(highestTermOf(view.servers))),
-          m_narrow(std::max(1, qRound(table.type * std::max(kNarrowColumn, m_term + 0.5)))),
-          m_fold(qRound(table.type * std::max(kFoldedColumn, m_term + 2.1)))
+    LogColumnAllocator(const LogTable &table, const ClusterView &view, std::span<const Index> named)
+        : m_table(table), m_view(view), m_namedIndexes(named.begin(), named.end()),
+          m_lastIndex(lastIndexOfTable(view)),
+          m_termWidth(termWidthOf(highestTermOf(view.servers))),
+          m_narrowWidth(
+              std::max(1, qRound(table.type * std::max(kNarrowColumn, m_termWidth + 0.5)))),
+          m_foldedWidth(qRound(table.type * std::max(kFoldedColumn, m_termWidth + 2.1)))
     {
     }
 
     /// No column moves for an entry of the focus that can be read anyway.
-    std::vector<LogColumn> divide(std::optional<Index> anchor, LogFocus focus)
+    std::vector<LogColumn> allocate(std::optional<Index> anchor, LogWidthPriorities focus)
     {
-        std::vector<LogColumn> best = divideOnce(anchor);
-        const Index newest = std::min(m_end, anchor.value_or(m_end));
+        std::vector<LogColumn> best = allocateOnce(anchor);
+        const Index newest = std::min(m_lastIndex, anchor.value_or(m_lastIndex));
         m_focus = focus;
         m_wasUnfolded = std::ranges::count(best, Folded, &LogColumn::kind) == 0;
-        const std::vector<Index> subjects = subjectsUpTo(newest);
+        const std::vector<Index> subjects = focusedIndexesUpTo(newest);
         if (std::ranges::all_of(subjects, [&](Index at) {
-                return textWidthAt(at) >= (m_table.termColumns > 0 ? 1 : wishOf(at, newest).least);
+                return textWidthAt(at)
+                       >= (m_table.termColumns > 0 ? 1 : requestFor(at, newest).least);
             }))
             return best;
         // Texts get shorter until the subjects have one, and if possible the newest entry too.
         const auto hasText = [this](Index at) { return textWidthAt(at) > 0; };
         const auto merit = [&] {
-            const bool keepsNewest = hasText(newest) && m_shortened > kTightColumn;
+            const bool keepsNewest = hasText(newest) && m_shortenedTextWidth > kTightColumn;
             return 2 * std::ranges::count_if(subjects, hasText) + (keepsNewest ? 1 : 0);
         };
         for (const Index at : subjects)
-            if (std::ranges::count(m_named, at) == 0)
-                m_named.push_back(at);
+            if (std::ranges::count(m_namedIndexes, at) == 0)
+                m_namedIndexes.push_back(at);
         auto most = merit() - 1;
         for (const qreal shortened : {kShortenedColumn, 5.2, 4.0, kTightColumn, kNarrowColumn}) {
-            m_shortened = shortened;
-            if (auto columns = divideOnce(anchor); merit() > most) {
+            m_shortenedTextWidth = shortened;
+            if (auto columns = allocateOnce(anchor); merit() > most) {
                 most = merit();
                 best = std::move(columns);
             }
@@ -110,11 +113,11 @@ public:
 
 private:
     using enum LogColumn::Kind;
-    using Rank = ColumnWish::Rank;
+    using Priority = ColumnRequest::Priority;
 
     /// Returns the selected index, and that of the last command that has just been overwritten. More
     /// of those would crowd out what happens next.
-    [[nodiscard]] std::vector<Index> subjectsUpTo(Index newest) const
+    [[nodiscard]] std::vector<Index> focusedIndexesUpTo(Index newest) const
     {
         Index overwritten;
         for (const LostEntries &lost : m_focus.losses) {
@@ -139,36 +142,36 @@ private:
         return column != m_columns.end() && column->kind == Wide ? column->width : 0;
     }
 
-    std::vector<LogColumn> divideOnce(std::optional<Index> anchor)
+    std::vector<LogColumn> allocateOnce(std::optional<Index> anchor)
     {
         m_columns.clear();
         qreal room = m_table.cellsRight - m_table.cellsLeft;
-        if (addForTerms(room) || addRoomy(room))
+        if (tryAddTermColumns(room) || tryAddFullWidthColumns(room))
             return m_columns;
         if (m_table.hasLedger && !needsValues(m_view)) {
             room = m_table.rect.right() - m_table.cellsLeft;
-            if (addRoomy(room))
+            if (tryAddFullWidthColumns(room))
                 return m_columns;
         }
-        if (anchor && *anchor < m_end) {
-            addCrowded(*anchor, room - m_fold);
-            add(Folded, anchor->next(), m_end, m_fold);
+        if (anchor && *anchor < m_lastIndex) {
+            addCompressedColumns(*anchor, room - m_foldedWidth);
+            add(Folded, anchor->next(), m_lastIndex, m_foldedWidth);
             return m_columns;
         }
-        addCrowded(m_end, room - (m_table.grows ? m_narrow : 0));
-        if (m_table.grows || m_columns.empty())
-            add(Narrow, m_end.next(), m_end.next(), m_narrow);
+        addCompressedColumns(m_lastIndex, room - (m_table.expectsNewEntries ? m_narrowWidth : 0));
+        if (m_table.expectsNewEntries || m_columns.empty())
+            add(Narrow, m_lastIndex.next(), m_lastIndex.next(), m_narrowWidth);
         return m_columns;
     }
 
     /// The wide columns by index, and the oldest index of those that have a column in one row.
     struct Plan {
-        std::map<Index, ColumnWish> wides;
+        std::map<Index, ColumnRequest> wideColumns;
         Index oldest{1};
-        qreal spare = 0;
+        qreal spareWidth = 0;
     };
 
-    [[nodiscard]] ColumnWish wishOf(Index at, Index newest) const
+    [[nodiscard]] ColumnRequest requestFor(Index at, Index newest) const
     {
         qreal text = 0;
         Term seen;
@@ -195,44 +198,45 @@ private:
         const qreal beside = termWidthOf(highest) + 0.55;
         const qreal term = isTall ? 0 : beside;
         const qreal tight = std::max(kTightColumn, isTall ? termWidthOf(highest) + 2 : 0);
-        const qreal shortened = at == m_focus.selected ? kShortenedColumn : m_shortened;
+        const qreal shortened = at == m_focus.selected ? kShortenedColumn : m_shortenedTextWidth;
         const qreal least = std::max(tight, std::min(text * 0.86 + 0.8, shortened) + term);
         // An entry that overwrites another one gets half a cell, with its term beside its text.
-        const bool isNamed = std::ranges::count(m_named, at) > 0;
-        const qreal whole =
+        const bool isNamed = std::ranges::count(m_namedIndexes, at) > 0;
+        const qreal fullWidth =
             std::max(least, std::min(text * 0.92 + 0.9, kWidestColumn) + (isNamed ? beside : term));
-        const Rank rank = isNamed                     ? Rank::Named
-                          : conflicts || at == newest ? Rank::Subject
-                          : isCommand                 ? Rank::Command
-                                                      : Rank::Noop;
+        const Priority priority = isNamed                     ? Priority::Named
+                                  : conflicts || at == newest ? Priority::NewestOrConflicting
+                                  : isCommand                 ? Priority::Command
+                                                              : Priority::Noop;
         const qreal pixels = std::ceil(least * m_table.type);
-        return {at, rank, pixels, std::max(pixels, std::floor(whole * m_table.type)), isCommand};
+        return {at, priority, pixels, std::max(pixels, std::floor(fullWidth * m_table.type)),
+                isCommand};
     }
 
     /// A page may name entries that have just been deleted, or a command.
-    bool addForTerms(qreal room)
+    bool tryAddTermColumns(qreal room)
     {
         constexpr std::uint32_t kMostDeleted = 4;
         if (m_table.termColumns == 0)
             return false;
-        std::uint32_t all = std::max(m_table.termColumns, m_end.value);
+        std::uint32_t all = std::max(m_table.termColumns, m_lastIndex.value);
         std::map<Index, qreal> commands;
         qreal rest = room;
-        for (const Index at : m_named) {
+        for (const Index at : m_namedIndexes) {
             const auto hasCommand = [at](const ServerView &server) {
                 return server.log.has(at) && server.log.at(at).fromClient();
             };
-            if (at.value <= m_end.value + kMostDeleted)
+            if (at.value <= m_lastIndex.value + kMostDeleted)
                 all = std::max(all, at.value);
             if (std::ranges::any_of(m_view.servers, hasCommand))
-                rest -= commands[at] = wishOf(at, m_end).whole;
+                rest -= commands[at] = requestFor(at, m_lastIndex).fullWidth;
         }
         const qreal usual = std::min(room / all, LogColumns::wideWidth(m_table) * 1.15);
         const auto others = static_cast<qreal>(all - commands.size());
-        if (rest < others * m_narrow
+        if (rest < others * m_narrowWidth
             || std::ranges::any_of(commands, [usual](auto one) { return one.second < usual; }))
             commands.clear();
-        if (all * m_narrow > room)
+        if (all * m_narrowWidth > room)
             return false;
         for (Index at{1}; at.value <= all; at = at.next())
             add(Wide, at, at,
@@ -243,22 +247,22 @@ private:
     }
 
     /// Returns false, and adds nothing, if some entry would be short of room.
-    bool addRoomy(qreal rest)
+    bool tryAddFullWidthColumns(qreal rest)
     {
         const qreal wide = std::max(1.0, LogColumns::wideWidth(m_table));
         const qreal usualRoom = m_table.cellsRight - m_table.cellsLeft;
         const qreal usual = std::clamp(
             std::floor(usualRoom / std::max(1, qFloor(usualRoom / wide))), 1.0, wide * 1.3);
         Index at{1};
-        for (; at <= m_end && rest >= 0; at = at.next()) {
-            add(Wide, at, at, std::max(usual, wishOf(at, m_end).whole));
+        for (; at <= m_lastIndex && rest >= 0; at = at.next()) {
+            add(Wide, at, at, std::max(usual, requestFor(at, m_lastIndex).fullWidth));
             rest -= m_columns.back().width;
         }
-        if (rest < (m_table.grows ? m_narrow : 0)) {
+        if (rest < (m_table.expectsNewEntries ? m_narrowWidth : 0)) {
             m_columns.clear();
             return false;
         }
-        if (rest < usual && rest >= m_narrow)
+        if (rest < usual && rest >= m_narrowWidth)
             add(Narrow, at, at, rest);
         for (int free = qFloor(rest / usual); free > 0; --free, at = at.next())
             add(Wide, at, at, usual);
@@ -266,156 +270,162 @@ private:
     }
 
     /// Returns the wishes of all indexes that could get a column, the most important first.
-    [[nodiscard]] std::vector<ColumnWish> wishesUpTo(Index newest, qreal room) const
+    [[nodiscard]] std::vector<ColumnRequest> requestsUpTo(Index newest, qreal room) const
     {
-        std::vector<ColumnWish> wishes;
+        std::vector<ColumnRequest> requests;
         Index at = newest;
-        for (int left = qCeil(room / m_narrow); at != Index{} && left > 0; --left) {
-            wishes.push_back(wishOf(at, newest));
+        for (int left = qCeil(room / m_narrowWidth); at != Index{} && left > 0; --left) {
+            requests.push_back(requestFor(at, newest));
             at = at.previous();
         }
-        for (const Index one : m_named)
+        for (const Index one : m_namedIndexes)
             if (one <= at && one != Index{})
-                wishes.push_back(wishOf(one, newest));
-        std::ranges::stable_sort(wishes, {}, &ColumnWish::rank);
-        return wishes;
+                requests.push_back(requestFor(one, newest));
+        std::ranges::stable_sort(requests, {}, &ColumnRequest::priority);
+        return requests;
     }
 
-    [[nodiscard]] Plan unfoldedPlan(std::span<const ColumnWish> wishes, Index newest,
+    [[nodiscard]] Plan unfoldedPlan(std::span<const ColumnRequest> requests, Index newest,
                                     qreal room) const
     {
-        Plan plan{.wides = {}, .spare = room - newest.value * m_narrow};
-        for (const ColumnWish &wish : wishes)
-            if (wish.rank != Rank::Noop)
-                widen(plan, wish);
+        Plan plan{.wideColumns = {}, .spareWidth = room - newest.value * m_narrowWidth};
+        for (const ColumnRequest &request : requests)
+            if (request.priority != Priority::Noop)
+                widen(plan, request);
         return plan;
     }
 
-    [[nodiscard]] Plan foldedPlan(std::span<const ColumnWish> wishes, Index newest,
+    [[nodiscard]] Plan foldedPlan(std::span<const ColumnRequest> requests, Index newest,
                                   qreal room) const
     {
-        Plan plan{{}, newest.next(), room - m_fold};
+        Plan plan{{}, newest.next(), room - m_foldedWidth};
         qreal share = room * kWideShare;
-        for (ColumnWish wish : wishes) {
-            if (wish.at == newest) // it has its column in any case
-                wish.least = std::min(wish.least, std::max(plan.spare, 1.0));
-            const qreal between = wish.at < plan.oldest
-                                      ? (plan.oldest.value - wish.at.value - 1) * m_narrow
-                                      : -m_narrow;
+        for (ColumnRequest request : requests) {
+            if (request.at == newest) // it has its column in any case
+                request.least = std::min(request.least, std::max(plan.spareWidth, 1.0));
+            const qreal between = request.at < plan.oldest
+                                      ? (plan.oldest.value - request.at.value - 1) * m_narrowWidth
+                                      : -m_narrowWidth;
             const qreal kept =
-                wish.at == newest || plan.oldest <= newest ? 0 : kTightColumn * m_table.type;
+                request.at == newest || plan.oldest <= newest ? 0 : kTightColumn * m_table.type;
             const bool keepsNeighbours =
-                wish.at == m_focus.selected && wish.least + between + kept <= plan.spare;
+                request.at == m_focus.selected && request.least + between + kept <= plan.spareWidth;
             // A named entry far back stands between two folds.
-            const bool standsAlone =
-                wish.rank == Rank::Named && between > m_fold + m_narrow && !keepsNeighbours;
-            const qreal cost = wish.least + (standsAlone ? m_fold : between);
-            const bool fits =
-                cost + kept <= plan.spare && (wish.least <= share || wish.rank == Rank::Named);
-            if (wish.at != newest && (wish.rank == Rank::Noop || !fits))
+            const bool standsAlone = request.priority == Priority::Named
+                                     && between > m_foldedWidth + m_narrowWidth && !keepsNeighbours;
+            const qreal cost = request.least + (standsAlone ? m_foldedWidth : between);
+            const bool fits = cost + kept <= plan.spareWidth
+                              && (request.least <= share || request.priority == Priority::Named);
+            if (request.at != newest && (request.priority == Priority::Noop || !fits))
                 continue;
-            plan.wides[wish.at] = wish;
-            plan.spare -= cost;
-            share -= wish.least;
+            plan.wideColumns[request.at] = request;
+            plan.spareWidth -= cost;
+            share -= request.least;
             if (!standsAlone)
-                plan.oldest = std::min(plan.oldest, wish.at);
+                plan.oldest = std::min(plan.oldest, request.at);
         }
-        for (; plan.oldest > Index{1} && plan.spare >= m_narrow;
+        for (; plan.oldest > Index{1} && plan.spareWidth >= m_narrowWidth;
              plan.oldest = plan.oldest.previous())
-            plan.spare -= plan.wides.contains(plan.oldest.previous()) ? 0 : m_narrow;
+            plan.spareWidth -=
+                plan.wideColumns.contains(plan.oldest.previous()) ? 0 : m_narrowWidth;
         return plan;
     }
 
     /// Turns a narrow column into a wide one, if there is room.
-    void widen(Plan &plan, const ColumnWish &wish) const
+    void widen(Plan &plan, const ColumnRequest &request) const
     {
-        const qreal more = std::max(wish.least - m_narrow, 1.0);
-        if (more <= plan.spare && wish.at >= plan.oldest
-            && plan.wides.emplace(wish.at, wish).second)
-            plan.spare -= more;
+        const qreal more = std::max(request.least - m_narrowWidth, 1.0);
+        if (more <= plan.spareWidth && request.at >= plan.oldest
+            && plan.wideColumns.emplace(request.at, request).second)
+            plan.spareWidth -= more;
     }
 
     /// Lets the shortened columns grow alike, the named ones first, until they show their whole text.
-    static void grow(Plan &plan)
+    static void growShortenedColumns(Plan &plan)
     {
-        for (const Rank rank : {Rank::Named, Rank::Noop}) {
-            std::vector<ColumnWish *> shortened;
-            for (auto &[at, wish] : plan.wides)
-                if (wish.rank <= rank)
-                    shortened.push_back(&wish);
-            std::ranges::sort(shortened, {}, [](auto *one) { return one->whole - one->least; });
+        for (const Priority priority : {Priority::Named, Priority::Noop}) {
+            std::vector<ColumnRequest *> shortened;
+            for (auto &[at, request] : plan.wideColumns)
+                if (request.priority <= priority)
+                    shortened.push_back(&request);
+            std::ranges::sort(shortened, {}, [](auto *one) { return one->fullWidth - one->least; });
             auto left = static_cast<qreal>(shortened.size());
-            for (ColumnWish *wish : shortened) {
-                const qreal more = std::clamp(std::floor(plan.spare / left--), 0.0,
-                                              std::max(0.0, wish->whole - wish->least));
-                wish->least += more;
-                plan.spare -= more;
+            for (ColumnRequest *request : shortened) {
+                const qreal more = std::clamp(std::floor(plan.spareWidth / left--), 0.0,
+                                              std::max(0.0, request->fullWidth - request->least));
+                request->least += more;
+                plan.spareWidth -= more;
             }
         }
     }
 
     /// The text of the newest command counts for more than that of several older ones.
     [[nodiscard]] bool isWorthFolding(const Plan &plain, const Plan &folded,
-                                      std::span<const ColumnWish> wishes, std::size_t wanted) const
+                                      std::span<const ColumnRequest> requests,
+                                      std::size_t wanted) const
     {
         Index latest;
-        for (const ColumnWish &wish : wishes)
-            if (wish.isCommand)
-                latest = std::max(latest, wish.at);
+        for (const ColumnRequest &request : requests)
+            if (request.isCommand)
+                latest = std::max(latest, request.at);
         const auto isDisplacedIn = [latest](const Plan &plan) {
-            return !plan.wides.contains(latest)
-                   && std::ranges::any_of(plan.wides, [](const auto &one) {
-                          return one.second.rank == Rank::Command;
+            return !plan.wideColumns.contains(latest)
+                   && std::ranges::any_of(plan.wideColumns, [](const auto &one) {
+                          return one.second.priority == Priority::Command;
                       });
         };
-        if (m_table.grows && isDisplacedIn(plain) && folded.wides.contains(latest))
+        if (m_table.expectsNewEntries && isDisplacedIn(plain)
+            && folded.wideColumns.contains(latest))
             return true;
-        if (isDisplacedIn(folded) && plain.wides.contains(latest))
+        if (isDisplacedIn(folded) && plain.wideColumns.contains(latest))
             return false;
-        return plain.wides.size()
-               < std::min<std::size_t>({m_table.grows ? 3U : 1U, wanted, folded.wides.size()});
+        return plain.wideColumns.size() < std::min<std::size_t>(
+                   {m_table.expectsNewEntries ? 3U : 1U, wanted, folded.wideColumns.size()});
     }
 
-    void addCrowded(Index newest, qreal room)
+    void addCompressedColumns(Index newest, qreal room)
     {
         if (newest == Index{})
             return;
-        const std::vector<ColumnWish> wishes = wishesUpTo(newest, std::max(room, 1.0));
-        const auto wanted = static_cast<std::size_t>(
-            std::ranges::count_if(wishes, [](const auto &one) { return one.rank != Rank::Noop; }));
-        Plan plan = unfoldedPlan(wishes, newest, room);
-        if (Plan folded = foldedPlan(wishes, newest, room);
-            !(m_wasUnfolded && plan.wides.contains(m_focus.selected))
-            && isWorthFolding(plan, folded, wishes, wanted))
+        const std::vector<ColumnRequest> requests = requestsUpTo(newest, std::max(room, 1.0));
+        const auto wanted = static_cast<std::size_t>(std::ranges::count_if(
+            requests, [](const auto &one) { return one.priority != Priority::Noop; }));
+        Plan plan = unfoldedPlan(requests, newest, room);
+        if (Plan folded = foldedPlan(requests, newest, room);
+            !(m_wasUnfolded && plan.wideColumns.contains(m_focus.selected))
+            && isWorthFolding(plan, folded, requests, wanted))
             plan = std::move(folded);
         // Only what is cut needs more than small type.
-        if (std::ranges::any_of(plan.wides, [&](const auto &one) {
-                return one.second.whole > one.second.least + m_table.type;
+        if (std::ranges::any_of(plan.wideColumns, [&](const auto &one) {
+                return one.second.fullWidth > one.second.least + m_table.type;
             }))
-            grow(plan);
-        if (plan.wides.size() == wanted)
-            for (const ColumnWish &wish : wishes)
-                widen(plan, wish);
-        addPlanned(plan, newest);
+            growShortenedColumns(plan);
+        if (plan.wideColumns.size() == wanted)
+            for (const ColumnRequest &request : requests)
+                widen(plan, request);
+        addPlannedColumns(plan, newest);
     }
 
-    void addPlanned(const Plan &plan, Index newest)
+    void addPlannedColumns(const Plan &plan, Index newest)
     {
-        const qreal spare = std::max(plan.spare, 0.0);
+        const qreal spareWidth = std::max(plan.spareWidth, 0.0);
         const bool folds = plan.oldest > Index{1};
         const qreal more =
-            folds ? 0 : spare / static_cast<qreal>(std::max<std::size_t>(plan.wides.size(), 1));
+            folds ? 0
+                  : spareWidth
+                        / static_cast<qreal>(std::max<std::size_t>(plan.wideColumns.size(), 1));
         for (Index at{1}; at <= newest; at = m_columns.back().last.next()) {
-            const auto wide = plan.wides.lower_bound(at);
-            const bool isWide = wide != plan.wides.end() && wide->first == at;
+            const auto wide = plan.wideColumns.lower_bound(at);
+            const bool isWide = wide != plan.wideColumns.end() && wide->first == at;
             const Index next =
-                wide == plan.wides.end() ? plan.oldest : std::min(wide->first, plan.oldest);
+                wide == plan.wideColumns.end() ? plan.oldest : std::min(wide->first, plan.oldest);
             if (isWide)
                 add(Wide, at, at, wide->second.least + more);
             else if (at >= plan.oldest)
-                add(Narrow, at, at, m_narrow);
+                add(Narrow, at, at, m_narrowWidth);
             else
-                add(Folded, at, next.previous(), m_fold + (m_columns.empty() ? spare : 0));
+                add(Folded, at, next.previous(),
+                    m_foldedWidth + (m_columns.empty() ? spareWidth : 0));
         }
     }
 
@@ -426,24 +436,24 @@ private:
 
     const LogTable &m_table;
     const ClusterView &m_view;
-    std::vector<Index> m_named;
-    LogFocus m_focus;
+    std::vector<Index> m_namedIndexes;
+    LogWidthPriorities m_focus;
     bool m_wasUnfolded = false; ///< without the focus; a click should not fold its neighbours away
-    qreal m_shortened = kShortenedColumn;
-    Index m_end;
-    qreal m_term; ///< the width of the highest one, in sizes of type
-    qreal m_narrow;
-    qreal m_fold;
+    qreal m_shortenedTextWidth = kShortenedColumn;
+    Index m_lastIndex;
+    qreal m_termWidth; ///< the width of the highest one, in sizes of type
+    qreal m_narrowWidth;
+    qreal m_foldedWidth;
     std::vector<LogColumn> m_columns;
 };
 
 } // namespace
 
-std::vector<LogColumn> divideLogRoom(const LogTable &table, const ClusterView &view,
-                                     std::optional<Index> anchor, std::span<const Index> named,
-                                     LogFocus focus)
+std::vector<LogColumn> allocateLogColumns(const LogTable &table, const ClusterView &view,
+                                          std::optional<Index> anchor, std::span<const Index> named,
+                                          LogWidthPriorities focus)
 {
-    return RoomDivider(table, view, named).divide(anchor, focus);
+    return LogColumnAllocator(table, view, named).allocate(anchor, focus);
 }
 
 } // namespace flotilla

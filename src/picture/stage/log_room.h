@@ -13,8 +13,8 @@ namespace flotilla {
 /// Room goes first to the named entries and those of the focus, to the newest one and to those that
 /// conflict; then to commands, newest first; last to old no-ops, free columns, and values that nobody
 /// has set. The oldest entries are folded if that gains text. The cost does not grow with the logs.
-[[nodiscard]] std::vector<LogColumn> divideLogRoom(const LogTable &table, const ClusterView &view,
-                                                   std::optional<Index> anchor,
-                                                   std::span<const Index> named, LogFocus focus);
+[[nodiscard]] std::vector<LogColumn>
+allocateLogColumns(const LogTable &table, const ClusterView &view, std::optional<Index> anchor,
+                   std::span<const Index> named, LogWidthPriorities focus);
 
 } // namespace flotilla

@@ -13,11 +13,11 @@ namespace flotilla {
 namespace {
 
 // Lengths in sizes of type.
-constexpr qreal kTableLine = 1.45;
+constexpr qreal kTableLineHeight = 1.45;
 constexpr qreal kLedgerGap = 0.5;
 constexpr qreal kRoomyPitch = 2.3; ///< from here on, titles and the key get lines of their own
 constexpr qreal kLargestPitch = 4.1;
-constexpr qreal kKeyHeight = 3.9;
+constexpr qreal kTableLegendHeight = 3.9;
 constexpr qreal kWideColumn = 4.2;
 
 } // namespace
@@ -30,7 +30,7 @@ QRectF LogTable::row(NodeId server) const
 
 qreal logTableHeight(std::size_t servers, qreal pitch, qreal em)
 {
-    return pitch * static_cast<qreal>(servers + 1) + em * (2 * kTableLine + kLedgerGap);
+    return pitch * static_cast<qreal>(servers + 1) + em * (2 * kTableLineHeight + kLedgerGap);
 }
 
 LogTable logTableOf(std::size_t servers, const QRectF &rect, qreal em, qreal nameWidth,
@@ -38,12 +38,12 @@ LogTable logTableOf(std::size_t servers, const QRectF &rect, qreal em, qreal nam
 {
     const bool isBare = !parts.ledger;
     const auto rows = static_cast<qreal>(isBare ? servers : servers + 1);
-    const qreal line = em * kTableLine;
+    const qreal line = em * kTableLineHeight;
     const qreal labels = isBare ? line : logTableHeight(servers, 0, em);
     const qreal free = rect.height() - labels;
-    const bool hasKey = parts.key && free - em * kKeyHeight >= rows * em * 1.6;
-    const bool hasTitle = free - em * kKeyHeight - line >= rows * em * kRoomyPitch;
-    const qreal extra = (hasKey ? em * kKeyHeight : 0) + (hasTitle ? line : 0);
+    const bool hasKey = parts.legend && free - em * kTableLegendHeight >= rows * em * 1.6;
+    const bool hasTitle = free - em * kTableLegendHeight - line >= rows * em * kRoomyPitch;
+    const qreal extra = (hasKey ? em * kTableLegendHeight : 0) + (hasTitle ? line : 0);
 
     LogTable table;
     table.servers = servers;
@@ -54,8 +54,8 @@ LogTable logTableOf(std::size_t servers, const QRectF &rect, qreal em, qreal nam
     const qreal height = labels + table.pitch * rows + extra;
     table.rect = QRectF(rect.left(), qRound(rect.center().y() - height / 2), rect.width(), height);
     table.titleY = table.rect.top() + line / 2;
-    table.indexY = table.titleY + (hasTitle ? line : 0);
-    table.rowsTop = qRound(table.indexY + line / 2);
+    table.indexNumbersY = table.titleY + (hasTitle ? line : 0);
+    table.rowsTop = qRound(table.indexNumbersY + line / 2);
     table.ledgerTitleY =
         table.rowsTop + table.pitch * static_cast<qreal>(servers) + em * kLedgerGap + line * 0.4;
     table.ledgerTop = qRound(table.ledgerTitleY + line * 0.6);
@@ -65,7 +65,8 @@ LogTable logTableOf(std::size_t servers, const QRectF &rect, qreal em, qreal nam
     const qreal rowsEnd =
         isBare ? table.rowsTop + table.pitch * rows : table.ledgerTop + table.pitch;
     if (hasKey)
-        table.key = QRectF(rect.left(), rowsEnd + em * 0.4, rect.width(), em * (kKeyHeight - 0.5));
+        table.legend =
+            QRectF(rect.left(), rowsEnd + em * 0.4, rect.width(), em * (kTableLegendHeight - 0.5));
     return table;
 }
 
@@ -75,9 +76,9 @@ qreal LogColumns::wideWidth(const LogTable &table)
 }
 
 LogColumns::LogColumns(const LogTable &table, const ClusterView &view, std::optional<Index> anchor,
-                       std::span<const Index> named, LogFocus focus)
+                       std::span<const Index> named, LogWidthPriorities focus)
     : m_table(table), m_gap(qRound(std::max(1.0, table.type * 0.24))),
-      m_columns(divideLogRoom(table, view, anchor, named, focus))
+      m_columns(allocateLogColumns(table, view, anchor, named, focus))
 {
     qreal left = table.cellsLeft;
     for (LogColumn &column : m_columns) {
@@ -105,30 +106,30 @@ bool LogColumns::isFolded() const
     return std::ranges::count(m_columns, LogColumn::Kind::Folded, &LogColumn::kind) > 0;
 }
 
-bool LogColumns::leavesValues() const
+bool LogColumns::leavesRoomForValues() const
 {
     return m_columns.back().left + m_columns.back().width <= m_table.cellsRight + 1;
 }
 
 qreal LogColumns::right() const
 {
-    return leavesValues() ? m_table.cellsRight : m_table.rect.right();
+    return leavesRoomForValues() ? m_table.cellsRight : m_table.rect.right();
 }
 
 QRectF LogColumns::cell(NodeId server, const LogColumn &column) const
 {
     QRectF box(column.left, m_table.row(server).top(), column.width - m_gap, m_table.cellHeight);
-    if (std::ranges::count(m_lowered, EntryHit{server, column.first}) > 0)
+    if (std::ranges::count(m_halfHeightCells, EntryHit{server, column.first}) > 0)
         box.setTop(box.top() + qFloor(box.height() / 2));
     return box;
 }
 
-void LogColumns::lower(NodeId server, const LogColumn &column)
+void LogColumns::makeHalfHeight(NodeId server, const LogColumn &column)
 {
-    m_lowered.push_back({server, column.first});
+    m_halfHeightCells.push_back({server, column.first});
 }
 
-qreal LogColumns::edgeAfter(Index at) const
+qreal LogColumns::xAfterIndex(Index at) const
 {
     if (at == Index{})
         return m_table.cellsLeft - m_gap / 2;

@@ -16,10 +16,10 @@ namespace flotilla {
 /// leader_logs.db. It does not depend on the entries.
 struct LogTable {
     QRectF rect;
-    QRectF key;       ///< explains the signs; empty if there is no room
-    qreal type = 0;   ///< size of the labels
-    qreal titleY = 0; ///< middle of the line with "Logs" and "Values"
-    qreal indexY = 0; ///< middle of the line of indexes; it may equal titleY
+    QRectF legend;           ///< explains the signs; empty if there is no room
+    qreal type = 0;          ///< size of the labels
+    qreal titleY = 0;        ///< middle of the line with "Logs" and "Values"
+    qreal indexNumbersY = 0; ///< middle of the line of indexes; it may equal titleY
     qreal cellsLeft = 0;
     qreal cellsRight = 0; ///< the values follow
     qreal rowsTop = 0;
@@ -28,7 +28,8 @@ struct LogTable {
     qreal ledgerTitleY = 0;
     qreal ledgerTop = 0;
     std::size_t servers = 0;
-    bool grows = true; ///< entries are added while one looks, so it keeps a column free for them
+    bool expectsNewEntries =
+        true; ///< entries are added while one looks, so it keeps a column free for them
     bool hasLedger = true; ///< the row of leader_logs.db, and the values
     /// In practice, entries show their terms, large, in at least so many columns. Otherwise 0.
     std::uint32_t termColumns = 0;
@@ -44,7 +45,7 @@ struct LogTable {
 struct LogTableParts {
     bool ledger = true;
     bool values = true; ///< or what takes their place
-    bool key = true;
+    bool legend = true;
 };
 /// em: the size of labels. nameWidth: of the longest name of a server, at that size.
 [[nodiscard]] LogTable logTableOf(std::size_t servers, const QRectF &rect, qreal em,
@@ -62,18 +63,18 @@ struct LogColumn {
 };
 
 /// The entries that matter now. They get room if they would be short of it.
-struct LogFocus {
+struct LogWidthPriorities {
     Index selected = {};
     std::span<const LostEntries> losses = {};
 };
 
-/// The columns of a table, from left to right, with the widths of divideLogRoom().
+/// The columns of a table, from left to right, with the widths of allocateLogColumns().
 class LogColumns {
 public:
     /// anchor: the newest index to show, if the user has scrolled back. named: the entries that the
     /// page of a lesson is about.
     LogColumns(const LogTable &table, const ClusterView &view, std::optional<Index> anchor = {},
-               std::span<const Index> named = {}, LogFocus focus = {});
+               std::span<const Index> named = {}, LogWidthPriorities focus = {});
 
     /// Returns the width of a column that shows its commands.
     [[nodiscard]] static qreal wideWidth(const LogTable &table);
@@ -85,14 +86,14 @@ public:
     [[nodiscard]] bool shows(Index at) const;
     [[nodiscard]] bool isFolded() const;
     /// False if the columns have taken the room of the values.
-    [[nodiscard]] bool leavesValues() const;
+    [[nodiscard]] bool leavesRoomForValues() const;
     /// Returns the x at which the room of the columns ends.
     [[nodiscard]] qreal right() const;
     [[nodiscard]] QRectF cell(NodeId server, const LogColumn &column) const;
     /// Leaves a cell only its lower half.
-    void lower(NodeId server, const LogColumn &column);
+    void makeHalfHeight(NodeId server, const LogColumn &column);
     /// Returns the x between this index and the next one.
-    [[nodiscard]] qreal edgeAfter(Index at) const;
+    [[nodiscard]] qreal xAfterIndex(Index at) const;
 
     /// Returns the entry or the label of a row at this point.
     [[nodiscard]] Hit hitAt(const ClusterView &view, QPointF point) const;
@@ -103,7 +104,7 @@ private:
     LogTable m_table;
     qreal m_gap = 0;
     std::vector<LogColumn> m_columns;
-    std::vector<EntryHit> m_lowered;
+    std::vector<EntryHit> m_halfHeightCells;
 };
 
 /// Returns the last index of a server's log. NodeId{} stands for the committed entries.

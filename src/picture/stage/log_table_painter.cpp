@@ -33,12 +33,13 @@ qreal offsetOfLine(qsizetype line, qsizetype lines, qreal type)
     return static_cast<qreal>(2 * line + 1 - lines) * type * 0.57;
 }
 
-class TablePainter {
+class LogTablePainter {
 public:
-    TablePainter(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
-                 const EntryLabels &labels)
+    LogTablePainter(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
+                    const EntryLabels &labels)
         : m_drawing(drawing), m_view(drawing.view), m_theme(drawing.theme), m_table(table),
-          m_columns(columns), m_labels(labels), m_type(table.type), m_em(drawing.layout.readingSize)
+          m_columns(columns), m_labels(labels), m_fontSize(table.type),
+          m_em(drawing.layout.readingSize)
     {
     }
 
@@ -46,42 +47,43 @@ public:
     {
         drawTitles();
         for (const ServerView &server : m_view.servers) {
-            drawPlate(server.id);
+            drawRowHighlight(server.id);
             drawName(server);
             drawLog(server);
-            drawDiskLine(m_drawing, m_table, m_columns, server);
+            drawPersistenceBar(m_drawing, m_table, m_columns, server);
             if (std::ranges::count(losses, server.id, &LostEntries::server) == 0)
-                drawPlaceWord(m_drawing, m_table, m_columns, server);
+                drawPersistenceLabel(m_drawing, m_table, m_columns, server);
             if (!m_table.hasLedger)
                 drawTimeout(server.id);
         }
-        if (m_table.hasLedger && m_columns.leavesValues())
+        if (m_table.hasLedger && m_columns.leavesRoomForValues())
             drawValues(values);
         for (const LostEntries &lost : losses)
             drawLostEntries(m_drawing, m_table, m_columns, m_labels, lost);
-        drawPicked();
+        drawQuestionMarkers();
         if (m_drawing.options.hidesCommits)
             return drawOutlines();
         if (m_table.hasLedger) {
-            drawPlate(NodeId{});
+            drawRowHighlight(NodeId{});
             drawLedger();
         }
         drawOutlines();
         using enum LegendItem;
         std::vector signs{Committed, Uncommitted, CommitIndex};
-        std::ranges::copy(drawLogReasons(m_drawing, m_table, m_columns), std::back_inserter(signs));
-        QRectF key = m_table.key;
-        if (key.isEmpty())
+        std::ranges::copy(drawLogDecisionMarks(m_drawing, m_table, m_columns),
+                          std::back_inserter(signs));
+        QRectF legend = m_table.legend;
+        if (legend.isEmpty())
             return;
         if (std::ranges::any_of(m_view.servers,
                                 [](const ServerView &one) { return bool(one.disk); })) {
-            key.setHeight(key.height() / 2);
-            drawDiskKey(m_drawing, key.translated(0, key.height()));
+            legend.setHeight(legend.height() / 2);
+            drawDiskLegend(m_drawing, legend.translated(0, legend.height()));
         }
-        const ServerView *leader = leaderOfTicks(m_drawing, m_table);
+        const ServerView *leader = leaderWithMatchIndexTicks(m_drawing, m_table);
         const bool isOneOfSeveral =
             leader != nullptr && std::ranges::count_if(m_view.servers, &ServerView::leads) > 1;
-        drawLegend(m_drawing, signs, key,
+        drawLegend(m_drawing, signs, legend,
                    isOneOfSeveral ? QString::fromStdString(leader->name) : QString());
     }
 
@@ -96,13 +98,13 @@ private:
     [[nodiscard]] qreal valuesLeft() const
     {
         const LogColumn &last = m_columns.all().back();
-        return (m_table.hasLedger ? m_table.cellsRight : last.left + last.width) + m_type * 0.7;
+        return (m_table.hasLedger ? m_table.cellsRight : last.left + last.width) + m_fontSize * 0.7;
     }
 
     void drawTimeout(NodeId server) const
     {
         if (const QString text = m_drawing.options.timeouts.value(server.value); !text.isEmpty())
-            write({valuesLeft(), m_table.row(server).center().y()}, text, {m_type, true},
+            write({valuesLeft(), m_table.row(server).center().y()}, text, {m_fontSize, true},
                   m_theme.ink, m_table.rect.right() - valuesLeft() + m_em * 0.8);
     }
 
@@ -111,17 +113,17 @@ private:
         const QRectF &rect = m_table.rect;
         const Lettering::Type type{m_em, true};
         const QString logs = Text::tr("Logs");
-        if (m_table.titleY < m_table.indexY
+        if (m_table.titleY < m_table.indexNumbersY
             || m_drawing.lettering.width(logs, type) < m_table.cellsLeft - rect.left())
             write({rect.left(), m_table.titleY}, logs, type, m_theme.quiet, rect.width());
-        if (m_view.history.ledger.exists() && m_table.hasLedger && m_columns.leavesValues())
-            write({valuesLeft(), m_table.titleY}, Text::tr("Values"), {m_type, true}, m_theme.quiet,
-                  rect.right() - valuesLeft() + m_em * 0.8);
-        else if (!m_drawing.options.timeouts.isEmpty())
-            write({valuesLeft(), m_table.indexY}, Text::tr("timeout"), {m_type * 0.88},
+        if (m_view.history.ledger.exists() && m_table.hasLedger && m_columns.leavesRoomForValues())
+            write({valuesLeft(), m_table.titleY}, Text::tr("Values"), {m_fontSize, true},
                   m_theme.quiet, rect.right() - valuesLeft() + m_em * 0.8);
-        const Lettering::Type small{std::max(8.0, m_type * 0.88)};
-        qreal taken = m_columns.right() + m_type * 0.4; // from the right, where the newest are
+        else if (!m_drawing.options.timeouts.isEmpty())
+            write({valuesLeft(), m_table.indexNumbersY}, Text::tr("timeout"), {m_fontSize * 0.88},
+                  m_theme.quiet, rect.right() - valuesLeft() + m_em * 0.8);
+        const Lettering::Type small{std::max(8.0, m_fontSize * 0.88)};
+        qreal taken = m_columns.right() + m_fontSize * 0.4; // from the right, where the newest are
         for (auto column = m_columns.all().rbegin(); column != m_columns.all().rend(); ++column) {
             QString text = indexRange(column->first, column->last);
             if (column->first != column->last
@@ -131,43 +133,44 @@ private:
             const qreal half = m_drawing.lettering.width(text, small) / 2;
             if (middle + half > taken || (half * 2 > column->width && column->first.value % 5 != 0))
                 continue;
-            m_drawing.lettering.draw({middle, m_table.indexY}, text, small, m_theme.quiet);
-            taken = middle - half - m_type * 0.25;
+            m_drawing.lettering.draw({middle, m_table.indexNumbersY}, text, small, m_theme.quiet);
+            taken = middle - half - m_fontSize * 0.25;
         }
     }
 
-    void drawPlate(NodeId server) const
+    void drawRowHighlight(NodeId server) const
     {
         const PaintOptions &options = m_drawing.options;
         const qreal slack = (m_table.pitch - m_table.cellHeight) / 2 - 0.5;
         const bool isLabel = options.focusedEntry.index == Index{};
-        drawSelectionPlate(m_drawing,
-                           m_table.row(server).adjusted(-m_type * 0.3, -slack, m_type * 0.3, slack),
-                           options.hovered == server || options.hoveredEntry.server == server,
-                           isLabel && options.focusedEntry.server == server,
-                           std::ranges::count(options.lit, server) > 0);
+        drawHighlightBackground(
+            m_drawing,
+            m_table.row(server).adjusted(-m_fontSize * 0.3, -slack, m_fontSize * 0.3, slack),
+            options.hovered == server || options.hoveredEntry.server == server,
+            isLabel && options.focusedEntry.server == server,
+            std::ranges::count(options.lit, server) > 0);
     }
 
     void drawName(const ServerView &server) const
     {
         const QRectF row = m_table.row(server.id);
-        const QPointF sign(row.left() + m_type * 0.62, row.center().y());
+        const QPointF sign(row.left() + m_fontSize * 0.62, row.center().y());
         if (!server.up)
-            drawCross(m_drawing.painter, sign, m_type * 0.36,
+            drawCross(m_drawing.painter, sign, m_fontSize * 0.36,
                       isMember(m_view, server) ? m_theme.alarm : m_theme.quiet);
         else if (server.status.role == Role::Leader)
-            drawCrown(m_drawing.painter, sign, m_type * 0.55, m_theme.ink);
+            drawCrown(m_drawing.painter, sign, m_fontSize * 0.55, m_theme.ink);
         else if (server.paused)
-            drawPauseBars(m_drawing.painter, sign, m_type * 0.36, m_theme.ink);
-        const qreal left = row.left() + m_type * 1.45;
+            drawPauseBars(m_drawing.painter, sign, m_fontSize * 0.36, m_theme.ink);
+        const qreal left = row.left() + m_fontSize * 1.45;
         const qreal room = m_table.cellsLeft - left;
         Lettering &lettering = m_drawing.lettering;
         const QString name = QString::fromStdString(server.name);
         const QStringList names = namesIn(m_drawing.layout.servers);
-        Lettering::Type type{m_type, true};
+        Lettering::Type type{m_fontSize, true};
         QStringList lines{lettering.fittedAmong(name, names, type, room)};
-        if (lines.front() != name && m_table.pitch >= m_type * 2.4) {
-            type.pixels *= lettering.fits(name, {m_type * 0.8, true}, room - 2) ? 0.8 : 0.88;
+        if (lines.front() != name && m_table.pitch >= m_fontSize * 2.4) {
+            type.pixels *= lettering.fits(name, {m_fontSize * 0.8, true}, room - 2) ? 0.8 : 0.88;
             lines = lettering.inTwoLines(name, names, type, room - 2);
         }
         for (qsizetype i = 0; i < lines.size(); ++i)
@@ -176,22 +179,24 @@ private:
     }
 
     [[nodiscard]] LogCell cellOf(const LogColumn &column, const Entry &entry, Index at,
-                                 const Log &log, bool isLowered = false) const
+                                 const Log &log, bool isHalfHeight = false) const
     {
         LogCell cell{LogCell::Shape::Entry, entry.term, true, {}};
-        cell.isLowered = isLowered;
+        cell.isHalfHeight = isHalfHeight;
         cell.isTermLarge = m_table.termColumns > 0 && column.first == column.last;
         if (column.kind == LogColumn::Kind::Wide) {
-            if (!cell.isTermLarge || !isToldByTerm(m_view, entry, at))
-                m_labels.fill(cell, at, entry);
+            if (!cell.isTermLarge || !isIdentifiedByTerm(m_view, entry, at))
+                m_labels.setCellText(cell, at, entry);
         } else if (column.first != column.last) {
             cell.shape = LogCell::Shape::Stack;
             cell.text =
                 at < column.last ? QStringLiteral("…%1").arg(at.value) : QStringLiteral("…");
-            for (Index back = at; log.has(back) && cell.earlierTerms.size() < kMostFoldedTerms;) {
+            for (Index back = at;
+                 log.has(back) && cell.earlierFoldedTerms.size() < kMostFoldedTerms;) {
                 back = log.firstIndexOfTermAt(back).previous();
                 if (back >= column.first && log.has(back))
-                    cell.earlierTerms.insert(cell.earlierTerms.begin(), log.termAt(back));
+                    cell.earlierFoldedTerms.insert(cell.earlierFoldedTerms.begin(),
+                                                   log.termAt(back));
             }
         }
         return cell;
@@ -202,7 +207,7 @@ private:
         const Log &log = server.log;
         const QRectF row = m_table.row(server.id);
         if (!server.traits.showsLog) {
-            write({m_table.cellsLeft, row.center().y()}, polledText(server), {m_type},
+            write({m_table.cellsLeft, row.center().y()}, watchedMemberText(server), {m_fontSize},
                   m_theme.quiet, m_table.cellsRight - m_table.cellsLeft);
             return;
         }
@@ -219,27 +224,27 @@ private:
                 cell = cellOf(column, log.at(at), at, log, box.height() < row.height());
                 cell.isCommitted = isCommitted(m_view, server, at);
             }
-            drawLogCell(m_drawing, box, cell, m_type);
+            drawLogCell(m_drawing, box, cell, m_fontSize);
         }
         if (const Index last = log.firstIndex().previous(); !snapshot.isNull())
             drawLogCell(m_drawing, snapshot,
                         {LogCell::Shape::Stack, log.termAt(last), true,
-                         snapshot.width() > m_type * 9
+                         snapshot.width() > m_fontSize * 9
                              ? Text::tr("snapshot %1").arg(indexRange(Index{1}, last))
                              : QStringLiteral("…%1").arg(last.value)},
-                        m_type);
+                        m_fontSize);
         // A log that ends within a folded column fills that column's cell.
         Index known = server.status.commitIndex;
         const LogColumn *column = m_columns.find(known);
         if (column != nullptr && known == log.lastIndex())
             known = column->last;
         if (server.up && known != Index{})
-            drawCommitMark(m_drawing, m_columns.edgeAfter(known),
+            drawCommitMark(m_drawing, m_columns.xAfterIndex(known),
                            column != nullptr ? m_columns.cell(server.id, *column) : row);
     }
 
     /// A watched member tells its commit index, and the leader tells how many entries it lacks.
-    [[nodiscard]] QString polledText(const ServerView &server) const
+    [[nodiscard]] QString watchedMemberText(const ServerView &server) const
     {
         QStringList parts;
         if (server.up && server.status.commitIndex != Index{})
@@ -264,21 +269,21 @@ private:
             set += rows.emplace_back(valueLines(values.of(m_view, server), room));
         set.removeDuplicates();
         const auto isLong = [&](const QString &line) {
-            return lettering.width(line.left(kLongestLabel), {m_type}) > room;
+            return lettering.width(line.left(kLongestLabel), {m_fontSize}) > room;
         };
         if (std::ranges::any_of(set, isLong))
-            addHiddenValues(set, values);
+            addUnshownValues(set, values);
         for (std::size_t row = 0; row < rows.size(); ++row) {
             QStringList &lines = rows[row];
             const QPointF start(valuesLeft(), m_table.row(Names::serverId(row)).center().y());
             if (lines.isEmpty())
-                write(start, QStringLiteral("–"), {m_type * 0.88}, m_theme.quiet, room);
+                write(start, QStringLiteral("–"), {m_fontSize * 0.88}, m_theme.quiet, room);
             const Lettering::Type type{
-                std::ranges::any_of(lines, isLong) ? std::max(8.0, m_type * 0.8) : m_type};
+                std::ranges::any_of(lines, isLong) ? std::max(8.0, m_fontSize * 0.8) : m_fontSize};
             lines = fittedValues(lines, set, type, room);
             for (qsizetype i = 0; i < lines.size(); ++i)
-                lettering.draw(start + QPointF(0, offsetOfLine(i, lines.size(), m_type)), lines[i],
-                               type, m_theme.ink, Lettering::Anchor::Left);
+                lettering.draw(start + QPointF(0, offsetOfLine(i, lines.size(), m_fontSize)),
+                               lines[i], type, m_theme.ink, Lettering::Anchor::Left);
         }
     }
 
@@ -300,12 +305,12 @@ private:
     }
 
     /// A shortened key must also differ from the latest keys that have no line.
-    void addHiddenValues(QStringList &set, AppliedValues &values) const
+    void addUnshownValues(QStringList &set, AppliedValues &values) const
     {
         constexpr std::size_t kMostCompared = 4;
         for (const ServerView &server : m_view.servers)
             if (const auto &known = values.of(m_view, server))
-                for (const QString &text : valueTexts(*known, kMostCompared, true))
+                for (const QString &text : recentKeyValueTexts(*known, kMostCompared, true))
                     if (std::ranges::none_of(
                             set, [&](const QString &line) { return line.startsWith(text); }))
                         set << text;
@@ -313,7 +318,7 @@ private:
 
     [[nodiscard]] qsizetype mostValueLines() const
     {
-        return std::clamp(qFloor(m_table.pitch / (m_type * 1.25)), 1, 3);
+        return std::clamp(qFloor(m_table.pitch / (m_fontSize * 1.25)), 1, 3);
     }
 
     /// Returns as many values as fit, in up to three lines.
@@ -323,10 +328,10 @@ private:
         if (!values || values->store.all().empty())
             return {};
         const qsizetype mostLines = mostValueLines();
-        QStringList lines = wrapped(valueTexts(*values, 1, true), room);
+        QStringList lines = wrapped(recentKeyValueTexts(*values, 1, true), room);
         for (std::size_t most = 2; most <= std::min<std::size_t>(values->store.all().size(), 6);
              ++most) {
-            QStringList more = wrapped(valueTexts(*values, most, true), room);
+            QStringList more = wrapped(recentKeyValueTexts(*values, most, true), room);
             if (more.size() <= mostLines)
                 lines = std::move(more);
         }
@@ -341,7 +346,7 @@ private:
         for (const QString &item : items) {
             const QString joined = lines.value(lines.size() - 1) + QStringLiteral("  ") + item;
             if (!lines.isEmpty() && joined.size() <= kLongestLabel
-                && m_drawing.lettering.width(joined, {m_type}) <= room)
+                && m_drawing.lettering.width(joined, {m_fontSize}) <= room)
                 lines.back() = joined;
             else
                 lines << item;
@@ -392,18 +397,18 @@ private:
             const auto entry = at >= column.first ? committedEntry(m_view, at) : std::nullopt;
             drawLogCell(m_drawing, m_columns.cell(NodeId{}, column),
                         entry ? cellOf(column, *entry, at, m_view.history.committed) : LogCell{},
-                        m_type);
+                        m_fontSize);
         }
     }
 
-    void drawPicked() const
+    void drawQuestionMarkers() const
     {
         if (const auto *asked = std::get_if<EntryHit>(&m_drawing.options.asked)) {
             outline({asked->server, asked->index}, 3);
             const QPointF corner = m_columns.rectOf(m_view, *asked).topRight() + QPointF(-3, 2);
             m_drawing.painter.setBrush(m_theme.accent);
-            m_drawing.painter.drawEllipse(corner, m_type * 0.5, m_type * 0.5);
-            m_drawing.lettering.draw(corner, QStringLiteral("?"), {m_type * 0.9, true},
+            m_drawing.painter.drawEllipse(corner, m_fontSize * 0.5, m_fontSize * 0.5);
+            m_drawing.lettering.draw(corner, QStringLiteral("?"), {m_fontSize * 0.9, true},
                                      m_theme.panel);
         }
         for (const Hit &picked : m_drawing.options.picked) {
@@ -411,8 +416,9 @@ private:
             if (entry == nullptr || !m_columns.shows(entry->index))
                 continue;
             outline({entry->server, entry->index}, 2);
-            drawPickedMark(m_drawing, m_columns.rectOf(m_view, *entry).topRight() + QPointF(-3, 2),
-                           m_type * 0.58);
+            drawPickedAnswerMark(m_drawing,
+                                 m_columns.rectOf(m_view, *entry).topRight() + QPointF(-3, 2),
+                                 m_fontSize * 0.58);
         }
     }
 
@@ -428,8 +434,8 @@ private:
             if (const LogColumn *column = m_columns.find(cell.index);
                 column != nullptr && hasRow(cell.server))
                 m_drawing.painter.drawRoundedRect(
-                    m_columns.cell(cell.server, *column).adjusted(-1, -1, 1, 1), m_type * 0.4,
-                    m_type * 0.4);
+                    m_columns.cell(cell.server, *column).adjusted(-1, -1, 1, 1), m_fontSize * 0.4,
+                    m_fontSize * 0.4);
         outline(m_drawing.options.hoveredEntry, 1.5);
         outline(m_drawing.options.focusedEntry, 2.5);
     }
@@ -442,8 +448,8 @@ private:
         m_drawing.painter.setPen(QPen(m_theme.accent, m_drawing.line(width)));
         m_drawing.painter.setBrush(Qt::NoBrush);
         if (!cell.isNull())
-            m_drawing.painter.drawRoundedRect(cell.adjusted(-1, -1, 1, 1), m_type * 0.4,
-                                              m_type * 0.4);
+            m_drawing.painter.drawRoundedRect(cell.adjusted(-1, -1, 1, 1), m_fontSize * 0.4,
+                                              m_fontSize * 0.4);
     }
 
     const Drawing &m_drawing;
@@ -452,7 +458,7 @@ private:
     const LogTable &m_table;
     const LogColumns &m_columns;
     const EntryLabels &m_labels;
-    qreal m_type;
+    qreal m_fontSize;
     qreal m_em;
 };
 
@@ -462,7 +468,7 @@ void drawLogTable(const Drawing &drawing, const LogTable &table, const LogColumn
                   AppliedValues &values, const std::vector<LostEntries> &losses)
 {
     const EntryLabels labels(drawing, table, columns, losses);
-    TablePainter(drawing, table, columns, labels).draw(values, losses);
+    LogTablePainter(drawing, table, columns, labels).draw(values, losses);
 }
 
 } // namespace flotilla

@@ -16,21 +16,21 @@ namespace flotilla {
 
 namespace {
 
-constexpr qreal kRadiusForWords = 29; ///< in pixels
-constexpr qreal kRadiusForNotes = 36;
+constexpr qreal kLeastRadiusForWords = 29; ///< in pixels
+constexpr qreal kLeastRadiusForNotes = 36;
 
 /// The type inside a server, in radii.
-struct DiscType {
+struct DiscFontSizes {
     qreal name;
     qreal small;
     qreal line; ///< from the name to the words above and below it
 };
 
-DiscType discTypeOf(bool hasWords, bool isEnlarged)
+DiscFontSizes discFontSizesOf(bool hasWords, bool isEnlarged)
 {
     if (hasWords)
-        return isEnlarged ? DiscType{0.68, 0.37, 0.51} : DiscType{0.48, 0.27, 0.45};
-    return isEnlarged ? DiscType{0.8, 0.52, 0} : DiscType{0.56, 0.42, 0};
+        return isEnlarged ? DiscFontSizes{0.68, 0.37, 0.51} : DiscFontSizes{0.48, 0.27, 0.45};
+    return isEnlarged ? DiscFontSizes{0.8, 0.52, 0} : DiscFontSizes{0.56, 0.42, 0};
 }
 
 /// Returns "follower", "leader", "crashed", "learner" and so on.
@@ -67,7 +67,7 @@ QString roleWord(const ClusterView &view, const ServerView &server)
 }
 
 /// The sign of a server that reaches no majority.
-void drawCutBadge(const Drawing &drawing, QPointF centre, qreal half)
+void drawNoMajorityBadge(const Drawing &drawing, QPointF centre, qreal half)
 {
     const Theme &theme = drawing.theme;
     drawing.painter.setPen(QPen(theme.alarm, drawing.line(1.2)));
@@ -78,7 +78,7 @@ void drawCutBadge(const Drawing &drawing, QPointF centre, qreal half)
 }
 
 /// Returns the word above a server's name; "" for a leader, and for a follower without trouble.
-QString discWord(const Drawing &drawing, const ServerView &server)
+QString discStatusWord(const Drawing &drawing, const ServerView &server)
 {
     const ClusterView &view = drawing.view;
     const Role role = server.status.role;
@@ -118,21 +118,22 @@ public:
     DiscPainter(const Drawing &drawing, const ServerView &server)
         : m_drawing(drawing), m_painter(drawing.painter), m_theme(drawing.theme), m_server(server),
           m_place(drawing.layout.servers[server.id.value]), m_radius(drawing.layout.discRadius),
-          m_term(server.status.currentTerm), m_word(discWord(drawing, server)),
-          m_leads(server.leads()), m_hasWords(m_radius >= kRadiusForWords)
+          m_term(server.status.currentTerm), m_statusWord(discStatusWord(drawing, server)),
+          m_leads(server.leads()), m_hasWords(m_radius >= kLeastRadiusForWords)
     {
         for (const Argument::Note &note : drawing.options.argument.notes)
-            if (note.server == server.id && isInsideDisc(drawing, note))
-                m_word = QString::fromStdString(note.text);
+            if (note.server == server.id && isNoteInsideDisc(drawing, note))
+                m_statusWord = QString::fromStdString(note.text);
     }
 
     void draw()
     {
         const PaintOptions &options = m_drawing.options;
         const NodeId id = m_server.id;
-        drawSelectionPlate(m_drawing, square(m_drawing.layout.figureRadius + 3),
-                           options.hovered == id || options.hoveredEntry.server == id,
-                           options.focused == id, std::ranges::count(options.lit, id) > 0, true);
+        drawHighlightBackground(m_drawing, square(m_drawing.layout.figureRadius + 3),
+                                options.hovered == id || options.hoveredEntry.server == id,
+                                options.focused == id, std::ranges::count(options.lit, id) > 0,
+                                true);
         const bool hasCrownOutside = m_leads && !m_hasWords;
         drawStamped(m_drawing, look(), square(m_radius * (hasCrownOutside ? 1.5 : 1) + 2),
                     [this](const Drawing &on) { DiscPainter(on, m_server).drawFigure(); });
@@ -141,7 +142,7 @@ public:
             drawBadges();
         }
         if (std::ranges::count(options.picked, Hit(id)) > 0)
-            drawPickedMark(m_drawing, onRim({1, -1}), badgeRadius() * 1.2);
+            drawPickedAnswerMark(m_drawing, onRim({1, -1}), badgeRadius() * 1.2);
     }
 
 private:
@@ -149,9 +150,9 @@ private:
     {
         return {m_place.centre - QPointF(half, half), QSizeF(2 * half, 2 * half)};
     }
-    [[nodiscard]] QPointF at(qreal down) const
+    [[nodiscard]] QPointF at(qreal offsetY) const
     {
-        return m_place.centre + QPointF(0, m_radius * down);
+        return m_place.centre + QPointF(0, m_radius * offsetY);
     }
     [[nodiscard]] qreal ringWidth() const { return ringWidthOf(m_drawing.layout, m_theme); }
     [[nodiscard]] qreal badgeRadius() const { return std::max(5.0, m_radius * 0.24); }
@@ -176,7 +177,7 @@ private:
                 + 8 * int{m_place.isOutside} + 16 * int{m_server.isDamaged()}
                 + 32 * int{m_server.traits.showsTerm} + 64 * int{m_drawing.layout.isEnlarged},
             status.role, m_term.value, status.votesGranted.bits(), electorate().bits(),
-            qHashMulti(0, m_place.name, m_word, namesIn(m_drawing.layout.servers)));
+            qHashMulti(0, m_place.name, m_statusWord, namesIn(m_drawing.layout.servers)));
     }
 
     void drawFigure()
@@ -185,11 +186,11 @@ private:
         const QColor ink = m_leads ? m_theme.termInk(m_term) : m_theme.ink;
         const QColor quiet = m_leads || hasChanged() ? ink : m_theme.quiet;
         const bool seeks = m_server.up && seeksVotes(m_server.status.role);
-        const DiscType sizes = discTypeOf(m_hasWords, m_drawing.layout.isEnlarged);
+        const DiscFontSizes sizes = discFontSizesOf(m_hasWords, m_drawing.layout.isEnlarged);
         const qreal small = std::max(8.0, m_radius * sizes.small);
         const qreal lift = seeks ? 0.13 : 0;
         qreal nameY = m_hasWords ? -0.13 : -0.24;
-        if (m_hasWords && (m_leads || !m_word.isEmpty()))
+        if (m_hasWords && (m_leads || !m_statusWord.isEmpty()))
             nameY = -0.01;
         writeName(nameY - lift, {std::max(9.0, m_radius * sizes.name), true},
                   m_server.up ? ink : m_theme.quiet);
@@ -204,8 +205,8 @@ private:
             write(termY, roleWord(m_drawing.view, m_server), {small, true}, m_theme.alarm);
         else
             drawCross(m_painter, at(0.42), m_radius * 0.22, m_theme.alarm);
-        if (m_hasWords && !m_word.isEmpty())
-            write(-sizes.line - lift / 2, m_word, {small * 0.92}, quiet);
+        if (m_hasWords && !m_statusWord.isEmpty())
+            write(-sizes.line - lift / 2, m_statusWord, {small * 0.92}, quiet);
         if (m_leads && m_hasWords)
             drawCrown(m_painter, at(-0.1 - sizes.line), m_radius * 0.26, ink);
         else if (m_leads)
@@ -236,47 +237,48 @@ private:
     }
 
     /// Returns the width that the disc has for a line. down: in radii.
-    [[nodiscard]] qreal roomAt(qreal down, Lettering::Type type) const
+    [[nodiscard]] qreal textWidthAt(qreal offsetY, Lettering::Type type) const
     {
-        const qreal edge = std::abs(down) + type.pixels * 0.3 / m_radius;
+        const qreal edge = std::abs(offsetY) + type.pixels * 0.3 / m_radius;
         return 2 * m_radius * std::sqrt(std::max(0.1, 0.88 - edge * edge));
     }
-    [[nodiscard]] static qreal leastOf(Lettering::Type type)
+    [[nodiscard]] static qreal leastFontSizeOf(Lettering::Type type)
     {
         return std::max(7.0, type.pixels * 0.6);
     }
 
     /// A long name is fitted to its highest place, so that it reads the same in every role.
-    void writeName(qreal down, Lettering::Type type, const QColor &colour)
+    void writeName(qreal offsetY, Lettering::Type type, const QColor &colour)
     {
         Lettering &lettering = m_drawing.lettering;
-        Lettering::Type small{type.pixels - std::floor(type.pixels - leastOf(type)), true};
-        const qreal room = roomAt(m_hasWords ? 0.14 : 0.37, type) + 1;
+        Lettering::Type small{type.pixels - std::floor(type.pixels - leastFontSizeOf(type)), true};
+        const qreal room = textWidthAt(m_hasWords ? 0.14 : 0.37, type) + 1;
         if (lettering.fits(m_place.name, small, room))
-            return write(down, m_place.name, type, colour);
+            return write(offsetY, m_place.name, type, colour);
         for (Lettering::Type less = small; --less.pixels >= std::max(7.0, small.pixels * 0.82);)
             if (lettering.fits(m_place.name, less, room))
-                return lettering.draw(at(down), m_place.name, less, colour);
+                return lettering.draw(at(offsetY), m_place.name, less, colour);
         const QStringList names = namesIn(m_drawing.layout.servers);
         if (!m_hasWords)
-            return lettering.draw(at(down), lettering.fittedAmong(m_place.name, names, small, room),
-                                  small, colour);
+            return lettering.draw(at(offsetY),
+                                  lettering.fittedAmong(m_place.name, names, small, room), small,
+                                  colour);
         small.pixels = std::max(9.0, m_radius * 0.27);
         const QStringList lines = lettering.inTwoLines(m_place.name, names, small, m_radius * 1.66);
         for (qsizetype i = 0; i < lines.size(); ++i)
-            lettering.draw(at(down + static_cast<qreal>(2 * i + 1 - lines.size()) * 0.145),
+            lettering.draw(at(offsetY + static_cast<qreal>(2 * i + 1 - lines.size()) * 0.145),
                            lines[i], small, colour);
     }
 
     /// Writes a line inside the disc, smaller or cut if it is too long. down: in radii.
-    void write(qreal down, const QString &text, Lettering::Type type, const QColor &colour)
+    void write(qreal offsetY, const QString &text, Lettering::Type type, const QColor &colour)
     {
         Lettering &lettering = m_drawing.lettering;
-        const qreal room = roomAt(down, type);
-        const qreal least = leastOf(type);
+        const qreal room = textWidthAt(offsetY, type);
+        const qreal least = leastFontSizeOf(type);
         while (type.pixels - 1 >= least && lettering.width(text, type) > room)
             type.pixels -= 1;
-        lettering.draw(at(down), lettering.fitted(text, type, room + 1), type, colour);
+        lettering.draw(at(offsetY), lettering.fitted(text, type, room + 1), type, colour);
     }
 
     /// One dot per voter; it is filled if that server has granted its vote.
@@ -314,7 +316,7 @@ private:
     }
 
     /// Draws a small disc on the rim, and returns its centre.
-    QPointF badge(QPointF corner, const QColor &fill)
+    QPointF drawBadge(QPointF corner, const QColor &fill)
     {
         m_painter.setPen(QPen(m_theme.ink, m_drawing.line(1)));
         m_painter.setBrush(fill);
@@ -327,12 +329,12 @@ private:
         if (m_server.voter && !m_drawing.options.hidesReach
             && m_drawing.view.reach(m_server.id) != Reach::Majority
             && partitionOf(m_drawing.view).empty())
-            drawCutBadge(m_drawing, onRim({-1.1, 1.1}), badgeRadius());
+            drawNoMajorityBadge(m_drawing, onRim({-1.1, 1.1}), badgeRadius());
         if (m_server.paused)
-            drawPauseBars(m_painter, badge({1.1, 1.1}, m_theme.panel), badgeRadius() * 0.5,
+            drawPauseBars(m_painter, drawBadge({1.1, 1.1}, m_theme.panel), badgeRadius() * 0.5,
                           m_theme.ink);
         if (m_server.status.role == Role::PreCandidate && !m_hasWords)
-            m_drawing.lettering.draw(badge({1, -1}, m_theme.panel), QStringLiteral("?"),
+            m_drawing.lettering.draw(drawBadge({1, -1}, m_theme.panel), QStringLiteral("?"),
                                      {badgeRadius() * 1.5, true}, m_theme.ink);
     }
 
@@ -343,25 +345,25 @@ private:
     const ServerPlace &m_place;
     qreal m_radius;
     Term m_term;
-    QString m_word;
+    QString m_statusWord;
     bool m_leads;
     bool m_hasWords;
 };
 
 } // namespace
 
-bool isInsideDisc(const Drawing &drawing, const Argument::Note &note)
+bool isNoteInsideDisc(const Drawing &drawing, const Argument::Note &note)
 {
     const ServerView *server = drawing.view.server(note.server);
-    return !note.isStressed && drawing.layout.discRadius >= kRadiusForNotes && server != nullptr
-           && server->up && server->status.role == Role::Follower
-           && discWord(drawing, *server).isEmpty();
+    return !note.isStressed && drawing.layout.discRadius >= kLeastRadiusForNotes
+           && server != nullptr && server->up && server->status.role == Role::Follower
+           && discStatusWord(drawing, *server).isEmpty();
 }
 
 QRectF crownAbove(const Drawing &drawing, const ServerView &server)
 {
     const qreal radius = drawing.layout.discRadius;
-    if (!server.leads() || radius >= kRadiusForWords || !drawing.layout.has(server.id))
+    if (!server.leads() || radius >= kLeastRadiusForWords || !drawing.layout.has(server.id))
         return {};
     return {drawing.layout.centreOf(server.id) - QPointF(0.45, 1.5) * radius,
             QSizeF(0.9, 0.7) * radius};
@@ -378,8 +380,8 @@ QRectF signsOnRim(const Drawing &drawing, const ServerView &server)
                      QSizeF(2, 2) * half);
 }
 
-QRectF changedPartOfRing(const ClusterLayout &layout, const Theme &theme, NodeId server,
-                         const ClusterView &before, const ClusterView &after)
+QRectF changedPartOfTimerRing(const ClusterLayout &layout, const Theme &theme, NodeId server,
+                              const ClusterView &before, const ClusterView &after)
 {
     const auto timer = timerOnRing(*after.server(server));
     const QSizeF disc = QSizeF(2, 2) * layout.discRadius;
@@ -387,7 +389,7 @@ QRectF changedPartOfRing(const ClusterLayout &layout, const Theme &theme, NodeId
         return boxAround(layout.centreOf(server), disc);
     const qreal width = ringWidthOf(layout, theme);
     const QRectF ring = boxAround(layout.centreOf(server), disc - QSizeF(width, width));
-    return timer ? changedPartOfArc(*timer, ring, width, before.now, after.now) : QRectF();
+    return timer ? changedPartOfTimerArc(*timer, ring, width, before.now, after.now) : QRectF();
 }
 
 void drawServerDisc(const Drawing &drawing, const ServerView &server)

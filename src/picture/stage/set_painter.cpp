@@ -16,15 +16,15 @@ namespace flotilla {
 namespace {
 
 /// Among so many servers, an outline could not show which of them it passes by.
-constexpr std::size_t kServersForMarks = 9;
+constexpr std::size_t kLeastServersForBadges = 9;
 
 /// A shape behind servers, with its label.
 struct DrawnSet {
     Argument::Group group;
     QPainterPath shape;
     bool isBold = true;
-    int mark = 0;        ///< as in Label; a set that is marked has no shape
-    bool isSide = false; ///< of a partition
+    int serverSetBadgeNumber = 0; ///< as in Label; a set that is marked has no shape
+    bool isSide = false;          ///< of a partition
 };
 
 /// Returns the members by which a side counts: those in its most up-to-date log (§6).
@@ -78,7 +78,7 @@ std::vector<DrawnSet> setsOf(const Drawing &drawing)
         return sets;
     }
     for (const Argument::Group &group : argument.groups) {
-        if (drawing.layout.servers.size() >= kServersForMarks)
+        if (drawing.layout.servers.size() >= kLeastServersForBadges)
             sets.push_back({group, {}, true, static_cast<int>(sets.size()) + 1});
         else
             sets.push_back({group, shapeAround(drawing.layout, group.servers,
@@ -91,13 +91,14 @@ std::vector<DrawnSet> setsOf(const Drawing &drawing)
 constexpr qreal kLabelLine = 1.25;
 constexpr qreal kLabelMark = 1.3;
 
-QSizeF labelSize(const Drawing &drawing, const QString &text, Lettering::Type type, int mark = 0)
+QSizeF labelSize(const Drawing &drawing, const QString &text, Lettering::Type type,
+                 int serverSetBadgeNumber = 0)
 {
     QSizeF size(0, type.pixels * 0.3);
     for (const QString &line : text.split(u'\n'))
         size = {std::max(size.width(), drawing.lettering.width(line, type)),
                 size.height() + type.pixels * kLabelLine};
-    return size + QSizeF(type.pixels * (mark > 0 ? 1 + kLabelMark : 1), 0);
+    return size + QSizeF(type.pixels * (serverSetBadgeNumber > 0 ? 1 + kLabelMark : 1), 0);
 }
 
 /// Breaks a text after its colon, or else near its middle.
@@ -110,12 +111,12 @@ QString inTwoLines(QString text)
 }
 
 /// Returns the sign on the rim of a server that belongs to a marked set.
-Label markOn(const ClusterLayout &layout, NodeId server, int mark)
+Label setBadgeOn(const ClusterLayout &layout, NodeId server, int serverSetBadgeNumber)
 {
     const qreal radius = layout.discRadius;
     const QPointF centre =
-        layout.centreOf(server) + QPointF(mark == 1 ? 0.84 : -0.84, 0.84) * radius;
-    return {boxAround(centre, QSizeF(0.74, 0.74) * radius), {}, {0}, {}, {}, mark};
+        layout.centreOf(server) + QPointF(serverSetBadgeNumber == 1 ? 0.84 : -0.84, 0.84) * radius;
+    return {boxAround(centre, QSizeF(0.74, 0.74) * radius), {}, {0}, {}, {}, serverSetBadgeNumber};
 }
 
 /// Returns a free place at the rim of a server, as far out of the circle as possible; or a null
@@ -163,7 +164,7 @@ public:
         constexpr int kRings = 12;
         constexpr int kPlacesPerRing = 16;
         const QPointF anchor = anchorOf(set);
-        qreal leastCost = kNoPlace;
+        qreal leastCost = kNoRoomCost;
         for (int ring = 0; ring <= kRings; ++ring) {
             const qreal away = ring * m_layout.discRadius * 0.4;
             for (int i = 0; i < (ring == 0 ? 1 : kPlacesPerRing) && away < leastCost; ++i) {
@@ -186,7 +187,7 @@ public:
     }
 
 private:
-    static constexpr qreal kNoPlace = 1e6;
+    static constexpr qreal kNoRoomCost = 1e6;
 
     /// Returns the middle of a set's servers, nearer to those that no other set has.
     [[nodiscard]] QPointF anchorOf(const DrawnSet &set) const
@@ -218,7 +219,7 @@ private:
     {
         const qreal radius = m_layout.discRadius;
         if (!m_room.fits(box))
-            return kNoPlace;
+            return kNoRoomCost;
         qreal cost = radius * 6 * static_cast<qreal>(wallsCrossed(box, anchor));
         // Messages would pass over it. Without walls, links are everywhere.
         bool isOnLink = false;
@@ -246,18 +247,23 @@ private:
 
 /// Its box is null if there is no room, even for two lines of smaller type. That of a side gets
 /// smaller before it covers a wall.
-Label labelOf(const Drawing &drawing, const DrawnSet &set, const LabelPlacer &placer)
+Label placedLabelOfSet(const Drawing &drawing, const DrawnSet &set, const LabelPlacer &placer)
 {
     const Theme &theme = drawing.theme;
     const QString line = QString::fromStdString(set.group.label);
-    Label label{{},         {},      {0, set.isBold}, set.isBold ? theme.ink : theme.quiet,
-                theme.thin, set.mark};
+    Label label{{},
+                {},
+                {0, set.isBold},
+                set.isBold ? theme.ink : theme.quiet,
+                theme.thin,
+                set.serverSetBadgeNumber};
     Label onWall = label;
     for (const qreal scale : {1.0, 0.85, 0.7})
         for (const QString &text : {line, inTwoLines(line)}) {
             label.text = text;
             label.type.pixels = std::max(9.0, drawing.layout.readingSize * scale);
-            label.box = placer.place(set, labelSize(drawing, text, label.type, set.mark));
+            label.box =
+                placer.place(set, labelSize(drawing, text, label.type, set.serverSetBadgeNumber));
             if (!label.box.isNull() && !(set.isSide && placer.crossesWall(set, label.box)))
                 return label;
             if (onWall.box.isNull())
@@ -266,7 +272,7 @@ Label labelOf(const Drawing &drawing, const DrawnSet &set, const LabelPlacer &pl
     return onWall;
 }
 
-void drawPlatedLabel(const Drawing &drawing, const Label &label)
+void drawBoxedLabel(const Drawing &drawing, const Label &label)
 {
     const QRectF &box = label.box;
     const qreal type = label.type.pixels;
@@ -276,15 +282,16 @@ void drawPlatedLabel(const Drawing &drawing, const Label &label)
     const qreal round = box.height() / 2 / static_cast<qreal>(lines.size());
     drawStamped(drawing,
                 Stamps::look(Stamps::Figure::Label, qRound(box.width() * 8),
-                             qRound(box.height() * 8), label.edge.rgba(), lines.size()),
+                             qRound(box.height() * 8), label.borderColour.rgba(), lines.size()),
                 box.adjusted(-2, -2, 2, 2), [&](const Drawing &on) {
-                    on.painter.setPen(QPen(label.edge, on.line(1)));
+                    on.painter.setPen(QPen(label.borderColour, on.line(1)));
                     on.painter.setBrush(on.theme.panel);
                     on.painter.drawRoundedRect(box, round, round);
                 });
     QPointF at = box.center();
-    if (label.mark > 0) {
-        drawTickBadge(drawing, {box.left() + type * 0.9, at.y()}, type * 0.56, label.mark > 1);
+    if (label.serverSetBadgeNumber > 0) {
+        drawTickBadge(drawing, {box.left() + type * 0.9, at.y()}, type * 0.56,
+                      label.serverSetBadgeNumber > 1);
         at.rx() += type * kLabelMark / 2;
     }
     at.ry() -= static_cast<qreal>(lines.size() - 1) * type * kLabelLine / 2;
@@ -328,8 +335,8 @@ ShownSides shownSides(const ClusterView &view, const Argument &argument)
     if (!argument.groups.empty() && !(argument.isShownByDefault && argument.groups.size() > 1))
         return {};
     std::vector<NodeSet> sides = partitionOf(view);
-    const bool hasEdges = !sides.empty() && !argument.groups.empty();
-    return {std::move(sides), hasEdges};
+    const bool hasOutlines = !sides.empty() && !argument.groups.empty();
+    return {std::move(sides), hasOutlines};
 }
 
 void drawSides(const Drawing &drawing)
@@ -366,15 +373,15 @@ std::vector<Label> drawSets(const Drawing &drawing, Room &room)
         for (const Argument::Note &note : argument.notes)
             if (const QString text = QString::fromStdString(note.text);
                 note.isStressed == areStressed && layout.has(note.server)
-                && !isInsideDisc(drawing, note))
+                && !isNoteInsideDisc(drawing, note))
                 add({placeBeside(layout, room, note.server, labelSize(drawing, text, type)), text,
                      type, ink, areStressed ? ink : theme.thin});
     };
     const std::vector<DrawnSet> sets = setsOf(drawing);
     for (const DrawnSet &set : sets)
         set.group.servers.forEach([&](NodeId id) {
-            if (set.mark > 0 && layout.has(id))
-                add(markOn(layout, id, set.mark));
+            if (set.serverSetBadgeNumber > 0 && layout.has(id))
+                add(setBadgeOn(layout, id, set.serverSetBadgeNumber));
         });
     addNotes(true);
     const LabelPlacer placer(drawing, sets, room);
@@ -382,7 +389,7 @@ std::vector<Label> drawSets(const Drawing &drawing, Room &room)
         if (!set.isSide)
             drawShapeOf(drawing, set.group, set.shape);
         if (!set.group.label.empty())
-            add(labelOf(drawing, set, placer));
+            add(placedLabelOfSet(drawing, set, placer));
     }
     addNotes(false);
     return labels;
@@ -406,9 +413,10 @@ void drawLabels(const Drawing &drawing, const std::vector<Label> &labels)
     });
     for (const Label &label : labels) {
         if (label.text.isEmpty())
-            drawTickBadge(drawing, label.box.center(), label.box.width() / 2, label.mark > 1);
+            drawTickBadge(drawing, label.box.center(), label.box.width() / 2,
+                          label.serverSetBadgeNumber > 1);
         else
-            drawPlatedLabel(drawing, label);
+            drawBoxedLabel(drawing, label);
     }
 }
 

@@ -13,7 +13,7 @@ namespace {
 using Points = std::vector<QPointF>;
 
 /// Positive if the way from a over b to c turns clockwise on the screen.
-qreal turnOf(QPointF a, QPointF b, QPointF c)
+qreal turnDirectionOf(QPointF a, QPointF b, QPointF c)
 {
     return (b.x() - a.x()) * (c.y() - a.y()) - (b.y() - a.y()) * (c.x() - a.x());
 }
@@ -24,7 +24,7 @@ QPointF directionOf(QPointF way)
 }
 
 /// Returns the direction that leads out of a clockwise polygon from one of its edges.
-QPointF outwardOf(QPointF from, QPointF to)
+QPointF outwardNormalOf(QPointF from, QPointF to)
 {
     const QPointF along = directionOf(to - from);
     return {along.y(), -along.x()};
@@ -51,7 +51,7 @@ Points hullOf(Points points)
         const std::size_t start = hull.size();
         for (const QPointF point : points) {
             while (hull.size() >= start + 2
-                   && turnOf(hull[hull.size() - 2], hull.back(), point) <= 0)
+                   && turnDirectionOf(hull[hull.size() - 2], hull.back(), point) <= 0)
                 hull.pop_back();
             hull.push_back(point);
         }
@@ -74,7 +74,7 @@ QPointF middleOfCircle(const ClusterLayout &layout)
 }
 
 /// Bends each edge towards the middle of the circle where it would touch another server.
-Points passingBy(const Points &hull, const Points &others, QPointF middle, qreal clearance)
+Points bentAroundOthers(const Points &hull, const Points &others, QPointF middle, qreal clearance)
 {
     Points bent;
     for (std::size_t i = 0; i < hull.size(); ++i) {
@@ -94,15 +94,16 @@ Points passingBy(const Points &hull, const Points &others, QPointF middle, qreal
 }
 
 /// A line with a side: the points p with dot(p - through, normal) <= 0 are before it.
-struct Divide {
+struct DividingLine {
     QPointF through;
     QPointF normal;
 };
 
 /// Returns the line in the middle of the widest gap between two sets of points, if that is wide enough.
-std::optional<Divide> divideBetween(const Points &one, const Points &other, qreal leastGap)
+std::optional<DividingLine> dividingLineBetween(const Points &one, const Points &other,
+                                                qreal leastGap)
 {
-    std::optional<Divide> best;
+    std::optional<DividingLine> best;
     qreal widest = leastGap;
     const auto offer = [&](QPointF normal) {
         const auto place = [normal](QPointF point) { return QPointF::dotProduct(point, normal); };
@@ -119,12 +120,12 @@ std::optional<Divide> divideBetween(const Points &one, const Points &other, qrea
     for (const Points *points : {&one, &other})
         for (const QPointF a : *points)
             for (const QPointF b : *points)
-                offer(outwardOf(a, b));
+                offer(outwardNormalOf(a, b));
     return best;
 }
 
 /// Returns the part of a line that is before a divide.
-QLineF clipped(const QLineF &line, const Divide &divide)
+QLineF clipped(const QLineF &line, const DividingLine &divide)
 {
     const qreal first = QPointF::dotProduct(line.p1() - divide.through, divide.normal);
     const qreal last = QPointF::dotProduct(line.p2() - divide.through, divide.normal);
@@ -137,7 +138,7 @@ QLineF clipped(const QLineF &line, const Divide &divide)
 }
 
 /// Returns the part of a divide that crosses the circle of the servers.
-QLineF acrossCircle(const ClusterLayout &layout, const Divide &divide)
+QLineF chordAcrossCircle(const ClusterLayout &layout, const DividingLine &divide)
 {
     const QPointF middle = middleOfCircle(layout);
     qreal radius = 0;
@@ -150,45 +151,47 @@ QLineF acrossCircle(const ClusterLayout &layout, const Divide &divide)
     const QPointF foot = middle + divide.normal * off;
     QLineF line(foot - along, foot + along);
     const QRectF &rect = layout.rect;
-    for (const Divide &border :
-         {Divide{rect.topLeft(), {-1, 0}}, Divide{rect.topLeft(), {0, -1}},
-          Divide{rect.bottomRight(), {1, 0}}, Divide{rect.bottomRight(), {0, 1}}})
+    for (const DividingLine &border :
+         {DividingLine{rect.topLeft(), {-1, 0}}, DividingLine{rect.topLeft(), {0, -1}},
+          DividingLine{rect.bottomRight(), {1, 0}}, DividingLine{rect.bottomRight(), {0, 1}}})
         line = clipped(line, border);
     return line;
 }
 
 } // namespace
 
-QPainterPath shapeAround(const ClusterLayout &layout, NodeSet servers, qreal reach)
+QPainterPath shapeAround(const ClusterLayout &layout, NodeSet servers, qreal outlineRadius)
 {
     Points others;
     for (std::size_t i = 0; i < layout.servers.size(); ++i)
         if (!servers.contains(Names::serverId(i)) && !layout.servers[i].isOutside)
             others.push_back(layout.servers[i].centre);
-    const Points corners = passingBy(hullOf(centresOf(layout, servers)), others,
-                                     middleOfCircle(layout), reach + layout.discRadius);
+    const Points corners =
+        bentAroundOthers(hullOf(centresOf(layout, servers)), others, middleOfCircle(layout),
+                         outlineRadius + layout.discRadius);
     QPainterPath path;
     path.setFillRule(Qt::WindingFill);
     if (corners.size() == 1)
-        path.addEllipse(corners.front(), reach, reach);
+        path.addEllipse(corners.front(), outlineRadius, outlineRadius);
     for (std::size_t i = 0; corners.size() > 1 && i < corners.size(); ++i) {
         const QPointF before = corners[(i + corners.size() - 1) % corners.size()];
         const QPointF corner = corners[i];
         const QPointF after = corners[(i + 1) % corners.size()];
-        const QPointF in = outwardOf(before, corner);
-        const QPointF out = outwardOf(corner, after);
-        const bool isHollow = turnOf(before, corner, after) < -1e-6;
+        const QPointF in = outwardNormalOf(before, corner);
+        const QPointF out = outwardNormalOf(corner, after);
+        const bool isHollow = turnDirectionOf(before, corner, after) < -1e-6;
         const QPointF start =
             corner
             + (isHollow ? (in + out) / std::max(0.5, 1 + QPointF::dotProduct(in, out)) : in)
-                  * reach;
+                  * outlineRadius;
         if (i == 0)
             path.moveTo(start);
         else
             path.lineTo(start);
         const QLineF from({}, in);
         if (const qreal sweep = QLineF({}, out).angleTo(from); !isHollow && sweep < 270)
-            path.arcTo(QRectF(corner - QPointF(reach, reach), QSizeF(2 * reach, 2 * reach)),
+            path.arcTo(QRectF(corner - QPointF(outlineRadius, outlineRadius),
+                              QSizeF(2 * outlineRadius, 2 * outlineRadius)),
                        from.angle(), -sweep);
     }
     path.closeSubpath();
@@ -198,14 +201,15 @@ QPainterPath shapeAround(const ClusterLayout &layout, NodeSet servers, qreal rea
 std::vector<Wall> wallsBetween(const ClusterLayout &layout, const std::vector<NodeSet> &sides)
 {
     const std::size_t count = sides.size();
-    std::vector<std::optional<Divide>> divides(count * count);
+    std::vector<std::optional<DividingLine>> divides(count * count);
     for (std::size_t a = 0; a < count; ++a)
         for (std::size_t b = a + 1; b < count; ++b) {
             const Points one = centresOf(layout, sides[a]);
             const Points other = centresOf(layout, sides[b]);
-            if (const auto divide = one.empty() || other.empty()
-                                        ? std::nullopt
-                                        : divideBetween(one, other, layout.discRadius * 0.5)) {
+            if (const auto divide =
+                    one.empty() || other.empty()
+                        ? std::nullopt
+                        : dividingLineBetween(one, other, layout.discRadius * 0.5)) {
                 divides[a * count + b] = divide;
                 divides[b * count + a] = {divide->through, -divide->normal};
             }
@@ -216,7 +220,7 @@ std::vector<Wall> wallsBetween(const ClusterLayout &layout, const std::vector<No
             const auto &own = divides[a * count + b];
             if (!own)
                 continue;
-            QLineF line = acrossCircle(layout, *own);
+            QLineF line = chordAcrossCircle(layout, *own);
             for (std::size_t third = 0; third < count; ++third) {
                 const auto &fromA = divides[a * count + third];
                 const auto &fromB = divides[b * count + third];

@@ -13,7 +13,8 @@ namespace flotilla {
 
 /// Returns the outline of a shape behind these servers that passes by the others. reach: from the
 /// centre of a server to the outline, in pixels.
-[[nodiscard]] QPainterPath shapeAround(const ClusterLayout &layout, NodeSet servers, qreal reach);
+[[nodiscard]] QPainterPath shapeAround(const ClusterLayout &layout, NodeSet servers,
+                                       qreal outlineRadius);
 
 /// A straight wall between two sides of a partition.
 struct Wall {

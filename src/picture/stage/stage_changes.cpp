@@ -29,7 +29,7 @@ bool haveSameHistory(const ViewHistory &one, const ViewHistory &other)
 }
 
 /// Messages in flight decide which entries are framed.
-bool compareSameEntries(const ClusterView &one, const ClusterView &other)
+bool haveSameComparedEntries(const ClusterView &one, const ClusterView &other)
 {
     const auto probesAlike = [&](const ServerView &server) {
         return !server.leads() || logProbesOf(one, server) == logProbesOf(other, server);
@@ -68,14 +68,15 @@ std::optional<std::vector<QRectF>> movedBetween(const ClusterView &before, const
     if (before.members != after.members || before.voters != after.voters
         || before.clients != after.clients || before.links != after.links
         || !std::ranges::equal(before.servers, after.servers, differsOnlyInTimers)
-        || !haveSameHistory(before.history, after.history) || !compareSameEntries(before, after))
+        || !haveSameHistory(before.history, after.history)
+        || !haveSameComparedEntries(before, after))
         return std::nullopt;
     std::vector<QRectF> boxes;
     if (addMessageBoxes(boxes, before, layout) != addMessageBoxes(boxes, after, layout))
         return std::nullopt;
     for (const ServerView &server : after.servers)
         if (layout.has(server.id))
-            boxes.push_back(changedPartOfRing(layout, theme, server.id, before, after));
+            boxes.push_back(changedPartOfTimerRing(layout, theme, server.id, before, after));
     for (const ClientView &client : after.clients)
         if (client.status.open && layout.has(client.id)) // it may count down
             boxes.push_back(layout.clients[client.id.clientPlace()].box);

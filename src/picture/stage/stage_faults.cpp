@@ -16,7 +16,7 @@ QStringList stageFaults(const StageLayout &layout, const LogColumns &columns)
     };
     const ClusterLayout &circle = layout.circle;
     const qreal r = circle.discRadius;
-    check(r >= kSmallestDisc, "the servers are too small");
+    check(r >= kSmallestDiscRadius, "the servers are too small");
     for (const ServerPlace &server : circle.servers) {
         check(isInside({server.centre - QPointF(r, r), QSizeF(2 * r, 2 * r)}, circle.rect),
               "is clipped", server.name);
@@ -32,7 +32,7 @@ QStringList stageFaults(const StageLayout &layout, const LogColumns &columns)
         return faults;
     const LogTable &table = layout.table;
     const LogColumn &last = columns.all().back();
-    check(table.pitch >= kSmallestRow, "the rows of the logs are too low");
+    check(table.pitch >= kSmallestRowPitch, "the rows of the logs are too low");
     check(last.left + last.width <= columns.right() + 1, "the logs are too wide");
     check(isInside(table.rect, layout.body), "the logs are clipped");
     check(!table.rect.intersects(circle.rect), "the logs overlap the circle");

@@ -12,15 +12,17 @@ namespace flotilla {
 
 namespace {
 
-constexpr QSizeF kUsualStage(980, 540); ///< of a window at 1366x768; labels have 13 pixels there
+constexpr QSizeF kReferenceStageSize(980,
+                                     540); ///< of a window at 1366x768; labels have 13 pixels there
 constexpr qreal kLineHeight = 1.36;
 
 /// Returns the size of labels, as far as the user has not enlarged the type.
 qreal labelSizeIn(QSizeF size, const Theme &theme)
 {
     // A stage that is high and narrow needs no smaller type than a wide one.
-    const qreal growth = std::min(std::max(size.width(), size.height() * 1.4) / kUsualStage.width(),
-                                  size.height() / kUsualStage.height());
+    const qreal growth =
+        std::min(std::max(size.width(), size.height() * 1.4) / kReferenceStageSize.width(),
+                 size.height() / kReferenceStageSize.height());
     // A larger window is to show more entries, so the type grows less than the room.
     const qreal fitting = std::clamp(13 * (growth > 1 ? 1 + (growth - 1) * 0.35 : growth), 11.0,
                                      std::max(11.0, size.width() / 36));
@@ -57,57 +59,57 @@ void makeRoomForSwitch(StageLayout &layout, QSize button)
 }
 
 /// One way to divide the body between the circle and the logs.
-struct Division {
+struct BodySplit {
     ClusterLayout circle;
     LogTable table;
     bool isForLogs = false;
     bool isPresented = false;
-    qreal tableWidth = 0; ///< that is comfortable, in sizes of type
+    qreal preferredTableWidth = 0; ///< that is comfortable, in sizes of type
 
     /// Returns 1 if everything has a comfortable size, and less if the worst part is smaller.
-    [[nodiscard]] qreal comfort(qreal em) const
+    [[nodiscard]] qreal sizeScore(qreal em) const
     {
         const qreal disc =
             (circle.servers.size() <= 7 && (!isForLogs || table.termColumns > 0) ? 2.9 : 2.1)
             * (isPresented ? 1.25 : 1);
         const qreal row = isForLogs ? 3 : 1.9;
-        const bool isLegible = circle.discRadius >= kSmallestDisc && table.pitch >= kSmallestRow;
+        const bool isLegible =
+            circle.discRadius >= kSmallestDiscRadius && table.pitch >= kSmallestRowPitch;
         return std::min({circle.discRadius / (disc * em), table.pitch / (row * em),
-                         table.rect.width() / (tableWidth * em)})
+                         table.rect.width() / (preferredTableWidth * em)})
                / (isLegible ? 1 : 4);
     }
 };
 
-Division divide(const ClusterView &view, const QRectF &circle, const QRectF &table, qreal em,
-                qreal nameWidth, const StageOptions &options, bool isEnlarged)
+BodySplit splitBody(const ClusterView &view, const QRectF &circle, const QRectF &table, qreal em,
+                    qreal nameWidth, const StageOptions &options, bool isEnlarged)
 {
-    Division division;
-    division.isForLogs = options.isForLogs;
-    division.isPresented = options.isPresented;
+    BodySplit split;
+    split.isForLogs = options.isForLogs;
+    split.isPresented = options.isPresented;
     const std::size_t servers = view.servers.size();
-    division.circle = circleLayoutOf(view, circle, em, isEnlarged);
-    division.circle.namesEntries = options.termColumns == 0;
+    split.circle = circleLayoutOf(view, circle, em, isEnlarged);
+    split.circle.namesEntries = options.termColumns == 0;
     const bool hasLedger = !options.hidesCommits && options.termColumns == 0;
-    division.table =
-        logTableOf(servers, table, em, nameWidth,
-                   {hasLedger, hasLedger || options.hasTimeouts, !options.hidesCommits});
-    division.table.termColumns = options.termColumns;
-    division.tableWidth = options.isPresented || isEnlarged ? 28 : 36;
+    split.table = logTableOf(servers, table, em, nameWidth,
+                             {hasLedger, hasLedger || options.hasTimeouts, !options.hidesCommits});
+    split.table.termColumns = options.termColumns;
+    split.preferredTableWidth = options.isPresented || isEnlarged ? 28 : 36;
     if (options.termColumns > 0)
-        division.tableWidth = std::clamp(options.termColumns * 3.5 + 8, 22.0, 36.0);
-    division.table.grows = !options.isForLogs && !options.hidesCommits;
-    return division;
+        split.preferredTableWidth = std::clamp(options.termColumns * 3.5 + 8, 22.0, 36.0);
+    split.table.expectsNewEntries = !options.isForLogs && !options.hidesCommits;
+    return split;
 }
 
 /// Tries the logs beside the circle and, if room is short there, below it, with several shares.
-Division bestDivision(const ClusterView &view, const QRectF &body, qreal em, qreal nameWidth,
-                      const StageOptions &options, bool isEnlarged)
+BodySplit bestBodySplit(const ClusterView &view, const QRectF &body, qreal em, qreal nameWidth,
+                        const StageOptions &options, bool isEnlarged)
 {
-    std::optional<Division> best;
+    std::optional<BodySplit> best;
     const auto offer = [&](const QRectF &circle, const QRectF &table) {
-        Division division = divide(view, circle, table, em, nameWidth, options, isEnlarged);
-        if (!best || division.comfort(em) > best->comfort(em) * 1.02)
-            best = std::move(division);
+        BodySplit split = splitBody(view, circle, table, em, nameWidth, options, isEnlarged);
+        if (!best || split.sizeScore(em) > best->sizeScore(em) * 1.02)
+            best = std::move(split);
     };
     const qreal gap = std::min(em * 1.8, body.width() / 40);
     for (const qreal share : {0.44, 0.38, 0.5, 0.56}) {
@@ -115,18 +117,18 @@ Division bestDivision(const ClusterView &view, const QRectF &body, qreal em, qre
         offer(QRectF(body.topLeft(), QSizeF(width, body.height())),
               body.adjusted(width + gap, 0, 0, 0));
     }
-    if (best && best->comfort(em) >= 1)
+    if (best && best->sizeScore(em) >= 1)
         return *best;
     for (const qreal share : {0.5, 0.44, 0.56, 0.38, 0.62, 0.68}) {
         const qreal height = body.height() * share;
         offer(QRectF(body.topLeft(), QSizeF(body.width(), height)),
               body.adjusted(0, height + em * 0.3, 0, 0));
     }
-    return best.value_or(Division{});
+    return best.value_or(BodySplit{});
 }
 
-StageLayout layoutWithLabels(const ClusterView &view, const QRectF &rect, const Theme &theme,
-                             const StageOptions &options, qreal em)
+StageLayout layoutForLabelSize(const ClusterView &view, const QRectF &rect, const Theme &theme,
+                               const StageOptions &options, qreal em)
 {
     StageLayout layout;
     layout.rect = rect;
@@ -147,7 +149,7 @@ StageLayout layoutWithLabels(const ClusterView &view, const QRectF &rect, const 
                                                                                         : 2;
     layout.detail =
         takeStrip(room, Qt::TopEdge, layout.readingSize * kLineHeight * (hasTwoLines ? 2 : lines));
-    if (options.hasFoot)
+    if (options.hasFooter)
         layout.foot =
             takeStrip(room, Qt::BottomEdge, em * kLineHeight * (options.isPresented ? 1 : 2));
     layout.body = room.adjusted(0, 0, 0, -em * 0.3);
@@ -159,10 +161,10 @@ StageLayout layoutWithLabels(const ClusterView &view, const QRectF &rect, const 
     for (const ServerView &server : view.servers)
         nameWidth =
             std::max(nameWidth, metrics.horizontalAdvance(QString::fromStdString(server.name)));
-    Division division =
-        bestDivision(view, layout.body, em, std::min(nameWidth, em * 6), options, isEnlarged);
-    layout.circle = std::move(division.circle);
-    layout.table = division.table;
+    BodySplit split =
+        bestBodySplit(view, layout.body, em, std::min(nameWidth, em * 6), options, isEnlarged);
+    layout.circle = std::move(split.circle);
+    layout.table = split.table;
     layout.hasLogs = !options.hidesLogs;
     if (options.hidesLogs)
         layout.circle =
@@ -171,7 +173,7 @@ StageLayout layoutWithLabels(const ClusterView &view, const QRectF &rect, const 
 }
 
 /// True if the servers and the logs have room for type of the layout's size.
-bool hasRoomForType(const StageLayout &layout)
+bool hasRoomForFontSize(const StageLayout &layout)
 {
     const auto servers = static_cast<qreal>(layout.circle.servers.size());
     const qreal disc = layout.em * std::clamp(2.75 - servers * 0.15, 1.1, 2.0);
@@ -187,9 +189,9 @@ StageLayout stageLayoutOf(const ClusterView &view, const QRectF &rect, const The
 {
     const int usual = qRound(labelSizeIn(rect.size(), theme));
     int em = qRound(usual * std::max(theme.scale, 1.0));
-    StageLayout layout = layoutWithLabels(view, rect, theme, options, em);
-    while (em > usual && !hasRoomForType(layout))
-        layout = layoutWithLabels(view, rect, theme, options, --em);
+    StageLayout layout = layoutForLabelSize(view, rect, theme, options, em);
+    while (em > usual && !hasRoomForFontSize(layout))
+        layout = layoutForLabelSize(view, rect, theme, options, --em);
     moveParties(layout.circle, options.wishes.moved);
     return layout;
 }

@@ -5,12 +5,12 @@
 
 namespace flotilla {
 
-inline constexpr qreal kSmallestDisc = 11; ///< legible radius of a server, in pixels
-inline constexpr qreal kSmallestRow = 10;  ///< legible pitch of the logs, in pixels
+inline constexpr qreal kSmallestDiscRadius = 11; ///< legible radius of a server, in pixels
+inline constexpr qreal kSmallestRowPitch = 10;   ///< legible pitch of the logs, in pixels
 
 struct StageOptions {
     LayoutWishes wishes;       ///< moved servers and clients, as shares of the circle's rectangle
-    bool hasFoot = false;      ///< the window's lines about the selection
+    bool hasFooter = false;    ///< the window's lines about the selection
     bool isForLogs = false;    ///< an exercise: the logs get room before the circle
     bool hidesCommits = false; ///< as in PaintOptions
     bool isPresented = false;  ///< the circle gets all room that the lines of text can spare

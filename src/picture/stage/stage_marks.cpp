@@ -6,16 +6,16 @@
 
 namespace flotilla {
 
-void drawSelectionPlate(const Drawing &drawing, const QRectF &box, bool isPointed, bool isFocused,
-                        bool isLit, bool isRound)
+void drawHighlightBackground(const Drawing &drawing, const QRectF &box, bool isHovered,
+                             bool isFocused, bool isHighlighted, bool isRound)
 {
-    if (!isPointed && !isFocused && !isLit)
+    if (!isHovered && !isFocused && !isHighlighted)
         return;
     const Theme &theme = drawing.theme;
     const bool hasEdge = isFocused || theme.spellsOut;
     drawing.painter.setPen(hasEdge ? QPen(theme.accent, drawing.line(isFocused ? 2 : 1))
                                    : QPen(Qt::NoPen));
-    drawing.painter.setBrush(translucent(theme.accent, isLit ? 0.2F : 0.1F));
+    drawing.painter.setBrush(translucent(theme.accent, isHighlighted ? 0.2F : 0.1F));
     const qreal round =
         isRound ? box.height() / 2 : std::min(box.height() * 0.18, drawing.layout.readingSize);
     drawing.painter.drawRoundedRect(box, round, round);
@@ -27,7 +27,7 @@ constexpr int kRingDegree = 16; // in Qt's angles
 constexpr int kRingSector = 15 * kRingDegree;
 constexpr int kRingOverlap = 4 * kRingDegree; // hides the seam
 
-int angleLeftOf(const TimerView &timer, Instant at)
+int remainingAngleOf(const TimerView &timer, Instant at)
 {
     return qRound(std::clamp(ratioOf(timer.due - at, timer.due - timer.set), 0.0, 1.0) * 360
                   * kRingDegree);
@@ -35,11 +35,11 @@ int angleLeftOf(const TimerView &timer, Instant at)
 
 } // namespace
 
-QRectF changedPartOfArc(const TimerView &timer, const QRectF &ring, qreal width, Instant before,
-                        Instant after)
+QRectF changedPartOfTimerArc(const TimerView &timer, const QRectF &ring, qreal width,
+                             Instant before, Instant after)
 {
-    const int was = angleLeftOf(timer, before);
-    const int is = angleLeftOf(timer, after);
+    const int was = remainingAngleOf(timer, before);
+    const int is = remainingAngleOf(timer, after);
     if (was == is)
         return {};
     const auto pointAt = [&ring](int angle) {
@@ -58,7 +58,7 @@ QRectF changedPartOfArc(const TimerView &timer, const QRectF &ring, qreal width,
 void drawTimerRing(const Drawing &drawing, const TimerView &timer, const QRectF &ring, qreal width,
                    const QColor &colour, const QColor &track)
 {
-    const int angle = angleLeftOf(timer, drawing.at);
+    const int angle = remainingAngleOf(timer, drawing.at);
     const int stamped = drawing.stamps != nullptr ? angle - angle % kRingSector : angle;
     const auto drawArc = [&](QPainter &painter, int from, int to) {
         painter.setPen(QPen(colour, width, Qt::SolidLine, Qt::FlatCap));
@@ -105,7 +105,7 @@ void drawEntryShape(const Drawing &drawing, const QRectF &cell, Term term, bool 
                             round);
 }
 
-void drawPickedMark(const Drawing &drawing, QPointF centre, qreal radius)
+void drawPickedAnswerMark(const Drawing &drawing, QPointF centre, qreal radius)
 {
     drawing.painter.setPen(QPen(drawing.theme.paper, 1));
     drawing.painter.setBrush(drawing.theme.accent);
@@ -122,34 +122,36 @@ void drawCommitMark(const Drawing &drawing, qreal x, const QRectF &row)
         QRectF(x - width / 2, row.top() - over, width, row.height() + 2 * over), drawing.theme.ink);
 }
 
-void drawMatchIndexMark(const Drawing &drawing, QPointF centre, qreal half)
+void drawMatchIndexMark(const Drawing &drawing, QPointF centre, qreal radius)
 {
-    drawTickBadge(drawing, centre, half, false);
+    drawTickBadge(drawing, centre, radius, false);
 }
 
-void drawTickBadge(const Drawing &drawing, QPointF centre, qreal half, bool isHollow)
+void drawTickBadge(const Drawing &drawing, QPointF centre, qreal radius, bool isHollow)
 {
     const QColor &fill = isHollow ? drawing.theme.paper : drawing.theme.ink;
     const QColor &ink = isHollow ? drawing.theme.ink : drawing.theme.paper;
-    drawStamped(drawing, Stamps::look(Stamps::Figure::Tick, qRound(half * 64), isHollow),
-                boxAround(centre, QSizeF(2, 2) * (half + 1)), [&](const Drawing &on) {
+    drawStamped(drawing, Stamps::look(Stamps::Figure::Tick, qRound(radius * 64), isHollow),
+                boxAround(centre, QSizeF(2, 2) * (radius + 1)), [&](const Drawing &on) {
                     on.painter.setPen(QPen(ink, 1));
                     on.painter.setBrush(fill);
-                    on.painter.drawEllipse(centre, half, half);
-                    drawTick(on.painter, centre, half * 0.56, ink);
+                    on.painter.drawEllipse(centre, radius, radius);
+                    drawTick(on.painter, centre, radius * 0.56, ink);
                 });
 }
 
-void drawEqualityMark(const Drawing &drawing, QPointF centre, qreal half, bool isEqual)
+void drawEqualityMark(const Drawing &drawing, QPointF centre, qreal radius, bool isEqual)
 {
     QPainter &painter = drawing.painter;
-    painter.setPen(QPen(drawing.theme.ink, std::max(1.0, half * 0.17), Qt::SolidLine, Qt::FlatCap));
+    painter.setPen(
+        QPen(drawing.theme.ink, std::max(1.0, radius * 0.17), Qt::SolidLine, Qt::FlatCap));
     painter.setBrush(drawing.theme.panel);
-    painter.drawEllipse(centre, half, half);
+    painter.drawEllipse(centre, radius, radius);
     for (const qreal y : {-0.22, 0.22})
-        painter.drawLine(centre + QPointF(-0.55, y) * half, centre + QPointF(0.55, y) * half);
+        painter.drawLine(centre + QPointF(-0.55, y) * radius, centre + QPointF(0.55, y) * radius);
     if (!isEqual)
-        painter.drawLine(centre + QPointF(-0.3, 0.62) * half, centre + QPointF(0.3, -0.62) * half);
+        painter.drawLine(centre + QPointF(-0.3, 0.62) * radius,
+                         centre + QPointF(0.3, -0.62) * radius);
 }
 
 void drawComparedFrame(const Drawing &drawing, const QRectF &cell)
@@ -161,9 +163,9 @@ void drawComparedFrame(const Drawing &drawing, const QRectF &cell)
     drawing.painter.drawRoundedRect(cell, round, round);
 }
 
-void drawNextIndexMark(const Drawing &drawing, QPointF centre, qreal half)
+void drawNextIndexMark(const Drawing &drawing, QPointF centre, qreal radius)
 {
-    drawArrowHead(drawing.painter, centre - QPointF(0, half * 1.2), {0, -1}, half * 2.3,
+    drawArrowHead(drawing.painter, centre - QPointF(0, radius * 1.2), {0, -1}, radius * 2.3,
                   drawing.theme.ink);
 }
 

@@ -59,15 +59,16 @@ void StagePainter::paint(QPainter &painter, const ClusterView &view, const Theme
         painter.fillRect(layout.rect, theme.paper);
         paintDiagram(painter, *content.diagram, view, theme, marks);
         if (content.hasDiagramKey) {
-            m_key.set(diagramKey().join(u" · "), theme.font(layout.em), layout.foot.size());
-            m_key.draw(painter, layout.foot.topLeft(), theme.quiet);
+            m_diagramLegend.set(diagramKey().join(u" · "), theme.font(layout.em),
+                                layout.foot.size());
+            m_diagramLegend.draw(painter, layout.foot.topLeft(), theme.quiet);
         }
         paintHeadline(painter, theme, layout, content);
         return painter.restore();
     }
     if (isPixels) {
-        m_circle.paint(painter, layout.rect.size().toSize(), view, theme, layout.circle, marks,
-                       content.camera);
+        m_circlePicture.paint(painter, layout.rect.size().toSize(), view, theme, layout.circle,
+                              marks, content.camera);
     } else {
         painter.fillRect(layout.rect, theme.paper);
         paintGround(painter, view, theme, layout.circle, marks);
@@ -82,17 +83,17 @@ void StagePainter::paint(QPainter &painter, const ClusterView &view, const Theme
                           marks,
                           lettering,
                           newestTerm(view),
-                          isPixels ? &m_circle.stamps() : nullptr};
+                          isPixels ? &m_circlePicture.stamps() : nullptr};
     painter.save();
     painter.setTransform(content.camera, true);
     const qreal rim = layout.table.type; // for marks and plates
-    const QRectF table = (layout.table.rect | layout.table.key).adjusted(-rim, -rim, rim, rim);
+    const QRectF table = (layout.table.rect | layout.table.legend).adjusted(-rim, -rim, rim, rim);
     if (layout.hasLogs && marks.exposes(table)) {
         LogColumns columns(layout.table, view, content.anchor, content.named,
                            {content.selected, content.headline.losses});
         for (const LostEntries &lost : content.headline.losses)
-            makeRoomForLoss(drawing, layout.table, columns, lost);
-        drawLogTable(drawing, layout.table, columns, m_values, content.headline.losses);
+            makeRoomForLostEntries(drawing, layout.table, columns, lost);
+        drawLogTable(drawing, layout.table, columns, m_appliedValues, content.headline.losses);
     }
     painter.restore();
     if (!content.camera.isIdentity()) {
@@ -145,11 +146,11 @@ void StagePainter::paintHeadline(QPainter &painter, const Theme &theme, const St
                          theme.font(type.pixels), detail.size());
             return m_detail.draw(painter, detail.topLeft(), theme.quiet);
         }
-        m_pace.set(content.pace, theme.font(type.pixels, true), detail.size());
+        m_playbackNote.set(content.pace, theme.font(type.pixels, true), detail.size());
         QRectF pace = detail.translated(indent, 0);
         if (hasFlag)
             putFlagBefore(painter, pace, type.pixels, theme.ink);
-        m_pace.draw(painter, pace.topLeft(), theme.ink);
+        m_playbackNote.draw(painter, pace.topLeft(), theme.ink);
     }
     m_detail.set(QString::fromStdString(headline.detail), theme.font(layout.readingSize),
                  detail.size());

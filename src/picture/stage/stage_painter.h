@@ -41,19 +41,19 @@ public:
 
     /// True if the headline of the last frame did not fit.
     [[nodiscard]] bool hasCutHeadline() const { return m_title.isElided() || m_detail.isElided(); }
-    [[nodiscard]] AppliedValues &values() { return m_values; }
+    [[nodiscard]] AppliedValues &values() { return m_appliedValues; }
 
 private:
     void paintHeadline(QPainter &painter, const Theme &theme, const StageLayout &layout,
                        const StageContent &content);
 
     Medium m_medium;
-    MovingPicture m_circle;
-    AppliedValues m_values;
+    MovingPicture m_circlePicture;
+    AppliedValues m_appliedValues;
     Paragraph m_title;
     Paragraph m_detail;
-    Paragraph m_pace;
-    Paragraph m_key;
+    Paragraph m_playbackNote;
+    Paragraph m_diagramLegend;
 };
 
 } // namespace flotilla

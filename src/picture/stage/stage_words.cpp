@@ -33,7 +33,7 @@ std::string plainCommandLabel(std::string_view command)
 
 /// Returns show(text) in one line. Every frame asks for the same few texts, which may be long.
 template <std::string (*show)(std::string_view)>
-QString keptLine(std::string_view text)
+QString cachedLine(std::string_view text)
 {
     constexpr qsizetype kMostBytes = 4'000'000;
     constexpr qsizetype kLeastCost = 4000;
@@ -49,7 +49,7 @@ QString keptLine(std::string_view text)
     return line;
 }
 
-QString signedNames(const ClusterView &view, NodeSet some, NodeSet without, QChar sign)
+QString prefixedServerNames(const ClusterView &view, NodeSet some, NodeSet without, QChar sign)
 {
     QString names;
     some.forEach([&](NodeId id) {
@@ -59,10 +59,12 @@ QString signedNames(const ClusterView &view, NodeSet some, NodeSet without, QCha
     return names;
 }
 
-QString changeText(const ClusterView &view, const Configuration &now, Index at, const Log &log)
+QString membershipChangeText(const ClusterView &view, const Configuration &now, Index at,
+                             const Log &log)
 {
     const auto votersChange = [&](NodeSet before, NodeSet after) {
-        return (signedNames(view, after, before, u'+') + signedNames(view, before, after, u'−'))
+        return (prefixedServerNames(view, after, before, u'+')
+                + prefixedServerNames(view, before, after, u'−'))
             .trimmed();
     };
     if (now.isJoint())
@@ -74,7 +76,8 @@ QString changeText(const ClusterView &view, const Configuration &now, Index at, 
         return Text::tr("members");
     if (before.voters != now.voters)
         return votersChange(before.voters, now.voters);
-    if (const QString added = signedNames(view, now.learners, before.learners, u' ').simplified();
+    if (const QString added =
+            prefixedServerNames(view, now.learners, before.learners, u' ').simplified();
         !added.isEmpty())
         return added.contains(u' ') ? Text::tr("learners") : Text::tr("%1 learns").arg(added);
     const QString removed = votersChange(before.learners, now.learners);
@@ -102,7 +105,7 @@ QString commandText(std::string_view command)
 
 QString wholeCommandText(std::string_view command)
 {
-    return keptLine<wholeShownCommand>(command);
+    return cachedLine<wholeShownCommand>(command);
 }
 
 QStringList recentCommandTexts(const ClusterView &view)
@@ -124,15 +127,15 @@ QStringList recentCommandTexts(const ClusterView &view)
 QString entryText(const ClusterView &view, const Entry &entry, Index at, const Log &log)
 {
     if (const auto members = entry.configuration())
-        return changeText(view, *members, at, log);
+        return membershipChangeText(view, *members, at, log);
     if (!entry.command)
         return Text::tr("no-op");
     // Another program's command may well set a value.
     return view.history.ledger.exists() ? wholeCommandText(entry.value())
-                                        : keptLine<plainCommandLabel>(entry.value());
+                                        : cachedLine<plainCommandLabel>(entry.value());
 }
 
-bool isToldByTerm(const ClusterView &view, const Entry &entry, Index at)
+bool isIdentifiedByTerm(const ClusterView &view, const Entry &entry, Index at)
 {
     const auto hasTwin = [&](const ServerView &server) {
         return server.log.has(at) && server.log.termAt(at) == entry.term
@@ -142,7 +145,7 @@ bool isToldByTerm(const ClusterView &view, const Entry &entry, Index at)
            && std::ranges::none_of(view.servers, hasTwin);
 }
 
-QStringList valueTexts(const ServerValues &values, std::size_t most, bool isWhole)
+QStringList recentKeyValueTexts(const ServerValues &values, std::size_t most, bool isWhole)
 {
     const KeyValueStore::Values &all = values.store.all();
     std::vector<std::string> keys = values.recentlyWrittenKeys;
@@ -153,7 +156,7 @@ QStringList valueTexts(const ServerValues &values, std::size_t most, bool isWhol
     std::ranges::sort(keys);
     QStringList texts;
     const auto lineOf = [isWhole](std::string_view text) {
-        return isWhole ? keptLine<plainText>(text) : oneShortLine(text);
+        return isWhole ? cachedLine<plainText>(text) : oneShortLine(text);
     };
     for (const std::string &key : keys)
         texts << lineOf(key) + u'=' + lineOf(values.store.value(key).view());
@@ -170,7 +173,7 @@ QString commandOfClient(const ClusterView &view, const ClientView &client)
     return answer != nullptr ? wholeCommandText(answer->command->text) : QString();
 }
 
-QString clientText(const ClusterView &view, const ClientView &client)
+QString clientStatusText(const ClusterView &view, const ClientView &client)
 {
     const ClientStatus &status = client.status;
     if (status.open) {

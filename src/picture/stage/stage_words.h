@@ -22,15 +22,15 @@ namespace flotilla {
                                 const Log &log);
 /// True if an exercise need not show an entry's command. That is not so for those of clients, for
 /// changes of members, and if another entry has the same index and term.
-[[nodiscard]] bool isToldByTerm(const ClusterView &view, const Entry &entry, Index at);
+[[nodiscard]] bool isIdentifiedByTerm(const ClusterView &view, const Entry &entry, Index at);
 /// Returns at most `most` values such as "x=3": those written last, sorted by key. A last item
 /// such as "2 more" counts the others. isWhole: long keys and values are not cut.
-[[nodiscard]] QStringList valueTexts(const ServerValues &values, std::size_t most,
-                                     bool isWhole = false);
+[[nodiscard]] QStringList recentKeyValueTexts(const ServerValues &values, std::size_t most,
+                                              bool isWhole = false);
 /// Returns the command that clientText() quotes; "" if there is none.
 [[nodiscard]] QString commandOfClient(const ClusterView &view, const ClientView &client);
 /// Returns a client's open command and the server that it asks, or its last answer.
-[[nodiscard]] QString clientText(const ClusterView &view, const ClientView &client);
+[[nodiscard]] QString clientStatusText(const ClusterView &view, const ClientView &client);
 
 /// Returns the names of the places of servers or clients, or of lanes.
 template <typename Places>
