@@ -81,13 +81,13 @@ bool wouldReplaceHandIn(const QString &file, const QByteArray &table, const QStr
 
 /// Returns the line that says where the points went.
 QString gradebookReport(const practice::Assignment &assignment, const practice::Roster &roster,
-                        const practice::GradeColumn &column)
+                        const practice::GradebookColumn &column)
 {
     const bool isNew = !roster.table().heading.contains(column.title);
     return QStringLiteral("gradebook: %1column \"%2\", maximum %3 (%4)")
         .arg(QLatin1StringView(isNew ? "new " : ""), column.title,
-             QString::number(column.maximum > 0 ? column.maximum : assignment.points()),
-             column.maximum > 0
+             QString::number(column.maximumGrade > 0 ? column.maximumGrade : assignment.points()),
+             column.maximumGrade > 0
                  ? QStringLiteral("scaled from %1").arg(assignment.points())
                  : QStringLiteral("not scaled, since the roster has no maximum for it"));
 }
@@ -101,7 +101,7 @@ bool reportGrades(const practice::Assignment &assignment,
     bool needsAttention = false;
     for (const practice::GradedFile &file : files)
         graded += file.marks.empty() ? 0U : 1U;
-    for (const QString &line : graded > 0 ? taskReport(assignment, files) : QStringList())
+    for (const QString &line : graded > 0 ? taskSummaryLines(assignment, files) : QStringList())
         say(stderr, line.toStdString());
     const QString id = assignment.id();
     for (const practice::GradedFile &file : files) {
@@ -114,7 +114,7 @@ bool reportGrades(const practice::Assignment &assignment,
         } else if (!file.note.isEmpty()) {
             needsAttention = true;
             complain(QStringLiteral("%1: %2: %3")
-                         .arg(file.file, stateId(file.state), file.note)
+                         .arg(file.file, gradingStateId(file.state), file.note)
                          .toStdString());
         }
     }
@@ -146,7 +146,7 @@ int runGrade(const QStringList &arguments)
     const QString out = verb.value(choices.out);
     const QString gradebook = verb.value(choices.gradebook);
     const auto column =
-        gradebook.isEmpty() ? practice::GradeColumn() : gradeColumnOf(*assignment, *listed);
+        gradebook.isEmpty() ? practice::GradebookColumn() : gradebookColumnOf(*assignment, *listed);
     if (!column)
         return fail(column.error());
     if (roster != nullptr)

@@ -28,7 +28,7 @@ Result<Done> installChosenTranslation(const CliVerb &verb)
     return Done{};
 }
 
-practice::ProgressReport terminalProgressReporter()
+practice::ProgressCallback terminalProgressReporter()
 {
     constexpr qint64 kReportIntervalMillis = 1000;
     constexpr qsizetype kManySteps = 50;

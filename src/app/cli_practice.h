@@ -11,6 +11,6 @@ namespace flotilla {
 [[nodiscard]] Result<Done> installChosenTranslation(const CliVerb &verb);
 /// Returns a function that prints "files read: 12 of 200" on standard error, once a second. A task
 /// of many steps is also announced at its start.
-[[nodiscard]] practice::ProgressReport terminalProgressReporter();
+[[nodiscard]] practice::ProgressCallback terminalProgressReporter();
 
 } // namespace flotilla

@@ -34,7 +34,7 @@ CliVerb questionVerb(const QuestionChoices &choices)
 {
     QString about = QStringLiteral("Prints a practice question. The same kind, grade and seed give "
                                    "the same question everywhere.\nKinds:\n");
-    for (const practice::Kind &kind : practice::questionKinds())
+    for (const practice::QuestionKind &kind : practice::questionKinds())
         about += QStringLiteral("  %1 %2\n").arg(kind.id.leftJustified(13), kind.title);
     return {
         QStringLiteral("question"), choices.all(),
@@ -53,7 +53,7 @@ Result<practice::Question> questionFromArguments(const CliVerb &verb,
     if (!kinds.contains(kind))
         return verb.wrong(
             QStringLiteral("unknown kind \"%1\".%2").arg(kind, suggestion(kind, kinds)));
-    const auto grade = practice::gradeNamed(verb.value(choices.grade));
+    const auto grade = practice::difficultyFromId(verb.value(choices.grade));
     if (!grade)
         return verb.mustBe(choices.grade, "easy, medium or hard");
     const auto seed = verb.seedIn(choices.seed);
@@ -72,17 +72,17 @@ Result<practice::Question> questionFromArguments(const CliVerb &verb,
 /// Returns the form of an answer, with an example that says nothing about the right one.
 QString answerSyntaxHint(const practice::Question &question)
 {
-    using Way = practice::Part::Way;
+    using InputType = practice::QuestionPart::InputType;
     QStringList forms;
-    for (const practice::Part &part : question.parts) {
+    for (const practice::QuestionPart &part : question.parts) {
         QStringList ids;
-        for (const practice::Part::Option &option : part.options)
+        for (const practice::QuestionPart::Option &option : part.options)
             ids << option.id;
-        forms << (part.way == Way::Option    ? ids.join(u'|')
-                  : part.way == Way::Server  ? QStringLiteral("SERVER")
-                  : part.way == Way::Servers ? QStringLiteral("SERVER,SERVER,..")
-                  : part.way == Way::Entry   ? QStringLiteral("INDEX")
-                                             : QStringLiteral("INDEX,INDEX,..|none"));
+        forms << (part.inputType == InputType::Option    ? ids.join(u'|')
+                  : part.inputType == InputType::Server  ? QStringLiteral("SERVER")
+                  : part.inputType == InputType::Servers ? QStringLiteral("SERVER,SERVER,..")
+                  : part.inputType == InputType::Entry   ? QStringLiteral("INDEX")
+                                                         : QStringLiteral("INDEX,INDEX,..|none"));
     }
     return QStringLiteral("--answer \"%1\"").arg(forms.join(u';'));
 }
@@ -98,7 +98,7 @@ void printQuestion(const practice::Question &question)
 {
     QTextStream out(stdout);
     out << question.headline << "\n\n";
-    const QList<QStringList> rows = practice::tableOf(question).rows;
+    const QList<QStringList> rows = practice::questionTableOf(question).rows;
     for (const QStringList &row : rows) {
         QString line;
         for (qsizetype column = 0; column < row.size(); ++column) {
@@ -115,9 +115,9 @@ void printQuestion(const practice::Question &question)
     for (const QString &fact : question.facts)
         out << "  " << fact << '\n';
     out << '\n';
-    for (const practice::Part &part : question.parts) {
+    for (const practice::QuestionPart &part : question.parts) {
         out << part.prompt << '\n';
-        for (const practice::Part::Option &option : part.options)
+        for (const practice::QuestionPart::Option &option : part.options)
             out << "  " << option.id
                 << (option.id == option.label ? QString() : QStringLiteral(": ") + option.label)
                 << '\n';
@@ -148,7 +148,7 @@ int runQuestion(const QStringList &arguments)
         printQuestion(*question);
         return 0;
     }
-    const auto answer = readAnswer(*question, verb.value(choices.answer).remove(u' '));
+    const auto answer = parseAnswerText(*question, verb.value(choices.answer).remove(u' '));
     if (isAnswered && !answer)
         return fail(verb.wrong(QStringLiteral("\"%1\" is not an answer to this question; write %2")
                                    .arg(verb.value(choices.answer), answerSyntaxHint(*question))));

@@ -141,7 +141,7 @@ void printCsv(const std::vector<ScenarioSeedResults> &all)
         header += name + QStringLiteral("Ms,");
     std::puts(qUtf8Printable(header + QStringLiteral("outcome,scenario")));
     for (const auto &[file, runs] : all) {
-        const std::string scenario = practice::csvText(file).toStdString();
+        const std::string scenario = practice::csvTextCell(file).toStdString();
         for (std::size_t run = 0; run < runs.outcomes.size(); ++run) {
             std::string row = std::to_string(runs.firstSeed + run) + ',';
             for (const QString &name : names) {

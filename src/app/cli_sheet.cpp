@@ -51,13 +51,13 @@ Result<QStringList> sheetStudentNames(const CliVerb &verb, const SheetChoices &c
             return listed.error();
         say(stderr, listed->summary().toStdString());
         for (const practice::Roster::Student &student : listed->students())
-            names << student.ownName;
+            names << student.firstNameFirst;
     }
     if (names.size() > kMostSheetStudents)
         return verb.wrong(QStringLiteral("a PDF can have at most %1 students; split the list")
                               .arg(kMostSheetStudents));
     for (const QString &name : names)
-        if (const QString why = practice::whyNotStudent(name); !why.isEmpty())
+        if (const QString why = practice::studentNameError(name); !why.isEmpty())
             return verb.wrong(QStringLiteral("student \"%1\": %2").arg(name.left(20), why));
     return names.isEmpty() ? QStringList{QString()} : names;
 }
@@ -68,7 +68,7 @@ Result<Done> solveCustomPuzzles(const QString &fileName, practice::Assignment &a
     int number = 0;
     for (practice::Task &task : assignment.tasks) {
         const QString name = QStringLiteral("%1: task %2").arg(fileName, QString::number(++number));
-        auto *level = std::get_if<practice::PuzzleTask>(&task.what);
+        auto *level = std::get_if<practice::PuzzleTask>(&task.content);
         if (level == nullptr || !level->puzzle->id.isEmpty())
             continue;
         say(stderr, name.toStdString() + ": searching for a shortest solution");
@@ -111,7 +111,7 @@ Result<Done> writeSheets(const CliVerb &verb, const SheetChoices &choices)
     auto assignment = practice::Assignment::load(verb.files().constFirst());
     if (!assignment)
         return assignment.error();
-    for (const QString &doubt : std::as_const(assignment->doubts))
+    for (const QString &doubt : std::as_const(assignment->warnings))
         complain(doubt.toStdString());
     if (auto solved = solveCustomPuzzles(verb.files().constFirst(), *assignment); !solved)
         return solved;

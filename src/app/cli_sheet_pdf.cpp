@@ -128,17 +128,19 @@ QString sheetTitleHtml(const QString &number, const QString &title)
 
 QString sheetLogTableHtml(const practice::Question &question)
 {
-    const auto [rows, firstEntry] = practice::tableOf(question);
+    const auto [rows, firstEntryColumn] = practice::questionTableOf(question);
     QString html =
         QStringLiteral("<table cellspacing='2' cellpadding='2' style='margin-left:20px'>");
     for (qsizetype row = 0; row < rows.size(); ++row) {
         html += QStringLiteral("<tr>");
         for (qsizetype column = 0; column < rows[row].size(); ++column) {
-            const bool isEntry = row > 0 && column >= firstEntry;
-            const auto &marked = question.marked;
-            const bool isMarked =
-                marked && marked->server.value == row - 1
-                && column == (marked->index == Index{} ? 0 : firstEntry + marked->index.value - 1);
+            const bool isEntry = row > 0 && column >= firstEntryColumn;
+            const auto &highlighted = question.highlighted;
+            const bool isMarked = highlighted && highlighted->server.value == row - 1
+                                  && column
+                                         == (highlighted->index == Index{}
+                                                 ? 0
+                                                 : firstEntryColumn + highlighted->index.value - 1);
             html += QStringLiteral("<td align='center' %1 style='%2'>&nbsp;%3&nbsp;</td>")
                         .arg(QLatin1StringView(isMarked  ? "bgcolor='#bbbbbb'"
                                                : isEntry ? "bgcolor='#eeeeee'"
@@ -153,15 +155,15 @@ QString sheetLogTableHtml(const practice::Question &question)
     return html + QStringLiteral("</table>");
 }
 
-QString sheetQuestionPartHtml(const practice::Part &part)
+QString sheetQuestionPartHtml(const practice::QuestionPart &part)
 {
     constexpr qsizetype kMostInlineLabelLength = 20;
     QString html = QStringLiteral("<p>") + sheetHtmlElement("i", part.prompt);
     const bool isInOneLine = std::all_of(part.options.begin(), part.options.end(),
-                                         [](const practice::Part::Option &option) {
+                                         [](const practice::QuestionPart::Option &option) {
                                              return option.label.size() <= kMostInlineLabelLength;
                                          });
-    for (const practice::Part::Option &option : part.options)
+    for (const practice::QuestionPart::Option &option : part.options)
         html += QLatin1StringView(isInOneLine ? " &nbsp; &nbsp; " : "<br>")
                 + QStringLiteral("[&nbsp;&nbsp;&nbsp;]&nbsp;")
                 + option.label.toHtmlEscaped().replace(u' ', QStringLiteral("&nbsp;"));
@@ -179,7 +181,7 @@ QString sheetQuestionHtml(const QString &number, const practice::Question &quest
             html += sheetHtmlElement("li", fact);
         html += QStringLiteral("</ul>");
     }
-    for (const practice::Part &part : question.parts)
+    for (const practice::QuestionPart &part : question.parts)
         html += sheetQuestionPartHtml(part);
     return html;
 }
@@ -198,7 +200,8 @@ public:
         if (showsPoints)
             m_numberWithPoints += u' ' + SheetText::tr("(points: %1)").arg(task.points);
         m_title = task.title();
-        return std::visit([this](const auto &what) { return this->blocksOf(what); }, task.what);
+        return std::visit([this](const auto &content) { return this->blocksOf(content); },
+                          task.content);
     }
 
 private:
@@ -215,7 +218,7 @@ private:
         blocks.key +=
             QStringLiteral("<p style='font-size:10px'>flotilla-cli question %1 --grade %2 "
                            "--seed %3</p>")
-                .arg(task.kind, gradeId(task.grade))
+                .arg(task.kind, difficultyId(task.grade))
                 .arg(task.seed);
         return blocks;
     }
@@ -223,12 +226,12 @@ private:
     {
         return blocksOf(*task.question, solution(*task.question).reason);
     }
-    [[nodiscard]] Blocks blocksOf(const practice::RoleTask &task)
+    [[nodiscard]] Blocks blocksOf(const practice::RolePlayTask &task)
     {
         std::unique_ptr<practice::Quiz> &run = m_roleQuizzes[task.seed];
         if (!run)
-            run = practice::makeRoleQuiz(task.seed);
-        practice::Question question = run->turnTo(task.place % run->size());
+            run = practice::makeRolePlayQuiz(task.seed);
+        practice::Question question = run->selectQuestion(task.index % run->size());
         question.headline = SheetText::tr("%1: %2").arg(question.title, question.headline);
         return blocksOf(question, run->solution(question).reason);
     }
@@ -237,8 +240,8 @@ private:
         const practice::Prediction &asked = task.prediction();
         return {sheetTitleHtml(m_numberWithPoints, m_title)
                     + sheetHtmlElement("p", SheetText::tr("Read this lesson in Flotilla.")),
-                sheetTitleHtml(m_number, asked.rightWords()) + sheetHtmlElement("p", asked.text)
-                    + sheetHtmlElement("p", asked.reason)};
+                sheetTitleHtml(m_number, asked.rightOptionsWords())
+                    + sheetHtmlElement("p", asked.text) + sheetHtmlElement("p", asked.reason)};
     }
     [[nodiscard]] Blocks blocksOf(const practice::PuzzleTask &task) const
     {
@@ -273,7 +276,7 @@ void addStudentsSheet(const practice::Assignment &assignment, const QString &stu
         assignment.tasks, [](const practice::Task &task) { return task.points != 1; });
     SheetTaskFormatter tasks;
     int place = 0;
-    for (const practice::Task &task : assignment.tasksOf(student)) {
+    for (const practice::Task &task : assignment.tasksForStudent(student)) {
         const SheetTaskFormatter::Blocks blocks = tasks.format(task, ++place, showsPoints);
         sheet.addBlock(blocks.sheet);
         key.addBlock(blocks.key);
@@ -283,7 +286,7 @@ void addStudentsSheet(const practice::Assignment &assignment, const QString &stu
 } // namespace
 
 SheetPdfs sheetPdfsOf(const practice::Assignment &assignment, const QStringList &students,
-                      const QPageSize &paper, const practice::ProgressReport &progress)
+                      const QPageSize &paper, const practice::ProgressCallback &progress)
 {
     SheetPdfs pdfs;
     {

@@ -19,6 +19,6 @@ struct SheetPdfs {
 /// a line to write it on.
 [[nodiscard]] SheetPdfs sheetPdfsOf(const practice::Assignment &assignment,
                                     const QStringList &students, const QPageSize &paper,
-                                    const practice::ProgressReport &progress);
+                                    const practice::ProgressCallback &progress);
 
 } // namespace flotilla

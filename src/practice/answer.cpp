@@ -11,15 +11,15 @@ namespace {
 
 constexpr QLatin1StringView kNoPick("none");
 
-QString pickId(const Question &question, const Part &part, unsigned picked)
+QString pickId(const Question &question, const QuestionPart &part, unsigned picked)
 {
-    if (part.way == Part::Way::Option)
+    if (part.inputType == QuestionPart::InputType::Option)
         return part.options[picked].id;
-    return part.takesServers() ? QString::fromStdString(question.view.servers[picked].name)
-                               : QString::number(picked);
+    return part.asksForServers() ? QString::fromStdString(question.view.servers[picked].name)
+                                 : QString::number(picked);
 }
 
-QStringList pickIds(const Question &question, const Part &part, const Picks &picks)
+QStringList pickIds(const Question &question, const QuestionPart &part, const Picks &picks)
 {
     QStringList ids;
     for (const unsigned picked : picks)
@@ -27,32 +27,32 @@ QStringList pickIds(const Question &question, const Part &part, const Picks &pic
     return ids;
 }
 
-QJsonValue idJson(const QString &id)
+QJsonValue idToJson(const QString &id)
 {
     bool isNumber = false;
     const int number = id.toInt(&isNumber);
     return isNumber ? QJsonValue(number) : QJsonValue(id);
 }
 
-QJsonValue picksJson(const Question &question, const Part &part, const Picks &picks)
+QJsonValue picksJson(const Question &question, const QuestionPart &part, const Picks &picks)
 {
     QJsonArray values;
     for (const QString &id : pickIds(question, part, picks))
-        values << idJson(id);
-    return part.takesMany() ? QJsonValue(values) : values.at(0);
+        values << idToJson(id);
+    return part.allowsMultiplePicks() ? QJsonValue(values) : values.at(0);
 }
 
-QJsonObject partJson(const Question &question, const Part &part)
+QJsonObject partJson(const Question &question, const QuestionPart &part)
 {
     QJsonObject json{{QStringLiteral("id"), part.id}, {QStringLiteral("prompt"), part.prompt}};
     QJsonArray options;
-    for (const Part::Option &option : part.options)
-        options << QJsonObject{{QStringLiteral("id"), idJson(option.id)},
+    for (const QuestionPart::Option &option : part.options)
+        options << QJsonObject{{QStringLiteral("id"), idToJson(option.id)},
                                {QStringLiteral("label"), option.label}};
-    if (part.way == Part::Way::Option)
+    if (part.inputType == QuestionPart::InputType::Option)
         json[u"options"] = options;
-    else if (!part.takesServers())
-        json[u"log"] = QString::fromStdString(question.view.server(part.row)->name);
+    else if (!part.asksForServers())
+        json[u"log"] = QString::fromStdString(question.view.server(part.logOwner)->name);
     return json;
 }
 
@@ -85,10 +85,10 @@ Answer emptyAnswer(const Question &question)
 
 std::vector<unsigned> possiblePicks(const Question &question, std::size_t part)
 {
-    const Part &asked = question.parts[part];
-    const bool isOption = asked.way == Part::Way::Option;
-    const bool isEntry = !isOption && !asked.takesServers();
-    const std::size_t count = isEntry    ? question.view.server(asked.row)->log.count()
+    const QuestionPart &asked = question.parts[part];
+    const bool isOption = asked.inputType == QuestionPart::InputType::Option;
+    const bool isEntry = !isOption && !asked.asksForServers();
+    const std::size_t count = isEntry    ? question.view.server(asked.logOwner)->log.count()
                               : isOption ? asked.options.size()
                                          : question.view.servers.size();
     std::vector<unsigned> picks(count);
@@ -104,7 +104,7 @@ bool pick(const Question &question, Answer &answer, std::size_t part, unsigned p
         return false;
     answer.parts.resize(question.parts.size());
     Picks &picks = answer.parts[part];
-    if (!question.parts[part].takesMany())
+    if (!question.parts[part].allowsMultiplePicks())
         picks = {picked};
     else if (picks.erase(picked) == 0)
         picks.insert(picked);
@@ -118,14 +118,14 @@ bool isComplete(const Question &question, const Answer &answer)
     for (std::size_t part = 0; part < answer.parts.size(); ++part) {
         const Picks &picks = answer.parts[part];
         const std::vector<unsigned> possible = possiblePicks(question, part);
-        if ((!question.parts[part].takesMany() && picks.size() != 1)
+        if ((!question.parts[part].allowsMultiplePicks() && picks.size() != 1)
             || !std::includes(possible.begin(), possible.end(), picks.begin(), picks.end()))
             return false;
     }
     return true;
 }
 
-QString answerText(const Question &question, const Answer &answer)
+QString serializeAnswer(const Question &question, const Answer &answer)
 {
     QStringList parts;
     for (std::size_t part = 0; part < answer.parts.size(); ++part)
@@ -135,7 +135,7 @@ QString answerText(const Question &question, const Answer &answer)
     return parts.join(u';');
 }
 
-std::optional<Answer> readAnswer(const Question &question, const QString &text)
+std::optional<Answer> parseAnswerText(const Question &question, const QString &text)
 {
     Answer answer;
     for (const QString &piece : text.split(u';')) {
@@ -155,13 +155,13 @@ std::optional<Answer> readAnswer(const Question &question, const QString &text)
 
 QString pickWords(const Question &question, std::size_t part, const Picks &picks)
 {
-    const Part &asked = question.parts[part];
+    const QuestionPart &asked = question.parts[part];
     if (picks.empty())
         return QCoreApplication::translate("Question", "none");
-    if (asked.way == Part::Way::Option)
+    if (asked.inputType == QuestionPart::InputType::Option)
         return asked.options[*picks.begin()].label;
     QString ids = pickIds(question, asked, picks).join(QStringLiteral(", "));
-    if (asked.takesServers())
+    if (asked.asksForServers())
         return ids;
     return (picks.size() == 1 ? QCoreApplication::translate("Question", "entry %1")
                               : QCoreApplication::translate("Question", "entries %1"))
@@ -184,13 +184,13 @@ QJsonObject questionJson(const Question &question)
     QJsonArray parts;
     QJsonObject answers;
     for (std::size_t i = 0; i < question.parts.size(); ++i) {
-        const Part &part = question.parts[i];
+        const QuestionPart &part = question.parts[i];
         parts << partJson(question, part);
         answers[part.id] = picksJson(question, part, question.right.parts[i]);
     }
-    QJsonObject json = question.given;
+    QJsonObject json = question.factsJson;
     json[u"kind"] = question.kind;
-    json[u"grade"] = gradeId(question.grade);
+    json[u"grade"] = difficultyId(question.grade);
     json[u"text"] = question.text;
     json[u"facts"] = QJsonArray::fromStringList(question.facts);
     json[u"servers"] = servers;

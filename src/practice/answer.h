@@ -22,9 +22,9 @@ bool pick(const Question &question, Answer &answer, std::size_t part, unsigned p
 [[nodiscard]] bool isComplete(const Question &question, const Answer &answer);
 
 /// Returns the short text for files, the same in every language: "S2,S4", "none", "3;5,6".
-[[nodiscard]] QString answerText(const Question &question, const Answer &answer);
+[[nodiscard]] QString serializeAnswer(const Question &question, const Answer &answer);
 /// Reads answerText(). Returns nothing unless it is a complete answer to this question.
-[[nodiscard]] std::optional<Answer> readAnswer(const Question &question, const QString &text);
+[[nodiscard]] std::optional<Answer> parseAnswerText(const Question &question, const QString &text);
 
 /// Returns the picks of one part for people: "S2, S4", "entry 3", the label of an option.
 [[nodiscard]] QString pickWords(const Question &question, std::size_t part, const Picks &picks);

@@ -16,17 +16,17 @@ namespace flotilla::practice {
 
 namespace {
 
-class AssignedText {
+class AssignedLessonText {
     Q_DECLARE_TR_FUNCTIONS(AssignmentReader)
 };
 
-QString lessonWords(const QString &text)
+QString translatedLessonText(const QString &text)
 {
     return QCoreApplication::translate("Lesson", text.toUtf8().constData());
 }
 
 /// Returns all pages, as a reader gets them who lets the lesson do its tasks.
-Result<LessonStatePtr> readToEnd(const Script &script)
+Result<LessonStatePtr> playLessonToEnd(const Script &script)
 {
     constexpr std::uint64_t kMostEvents = 2'000'000;
     PureEngine engine(script.setup);
@@ -45,29 +45,31 @@ Result<LessonStatePtr> readToEnd(const Script &script)
     if (!state->trouble.isEmpty())
         return inputError(state->trouble);
     if (!state->isOver)
-        return inputError(AssignedText::tr("the lesson does not come to its end; shorten it, and "
-                                           "give each task an answer line"));
+        return inputError(
+            AssignedLessonText::tr("the lesson does not come to its end; shorten it, and "
+                                   "give each task an answer line"));
     return state;
 }
 
 Prediction predictionOf(const LessonState::Question &question, std::size_t page)
 {
-    Prediction prediction{page, lessonWords(question.text), lessonWords(question.reason),
-                          question.options, question.right.value_or(std::vector<std::size_t>())};
+    Prediction prediction{page, translatedLessonText(question.text),
+                          translatedLessonText(question.reason), question.options,
+                          question.right.value_or(std::vector<std::size_t>())};
     if (question.options.isEmpty())
-        prediction.options = {AssignedText::tr("Yes"), AssignedText::tr("No")};
+        prediction.options = {AssignedLessonText::tr("Yes"), AssignedLessonText::tr("No")};
     else if (!question.isOfServers)
         for (QString &option : prediction.options)
-            option = lessonWords(option);
+            option = translatedLessonText(option);
     return prediction;
 }
 
 } // namespace
 
-QString Prediction::rightWords() const
+QString Prediction::rightOptionsWords() const
 {
     QStringList words;
-    for (const std::size_t place : right)
+    for (const std::size_t place : rightOptionIndexes)
         words << options[static_cast<qsizetype>(place)];
     return words.join(u" / ");
 }
@@ -75,12 +77,13 @@ QString Prediction::rightWords() const
 Result<AssignedLesson> assignedLessonOf(Script script)
 {
     if (!script.engine.name.isEmpty())
-        return inputError(AssignedText::tr("this lesson does not run on Flotilla's own servers, "
-                                           "so it cannot be graded; choose another one"));
-    const auto state = readToEnd(script);
+        return inputError(
+            AssignedLessonText::tr("this lesson does not run on Flotilla's own servers, "
+                                   "so it cannot be graded; choose another one"));
+    const auto state = playLessonToEnd(script);
     if (!state)
         return state.error();
-    AssignedLesson lesson{{}, lessonWords((*state)->title), std::move(script), {}};
+    AssignedLesson lesson{{}, translatedLessonText((*state)->title), std::move(script), {}};
     for (const Statement &statement : lesson.script.statements)
         lesson.identity += statement.text + u'\n';
     std::size_t number = 0;
@@ -89,23 +92,25 @@ Result<AssignedLesson> assignedLessonOf(Script script)
         if (!page.question)
             continue;
         lesson.predictions.push_back(predictionOf(*page.question, number));
-        if (lesson.predictions.back().right.empty())
-            return inputError(AssignedText::tr("no answer to \"%1\" is right; change the question")
-                                  .arg(page.question->text));
+        if (lesson.predictions.back().rightOptionIndexes.empty())
+            return inputError(
+                AssignedLessonText::tr("no answer to \"%1\" is right; change the question")
+                    .arg(page.question->text));
     }
     if (lesson.predictions.empty())
-        return inputError(AssignedText::tr("the lesson asks for no prediction; add an ask line"));
+        return inputError(
+            AssignedLessonText::tr("the lesson asks for no prediction; add an ask line"));
     return lesson;
 }
 
-Result<AssignedLesson> builtInLesson(int number)
+Result<AssignedLesson> builtInAssignedLesson(int number)
 {
     QDirIterator files(QStringLiteral(":/flotilla/lessons"),
                        {QStringLiteral("%1-*.flotilla").arg(number, 2, 10, QChar(u'0'))},
                        QDir::Files, QDirIterator::Subdirectories);
     if (!files.hasNext())
         return inputError(
-            AssignedText::tr("name a lesson by its number in the list, such as: lesson 8"));
+            AssignedLessonText::tr("name a lesson by its number in the list, such as: lesson 8"));
     auto script = loadScript(files.next());
     auto lesson = script ? assignedLessonOf(*std::move(script)) : script.error();
     if (lesson)

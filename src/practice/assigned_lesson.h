@@ -17,10 +17,10 @@ struct Prediction {
     QString text;
     QString reason;
     QStringList options;
-    std::vector<std::size_t> right; ///< places in options
+    std::vector<std::size_t> rightOptionIndexes; ///< places in options
 
     /// Returns the right options, with slashes between them.
-    [[nodiscard]] QString rightWords() const;
+    [[nodiscard]] QString rightOptionsWords() const;
 };
 
 /// A lesson whose predictions are tasks.
@@ -33,11 +33,11 @@ struct AssignedLesson {
 
 /// The answer in a hand-in of a reader who has seen the outcome without a prediction. Any other is
 /// the number of an option, from 1.
-inline constexpr QLatin1StringView kSkipped("skipped");
+inline constexpr QLatin1StringView kSkippedAnswer("skipped");
 
 /// Plays a lesson in the reference simulation, to find its right answers.
 [[nodiscard]] Result<AssignedLesson> assignedLessonOf(Script script);
 /// The same for a built-in lesson, by its number in the list.
-[[nodiscard]] Result<AssignedLesson> builtInLesson(int number);
+[[nodiscard]] Result<AssignedLesson> builtInAssignedLesson(int number);
 
 } // namespace flotilla::practice

@@ -16,7 +16,7 @@ class AssignedLogsText {
     Q_DECLARE_TR_FUNCTIONS(AssignmentReader)
 };
 
-QRegularExpression patternForLines(const QString &pattern)
+QRegularExpression multilineRegex(const QString &pattern)
 {
     return QRegularExpression(pattern, QRegularExpression::MultilineOption
                                            | QRegularExpression::CaseInsensitiveOption
@@ -26,18 +26,18 @@ QRegularExpression patternForLines(const QString &pattern)
 /// "#1" and a cell "#" are titles of columns. Whole lines stay, since a table may be written in them.
 QString withoutLogComments(QString block)
 {
-    static const auto comment = patternForLines(uR"(\S\K\h+(?://|#(?!\d|\h*[|,;])).*)"_s);
+    static const auto comment = multilineRegex(uR"(\S\K\h+(?://|#(?!\d|\h*[|,;])).*)"_s);
     return block.remove(comment);
 }
 
 QString withoutLogRemarks(QString block)
 {
-    static const auto row = patternForLines(uR"(^\h*(?:\w+\h*:\h*\[?\d|preset\h))"_s);
-    static const auto sign = patternForLines(uR"(^\h*(?://+|/\*+|#+(?!\d)|;+\h|%+|--\h))"_s);
-    static const auto commentLine = patternForLines(sign.pattern() + u".*"_s);
+    static const auto row = multilineRegex(uR"(^\h*(?:\w+\h*:\h*\[?\d|preset\h))"_s);
+    static const auto sign = multilineRegex(uR"(^\h*(?://+|/\*+|#+(?!\d)|;+\h|%+|--\h))"_s);
+    static const auto commentLine = multilineRegex(sign.pattern() + u".*"_s);
     static const auto pointer =
-        patternForLines(uR"(\h(?:<-+|←)\h*(?=(?:leader|crashed|down)\s*$))"_s);
-    static const auto remark = patternForLines(uR"(\S\K\h+(?://|#(?!\d)|<-|[←✓✔✗✘]|\*/).*)"_s);
+        multilineRegex(uR"(\h(?:<-+|←)\h*(?=(?:leader|crashed|down)\s*$))"_s);
+    static const auto remark = multilineRegex(uR"(\S\K\h+(?://|#(?!\d)|<-|[←✓✔✗✘]|\*/).*)"_s);
     block = block.normalized(QString::NormalizationForm_KC);
     block.remove(block.contains(row) ? commentLine : sign);
     return block.replace(pointer, u" "_s).remove(remark);
@@ -45,13 +45,13 @@ QString withoutLogRemarks(QString block)
 
 } // namespace
 
-Result<situation::ParsedSituation> readAssignedLogs(const QString &block, LogsEdition edition)
+Result<situation::ParsedSituation> readAssignedLogs(const QString &block, LogParserEdition edition)
 {
-    const QString text = edition == LogsEdition::Current          ? withoutLogComments(block)
-                         : edition == LogsEdition::WithoutRemarks ? withoutLogRemarks(block)
-                                                                  : block;
+    const QString text = edition == LogParserEdition::Current        ? withoutLogComments(block)
+                         : edition == LogParserEdition::DropsRemarks ? withoutLogRemarks(block)
+                                                                     : block;
     if (const auto plain = situation::readStrictLogTable(text);
-        plain && edition != LogsEdition::WithComments)
+        plain && edition != LogParserEdition::ReadsValuesInComments)
         return situation::ParsedSituation{*plain};
     auto reading = situation::readSituation(text);
     if (reading

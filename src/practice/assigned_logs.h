@@ -10,16 +10,17 @@
 namespace flotilla::practice {
 
 /// The ways in which the logs of an assignment are read, and were read by released versions.
-enum class LogsEdition {
+enum class LogParserEdition {
     Current,
-    WithoutRemarks, ///< 0.3.0 dropped the words behind an arrow too
-    WithComments,   ///< 0.4.0 took values from comments
+    DropsRemarks,          ///< 0.3.0 dropped the words behind an arrow too
+    ReadsValuesInComments, ///< 0.4.0 took values from comments
 };
-inline constexpr std::array kLogsEditions{LogsEdition::Current, LogsEdition::WithComments,
-                                          LogsEdition::WithoutRemarks};
+inline constexpr std::array kLogParserEditions{LogParserEdition::Current,
+                                               LogParserEdition::ReadsValuesInComments,
+                                               LogParserEdition::DropsRemarks};
 
 /// Reads the lines between `situation` and `end`. Refused if a line is skipped or an entry is guessed.
 [[nodiscard]] Result<situation::ParsedSituation> readAssignedLogs(const QString &block,
-                                                                  LogsEdition edition);
+                                                                  LogParserEdition edition);
 
 } // namespace flotilla::practice

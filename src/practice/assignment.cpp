@@ -23,29 +23,30 @@ std::uint64_t hashOfText(const QString &text)
 std::uint64_t hashWithTask(std::uint64_t hash, const Task &task)
 {
     const std::uint64_t id = hashOfText(task.id());
-    return std::visit(Overload{[&](const QuestionTask &asked) {
-                                   return asked.isFixed ? hashOf(hash, id, asked.grade, asked.seed)
-                                                        : hashOf(hash, id, asked.grade);
-                               },
-                               [&](const SituationTask &own) { return hashOf(hash, id, own.hash); },
-                               [&](const RoleTask &role) {
-                                   return hashOf(hash, id, role.place, role.isFixed, role.seed);
-                               },
-                               [&](const PredictionTask &asked) {
-                                   return hashOf(hash, id, hashOfText(asked.lesson->identity),
-                                                 asked.place);
-                               },
-                               [&](const PuzzleTask &level) {
-                                   return level.puzzle->id.isEmpty()
-                                              ? hashOf(hash, id, hashOfText(level.puzzle->source))
-                                              : hashOf(hash, id);
-                               }},
-                      task.what);
+    return std::visit(
+        Overload{[&](const QuestionTask &asked) {
+                     return asked.hasSameSeedForAll ? hashOf(hash, id, asked.grade, asked.seed)
+                                                    : hashOf(hash, id, asked.grade);
+                 },
+                 [&](const SituationTask &own) { return hashOf(hash, id, own.hash); },
+                 [&](const RolePlayTask &role) {
+                     return hashOf(hash, id, role.index, role.hasSameSeedForAll, role.seed);
+                 },
+                 [&](const PredictionTask &asked) {
+                     return hashOf(hash, id, hashOfText(asked.lesson->identity), asked.index);
+                 },
+                 [&](const PuzzleTask &level) {
+                     return level.puzzle->id.isEmpty()
+                                ? hashOf(hash, id, hashOfText(level.puzzle->source))
+                                : hashOf(hash, id);
+                 }},
+        task.content);
 }
 
 std::uint64_t hashOfAssignment(const Assignment &assignment)
 {
-    std::uint64_t hash = hashOf(assignment.seed, hashOfText(studentKey(assignment.title)));
+    std::uint64_t hash =
+        hashOf(assignment.seed, hashOfText(normalizedStudentName(assignment.title)));
     for (const Task &task : assignment.tasks)
         hash = hashWithTask(hash, task);
     return hash;
@@ -57,42 +58,42 @@ QString Task::id() const
 {
     return std::visit(Overload{[](const QuestionTask &asked) { return asked.kind; },
                                [](const SituationTask &own) { return own.question->kind; },
-                               [](const RoleTask &) { return QStringLiteral("role"); },
+                               [](const RolePlayTask &) { return QStringLiteral("role"); },
                                [](const PredictionTask &) { return QStringLiteral("lesson"); },
                                [](const PuzzleTask &level) {
                                    return level.puzzle->id.isEmpty() ? QStringLiteral("puzzle")
                                                                      : level.puzzle->id;
                                }},
-                      what);
+                      content);
 }
 
 QString Task::title() const
 {
     return std::visit(
         Overload{[](const QuestionTask &asked) {
-                     const std::vector<Kind> kinds = questionKinds();
-                     return std::ranges::find(kinds, asked.kind, &Kind::id)->title;
+                     const std::vector<QuestionKind> kinds = questionKinds();
+                     return std::ranges::find(kinds, asked.kind, &QuestionKind::id)->title;
                  },
                  [](const SituationTask &own) { return own.question->title; },
-                 [](const RoleTask &role) {
-                     return AssignmentText::tr("You are S2: decision %1").arg(role.place + 1);
+                 [](const RolePlayTask &role) {
+                     return AssignmentText::tr("You are S2: decision %1").arg(role.index + 1);
                  },
                  [](const PredictionTask &asked) {
                      return AssignmentText::tr("Lesson “%1”: prediction %2")
-                         .arg(asked.lesson->title, QString::number(asked.place + 1));
+                         .arg(asked.lesson->title, QString::number(asked.index + 1));
                  },
                  [](const PuzzleTask &level) {
                      return AssignmentText::tr("Puzzle: %1").arg(level.puzzle->title);
                  }},
-        what);
+        content);
 }
 
-bool Task::isSameForAll() const
+bool Task::isSameForAllStudents() const
 {
-    return std::visit(Overload{[](const QuestionTask &asked) { return asked.isFixed; },
-                               [](const RoleTask &role) { return role.isFixed; },
+    return std::visit(Overload{[](const QuestionTask &asked) { return asked.hasSameSeedForAll; },
+                               [](const RolePlayTask &role) { return role.hasSameSeedForAll; },
                                [](const auto &) { return true; }},
-                      what);
+                      content);
 }
 
 QString Assignment::id() const
@@ -100,31 +101,33 @@ QString Assignment::id() const
     return QStringLiteral("%1").arg(hashOfAssignment(*this) >> 16, 12, 16, QChar(u'0'));
 }
 
-std::vector<Assignment> Assignment::editions() const
+std::vector<Assignment> Assignment::parserEditionVariants() const
 {
     std::vector<Assignment> all{*this};
-    for (const auto &own : tasksByEdition) {
+    for (const auto &own : situationTasksByEdition) {
         Assignment edition = *this;
         for (const auto &[place, task] : own)
-            edition.tasks[place].what = task;
+            edition.tasks[place].content = task;
         if (std::ranges::count(all, edition.id(), &Assignment::id) == 0)
             all.push_back(std::move(edition));
     }
     return all;
 }
 
-std::vector<Task> Assignment::tasksOf(const QString &student) const
+std::vector<Task> Assignment::tasksForStudent(const QString &student) const
 {
     constexpr std::uint64_t kSeeds = 1'000'000'000; // short enough to be typed
-    const std::uint64_t hash = hashOf(hashOfAssignment(*this), hashOfText(studentKey(student)));
+    const std::uint64_t hash =
+        hashOf(hashOfAssignment(*this), hashOfText(normalizedStudentName(student)));
     std::vector<Task> own = tasks;
-    for (std::size_t place = 0; place < own.size(); ++place) {
-        if (own[place].isSameForAll())
+    for (std::size_t index = 0; index < own.size(); ++index) {
+        if (own[index].isSameForAllStudents())
             continue;
-        if (auto *role = std::get_if<RoleTask>(&own[place].what)) // one run for all of a line
-            role->seed = combine(hash, place - role->place) % kSeeds;
+        if (auto *role =
+                std::get_if<RolePlayTask>(&own[index].content)) // one run for all of a line
+            role->seed = combine(hash, index - role->index) % kSeeds;
         else
-            std::get<QuestionTask>(own[place].what).seed = combine(hash, place) % kSeeds;
+            std::get<QuestionTask>(own[index].content).seed = combine(hash, index) % kSeeds;
     }
     return own;
 }
@@ -137,20 +140,20 @@ int Assignment::points() const
     return sum;
 }
 
-QString studentKey(const QString &name)
+QString normalizedStudentName(const QString &name)
 {
     QString key = name.normalized(QString::NormalizationForm_KC).toCaseFolded();
     key.removeIf([](QChar c) { return c.isSpace() || c.category() == QChar::Other_Format; });
     return key;
 }
 
-QString whyNotStudent(const QString &name)
+QString studentNameError(const QString &name)
 {
-    if (studentKey(name).isEmpty())
+    if (normalizedStudentName(name).isEmpty())
         return AssignmentText::tr("The name is empty. Enter a name or a student number.");
-    if (name.size() > kLongestStudentName)
+    if (name.size() > kMostStudentNameChars)
         return AssignmentText::tr("A name can have at most %1 characters.")
-            .arg(kLongestStudentName);
+            .arg(kMostStudentNameChars);
     return {};
 }
 

@@ -22,25 +22,25 @@ struct QuestionTask {
     QString kind;
     Grade grade = Grade::Medium;
     std::uint64_t seed = 0;
-    bool isFixed = false; ///< all students get this seed
+    bool hasSameSeedForAll = false; ///< all students get this seed
 };
 /// A question about the teacher's own logs.
 struct SituationTask {
     std::shared_ptr<const Question> question;
     std::uint64_t hash = 0; ///< of the logs and of what is asked
 };
-/// One decision of makeRoleQuiz().
-struct RoleTask {
-    std::size_t place = 0; ///< in the run, from 0
+/// One decision of makeRolePlayQuiz().
+struct RolePlayTask {
+    std::size_t index = 0; ///< in the run, from 0
     std::uint64_t seed = 0;
-    bool isFixed = false;
+    bool hasSameSeedForAll = false;
 };
 /// One question of a lesson.
 struct PredictionTask {
     std::shared_ptr<const AssignedLesson> lesson;
-    std::size_t place = 0; ///< in its predictions
+    std::size_t index = 0; ///< in its predictions
 
-    [[nodiscard]] const Prediction &prediction() const { return lesson->predictions[place]; }
+    [[nodiscard]] const Prediction &prediction() const { return lesson->predictions[index]; }
 };
 /// A built-in level, or the teacher's own, which has no id.
 struct PuzzleTask {
@@ -49,7 +49,7 @@ struct PuzzleTask {
 
 /// One thing to answer or to solve.
 struct Task {
-    std::variant<QuestionTask, SituationTask, RoleTask, PredictionTask, PuzzleTask> what;
+    std::variant<QuestionTask, SituationTask, RolePlayTask, PredictionTask, PuzzleTask> content;
     int points = 1;
 
     /// Returns a word for tables, the same in every language: "electable", "split-vote", "role".
@@ -57,30 +57,30 @@ struct Task {
     /// Returns what a student sees in the list of tasks.
     [[nodiscard]] QString title() const;
     /// True if all students get the same case.
-    [[nodiscard]] bool isSameForAll() const;
-    [[nodiscard]] bool isPuzzle() const { return std::holds_alternative<PuzzleTask>(what); }
+    [[nodiscard]] bool isSameForAllStudents() const;
+    [[nodiscard]] bool isPuzzle() const { return std::holds_alternative<PuzzleTask>(content); }
 };
 
 /// The hints of puzzles. They are counted in any case.
-enum class Hints {
-    Cost, ///< each takes a point from its puzzle
+enum class HintPolicy {
+    CostPoints, ///< each takes a point from its puzzle
     Free,
     Off,
 };
 
 inline constexpr std::size_t kMostTasks = 100;
-inline constexpr qsizetype kLongestStudentName = 100;
+inline constexpr qsizetype kMostStudentNameChars = 100;
 inline constexpr qint64 kMostAssignmentBytes = qint64{256} * 1024;
 
 /// What a teacher asks of a class; resources/docs/class.md describes its file.
 struct Assignment {
     QString title; ///< plain text
     std::uint64_t seed = 1;
-    Hints hints = Hints::Cost;
+    HintPolicy hints = HintPolicy::CostPoints;
     std::vector<Task> tasks; ///< in the order of the file; only fixed seeds are set
-    /// For each of kLogsEditions: the tasks about own logs as it reads them, by their places.
-    std::vector<std::map<std::size_t, SituationTask>> tasksByEdition = {};
-    QStringList doubts = {}; ///< about how logs were read, each with file and line
+    /// For each of kLogParserEditions: the tasks about own logs as it reads them, by their places.
+    std::vector<std::map<std::size_t, SituationTask>> situationTasksByEdition = {};
+    QStringList warnings = {}; ///< about how logs were read, each with file and line
 
     /// Reads a file in any encoding of Unicode. An error names the file and the line.
     [[nodiscard]] static Result<Assignment> read(const QString &fileName, const QByteArray &bytes);
@@ -90,16 +90,16 @@ struct Assignment {
     /// hints.
     [[nodiscard]] QString id() const;
     /// Returns this assignment, and then the others that released versions have made of its file.
-    [[nodiscard]] std::vector<Assignment> editions() const;
+    [[nodiscard]] std::vector<Assignment> parserEditionVariants() const;
     /// Returns the tasks with the seeds of one student.
-    [[nodiscard]] std::vector<Task> tasksOf(const QString &student) const;
+    [[nodiscard]] std::vector<Task> tasksForStudent(const QString &student) const;
     /// Returns the points of all tasks.
     [[nodiscard]] int points() const;
 };
 
 /// Returns what identifies a student: the name without case, spaces and differences of Unicode forms.
-[[nodiscard]] QString studentKey(const QString &name);
+[[nodiscard]] QString normalizedStudentName(const QString &name);
 /// Returns why a name cannot be used, in the user's language; "" if it can.
-[[nodiscard]] QString whyNotStudent(const QString &name);
+[[nodiscard]] QString studentNameError(const QString &name);
 
 } // namespace flotilla::practice

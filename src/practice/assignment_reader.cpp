@@ -22,9 +22,9 @@ namespace flotilla::practice {
 namespace {
 
 constexpr int kMostTaskPoints = 1000;
-constexpr std::size_t kRoleTasks = 10; ///< the decisions of a run
+constexpr std::size_t kMostRolePlayTasks = 10; ///< the decisions of a run
 
-Error badAssignment(const QString &where, const QString &why)
+Error assignmentError(const QString &where, const QString &why)
 {
     return {QStringLiteral("%1: %2").arg(where, why).toStdString(), Fault::BadInput};
 }
@@ -66,22 +66,22 @@ public:
 
     [[nodiscard]] Result<Assignment> read()
     {
-        while (m_next < m_lines.size()) {
-            const QString where = m_fileName + u':' + QString::number(m_next + 1);
-            const QString why = readLine(m_lines[m_next++].trimmed());
+        while (m_nextLineIndex < m_lines.size()) {
+            const QString where = m_fileName + u':' + QString::number(m_nextLineIndex + 1);
+            const QString why = readLine(m_lines[m_nextLineIndex++].trimmed());
             if (why.startsWith(m_fileName + u':')) // it names a line of a block
                 return Error{why.toStdString(), Fault::BadInput};
             if (!why.isEmpty())
-                return badAssignment(where, why);
+                return assignmentError(where, why);
         }
         if (m_assignment.tasks.empty())
-            return badAssignment(m_fileName, tr("the assignment has no task; add a line "
-                                                "such as: questions electable count=3"));
+            return assignmentError(m_fileName, tr("the assignment has no task; add a line "
+                                                  "such as: questions electable count=3"));
         return std::move(m_assignment);
     }
 
 private:
-    [[nodiscard]] static QString unknown(const QString &word, const QStringList &known)
+    [[nodiscard]] static QString unknownWordError(const QString &word, const QStringList &known)
     {
         const QString nearest = nearestWord(word, known);
         return nearest.isEmpty()
@@ -90,7 +90,7 @@ private:
     }
 
     template <typename Value>
-    [[nodiscard]] static QString whyNot(const Result<Value> &failed)
+    [[nodiscard]] static QString errorTextOf(const Result<Value> &failed)
     {
         return QString::fromStdString(failed.error().message);
     }
@@ -104,7 +104,7 @@ private:
         if (words.empty())
             return {};
         const QString command = words.front().raw.toLower();
-        m_words.assign(words.begin() + 1, words.end());
+        m_arguments.assign(words.begin() + 1, words.end());
         if ((command == u"assignment") != m_assignment.title.isEmpty())
             return tr("an assignment begins with one line such as: assignment \"Week 3\"");
         if (command == u"assignment")
@@ -118,20 +118,20 @@ private:
         if (command == u"situation")
             return readTasks("\"TEXT\" entry=2/3", &AssignmentReader::addSituation);
         if (command == u"role")
-            return readTasks("count=3 seed=7", &AssignmentReader::addRole);
+            return readTasks("count=3 seed=7", &AssignmentReader::addRolePlayTasks);
         if (command == u"lesson")
             return readTasks("", &AssignmentReader::addLesson);
         if (command == u"puzzle")
             return readTasks("", &AssignmentReader::addPuzzle);
-        return unknown(
+        return unknownWordError(
             words.front().raw,
             QStringLiteral("questions situation puzzle lesson role hints seed").split(u' '));
     }
 
     [[nodiscard]] QString readTitle()
     {
-        if (m_words.size() == 1 && m_words.front().isText())
-            m_assignment.title = m_words.front().values.front().text.simplified();
+        if (m_arguments.size() == 1 && m_arguments.front().isText())
+            m_assignment.title = m_arguments.front().values.front().text.simplified();
         return m_assignment.title.isEmpty()
                    ? tr("write the title in quotes, such as: assignment \"Week 3\"")
                    : QString();
@@ -140,7 +140,8 @@ private:
     [[nodiscard]] QString readSeed()
     {
         bool isNumber = false;
-        m_assignment.seed = m_words.size() == 1 ? m_words.front().raw.toULongLong(&isNumber) : 0;
+        m_assignment.seed =
+            m_arguments.size() == 1 ? m_arguments.front().raw.toULongLong(&isNumber) : 0;
         return isNumber ? QString() : tr("write one whole number, such as: seed 2027");
     }
 
@@ -148,10 +149,10 @@ private:
     {
         const QStringList ways = QStringLiteral("cost free off").split(u' '); // as in Hints
         const qsizetype way =
-            m_words.size() == 1 ? ways.indexOf(m_words.front().raw.toLower()) : -1;
+            m_arguments.size() == 1 ? ways.indexOf(m_arguments.front().raw.toLower()) : -1;
         if (way < 0)
             return tr("write hints cost, hints free or hints off");
-        m_assignment.hints = static_cast<Hints>(way);
+        m_assignment.hints = static_cast<HintPolicy>(way);
         return {};
     }
 
@@ -160,12 +161,12 @@ private:
     {
         const QString possible =
             u' ' + QStringLiteral("%1 points=2").arg(QLatin1StringView(options)).trimmed();
-        m_line = {};
-        for (const Word &word : m_words) {
-            if (word.isPlain() && &word == &m_words.front()) {
-                m_line.name = word.raw.toLower();
-            } else if (word.isText() && m_line.text.isEmpty() && possible.contains(u'"')) {
-                m_line.text = word.values.front().text;
+        m_taskLine = {};
+        for (const Word &word : m_arguments) {
+            if (word.isPlain() && &word == &m_arguments.front()) {
+                m_taskLine.name = word.raw.toLower();
+            } else if (word.isText() && m_taskLine.text.isEmpty() && possible.contains(u'"')) {
+                m_taskLine.text = word.values.front().text;
             } else if (!word.option || !possible.contains(u' ' + word.key.toLower() + u'=')) {
                 return tr("\"%1\" is not possible here; write options such as %2")
                     .arg(word.raw, possible.trimmed());
@@ -185,19 +186,20 @@ private:
         if (key == u"count") {
             if (number == 0 || number > kMostTasks)
                 return tr("count must be a whole number from 1 to %1").arg(kMostTasks);
-            m_line.count = static_cast<std::size_t>(number);
+            m_taskLine.count = static_cast<std::size_t>(number);
         } else if (key == u"points") {
             if (!isNumber || number > kMostTaskPoints)
                 return tr("points must be a whole number from 0 to %1").arg(kMostTaskPoints);
-            m_line.points = static_cast<int>(number);
+            m_taskLine.points = static_cast<int>(number);
         } else if (key == u"seed") {
             if (!isNumber)
                 return tr("write one whole number, such as: seed=7");
-            m_line.seed = number;
+            m_taskLine.seed = number;
         } else if (key == u"entry") {
-            m_line.entry = {value.section(u'/', 0, 0).toUInt(), value.section(u'/', 1).toUInt()};
-        } else if (const std::optional<Grade> grade = gradeNamed(value.toLower())) {
-            m_line.grade = *grade;
+            m_taskLine.entry = {value.section(u'/', 0, 0).toUInt(),
+                                value.section(u'/', 1).toUInt()};
+        } else if (const std::optional<Grade> grade = difficultyFromId(value.toLower())) {
+            m_taskLine.grade = *grade;
         } else {
             return tr("grade must be easy, medium or hard");
         }
@@ -205,139 +207,147 @@ private:
     }
 
     /// Returns the lines up to `end`, behind as many empty ones as the file has lines before them.
-    [[nodiscard]] Result<QString> takeBlock(const QString &whyMissing)
+    [[nodiscard]] Result<QString> readBlock(const QString &missingEndError)
     {
-        QString block(m_next, u'\n');
-        while (m_next < m_lines.size()) {
-            const QString &line = m_lines[m_next++];
+        QString block(m_nextLineIndex, u'\n');
+        while (m_nextLineIndex < m_lines.size()) {
+            const QString &line = m_lines[m_nextLineIndex++];
             if (line.section(u'#', 0, 0).trimmed().toLower() == u"end")
                 return block;
             block += line + u'\n';
         }
-        return Error{whyMissing.toStdString(), Fault::BadInput};
+        return Error{missingEndError.toStdString(), Fault::BadInput};
     }
 
-    [[nodiscard]] Result<Script> takeScript(const QString &whyMissing)
+    [[nodiscard]] Result<Script> readScriptBlock(const QString &missingEndError)
     {
-        const auto block = takeBlock(whyMissing);
+        const auto block = readBlock(missingEndError);
         return block ? parseScript(m_fileName, block->toUtf8()) : block.error();
     }
 
     [[nodiscard]] QString addQuestions()
     {
-        if (m_line.name.isEmpty())
+        if (m_taskLine.name.isEmpty())
             return tr("name a kind, such as: questions electable count=3 grade=easy");
-        if (!questionKindIds().contains(m_line.name))
-            return unknown(m_line.name, questionKindIds());
-        return add(m_line.count.value_or(1), [&](std::size_t place) {
-            return QuestionTask{m_line.name, m_line.grade, m_line.seed ? *m_line.seed + place : 0,
-                                m_line.seed.has_value()};
+        if (!questionKindIds().contains(m_taskLine.name))
+            return unknownWordError(m_taskLine.name, questionKindIds());
+        return appendTasks(m_taskLine.count.value_or(1), [&](std::size_t place) {
+            return QuestionTask{m_taskLine.name, m_taskLine.grade,
+                                m_taskLine.seed ? *m_taskLine.seed + place : 0,
+                                m_taskLine.seed.has_value()};
         });
     }
 
     [[nodiscard]] QString addSituation()
     {
-        if (m_line.name.isEmpty())
+        if (m_taskLine.name.isEmpty())
             return tr("name what is asked: %1").arg(situationKindIds().join(u", "));
-        if (!situationKindIds().contains(m_line.name))
-            return unknown(m_line.name, situationKindIds());
-        if (m_line.name != u"can-be-lost" && m_line.entry != situation::EntryKey{})
+        if (!situationKindIds().contains(m_taskLine.name))
+            return unknownWordError(m_taskLine.name, situationKindIds());
+        if (m_taskLine.name != u"can-be-lost" && m_taskLine.entry != situation::EntryKey{})
             return tr("only can-be-lost asks about one entry; remove this option");
-        const qsizetype line = m_next;
-        const auto block = takeBlock(tr("write the logs below this line, and then a line: end"));
-        return block ? addEditions(*block, line) : whyNot(block);
+        const qsizetype line = m_nextLineIndex;
+        const auto block = readBlock(tr("write the logs below this line, and then a line: end"));
+        return block ? addTaskForEditions(*block, line) : errorTextOf(block);
     }
 
     /// The first edition that makes a question of the logs gives the task, so that every file of a
     /// released version opens.
-    [[nodiscard]] QString addEditions(const QString &block, qsizetype line)
+    [[nodiscard]] QString addTaskForEditions(const QString &block, qsizetype line)
     {
         std::vector<SituationTask> made;
         QStringList refusals;
-        m_assignment.tasksByEdition.resize(kLogsEditions.size());
-        for (std::size_t edition = 0; edition < kLogsEditions.size(); ++edition) {
-            const auto reading = readAssignedLogs(block, kLogsEditions.at(edition));
-            const auto task = reading ? taskAbout(reading->situation, made) : reading.error();
+        m_assignment.situationTasksByEdition.resize(kLogParserEditions.size());
+        for (std::size_t edition = 0; edition < kLogParserEditions.size(); ++edition) {
+            const auto reading = readAssignedLogs(block, kLogParserEditions.at(edition));
+            const auto task =
+                reading ? situationTaskFor(reading->situation, made) : reading.error();
             if (!task) {
-                refusals << whyNot(task);
+                refusals << errorTextOf(task);
                 continue;
             }
             if (made.empty())
-                noteDoubts(*reading, line, !refusals.isEmpty());
+                addReadingWarnings(*reading, line, !refusals.isEmpty());
             else if (task->hash != made.back().hash && task->hash != made.front().hash)
-                addDoubt(
+                addWarning(
                     line,
                     tr("An earlier version of Flotilla may have another reading: %1. Its hand-ins "
                        "are graded on that, as long as these lines stay as they are.")
-                        .arg(inOneLine(reading->situation)));
-            m_assignment.tasksByEdition[edition][m_assignment.tasks.size()] =
+                        .arg(logsAsOneLine(reading->situation)));
+            m_assignment.situationTasksByEdition[edition][m_assignment.tasks.size()] =
                 made.emplace_back(*task);
         }
-        return made.empty() ? refusals.front() : add(1, [&](std::size_t) { return made.front(); });
+        return made.empty() ? refusals.front()
+                            : appendTasks(1, [&](std::size_t) { return made.front(); });
     }
 
     /// known: tasks that need not be judged again.
-    [[nodiscard]] Result<SituationTask> taskAbout(const situation::Situation &logs,
-                                                  const std::vector<SituationTask> &known) const
+    [[nodiscard]] Result<SituationTask>
+    situationTaskFor(const situation::Situation &logs,
+                     const std::vector<SituationTask> &known) const
     {
-        const std::uint64_t hash = hashOfSituation(logs, m_line.entry);
+        const std::uint64_t hash = hashOfSituation(logs, m_taskLine.entry);
         if (const auto same = std::ranges::find(known, hash, &SituationTask::hash);
             same != known.end())
             return *same;
-        const auto question = questionAbout(logs, {m_line.name, m_line.text, m_line.entry});
+        const auto question =
+            makeSituationQuestion(logs, {m_taskLine.name, m_taskLine.text, m_taskLine.entry});
         if (!question)
             return question.error();
         return SituationTask{std::make_shared<const Question>(*question), hash};
     }
 
-    [[nodiscard]] static QString inOneLine(const situation::Situation &logs)
+    [[nodiscard]] static QString logsAsOneLine(const situation::Situation &logs)
     {
         return textOf(logs).trimmed().replace(u'\n', QStringLiteral("; ")).simplified();
     }
 
-    void noteDoubts(const situation::ParsedSituation &reading, qsizetype line,
-                    bool isEarlierEdition)
+    void addReadingWarnings(const situation::ParsedSituation &reading, qsizetype line,
+                            bool isEarlierEdition)
     {
         QStringList words = reading.doubts;
         if (isEarlierEdition)
             words << tr("Only the reading of an earlier version of Flotilla fits.");
         if (!words.isEmpty())
-            addDoubt(line, tr("%1 Students get these logs: %2")
-                               .arg(words.join(u' '), inOneLine(reading.situation)));
+            addWarning(line, tr("%1 Students get these logs: %2")
+                                 .arg(words.join(u' '), logsAsOneLine(reading.situation)));
     }
 
-    void addDoubt(qsizetype line, const QString &text)
+    void addWarning(qsizetype line, const QString &text)
     {
-        m_assignment.doubts
+        m_assignment.warnings
             << QStringLiteral("%1:%2: %3").arg(m_fileName, QString::number(line), text);
     }
 
-    [[nodiscard]] QString addRole()
+    [[nodiscard]] QString addRolePlayTasks()
     {
-        if (!m_line.name.isEmpty() || m_line.count > kRoleTasks)
-            return tr("a run has %1 decisions; write for example: role count=5").arg(kRoleTasks);
-        return add(m_line.count.value_or(kRoleTasks), [&](std::size_t place) {
-            return RoleTask{place, m_line.seed.value_or(0), m_line.seed.has_value()};
+        if (!m_taskLine.name.isEmpty() || m_taskLine.count > kMostRolePlayTasks)
+            return tr("a run has %1 decisions; write for example: role count=5")
+                .arg(kMostRolePlayTasks);
+        return appendTasks(m_taskLine.count.value_or(kMostRolePlayTasks), [&](std::size_t place) {
+            return RolePlayTask{place, m_taskLine.seed.value_or(0), m_taskLine.seed.has_value()};
         });
     }
 
     [[nodiscard]] QString addLesson()
     {
         const auto own = [&]() -> Result<AssignedLesson> {
-            auto script = takeScript(tr("name a lesson by its number, or write your own below this "
-                                        "line, and then a line: end"));
+            auto script =
+                readScriptBlock(tr("name a lesson by its number, or write your own below this "
+                                   "line, and then a line: end"));
             return script ? assignedLessonOf(*std::move(script)) : script.error();
         };
-        auto read = m_line.name.isEmpty() ? own() : builtInLesson(m_line.name.toInt());
+        auto read =
+            m_taskLine.name.isEmpty() ? own() : builtInAssignedLesson(m_taskLine.name.toInt());
         if (!read)
-            return whyNot(read);
+            return errorTextOf(read);
         if (read->title.isEmpty())
             read->title = m_assignment.title;
         // The window knows by this name whose predictions it is shown.
         read->script.fileName = QStringLiteral("%1, %2").arg(
             m_assignment.title, QString::number(m_assignment.tasks.size() + 1));
         const auto lesson = std::make_shared<const AssignedLesson>(*std::move(read));
-        return add(lesson->predictions.size(), [&](std::size_t place) {
+        return appendTasks(lesson->predictions.size(), [&](std::size_t place) {
             return PredictionTask{lesson, place};
         });
     }
@@ -345,38 +355,39 @@ private:
     [[nodiscard]] QString addPuzzle()
     {
         QStringList ids;
-        for (const PuzzleLevel &level : puzzleLevels())
+        for (const PuzzleLevel &level : builtInPuzzleLevels())
             ids << level.id;
-        if (!m_line.name.isEmpty() && !ids.contains(m_line.name))
-            return unknown(m_line.name, ids);
+        if (!m_taskLine.name.isEmpty() && !ids.contains(m_taskLine.name))
+            return unknownWordError(m_taskLine.name, ids);
         const auto own = [&]() -> Result<Puzzle> {
-            const auto script = takeScript(tr("write your own level below this line, and then a "
-                                              "line: end. Or name one puzzle: %1")
-                                               .arg(ids.join(u", ")));
+            const auto script =
+                readScriptBlock(tr("write your own level below this line, and then a "
+                                   "line: end. Or name one puzzle: %1")
+                                    .arg(ids.join(u", ")));
             return script ? puzzleOf(*script) : script.error();
         };
-        const auto puzzle = m_line.name.isEmpty() ? own() : builtInPuzzle(m_line.name);
+        const auto puzzle = m_taskLine.name.isEmpty() ? own() : builtInPuzzle(m_taskLine.name);
         if (!puzzle)
-            return whyNot(puzzle);
-        return add(
+            return errorTextOf(puzzle);
+        return appendTasks(
             1, [&](std::size_t) { return PuzzleTask{std::make_shared<const Puzzle>(*puzzle)}; });
     }
 
     template <typename Make>
-    [[nodiscard]] QString add(std::size_t count, const Make &taskAt)
+    [[nodiscard]] QString appendTasks(std::size_t count, const Make &taskAt)
     {
         if (count > kMostTasks - m_assignment.tasks.size())
             return tr("an assignment can have at most %1 tasks; split it").arg(kMostTasks);
         for (std::size_t place = 0; place < count; ++place)
-            m_assignment.tasks.push_back({taskAt(place), m_line.points});
+            m_assignment.tasks.push_back({taskAt(place), m_taskLine.points});
         return {};
     }
 
     QString m_fileName;
     QStringList m_lines;
-    qsizetype m_next = 0;      ///< the line to be read, from 0
-    std::vector<Word> m_words; ///< of the present line, after its command
-    TaskLine m_line;
+    qsizetype m_nextLineIndex = 0; ///< the line to be read, from 0
+    std::vector<Word> m_arguments; ///< of the present line, after its command
+    TaskLine m_taskLine;
     Assignment m_assignment;
 };
 
@@ -386,20 +397,20 @@ Result<Assignment> Assignment::read(const QString &fileName, const QByteArray &b
 {
     const KnownFile known = kindOf(bytes.left(kSniffedBytes));
     if (!known.name.isEmpty() && known.kind != FileType::Assignment)
-        return badAssignment(fileName,
-                             AssignmentReader::tr("this is %1, not an assignment. An assignment is "
-                                                  "a text file that begins with a line such as: "
-                                                  "assignment \"Week 3\"")
-                                 .arg(known.name));
+        return assignmentError(
+            fileName, AssignmentReader::tr("this is %1, not an assignment. An assignment is "
+                                           "a text file that begins with a line such as: "
+                                           "assignment \"Week 3\"")
+                          .arg(known.name));
     if (bytes.size() > kMostAssignmentBytes)
-        return badAssignment(fileName,
-                             AssignmentReader::tr("the file is too large for an assignment"));
+        return assignmentError(fileName,
+                               AssignmentReader::tr("the file is too large for an assignment"));
     const std::optional<QByteArray> utf8 = utf8Of(bytes);
     QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
     const QString text = decoder.decode(utf8.value_or(QByteArray()));
     if (!utf8 || decoder.hasError())
-        return badAssignment(fileName,
-                             AssignmentReader::tr("the file is not in Unicode; save it as UTF-8"));
+        return assignmentError(
+            fileName, AssignmentReader::tr("the file is not in Unicode; save it as UTF-8"));
     return AssignmentReader(fileName, text.split(QLatin1Char(detectLineEndingChar(*utf8)))).read();
 }
 
@@ -407,10 +418,10 @@ Result<Assignment> Assignment::load(const QString &fileName)
 {
     QFile file(fileName);
     if (!file.open(QIODevice::ReadOnly))
-        return badAssignment(fileName,
-                             AssignmentReader::tr("the assignment cannot be read (%1); "
-                                                  "check the file name and the permissions")
-                                 .arg(file.errorString()));
+        return assignmentError(fileName,
+                               AssignmentReader::tr("the assignment cannot be read (%1); "
+                                                    "check the file name and the permissions")
+                                   .arg(file.errorString()));
     return read(fileName, file.read(kMostAssignmentBytes + 1));
 }
 

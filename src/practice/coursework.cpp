@@ -15,27 +15,27 @@ namespace flotilla::practice {
 
 namespace {
 
-constexpr QLatin1StringView kAnswerItems("/answer/");
-constexpr QLatin1StringView kHintItems("/hints/");
+constexpr QLatin1StringView kAnswerKeyPart("/answer/");
+constexpr QLatin1StringView kHintKeyPart("/hints/");
 
 QString taskItemKey(const QString &work, QLatin1StringView items, std::size_t task)
 {
     return work + items + QString::number(task + 1);
 }
 
-QString workKeyOf(const QString &assignment, const QString &student)
+QString storageKeyPrefixOf(const QString &assignment, const QString &student)
 {
-    const std::string key = studentKey(student).toStdString();
+    const std::string key = normalizedStudentName(student).toStdString();
     return QStringLiteral("assignments/%1/%2")
         .arg(assignment, QString::number(hashOf(std::string_view(key)), 16));
 }
 
 /// Returns the edition in which a student has done the most; the current one if there is no work.
-Assignment editionBegunBy(const Assignment &assignment, const QString &student)
+Assignment editionStartedBy(const Assignment &assignment, const QString &student)
 {
-    const std::vector<Assignment> editions = assignment.editions();
+    const std::vector<Assignment> editions = assignment.parserEditionVariants();
     return *std::ranges::max_element(editions, {}, [&student](const Assignment &edition) {
-        return KeptWork::instance().items(workKeyOf(edition.id(), student)).size();
+        return KeptWork::instance().items(storageKeyPrefixOf(edition.id(), student)).size();
     });
 }
 
@@ -44,156 +44,168 @@ class TaskQuiz : public Quiz {
 
 public:
     TaskQuiz(std::shared_ptr<Coursework> work, std::size_t task)
-        : m_work(std::move(work)), m_task(task)
+        : m_work(std::move(work)), m_taskIndex(task)
     {
-        if (const auto *role = std::get_if<RoleTask>(&m_work->tasks()[m_task].what))
-            m_run = makeRoleQuiz(role->seed);
+        if (const auto *role = std::get_if<RolePlayTask>(&m_work->tasks()[m_taskIndex].content))
+            m_rolePlayQuiz = makeRolePlayQuiz(role->seed);
     }
 
     [[nodiscard]] QString title() const override
     {
         const QString place = tr("%1 · task %2 of %3")
-                                  .arg(m_work->assignment().title, QString::number(m_task + 1),
+                                  .arg(m_work->assignment().title, QString::number(m_taskIndex + 1),
                                        QString::number(m_work->tasks().size()));
-        return m_work->marks()[m_task].isAnswered ? tr("%1 · your first answer counts").arg(place)
-                                                  : place;
+        return m_work->marks()[m_taskIndex].isAnswered
+                   ? tr("%1 · your first answer counts").arg(place)
+                   : place;
     }
     [[nodiscard]] std::size_t size() const override { return 1; }
-    [[nodiscard]] Question turnTo(std::size_t /*place*/) override
+    [[nodiscard]] Question selectQuestion(std::size_t /*place*/) override
     {
-        const auto &what = m_work->tasks()[m_task].what;
-        if (const auto *role = std::get_if<RoleTask>(&what))
-            return m_run->turnTo(role->place % m_run->size());
-        if (const auto *own = std::get_if<SituationTask>(&what))
+        const auto &content = m_work->tasks()[m_taskIndex].content;
+        if (const auto *role = std::get_if<RolePlayTask>(&content))
+            return m_rolePlayQuiz->selectQuestion(role->index % m_rolePlayQuiz->size());
+        if (const auto *own = std::get_if<SituationTask>(&content))
             return *own->question;
-        const auto &task = std::get<QuestionTask>(what);
+        const auto &task = std::get<QuestionTask>(content);
         return makeQuestion(task.kind, task.grade, task.seed);
     }
     [[nodiscard]] Feedback judge(const Question &question, const Answer &answer) const override
     {
-        return m_run ? m_run->judge(question, answer) : Quiz::judge(question, answer);
+        return m_rolePlayQuiz ? m_rolePlayQuiz->judge(question, answer)
+                              : Quiz::judge(question, answer);
     }
     [[nodiscard]] Feedback solution(const Question &question) const override
     {
-        return m_run ? m_run->solution(question) : Quiz::solution(question);
+        return m_rolePlayQuiz ? m_rolePlayQuiz->solution(question) : Quiz::solution(question);
     }
-    [[nodiscard]] QString slowScenario(const Answer &answer) const override
+    [[nodiscard]] QString computeFeedbackScenario(const Answer &answer) const override
     {
-        return m_run ? m_run->slowScenario(answer) : QString();
+        return m_rolePlayQuiz ? m_rolePlayQuiz->computeFeedbackScenario(answer) : QString();
     }
-    [[nodiscard]] Duration leadIn() const override { return m_run ? m_run->leadIn() : Duration{}; }
-    [[nodiscard]] ClusterView leadInAt(double share) const override
+    [[nodiscard]] Duration simulatedLeadInDuration() const override
     {
-        return m_run->leadInAt(share);
+        return m_rolePlayQuiz ? m_rolePlayQuiz->simulatedLeadInDuration() : Duration{};
     }
-    void keep(const Question &question, const Answer &answer, bool isRight) override
+    [[nodiscard]] ClusterView leadInViewAt(double share) const override
     {
-        m_work->answer(m_task, answerText(question, answer), isRight);
+        return m_rolePlayQuiz->leadInViewAt(share);
+    }
+    void recordAnswer(const Question &question, const Answer &answer, bool isRight) override
+    {
+        m_work->answer(m_taskIndex, serializeAnswer(question, answer), isRight);
     }
 
 private:
     std::shared_ptr<Coursework> m_work;
-    std::size_t m_task;
-    std::unique_ptr<Quiz> m_run; ///< of "You are S2"; else null
+    std::size_t m_taskIndex;
+    std::unique_ptr<Quiz> m_rolePlayQuiz; ///< of "You are S2"; else null
 };
 
 } // namespace
 
 Coursework::Coursework(const Assignment &assignment, const QString &student)
-    : m_assignment(editionBegunBy(assignment, student)),
-      m_tasks(m_assignment.tasksOf(student)), m_handIn{m_assignment.id(), student, {}},
+    : m_assignment(editionStartedBy(assignment, student)),
+      m_tasks(m_assignment.tasksForStudent(student)), m_handIn{m_assignment.id(), student, {}},
       m_marks(m_tasks.size())
 {
-    refresh();
+    reloadFromKeptWork();
 }
 
-void Coursework::refresh()
+void Coursework::reloadFromKeptWork()
 {
     HandIn kept{m_handIn.assignment, m_handIn.student, {}};
-    const KeptWork::Items items = KeptWork::instance().items(workKey());
+    const KeptWork::Items items = KeptWork::instance().items(storageKeyPrefix());
     for (std::size_t task = 0; task < m_tasks.size(); ++task) {
-        if (const QString key = taskItemKey(workKey(), kAnswerItems, task); items.contains(key))
+        if (const QString key = taskItemKey(storageKeyPrefix(), kAnswerKeyPart, task);
+            items.contains(key))
             kept.answers[task] = items[key].text;
-        if (const QString key = taskItemKey(workKey(), kHintItems, task); items.contains(key))
+        if (const QString key = taskItemKey(storageKeyPrefix(), kHintKeyPart, task);
+            items.contains(key))
             kept.hints[task] = static_cast<int>(items[key].rank);
     }
     if (kept == m_handIn)
         return;
-    if (auto marks = marksOf(m_assignment, kept)) {
+    if (auto marks = markHandIn(m_assignment, kept)) {
         m_handIn = std::move(kept);
         m_marks = *std::move(marks);
     }
 }
 
-QString Coursework::workKey() const
+QString Coursework::storageKeyPrefix() const
 {
-    return workKeyOf(m_handIn.assignment, m_handIn.student);
+    return storageKeyPrefixOf(m_handIn.assignment, m_handIn.student);
 }
 
 void Coursework::answer(std::size_t task, const QString &text, bool isRight)
 {
-    refresh();
+    reloadFromKeptWork();
     if (!m_marks[task].isAnswered) // the earlier answer ranks higher
-        keep(task, text, isRight, -QDateTime::currentMSecsSinceEpoch());
+        storeAnswer(task, text, isRight, -QDateTime::currentMSecsSinceEpoch());
 }
 
-void Coursework::predict(const QString &lesson, int number, std::optional<std::size_t> option)
+void Coursework::recordPrediction(const QString &lesson, int number,
+                                  std::optional<std::size_t> option)
 {
     for (std::size_t task = 0; task < m_tasks.size(); ++task) {
-        const auto *asked = std::get_if<PredictionTask>(&m_tasks[task].what);
+        const auto *asked = std::get_if<PredictionTask>(&m_tasks[task].content);
         if (asked != nullptr && asked->lesson->script.fileName == lesson
-            && static_cast<int>(asked->place) + 1 == number)
-            answer(task, option ? QString::number(*option + 1) : QString(kSkipped),
-                   option && std::ranges::count(asked->prediction().right, *option) > 0);
+            && static_cast<int>(asked->index) + 1 == number)
+            answer(task, option ? QString::number(*option + 1) : QString(kSkippedAnswer),
+                   option
+                       && std::ranges::count(asked->prediction().rightOptionIndexes, *option) > 0);
     }
 }
 
-void Coursework::solve(std::size_t task, const std::vector<search::Move> &moves)
+void Coursework::recordPuzzleSolution(std::size_t task, const std::vector<search::Move> &moves)
 {
-    refresh();
+    reloadFromKeptWork();
     const auto count = static_cast<int>(moves.size());
     if (m_marks[task].isRight && count >= m_marks[task].moves)
         return;
     m_marks[task].moves = count;
-    keep(task, movesText(moves), true, -count);
+    storeAnswer(task, serializePuzzleMoves(moves), true, -count);
 }
 
-void Coursework::countHint(std::size_t task)
+void Coursework::recordHintTaken(std::size_t task)
 {
-    refresh();
+    reloadFromKeptWork();
     m_handIn.hints[task] = ++m_marks[task].hints;
-    KeptWork::instance().offer(taskItemKey(workKey(), kHintItems, task), {m_marks[task].hints});
-    save(task);
+    KeptWork::instance().putUnlessOutranked(taskItemKey(storageKeyPrefix(), kHintKeyPart, task),
+                                            {m_marks[task].hints});
+    updatePointsAndSave(task);
 }
 
-void Coursework::keep(std::size_t task, const QString &text, bool isRight, qint64 rank)
+void Coursework::storeAnswer(std::size_t task, const QString &text, bool isRight, qint64 rank)
 {
-    KeptWork::instance().offer(taskItemKey(workKey(), kAnswerItems, task), {rank, text});
+    KeptWork::instance().putUnlessOutranked(taskItemKey(storageKeyPrefix(), kAnswerKeyPart, task),
+                                            {rank, text});
     m_handIn.answers[task] = text;
     m_marks[task].isAnswered = true;
     m_marks[task].isRight = isRight;
-    save(task);
+    updatePointsAndSave(task);
 }
 
-void Coursework::save(std::size_t task)
+void Coursework::updatePointsAndSave(std::size_t task)
 {
     TaskMark &mark = m_marks[task];
-    mark.points = mark.isRight ? pointsFor(m_assignment, m_tasks[task], mark.hints) : 0;
+    mark.points = mark.isRight ? pointsAfterHints(m_assignment, m_tasks[task], mark.hints) : 0;
     KeptWork::instance().store();
 }
 
-bool adoptHandIn(const QString &key, const QByteArray &text)
+bool importLegacyHandIn(const QString &key, const QByteArray &text)
 {
     const auto read = HandIn::read(text);
     if (read.empty() || !read.front())
         return false;
     // They have no time, so they only fill gaps. A shorter solution of a puzzle can replace them.
     for (const auto &[task, answer] : read.front()->answers)
-        if (const QString item = taskItemKey(key, kAnswerItems, task);
+        if (const QString item = taskItemKey(key, kAnswerKeyPart, task);
             !KeptWork::instance().item(item))
-            KeptWork::instance().offer(item, {std::numeric_limits<qint64>::min(), answer});
+            KeptWork::instance().putUnlessOutranked(item,
+                                                    {std::numeric_limits<qint64>::min(), answer});
     for (const auto &[task, count] : read.front()->hints)
-        KeptWork::instance().offer(taskItemKey(key, kHintItems, task), {count});
+        KeptWork::instance().putUnlessOutranked(taskItemKey(key, kHintKeyPart, task), {count});
     return true;
 }
 

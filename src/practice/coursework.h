@@ -16,7 +16,7 @@ namespace flotilla::practice {
 class Coursework {
 public:
     /// Continues the work that is kept under this name, in the edition in which it was begun.
-    /// student: passes whyNotStudent().
+    /// student: passes studentNameError().
     Coursework(const Assignment &assignment, const QString &student);
 
     [[nodiscard]] const Assignment &assignment() const { return m_assignment; }
@@ -26,20 +26,20 @@ public:
     [[nodiscard]] const HandIn &handIn() const { return m_handIn; }
 
     /// Adds the work of other windows.
-    void refresh();
+    void reloadFromKeptWork();
     /// Keeps the answer to a question, unless there is an earlier one.
     void answer(std::size_t task, const QString &text, bool isRight);
     /// Keeps a prediction in the lesson of a file name, unless there is an earlier one or the lesson
     /// is no task. number: of its question, from 1. option: nothing if it was skipped.
-    void predict(const QString &lesson, int number, std::optional<std::size_t> option);
+    void recordPrediction(const QString &lesson, int number, std::optional<std::size_t> option);
     /// Keeps the solution of a puzzle, unless there is one that is no longer.
-    void solve(std::size_t task, const std::vector<search::Move> &moves);
-    void countHint(std::size_t task);
+    void recordPuzzleSolution(std::size_t task, const std::vector<search::Move> &moves);
+    void recordHintTaken(std::size_t task);
 
 private:
-    [[nodiscard]] QString workKey() const;
-    void keep(std::size_t task, const QString &text, bool isRight, qint64 rank);
-    void save(std::size_t task);
+    [[nodiscard]] QString storageKeyPrefix() const;
+    void storeAnswer(std::size_t task, const QString &text, bool isRight, qint64 rank);
+    void updatePointsAndSave(std::size_t task);
 
     Assignment m_assignment;
     std::vector<Task> m_tasks;
@@ -48,7 +48,7 @@ private:
 };
 
 /// Offers the answers of a hand-in that the settings have under `key`. Returns false if it is damaged.
-bool adoptHandIn(const QString &key, const QByteArray &text);
+bool importLegacyHandIn(const QString &key, const QByteArray &text);
 
 /// Returns the quiz of one task, which is neither a puzzle nor a prediction.
 [[nodiscard]] std::unique_ptr<Quiz> makeTaskQuiz(std::shared_ptr<Coursework> work,

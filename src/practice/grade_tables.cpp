@@ -14,17 +14,17 @@ namespace flotilla::practice {
 namespace {
 
 /// Returns a cell in quotes, with an apostrophe in front if it fits a pattern.
-QString csvCell(QString text, const QRegularExpression &misread)
+QString csvCell(QString text, const QRegularExpression &misreadPattern)
 {
     text = text.simplified();
     text.removeIf([](QChar c) { return c.category() == QChar::Other_Control; });
-    if (text.contains(misread))
+    if (text.contains(misreadPattern))
         text.prepend(u'\'');
     return text.isEmpty() ? text : u'"' + text.replace(u'"', QStringLiteral("\"\"")) + u'"';
 }
 
 /// Returns a cell that a platform compares with its own data, so only a formula is changed.
-QString csvKey(const QString &text)
+QString csvKeyCell(const QString &text)
 {
     static const QRegularExpression formula(QStringLiteral("^[-=+@]."));
     return csvCell(text, formula);
@@ -38,7 +38,7 @@ QByteArray csvLines(const QList<QStringList> &rows, QChar separator)
     return csv;
 }
 
-QString taskColumn(std::size_t task, const QString &what)
+QString taskColumnTitle(std::size_t task, const QString &what)
 {
     return QStringLiteral("task %1 %2").arg(task + 1).arg(what);
 }
@@ -48,11 +48,11 @@ QStringList csvHeader(const Assignment &assignment)
     QStringList cells = QStringLiteral("student points tasks status file note").split(u' ');
     QStringList hints;
     for (std::size_t task = 0; task < assignment.tasks.size(); ++task) {
-        cells << taskColumn(task, assignment.tasks[task].id());
+        cells << taskColumnTitle(task, assignment.tasks[task].id());
         if (!assignment.tasks[task].isPuzzle())
             continue;
-        cells << taskColumn(task, QStringLiteral("moves"));
-        hints << taskColumn(task, QStringLiteral("hints"));
+        cells << taskColumnTitle(task, QStringLiteral("moves"));
+        hints << taskColumnTitle(task, QStringLiteral("hints"));
     }
     return cells << hints << QStringLiteral("possible");
 }
@@ -63,12 +63,12 @@ QStringList csvRow(const Assignment &assignment, const GradedFile &file)
         return isKnown ? QString::number(value) : QString();
     };
     const bool isGraded = !file.marks.empty();
-    QStringList cells{csvText(file.handIn.student),
-                      number(isGraded, pointsOf(file.marks)),
+    QStringList cells{csvTextCell(file.handIn.student),
+                      number(isGraded, totalPoints(file.marks)),
                       number(isGraded, assignment.tasks.size()),
-                      stateId(file.state),
-                      csvText(file.file),
-                      csvText(file.note)};
+                      gradingStateId(file.state),
+                      csvTextCell(file.file),
+                      csvTextCell(file.note)};
     QStringList hints;
     for (std::size_t task = 0; task < assignment.tasks.size(); ++task) {
         const TaskMark mark = isGraded ? file.marks[task] : TaskMark{};
@@ -83,41 +83,43 @@ QStringList csvRow(const Assignment &assignment, const GradedFile &file)
 
 /// Returns 0 if the cell is no number. Either mark may precede the decimals, and the other one
 /// separates thousands.
-double maximumIn(QString cell)
+double parseMaximumGrade(QString cell)
 {
     cell.replace(u',', u'.');
     const qsizetype point = std::max<qsizetype>(cell.lastIndexOf(u'.'), 0);
-    const double maximum = (cell.left(point).remove(u'.') + cell.mid(point)).toDouble();
-    return std::isfinite(maximum) ? std::max(maximum, 0.0) : 0;
+    const double maximumGrade = (cell.left(point).remove(u'.') + cell.mid(point)).toDouble();
+    return std::isfinite(maximumGrade) ? std::max(maximumGrade, 0.0) : 0;
 }
 
-Result<GradeColumn> worksheetColumn(const Roster &roster)
+Result<GradebookColumn> worksheetGradeColumn(const Roster &roster)
 {
-    const qsizetype column = roster.table().column(roster.worksheet().maximum);
+    const qsizetype column = roster.table().column(roster.worksheetColumnTitles().maximum);
     std::set<double> maxima;
     for (const Roster::Student &student : roster.students())
-        maxima.insert(maximumIn(student.cells.value(column)));
+        maxima.insert(parseMaximumGrade(student.cells.value(column)));
     if (maxima.size() == 1 && *maxima.begin() > 0)
-        return GradeColumn{roster.worksheet().grade, *maxima.begin()};
-    return Error{"the worksheet has no \"" + roster.worksheet().maximum.toStdString()
+        return GradebookColumn{roster.worksheetColumnTitles().grade, *maxima.begin()};
+    return Error{"the worksheet has no \"" + roster.worksheetColumnTitles().maximum.toStdString()
                      + "\" for all students, as when Moodle grades with a scale; choose the grade "
                        "type Point there, or leave out --gradebook",
                  Fault::BadInput};
 }
 
-Result<GradeColumn> canvasColumn(const QString &title, const Roster &roster)
+Result<GradebookColumn> canvasGradeColumn(const QString &title, const Roster &roster)
 {
     static const QRegularExpression number(QStringLiteral("\\(\\d+\\)$")); // "TITLE (NUMBER)"
     const QStringList &heading = roster.table().heading;
     QStringList fitting = heading;
-    fitting.removeIf(
-        [&](const QString &one) { return studentKey(one).remove(number) != studentKey(title); });
+    fitting.removeIf([&](const QString &one) {
+        return normalizedStudentName(one).remove(number) != normalizedStudentName(title);
+    });
     if (fitting.size() > 1)
         return Error{"the roster's columns \"" + fitting.join(u"\" and \"").toStdString()
                          + "\" fit the assignment's title; delete all but one from the roster",
                      Fault::BadInput};
     const QString column = fitting.value(0, title);
-    return GradeColumn{column, maximumIn(roster.pointsRow().value(heading.indexOf(column)))};
+    return GradebookColumn{
+        column, parseMaximumGrade(roster.pointsPossibleRow().value(heading.indexOf(column)))};
 }
 
 QString reportOfTask(std::size_t task, const std::vector<GradedFile> &files)
@@ -154,7 +156,7 @@ QString reportOfTask(std::size_t task, const std::vector<GradedFile> &files)
 } // namespace
 
 /// An apostrophe keeps spreadsheets from taking a text for a formula, a number, a date or a truth value.
-QString csvText(const QString &text)
+QString csvTextCell(const QString &text)
 {
     static const QRegularExpression converted(
         QStringLiteral("^(\\P{L}|(true|false)$|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)"
@@ -172,65 +174,68 @@ QByteArray gradesCsv(const Assignment &assignment, const std::vector<GradedFile>
     for (const GradedFile &file : files) {
         rows << csvRow(assignment, file);
         if (roster != nullptr)
-            rows.back() << (file.listed ? csvText(roster->students()[*file.listed].name)
-                                        : QString());
+            rows.back() << (file.rosterIndex
+                                ? csvTextCell(roster->students()[*file.rosterIndex].name)
+                                : QString());
     }
     return "\xef\xbb\xbf" + csvLines(rows, separator);
 }
 
-Result<GradeColumn> gradeColumnOf(const Assignment &assignment, const Roster &roster)
+Result<GradebookColumn> gradebookColumnOf(const Assignment &assignment, const Roster &roster)
 {
-    if (roster.form() == Roster::Form::Plain)
-        return GradeColumn{assignment.title};
-    return roster.form() == Roster::Form::Canvas ? canvasColumn(assignment.title, roster)
-                                                 : worksheetColumn(roster);
+    if (roster.format() == Roster::Format::Plain)
+        return GradebookColumn{assignment.title};
+    return roster.format() == Roster::Format::Canvas ? canvasGradeColumn(assignment.title, roster)
+                                                     : worksheetGradeColumn(roster);
 }
 
 QByteArray gradebookCsv(const Assignment &assignment, const std::vector<GradedFile> &files,
-                        const Roster &roster, const GradeColumn &column)
+                        const Roster &roster, const GradebookColumn &column)
 {
     const auto scaled = [&](int points) {
         constexpr double kHundredths = 100;
-        if (column.maximum <= 0 || assignment.points() == 0)
+        if (column.maximumGrade <= 0 || assignment.points() == 0)
             return QString::number(points);
         return QString::number(
-            std::round(kHundredths * column.maximum * points / assignment.points()) / kHundredths);
+            std::round(kHundredths * column.maximumGrade * points / assignment.points())
+            / kHundredths);
     };
     QStringList keys; // the columns that are copied from the roster
     QList<qsizetype> copied;
-    if (roster.form() == Roster::Form::Worksheet)
-        keys = {roster.worksheet().identifier, roster.worksheet().modified};
-    else if (roster.form() == Roster::Form::Canvas)
+    if (roster.format() == Roster::Format::MoodleWorksheet)
+        keys = {roster.worksheetColumnTitles().identifier,
+                roster.worksheetColumnTitles().lastModifiedTitle};
+    else if (roster.format() == Roster::Format::Canvas)
         keys = QStringLiteral("ID,SIS User ID,SIS Login ID,Section").split(u',');
     else
-        for (const qsizetype id : roster.table().idColumns)
+        for (const qsizetype id : roster.table().studentIdColumns)
             keys << roster.table().heading[id];
     QList<QStringList> rows{{QStringLiteral("Student")}};
     for (const QString &title : std::as_const(keys)) {
-        rows.back() << csvKey(title);
+        rows.back() << csvKeyCell(title);
         copied << roster.table().column(title);
     }
-    rows.back() << csvKey(column.title);
-    if (roster.form() == Roster::Form::Canvas)
+    rows.back() << csvKeyCell(column.title);
+    if (roster.format() == Roster::Format::Canvas)
         rows << QStringList{QStringLiteral("Points Possible")} + QStringList(keys.size())
                     + QStringList{scaled(assignment.points())};
     for (const GradedFile &file : files) {
         if (file.state != GradedFile::State::Graded)
             continue;
-        const Roster::Student &student = roster.students()[*file.listed];
-        rows << QStringList{csvText(student.name)};
+        const Roster::Student &student = roster.students()[*file.rosterIndex];
+        rows << QStringList{csvTextCell(student.name)};
         for (const qsizetype key : std::as_const(copied))
-            rows.back() << csvKey(student.cells.value(key));
-        rows.back() << scaled(pointsOf(file.marks));
+            rows.back() << csvKeyCell(student.cells.value(key));
+        rows.back() << scaled(totalPoints(file.marks));
     }
     return csvLines(rows, u',');
 }
 
-QStringList taskReport(const Assignment &assignment, const std::vector<GradedFile> &files)
+QStringList taskSummaryLines(const Assignment &assignment, const std::vector<GradedFile> &files)
 {
     QStringList lines;
     for (std::size_t task = 0; task < assignment.tasks.size(); ++task)
-        lines << taskColumn(task, assignment.tasks[task].id()) + QStringLiteral(": ")
+        lines << taskColumnTitle(task, assignment.tasks[task].id()) + QStringLiteral(": ")
                      + reportOfTask(task, files);
     return lines;
 }

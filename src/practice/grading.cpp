@@ -23,31 +23,31 @@ namespace {
 using FileState = GradedFile::State;
 using GradedFiles = std::vector<GradedFile>;
 
-GradedFile unreadFile(const QString &name, const Error &why)
+GradedFile damagedFileRow(const QString &name, const Error &why)
 {
     return {name, FileState::Damaged, QString::fromStdString(why.message)};
 }
 
 /// Returns the hand-ins in a file, or one row that says why there is none. bytes: its beginning,
 /// with one byte more than kMostHandInBytes if the file is longer.
-GradedFiles readBytes(const QString &name, const Result<QByteArray> &bytes)
+GradedFiles readHandInsFromBytes(const QString &name, const Result<QByteArray> &bytes)
 {
     if (!bytes)
-        return {unreadFile(name, bytes.error())};
+        return {damagedFileRow(name, bytes.error())};
     const KnownFile known = kindOf(bytes->left(kSniffedBytes));
     GradedFiles files;
     for (const Result<HandIn> &handIn : HandIn::read(*bytes))
         files.push_back(handIn ? GradedFile{name, FileState::Graded, {}, *handIn}
-                               : unreadFile(name, handIn.error()));
+                               : damagedFileRow(name, handIn.error()));
     const bool isCut = bytes->size() > kMostHandInBytes;
     if (isCut && (!files.empty() || !TextInput().decode(*bytes).contains('\0'))) // no picture
-        files.push_back(unreadFile(
+        files.push_back(damagedFileRow(
             name, {"only its first MiB was read; split it, or ask for the hand-in alone"}));
     if (!files.empty())
         return files;
     if (known.kind == FileType::Empty)
-        return {unreadFile(name, {"it is empty; ask for the file again"})};
-    return {{name, FileState::Foreign,
+        return {damagedFileRow(name, {"it is empty; ask for the file again"})};
+    return {{name, FileState::NotForThisAssignment,
              (known.name.isEmpty() ? QStringLiteral("it has no hand-in")
                                    : QStringLiteral("it is %1, not a hand-in").arg(known.name))
                  + QLatin1StringView(isCut ? "; only its first MiB was read" : "")}};
@@ -55,8 +55,9 @@ GradedFiles readBytes(const QString &name, const Result<QByteArray> &bytes)
 
 /// Returns the rows of the files of a folder or a zip, in the order of their names. A hidden file is
 /// not graded: it has a row only if it has a hand-in, or is iCloud's placeholder for a file.
-GradedFiles readEach(QStringList names, const QString &prefix, const ProgressReport &progress,
-                     const std::function<GradedFiles(const QString &)> &read)
+GradedFiles readNamedFiles(QStringList names, const QString &prefix,
+                           const ProgressCallback &progress,
+                           const std::function<GradedFiles(const QString &)> &read)
 {
     static const QRegularExpression hidden(QStringLiteral("(^|/)\\.(?!\\.?/)"));
     names.removeIf(isSystemClutter);
@@ -70,29 +71,31 @@ GradedFiles readEach(QStringList names, const QString &prefix, const ProgressRep
         if (!name.contains(hidden))
             all.insert(all.end(), own.begin(), own.end());
         else if (!fileInCloud(name.section(u'/', -1)).isEmpty())
-            all.push_back(
-                unreadFile(prefix + name,
-                           {"it stands for a file that is only in iCloud; download that file"}));
+            all.push_back(damagedFileRow(
+                prefix + name,
+                {"it stands for a file that is only in iCloud; download that file"}));
         else if (std::ranges::count(own, FileState::Graded, &GradedFile::state) > 0)
-            all.push_back(unreadFile(prefix + name, {"it is hidden; rename it to have it graded"}));
+            all.push_back(
+                damagedFileRow(prefix + name, {"it is hidden; rename it to have it graded"}));
     }
     return all;
 }
 
 /// Returns the rows of one student's zip or document, whose other files are of no interest.
-GradedFiles withoutOthers(const QString &name, GradedFiles files)
+GradedFiles withoutUnrelatedFiles(const QString &name, GradedFiles files)
 {
     std::erase_if(files, [](const GradedFile &file) {
-        return file.state == FileState::Foreign || file.note.startsWith(u"it is empty");
+        return file.state == FileState::NotForThisAssignment
+               || file.note.startsWith(u"it is empty");
     });
     if (files.empty())
-        return {{name, FileState::Foreign, QStringLiteral("it has no hand-in")}};
+        return {{name, FileState::NotForThisAssignment, QStringLiteral("it has no hand-in")}};
     return files;
 }
 
 /// prefix: for the names of the rows.
-GradedFiles readMembers(const std::vector<ZipMember> &members, const QString &prefix,
-                        const ProgressReport &progress)
+GradedFiles readZipMembers(const std::vector<ZipMember> &members, const QString &prefix,
+                           const ProgressCallback &progress)
 {
     std::map<QString, std::vector<ZipMember>> byFile;
     QStringList names;
@@ -102,16 +105,18 @@ GradedFiles readMembers(const std::vector<ZipMember> &members, const QString &pr
                                       : member.outermostNestedZipPath)]
             .push_back(member);
     names.removeDuplicates();
-    return readEach(names, prefix, progress, [&](const QString &name) {
+    return readNamedFiles(names, prefix, progress, [&](const QString &name) {
         std::vector<ZipMember> &own = byFile[name];
         if (!own.front().outermostNestedZipPath.isEmpty()) {
             for (ZipMember &member : own)
                 member = {member.path.mid(name.size() + 1), {}, member.read};
-            return withoutOthers(prefix + name, readMembers(own, prefix + name + u'/', {}));
+            return withoutUnrelatedFiles(prefix + name,
+                                         readZipMembers(own, prefix + name + u'/', {}));
         }
         GradedFiles files;
         for (const ZipMember &member : own) // a zip may have a name twice
-            for (GradedFile &file : readBytes(prefix + name, member.read(kMostHandInBytes + 1)))
+            for (GradedFile &file :
+                 readHandInsFromBytes(prefix + name, member.read(kMostHandInBytes + 1)))
                 files.push_back(std::move(file));
         return files;
     });
@@ -121,17 +126,18 @@ GradedFiles readFile(const QString &path, const QString &name)
 {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
-        return {unreadFile(name, {"it cannot be read (" + file.errorString().toStdString() + ")"})};
+        return {
+            damagedFileRow(name, {"it cannot be read (" + file.errorString().toStdString() + ")"})};
     const QByteArray bytes = file.read(kMostHandInBytes + 1);
     if (!isZip(bytes))
-        return readBytes(name, bytes);
+        return readHandInsFromBytes(name, bytes);
     const auto members = membersOfZip(path);
-    return members ? withoutOthers(name, readMembers(*members, name + u'/', {}))
-                   : GradedFiles{unreadFile(name, members.error())};
+    return members ? withoutUnrelatedFiles(name, readZipMembers(*members, name + u'/', {}))
+                   : GradedFiles{damagedFileRow(name, members.error())};
 }
 
 GradedFiles readFolder(const QDir &folder, const QStringList &ignored,
-                       const ProgressReport &progress)
+                       const ProgressCallback &progress)
 {
     const auto all = QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot;
     const QDir base(QFileInfo(folder.path()).absoluteFilePath()); // QDir would not add the drive
@@ -144,16 +150,16 @@ GradedFiles readFolder(const QDir &folder, const QStringList &ignored,
             }))
             names << base.relativeFilePath(file.absoluteFilePath());
     }
-    return readEach(names, {}, progress, [&](const QString &name) {
+    return readNamedFiles(names, {}, progress, [&](const QString &name) {
         return QFileInfo(folder, name).isFile()
                    ? readFile(folder.filePath(name), name)
-                   : GradedFiles{unreadFile(name, {"it is a link or a folder that cannot be "
-                                                   "entered; put a copy of its files here"})};
+                   : GradedFiles{damagedFileRow(name, {"it is a link or a folder that cannot be "
+                                                       "entered; put a copy of its files here"})};
     });
 }
 
 Result<GradedFiles> readHandIns(const QFileInfo &path, const QStringList &ignored,
-                                const ProgressReport &progress)
+                                const ProgressCallback &progress)
 {
     if (path.isDir())
         return readFolder(QDir(path.filePath()), ignored, progress);
@@ -163,16 +169,16 @@ Result<GradedFiles> readHandIns(const QFileInfo &path, const QStringList &ignore
     if (!members)
         return Error{path.filePath().toStdString() + ": " + members.error().message,
                      Fault::BadInput};
-    return readMembers(*members, {}, progress);
+    return readZipMembers(*members, {}, progress);
 }
 
 void gradeHandIn(const std::vector<Assignment> &editions, GradedFile &file)
 {
     const auto seen = std::ranges::find(editions, file.handIn.assignment, &Assignment::id);
     if (seen == editions.end()) {
-        file.state = FileState::Foreign;
+        file.state = FileState::NotForThisAssignment;
         file.note = QStringLiteral("it answers another assignment, or another version of this one");
-    } else if (auto marks = marksOf(*seen, file.handIn)) {
+    } else if (auto marks = markHandIn(*seen, file.handIn)) {
         file.marks = *std::move(marks);
     } else {
         file.state = FileState::Damaged;
@@ -181,35 +187,36 @@ void gradeHandIn(const std::vector<Assignment> &editions, GradedFile &file)
 }
 
 /// The platform knows who has sent a file. The name in the file is only what somebody typed.
-void findInRoster(const Roster &roster, GradedFile &file)
+void matchToRoster(const Roster &roster, GradedFile &file)
 {
     const auto named =
-        file.handIn.student.isEmpty() ? std::nullopt : roster.named(file.handIn.student);
-    const Roster::Sender sender = roster.senderOf(file.file, named);
-    file.listed = sender.place;
+        file.handIn.student.isEmpty() ? std::nullopt : roster.findStudent(file.handIn.student);
+    const Roster::Uploader sender = roster.uploaderOf(file.file, named);
+    file.rosterIndex = sender.rosterIndex;
     if (file.state != FileState::Graded)
         return;
-    if (!file.listed) {
-        file.state = FileState::Unlisted;
+    if (!file.rosterIndex) {
+        file.state = FileState::NotInRoster;
         file.note =
             sender.name.isEmpty()
                 ? QStringLiteral("its name fits no student of the roster, or several")
                 : QStringLiteral("its sender %1 is a group, or not in the roster").arg(sender.name);
-    } else if (named && named != file.listed) {
+    } else if (named && named != file.rosterIndex) {
         file.state = FileState::Conflict;
-        file.note = QStringLiteral("%1 has sent it, but it has the name of %2")
-                        .arg(roster.students()[*file.listed].name, roster.students()[*named].name);
+        file.note =
+            QStringLiteral("%1 has sent it, but it has the name of %2")
+                .arg(roster.students()[*file.rosterIndex].name, roster.students()[*named].name);
     }
 }
 
 /// If two students send the same hand-in, only its name can tell whose it is.
-void findCopies(const Roster &roster, GradedFiles &files)
+void flagCopiedHandIns(const Roster &roster, GradedFiles &files)
 {
     for (GradedFile &file : files) {
-        if (file.state != FileState::Graded || roster.named(file.handIn.student))
+        if (file.state != FileState::Graded || roster.findStudent(file.handIn.student))
             continue;
         const auto copy = std::ranges::find_if(files, [&](const GradedFile &other) {
-            return other.listed != file.listed && other.handIn == file.handIn;
+            return other.rosterIndex != file.rosterIndex && other.handIn == file.handIn;
         });
         if (copy != files.end()) {
             file.state = FileState::Conflict;
@@ -220,19 +227,20 @@ void findCopies(const Roster &roster, GradedFiles &files)
 }
 
 /// The teacher decides which of a student's differing files counts.
-void findRepeats(GradedFiles &files)
+void flagRepeatedHandIns(GradedFiles &files)
 {
     std::map<QString, std::vector<GradedFile *>> byStudent;
     for (GradedFile &file : files) {
         if (file.marks.empty())
             continue;
-        const QString key = studentKey(file.handIn.student);
-        auto &earlier = byStudent[file.listed ? QStringLiteral(" %1").arg(*file.listed) : key];
+        const QString key = normalizedStudentName(file.handIn.student);
+        auto &earlier =
+            byStudent[file.rosterIndex ? QStringLiteral(" %1").arg(*file.rosterIndex) : key];
         const auto same = std::ranges::find_if(earlier, [&](const GradedFile *other) {
             return other->handIn.assignment == file.handIn.assignment
                    && other->handIn.answers == file.handIn.answers
                    && other->handIn.hints == file.handIn.hints
-                   && studentKey(other->handIn.student) == key;
+                   && normalizedStudentName(other->handIn.student) == key;
         });
         if (same != earlier.end()) {
             file.state = FileState::Duplicate;
@@ -250,12 +258,12 @@ void findRepeats(GradedFiles &files)
     }
 }
 
-void addMissing(const Roster &roster, GradedFiles &files)
+void addMissingStudents(const Roster &roster, GradedFiles &files)
 {
     std::vector<bool> isGraded(roster.students().size());
     for (const GradedFile &file : files)
-        if (file.listed && !file.marks.empty())
-            isGraded[*file.listed] = true;
+        if (file.rosterIndex && !file.marks.empty())
+            isGraded[*file.rosterIndex] = true;
     for (std::size_t place = 0; place < isGraded.size(); ++place)
         if (!isGraded[place])
             files.push_back(
@@ -264,7 +272,7 @@ void addMissing(const Roster &roster, GradedFiles &files)
 
 } // namespace
 
-QString stateId(GradedFile::State state)
+QString gradingStateId(GradedFile::State state)
 {
     constexpr std::array kIds{"ok",      "conflict", "duplicate", "damaged",
                               "foreign", "unlisted", "missing"};
@@ -273,7 +281,7 @@ QString stateId(GradedFile::State state)
 
 Result<std::vector<GradedFile>> gradeHandIns(const Assignment &assignment, const QString &path,
                                              const QStringList &ignored, const Roster *roster,
-                                             const ProgressReport &progress)
+                                             const ProgressCallback &progress)
 {
     auto files = readHandIns(QFileInfo(path), ignored, progress);
     if (!files)
@@ -281,20 +289,20 @@ Result<std::vector<GradedFile>> gradeHandIns(const Assignment &assignment, const
     if (files->empty())
         return Error{path.toStdString() + " has no files; name the folder or the zip of hand-ins",
                      Fault::BadInput};
-    const std::vector<Assignment> editions = assignment.editions();
+    const std::vector<Assignment> editions = assignment.parserEditionVariants();
     for (GradedFile &file : *files) {
         if (progress)
             progress("files graded", &file - files->data(), std::ssize(*files));
         if (file.state == FileState::Graded)
             gradeHandIn(editions, file);
         if (roster != nullptr)
-            findInRoster(*roster, file);
+            matchToRoster(*roster, file);
     }
     if (roster != nullptr)
-        findCopies(*roster, *files);
-    findRepeats(*files);
+        flagCopiedHandIns(*roster, *files);
+    flagRepeatedHandIns(*files);
     if (roster != nullptr)
-        addMissing(*roster, *files);
+        addMissingStudents(*roster, *files);
     return files;
 }
 

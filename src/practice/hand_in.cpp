@@ -33,7 +33,7 @@ QByteArray handInField(const QByteArray &key, const QString &value)
 
 /// Removes all that editors and mail programs add to text in ASCII: spaces, line ends, quotation
 /// marks, and the escapes of quoted-printable.
-QByteArray withoutLayout(const QByteArray &text)
+QByteArray withoutMailFormatting(const QByteArray &text)
 {
     const auto isHex = [&](qsizetype at) {
         return at < text.size() && QByteArrayView("0123456789ABCDEF").contains(text[at]);
@@ -78,13 +78,13 @@ QByteArray withoutRtf(const QByteArray &text)
 
 QByteArray handInChecksum(const QByteArray &fields)
 {
-    return QCryptographicHash::hash(withoutLayout(fields), QCryptographicHash::Sha256)
+    return QCryptographicHash::hash(withoutMailFormatting(fields), QCryptographicHash::Sha256)
         .toHex()
         .left(kChecksumDigits);
 }
 
 /// Returns the text, the parts of a mail that are in base64, and both without markup.
-QByteArrayList textsIn(const QByteArray &bytes)
+QByteArrayList candidateTextsIn(const QByteArray &bytes)
 {
     static const QRegularExpression part(
         QStringLiteral("^content-transfer-encoding: *base64.*\\n(?:.+\\n)*+\\n([a-z0-9+/=\\n]*+)"),
@@ -97,7 +97,7 @@ QByteArrayList textsIn(const QByteArray &bytes)
 }
 
 /// text: without layout, from the marker on.
-Result<HandIn> handInOf(const QByteArray &text)
+Result<HandIn> parseHandIn(const QByteArray &text)
 {
     const QByteArray format = text.mid(kHandInMarker.size(), 2);
     if (format != "1(" && format != "2(" && text.contains(kHandInEnd))
@@ -127,18 +127,18 @@ Result<HandIn> handInOf(const QByteArray &text)
         else if (key.toUInt() == 0 || !handIn.answers.emplace(key.toUInt() - 1, value).second)
             return changed;
     }
-    if (!whyNotStudent(handIn.student).isEmpty())
+    if (!studentNameError(handIn.student).isEmpty())
         return changed;
     return handIn;
 }
 
 /// text: without layout. A mail has the same hand-in as plain text and as a web page.
-std::vector<Result<HandIn>> handInsOf(const QByteArray &text)
+std::vector<Result<HandIn>> parseHandIns(const QByteArray &text)
 {
     std::vector<Result<HandIn>> found;
     for (qsizetype begin = text.indexOf(kHandInMarker); begin >= 0;) {
         const qsizetype next = text.indexOf(kHandInMarker, begin + 1);
-        Result<HandIn> one = handInOf(text.mid(begin, next < 0 ? next : next - begin));
+        Result<HandIn> one = parseHandIn(text.mid(begin, next < 0 ? next : next - begin));
         const auto isSame = [&](const Result<HandIn> &other) {
             return one ? other && *other == *one
                        : !other && other.error().message == one.error().message;
@@ -176,8 +176,8 @@ std::vector<Result<HandIn>> HandIn::read(const QByteArray &bytes)
         return std::tuple(good, !found.empty(), good > 0 ? good - std::ssize(found) : 0);
     };
     std::vector<Result<HandIn>> best;
-    for (const QByteArray &text : textsIn(bytes))
-        if (auto found = handInsOf(withoutLayout(text)); worth(found) > worth(best))
+    for (const QByteArray &text : candidateTextsIn(bytes))
+        if (auto found = parseHandIns(withoutMailFormatting(text)); worth(found) > worth(best))
             best = std::move(found);
     return best;
 }
@@ -191,7 +191,7 @@ QString HandIn::fileName(const QString &title) const
     return QStringLiteral("%1 - %2.hand-in.txt").arg(tidy(title), tidy(student));
 }
 
-QString movesText(const std::vector<search::Move> &moves)
+QString serializePuzzleMoves(const std::vector<search::Move> &moves)
 {
     QStringList texts;
     for (const search::Move &move : moves) {

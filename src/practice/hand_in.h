@@ -35,6 +35,6 @@ struct HandIn {
 };
 
 /// Returns the moves of a puzzle for a hand-in: "timeout-1,vote-1-2".
-[[nodiscard]] QString movesText(const std::vector<search::Move> &moves);
+[[nodiscard]] QString serializePuzzleMoves(const std::vector<search::Move> &moves);
 
 } // namespace flotilla::practice

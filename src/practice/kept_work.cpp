@@ -18,7 +18,7 @@ namespace {
 
 constexpr QLatin1StringView kWorkSuffix(".work");
 
-bool keepHigher(KeptWork::Items &items, const QString &key, const KeptWork::Item &item)
+bool insertIfHigherRank(KeptWork::Items &items, const QString &key, const KeptWork::Item &item)
 {
     const auto old = items.constFind(key);
     if (old != items.cend() && std::tie(old->rank, old->text) >= std::tie(item.rank, item.text))
@@ -27,7 +27,7 @@ bool keepHigher(KeptWork::Items &items, const QString &key, const KeptWork::Item
     return true;
 }
 
-QByteArray workLine(const QString &key, const KeptWork::Item &item)
+QByteArray workFileLine(const QString &key, const KeptWork::Item &item)
 {
     constexpr qsizetype kDigits = 8;
     const QByteArray line = key.toUtf8().toPercentEncoding("/") + ' '
@@ -36,7 +36,7 @@ QByteArray workLine(const QString &key, const KeptWork::Item &item)
     return line + QCryptographicHash::hash(line, QCryptographicHash::Sha256).toHex().left(kDigits);
 }
 
-QByteArray lastWorkLine(qsizetype items)
+QByteArray workFileTrailer(qsizetype items)
 {
     return "flotilla-work/1 " + QByteArray::number(items);
 }
@@ -52,12 +52,12 @@ bool readWorkLines(QByteArray content, KeptWork::Items &items)
             return QString::fromUtf8(QByteArray::fromPercentEncoding(words.value(place)));
         };
         if (const KeptWork::Item item{words.value(1).toLongLong(), textAt(2)};
-            line == workLine(textAt(0), item)) {
-            keepHigher(items, textAt(0), item);
+            line == workFileLine(textAt(0), item)) {
+            insertIfHigherRank(items, textAt(0), item);
             ++right;
         }
     }
-    return lines.size() == right + 1 && lines.last() == lastWorkLine(right);
+    return lines.size() == right + 1 && lines.last() == workFileTrailer(right);
 }
 
 /// Windows refuses to open a file while another window renames or deletes it. That is no damage.
@@ -69,7 +69,7 @@ QByteArray bytesOfWorkFile(const QString &name)
 }
 
 /// False for a copy that a user has made, which is only read.
-bool hasGivenName(const QString &file)
+bool hasGeneratedName(const QString &file)
 {
     static const QRegularExpression given(QStringLiteral("^[0-9a-f]{32}$"));
     return QFileInfo(file).completeBaseName().contains(given);
@@ -102,10 +102,10 @@ KeptWork::Items KeptWork::items(const QString &prefix)
 {
     read();
     Items found;
-    for (const Items &part : {m_stored, m_offered})
+    for (const Items &part : {m_storedItems, m_unsavedItems})
         for (auto each = part.lowerBound(prefix);
              each != part.cend() && each.key().startsWith(prefix); ++each)
-            keepHigher(found, each.key(), each.value());
+            insertIfHigherRank(found, each.key(), each.value());
     return found;
 }
 
@@ -115,34 +115,34 @@ std::optional<KeptWork::Item> KeptWork::item(const QString &key)
     return found.contains(key) ? std::optional(found[key]) : std::nullopt;
 }
 
-bool KeptWork::offer(const QString &key, const Item &item)
+bool KeptWork::putUnlessOutranked(const QString &key, const Item &item)
 {
     Items known = items(key);
-    return keepHigher(known, key, item) && keepHigher(m_offered, key, item);
+    return insertIfHigherRank(known, key, item) && insertIfHigherRank(m_unsavedItems, key, item);
 }
 
 bool KeptWork::store()
 {
-    const Result<Done> written = m_offered.isEmpty() ? Done{} : write();
-    const bool wasStored = m_whyUnstored.isEmpty();
-    m_whyUnstored = written ? QString() : whyUnsaved(written);
+    const Result<Done> written = m_unsavedItems.isEmpty() ? Done{} : write();
+    const bool wasStored = m_storeError.isEmpty();
+    m_storeError = written ? QString() : whyUnsaved(written);
     if (!written && wasStored)
-        Q_EMIT troubled();
+        Q_EMIT storageProblemOccurred();
     return written.ok();
 }
 
-QStringList KeptWork::takeDamaged()
+QStringList KeptWork::takeDamagedFiles()
 {
-    return std::exchange(m_damaged, {});
+    return std::exchange(m_untakenDamagedFiles, {});
 }
 
-void KeptWork::noteDamaged(const QString &file)
+void KeptWork::reportDamagedFile(const QString &file)
 {
-    if (m_knownDamaged.contains(file))
+    if (m_knownDamagedFiles.contains(file))
         return;
-    m_knownDamaged << file;
-    m_damaged << file;
-    Q_EMIT troubled();
+    m_knownDamagedFiles << file;
+    m_untakenDamagedFiles << file;
+    Q_EMIT storageProblemOccurred();
 }
 
 void KeptWork::read()
@@ -150,16 +150,16 @@ void KeptWork::read()
     constexpr int kMostAttempts = 100; // another window may replace a file before it is read
     for (int attempt = 0; attempt < kMostAttempts; ++attempt) {
         QStringList listed = workFiles();
-        if (listed == m_listed)
+        if (listed == m_filesAtLastRead)
             return;
-        m_listed = std::move(listed);
-        m_merged.clear();
-        m_stored.clear();
-        for (const QString &file : std::as_const(m_listed)) {
-            if (readWorkLines(bytesOfWorkFile(file), m_stored))
-                m_merged << file;
-            else if (QFile::exists(file) && hasGivenName(file))
-                noteDamaged(file);
+        m_filesAtLastRead = std::move(listed);
+        m_intactFiles.clear();
+        m_storedItems.clear();
+        for (const QString &file : std::as_const(m_filesAtLastRead)) {
+            if (readWorkLines(bytesOfWorkFile(file), m_storedItems))
+                m_intactFiles << file;
+            else if (QFile::exists(file) && hasGeneratedName(file))
+                reportDamagedFile(file);
         }
     }
 }
@@ -170,19 +170,19 @@ Result<Done> KeptWork::write()
     const Items all = items();
     QByteArray content;
     for (auto each = all.cbegin(); each != all.cend(); ++each)
-        content += workLine(each.key(), each.value()) + '\n';
+        content += workFileLine(each.key(), each.value()) + '\n';
     const QString name =
         QDir(folder()).filePath(QUuid::createUuid().toString(QUuid::Id128) + kWorkSuffix);
     if (!QDir().mkpath(folder()))
         return fileError(tr("the folder cannot be created"));
-    if (auto saved = saveFile(name, content + lastWorkLine(all.size()) + '\n'); !saved)
+    if (auto saved = saveFile(name, content + workFileTrailer(all.size()) + '\n'); !saved)
         return saved;
-    m_offered.clear();
+    m_unsavedItems.clear();
     syncPath(folder());
-    for (const QString &file : std::as_const(m_listed)) {
-        if (!hasGivenName(file))
+    for (const QString &file : std::as_const(m_filesAtLastRead)) {
+        if (!hasGeneratedName(file))
             continue;
-        if (m_merged.contains(file))
+        if (m_intactFiles.contains(file))
             removeFile(file);
         else if (QFile(file).open(QIODevice::ReadOnly)) // else it may be whole, and readable later
             renamePath(file, file + QStringLiteral("-damaged"));

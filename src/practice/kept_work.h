@@ -34,31 +34,31 @@ public:
     [[nodiscard]] Items items(const QString &prefix = {});
     [[nodiscard]] std::optional<Item> item(const QString &key);
     /// Keeps an item in memory until store(), unless there is a higher one. Returns true if it is new.
-    bool offer(const QString &key, const Item &item);
+    bool putUnlessOutranked(const QString &key, const Item &item);
     /// Writes the offered items. If that fails, they stay in memory for the next attempt.
     bool store();
     /// Returns why the last store() failed; empty if it succeeded.
-    [[nodiscard]] const QString &whyUnstored() const { return m_whyUnstored; }
+    [[nodiscard]] const QString &storeError() const { return m_storeError; }
 
     /// Returns the files that were found damaged or unreadable since the last call.
-    [[nodiscard]] QStringList takeDamaged();
-    void noteDamaged(const QString &file);
+    [[nodiscard]] QStringList takeDamagedFiles();
+    void reportDamagedFile(const QString &file);
 
 Q_SIGNALS:
     /// Emitted when store() fails after it had succeeded, and when a damaged file is found.
-    void troubled();
+    void storageProblemOccurred();
 
 private:
     void read();
     [[nodiscard]] Result<Done> write();
 
-    QStringList m_listed; ///< the files in the folder at the last read()
-    QStringList m_merged; ///< those of them that are in m_stored
-    Items m_stored;
-    Items m_offered;
-    QString m_whyUnstored;
-    QStringList m_damaged;
-    QStringList m_knownDamaged;
+    QStringList m_filesAtLastRead; ///< the files in the folder at the last read()
+    QStringList m_intactFiles;     ///< those of them that are in m_storedItems
+    Items m_storedItems;
+    Items m_unsavedItems;
+    QString m_storeError;
+    QStringList m_untakenDamagedFiles;
+    QStringList m_knownDamagedFiles;
 };
 
 } // namespace flotilla

@@ -13,17 +13,17 @@ namespace flotilla::practice {
 
 namespace {
 
-QString insteadOf(const QString &given, const QString &right)
+QString insteadOfText(const QString &given, const QString &right)
 {
     return QStringLiteral("\"%1\" instead of \"%2\"").arg(given, right);
 }
 
 /// Returns how the picks of a part differ from the right ones, without the names of one case.
-QString mistakeInPart(const Part &part, const Picks &given, const Picks &right)
+QString mistakeInPart(const QuestionPart &part, const Picks &given, const Picks &right)
 {
-    if (part.takesMany()) {
-        const QString thing =
-            QLatin1StringView(part.way == Part::Way::Servers ? "a server" : "an entry");
+    if (part.allowsMultiplePicks()) {
+        const QString thing = QLatin1StringView(
+            part.inputType == QuestionPart::InputType::Servers ? "a server" : "an entry");
         if (std::ranges::includes(given, right))
             return thing + QStringLiteral(" too many");
         return thing
@@ -31,41 +31,44 @@ QString mistakeInPart(const Part &part, const Picks &given, const Picks &right)
                                        ? " missing"
                                        : " too many, and another one missing");
     }
-    if (part.way == Part::Way::Server)
+    if (part.inputType == QuestionPart::InputType::Server)
         return QStringLiteral("another server");
     const unsigned one = *given.begin();
     const unsigned other = *right.begin();
-    if (part.way == Part::Way::Option && !part.options[one].id.front().isDigit())
-        return insteadOf(part.options[one].id, part.options[other].id);
+    if (part.inputType == QuestionPart::InputType::Option
+        && !part.options[one].id.front().isDigit())
+        return insteadOfText(part.options[one].id, part.options[other].id);
     return QLatin1StringView(one > other ? "too high" : "too low");
 }
 
 /// Marks the answers of one student. Its functions return nothing for an impossible answer.
-class TaskMarker {
+class TaskGrader {
 public:
     [[nodiscard]] std::optional<TaskMark> mark(const Task &task, const QString &text)
     {
-        m_isSameForAll = task.isSameForAll();
-        return std::visit([&](const auto &what) { return this->markOf(what, text); }, task.what);
+        m_isSameForAllStudents = task.isSameForAllStudents();
+        return std::visit([&](const auto &content) { return this->markOf(content, text); },
+                          task.content);
     }
 
 private:
     [[nodiscard]] std::optional<TaskMark> markOf(const Question &question, const QString &text,
-                                                 const Quiz *judging = nullptr) const
+                                                 const Quiz *judgingQuiz = nullptr) const
     {
-        const std::optional<Answer> answer = readAnswer(question, text);
+        const std::optional<Answer> answer = parseAnswerText(question, text);
         if (!answer)
             return std::nullopt;
-        TaskMark mark{true, judging ? judging->judge(question, *answer).isRight
-                                    : *answer == question.right};
+        TaskMark mark{true, judgingQuiz ? judgingQuiz->judge(question, *answer).isRight
+                                        : *answer == question.right};
         for (std::size_t part = 0; part < question.parts.size() && !mark.isRight; ++part) {
             const Picks &given = answer->parts[part];
             const Picks &right = question.right.parts[part];
             if (given == right)
                 continue;
-            mark.mistake = m_isSameForAll ? insteadOf(pickWords(question, part, given),
-                                                      pickWords(question, part, right))
-                                          : mistakeInPart(question.parts[part], given, right);
+            mark.mistake = m_isSameForAllStudents
+                               ? insteadOfText(pickWords(question, part, given),
+                                               pickWords(question, part, right))
+                               : mistakeInPart(question.parts[part], given, right);
             if (question.parts.size() > 1)
                 mark.mistake.prepend(question.parts[part].id + QStringLiteral(": "));
             break;
@@ -85,26 +88,28 @@ private:
         return markOf(*task.question, text);
     }
 
-    [[nodiscard]] std::optional<TaskMark> markOf(const RoleTask &task, const QString &text)
+    [[nodiscard]] std::optional<TaskMark> markOf(const RolePlayTask &task, const QString &text)
     {
-        std::unique_ptr<Quiz> &run = m_runs[task.seed];
+        std::unique_ptr<Quiz> &run = m_rolePlayQuizzesBySeed[task.seed];
         if (!run)
-            run = makeRoleQuiz(task.seed);
-        return markOf(run->turnTo(task.place % run->size()), text, run.get());
+            run = makeRolePlayQuiz(task.seed);
+        return markOf(run->selectQuestion(task.index % run->size()), text, run.get());
     }
 
     [[nodiscard]] static std::optional<TaskMark> markOf(const PredictionTask &task,
                                                         const QString &text)
     {
         const Prediction &asked = task.prediction();
-        if (text == kSkipped)
+        if (text == kSkippedAnswer)
             return TaskMark{.isAnswered = true, .mistake = text};
         const int option = text.toInt() - 1;
         if (option < 0 || option >= asked.options.size())
             return std::nullopt;
-        TaskMark mark{true, std::ranges::count(asked.right, static_cast<std::size_t>(option)) > 0};
+        TaskMark mark{true,
+                      std::ranges::count(asked.rightOptionIndexes, static_cast<std::size_t>(option))
+                          > 0};
         if (!mark.isRight)
-            mark.mistake = insteadOf(asked.options[option], asked.rightWords());
+            mark.mistake = insteadOfText(asked.options[option], asked.rightOptionsWords());
         return mark;
     }
 
@@ -113,8 +118,9 @@ private:
         search::Walk walk(task.puzzle->problem);
         for (const QString &wanted : text.split(u',', Qt::SkipEmptyParts)) {
             const std::vector<search::Move> moves = walk.possible();
-            const auto move = std::ranges::find_if(
-                moves, [&](const search::Move &one) { return movesText({one}) == wanted; });
+            const auto move = std::ranges::find_if(moves, [&](const search::Move &one) {
+                return serializePuzzleMoves({one}) == wanted;
+            });
             if (move == moves.end() || !walk.play(*move))
                 return std::nullopt;
         }
@@ -122,17 +128,18 @@ private:
         return TaskMark{true, isSolved, 0, isSolved ? static_cast<int>(walk.played().size()) : 0};
     }
 
-    bool m_isSameForAll = false;
-    std::map<std::uint64_t, std::unique_ptr<Quiz>> m_runs; ///< of "You are S2", by seed
+    bool m_isSameForAllStudents = false;
+    std::map<std::uint64_t, std::unique_ptr<Quiz>>
+        m_rolePlayQuizzesBySeed; ///< of "You are S2", by seed
 };
 
 } // namespace
 
-Result<std::vector<TaskMark>> marksOf(const Assignment &assignment, const HandIn &handIn)
+Result<std::vector<TaskMark>> markHandIn(const Assignment &assignment, const HandIn &handIn)
 {
-    const std::vector<Task> tasks = assignment.tasksOf(handIn.student);
+    const std::vector<Task> tasks = assignment.tasksForStudent(handIn.student);
     std::vector<TaskMark> marks(tasks.size());
-    TaskMarker marker;
+    TaskGrader marker;
     for (const auto &[task, text] : handIn.answers) {
         const std::optional<TaskMark> mark =
             task < tasks.size() ? marker.mark(tasks[task], text) : std::nullopt;
@@ -145,17 +152,17 @@ Result<std::vector<TaskMark>> marksOf(const Assignment &assignment, const HandIn
     for (std::size_t task = 0; task < tasks.size(); ++task) {
         TaskMark &mark = marks[task];
         mark.hints = handIn.hints.contains(task) ? handIn.hints.at(task) : 0;
-        mark.points = mark.isRight ? pointsFor(assignment, tasks[task], mark.hints) : 0;
+        mark.points = mark.isRight ? pointsAfterHints(assignment, tasks[task], mark.hints) : 0;
     }
     return marks;
 }
 
-int pointsFor(const Assignment &assignment, const Task &task, int hints)
+int pointsAfterHints(const Assignment &assignment, const Task &task, int hints)
 {
-    return std::max(0, task.points - (assignment.hints == Hints::Free ? 0 : hints));
+    return std::max(0, task.points - (assignment.hints == HintPolicy::Free ? 0 : hints));
 }
 
-int pointsOf(const std::vector<TaskMark> &marks)
+int totalPoints(const std::vector<TaskMark> &marks)
 {
     int sum = 0;
     for (const TaskMark &mark : marks)

@@ -21,10 +21,10 @@ struct TaskMark {
 };
 
 /// Replays the answers of one hand-in. An error says why they cannot be answers to these tasks.
-[[nodiscard]] Result<std::vector<TaskMark>> marksOf(const Assignment &assignment,
-                                                    const HandIn &handIn);
+[[nodiscard]] Result<std::vector<TaskMark>> markHandIn(const Assignment &assignment,
+                                                       const HandIn &handIn);
 /// Returns the points of a task that is right.
-[[nodiscard]] int pointsFor(const Assignment &assignment, const Task &task, int hints);
-[[nodiscard]] int pointsOf(const std::vector<TaskMark> &marks);
+[[nodiscard]] int pointsAfterHints(const Assignment &assignment, const Task &task, int hints);
+[[nodiscard]] int totalPoints(const std::vector<TaskMark> &marks);
 
 } // namespace flotilla::practice

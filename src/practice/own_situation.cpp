@@ -25,8 +25,8 @@ class OwnCase : public Case {
     Q_DECLARE_TR_FUNCTIONS(OwnCase)
 
 public:
-    OwnCase(situation::Verdicts verdicts, SituationAsk ask)
-        : m_verdicts(std::move(verdicts)), m_ask(std::move(ask))
+    OwnCase(situation::Verdicts verdicts, SituationQuestionSpec spec)
+        : m_verdicts(std::move(verdicts)), m_spec(std::move(spec))
     {
     }
 
@@ -37,15 +37,15 @@ public:
             return tr("a log in an assignment can have at most %1 entries; shorten them")
                 .arg(kLongestAskedLog);
         if (m_verdicts.isImpossible())
-            return asks("log-possible") ? QString()
-                                        : tr("these logs cannot exist; correct them, or ask "
-                                             "log-possible. %1")
-                                              .arg(QString::fromStdString(m_verdicts.flaw.text));
-        if (asks("can-be-lost") && m_verdicts.origin.history && !m_verdicts.find(m_ask.entry))
+            return isKind("log-possible") ? QString()
+                                          : tr("these logs cannot exist; correct them, or ask "
+                                               "log-possible. %1")
+                                                .arg(QString::fromStdString(m_verdicts.flaw.text));
+        if (isKind("can-be-lost") && m_verdicts.origin.history && !m_verdicts.find(m_spec.entry))
             return tr("name an entry of these logs by its index and term, such as: entry=2/3");
         const auto isOpenQuestion = [&](const JudgedEntry &entry) {
             return entry.fate == EntryFate::Undecided
-                   && (asks("committed") || (asks("can-be-lost") && entry.key == m_ask.entry));
+                   && (isKind("committed") || (isKind("can-be-lost") && entry.key == m_spec.entry));
         };
         if (!m_verdicts.origin.history || std::ranges::any_of(m_verdicts.entries, isOpenQuestion))
             return tr("Flotilla cannot decide the answer; give the servers' terms, or fewer "
@@ -55,36 +55,36 @@ public:
 
     void pose(Question &question) const override
     {
-        showLogs(question);
+        fillViewAndFacts(question);
         question.detail = termsHint();
-        if (asks("electable"))
+        if (isKind("electable"))
             poseElectable(question);
-        else if (asks("log-possible"))
+        else if (isKind("log-possible"))
             posePossible(question);
-        else if (asks("committed"))
+        else if (isKind("committed"))
             poseCommitted(question);
         else
             poseFate(question);
         question.text =
             paragraph({tr("These are all servers. A value that is not given can be anything."),
                        question.text});
-        if (!m_ask.text.isEmpty())
-            question.text.prepend(m_ask.text + u'\n');
+        if (!m_spec.text.isEmpty())
+            question.text.prepend(m_spec.text + u'\n');
     }
 
     [[nodiscard]] Feedback review(const Question &question, const Answer &answer) const override
     {
-        if (asks("electable"))
+        if (isKind("electable"))
             return reviewElectable(serversOf(answer.parts[0]));
-        if (asks("committed"))
+        if (isKind("committed"))
             return reviewCommitted(pickOf(answer));
-        if (asks("can-be-lost"))
-            return reviewFate(*m_verdicts.find(m_ask.entry), EntryFate(pickOf(answer)));
+        if (isKind("can-be-lost"))
+            return reviewFate(*m_verdicts.find(m_spec.entry), EntryFate(pickOf(answer)));
         Feedback feedback;
         feedback.verdict = QString::fromStdString(headlineOf(m_verdicts));
         feedback.reason = QString::fromStdString(existenceOf(m_verdicts));
         feedback.scenario = history(question);
-        feedback.watchLabel = feedback.scenario.isEmpty() ? QString() : tr("Watch how");
+        feedback.watchButtonLabel = feedback.scenario.isEmpty() ? QString() : tr("Watch how");
         return feedback;
     }
 
@@ -95,16 +95,16 @@ public:
 
 private:
     [[nodiscard]] const situation::Situation &logs() const { return m_verdicts.situation; }
-    [[nodiscard]] bool asks(const char *kind) const
+    [[nodiscard]] bool isKind(const char *kind) const
     {
-        return m_ask.kind == QLatin1StringView(kind);
+        return m_spec.kind == QLatin1StringView(kind);
     }
     [[nodiscard]] QString nameOf(NodeId id) const
     {
         return QString::fromStdString(logs()[id].name);
     }
 
-    void showLogs(Question &question) const
+    void fillViewAndFacts(Question &question) const
     {
         Position position(static_cast<unsigned>(logs().rows.size()));
         for (const NodeId id : situation::idsOf(logs().all())) {
@@ -114,7 +114,7 @@ private:
             position[id].role = row.leads ? Role::Leader : Role::Follower;
             for (const situation::Cell &cell : row.log)
                 position[id].log.push_back(cell.term);
-            if (const QStringList values = valuesOf(row); !values.isEmpty())
+            if (const QStringList values = valuesNotInPicture(row); !values.isEmpty())
                 question.facts << nameOf(id) + QStringLiteral(": ") + values.join(u", ");
         }
         question.view = position.view(false);
@@ -125,7 +125,7 @@ private:
     }
 
     /// Returns the given values that the picture does not show.
-    [[nodiscard]] QStringList valuesOf(const situation::Row &row) const
+    [[nodiscard]] QStringList valuesNotInPicture(const situation::Row &row) const
     {
         QStringList values;
         if (row.leads && row.isCrashed)
@@ -154,7 +154,7 @@ private:
                            "election. Crashed servers stay down.");
         question.parts = {{QStringLiteral("servers"),
                            tr("Choose every server that can win the next election."),
-                           Part::Way::Servers}};
+                           QuestionPart::InputType::Servers}};
         question.right.parts = {picksOf(m_verdicts.electable)};
     }
 
@@ -166,12 +166,12 @@ private:
         question.parts = {
             {QStringLiteral("possible"),
              tr("Choose an answer."),
-             Part::Way::Option,
+             QuestionPart::InputType::Option,
              {{QStringLiteral("possible"), tr("Yes")}, {QStringLiteral("impossible"), tr("No")}}}};
         question.right.parts = {{m_verdicts.isImpossible() ? 1U : 0U}};
     }
 
-    [[nodiscard]] static QString futureRules()
+    [[nodiscard]] static QString failureAssumptionsText()
     {
         return tr("From now on, any server may crash or restart, and any message may be dropped. A "
                   "leader may send only a part of its log.");
@@ -180,30 +180,32 @@ private:
     void poseCommitted(Question &question) const
     {
         question.headline = tr("Up to which index are entries safe to apply?");
-        question.text = paragraph(
-            {tr("An entry is safe to apply if every later leader has it."), futureRules()});
+        question.text = paragraph({tr("An entry is safe to apply if every later leader has it."),
+                                   failureAssumptionsText()});
         question.parts = {{QStringLiteral("index"),
                            tr("Choose the index of the last safe entry, or 0 if none is safe."),
-                           Part::Way::Option, numberOptions(0, logs().longestLogLength() + 1)}};
-        question.right.parts = {{lastSafe()}};
+                           QuestionPart::InputType::Option,
+                           numberOptions(0, logs().longestLogLength() + 1)}};
+        question.right.parts = {{lastSafeIndex()}};
     }
 
     void poseFate(Question &question) const
     {
-        const auto [index, term] = m_ask.entry;
+        const auto [index, term] = m_spec.entry;
         question.headline = tr("What can happen to entry %1 of term %2?").arg(index).arg(term);
-        question.text = futureRules();
-        question.marked = {situation::idsOf(logs().holders(m_ask.entry)).front(), Index{index}};
+        question.text = failureAssumptionsText();
+        question.highlighted = {situation::idsOf(logs().holders(m_spec.entry)).front(),
+                                Index{index}};
         question.parts = {{QStringLiteral("fate"),
                            tr("Choose what is true of this entry."),
-                           Part::Way::Option, // in the order of EntryFate
+                           QuestionPart::InputType::Option, // in the order of EntryFate
                            {{QStringLiteral("safe"), tr("It can never be lost")},
                             {QStringLiteral("open"), tr("It can still be committed or lost")},
                             {QStringLiteral("doomed"), tr("It can never be committed")}}}};
-        question.right.parts = {{static_cast<unsigned>(m_verdicts.find(m_ask.entry)->fate)}};
+        question.right.parts = {{static_cast<unsigned>(m_verdicts.find(m_spec.entry)->fate)}};
     }
 
-    [[nodiscard]] unsigned lastSafe() const
+    [[nodiscard]] unsigned lastSafeIndex() const
     {
         return static_cast<unsigned>(
             std::ranges::count(m_verdicts.entries, EntryFate::Safe, &JudgedEntry::fate));
@@ -222,7 +224,7 @@ private:
             feedback.reason =
                 paragraph({feedback.reason, QString::fromStdString(reasonOf(logs(), id).text)});
             if (feedback.scenario.isEmpty() && !logs()[id].isCrashed) {
-                feedback.watchLabel = tr("Watch %1 try").arg(nameOf(id));
+                feedback.watchButtonLabel = tr("Watch %1 try").arg(nameOf(id));
                 feedback.scenario = scenarioOf(showElection(m_verdicts, id));
             }
         }
@@ -232,26 +234,26 @@ private:
     /// Explains the last safe entry, and the most widespread one behind it.
     [[nodiscard]] Feedback reviewCommitted(unsigned chosen) const
     {
-        const unsigned safe = lastSafe();
+        const unsigned safe = lastSafeIndex();
         Feedback feedback;
         feedback.verdict =
             chosen < safe ? tr("More is safe.") : tr("No entry at index %1 is safe.").arg(chosen);
         for (const unsigned index : {safe, safe + 1}) {
-            const JudgedEntry *entry = mostTemptingAt(index);
+            const JudgedEntry *entry = entryToExplainAt(index);
             if (entry == nullptr || (index == safe ? chosen > safe : chosen < safe))
                 continue;
             const Feedback own = reviewFate(*entry, EntryFate::Safe);
             feedback.reason = paragraph(
                 {feedback.reason,
                  tr("%1: %2").arg(QString::fromStdString(entryWords(entry->key)), own.reason)});
-            feedback.watchLabel = own.watchLabel;
+            feedback.watchButtonLabel = own.watchButtonLabel;
             feedback.scenario = own.scenario;
         }
         return feedback;
     }
 
     /// Returns the safe entry at an index, or else that with the most copies; nullptr for none.
-    [[nodiscard]] const JudgedEntry *mostTemptingAt(unsigned index) const
+    [[nodiscard]] const JudgedEntry *entryToExplainAt(unsigned index) const
     {
         const auto rank = [&](const JudgedEntry &entry) {
             return std::pair(entry.fate == EntryFate::Safe, logs().holders(entry.key).size());
@@ -272,14 +274,14 @@ private:
         feedback.reason = QString::fromStdString(reasonOf(m_verdicts, entry).text);
         const bool isKept = entry.keptBy && (chosen == EntryFate::Doomed || !entry.lostBy);
         if (isKept || entry.lostBy) {
-            feedback.watchLabel = isKept ? tr("Watch it commit") : tr("Watch it vanish");
+            feedback.watchButtonLabel = isKept ? tr("Watch it commit") : tr("Watch it vanish");
             feedback.scenario = scenarioOf(showFate(m_verdicts, entry, isKept));
         }
         return feedback;
     }
 
     situation::Verdicts m_verdicts;
-    SituationAsk m_ask;
+    SituationQuestionSpec m_spec;
 };
 
 } // namespace
@@ -289,20 +291,21 @@ QStringList situationKindIds()
     return QStringLiteral("electable log-possible committed can-be-lost").split(u' ');
 }
 
-Result<Question> questionAbout(const situation::Situation &logs, const SituationAsk &ask)
+Result<Question> makeSituationQuestion(const situation::Situation &logs,
+                                       const SituationQuestionSpec &spec)
 {
     auto verdicts = situation::judge(logs);
     if (!verdicts)
         return verdicts.error();
-    const auto source = std::make_shared<const OwnCase>(*std::move(verdicts), ask);
-    if (const QString why = source->whyUnanswerable(); !why.isEmpty())
+    const auto questionCase = std::make_shared<const OwnCase>(*std::move(verdicts), spec);
+    if (const QString why = questionCase->whyUnanswerable(); !why.isEmpty())
         return Error{why.toStdString(), Fault::BadInput};
-    const std::vector<Kind> kinds = questionKinds();
+    const std::vector<QuestionKind> kinds = questionKinds();
     Question question;
-    question.kind = ask.kind;
-    question.title = std::ranges::find(kinds, ask.kind, &Kind::id)->title;
-    question.source = source;
-    source->pose(question);
+    question.kind = spec.kind;
+    question.title = std::ranges::find(kinds, spec.kind, &QuestionKind::id)->title;
+    question.questionCase = questionCase;
+    questionCase->pose(question);
     return question;
 }
 

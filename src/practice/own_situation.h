@@ -10,7 +10,7 @@
 namespace flotilla::practice {
 
 /// What a teacher asks about a table of logs.
-struct SituationAsk {
+struct SituationQuestionSpec {
     QString kind;                   ///< one of situationKindIds()
     QString text = {};              ///< the teacher's words before the question
     situation::EntryKey entry = {}; ///< of can-be-lost
@@ -20,7 +20,7 @@ struct SituationAsk {
 [[nodiscard]] QStringList situationKindIds();
 
 /// Returns the question, or why it has no certain answer.
-[[nodiscard]] Result<Question> questionAbout(const situation::Situation &logs,
-                                             const SituationAsk &ask);
+[[nodiscard]] Result<Question> makeSituationQuestion(const situation::Situation &logs,
+                                                     const SituationQuestionSpec &spec);
 
 } // namespace flotilla::practice

@@ -23,10 +23,10 @@ struct ProgressText {
 };
 
 constexpr std::string_view kFormat = "flotilla-progress/1";
-constexpr std::int64_t kLargest = 1'000'000;
+constexpr std::int64_t kLargestProgressValue = 1'000'000;
 
 /// Keys that a later release adds below "practice" are kept too. No other setting can be imported.
-bool isProgress(const QString &key)
+bool isProgressKey(const QString &key)
 {
     static const QRegularExpression form(
         QStringLiteral("\\A(practice(/[\\w-]{1,80}){1,4}|lessons/[\\w-]{1,80}/done)\\z"));
@@ -37,22 +37,23 @@ bool isProgress(const QString &key)
 bool offerNumber(const QString &key, int number)
 {
     return number > 0
-           && KeptWork::instance().offer(key, {key.endsWith(u"/moves") ? -number : number});
+           && KeptWork::instance().putUnlessOutranked(key,
+                                                      {key.endsWith(u"/moves") ? -number : number});
 }
 
 } // namespace
 
-QString questionsKey(const QString &kind, const QString &grade)
+QString rightAnswerCountKey(const QString &kind, const QString &grade)
 {
     return QStringLiteral("practice/questions/%1/%2/right").arg(kind, grade);
 }
 
-QString puzzleKey(const QString &id)
+QString unhintedBestMovesKey(const QString &id)
 {
     return QStringLiteral("practice/puzzles/%1/moves").arg(id);
 }
 
-QString hintedPuzzleKey(const QString &id)
+QString hintedBestMovesKey(const QString &id)
 {
     return QStringLiteral("practice/puzzles/%1/hinted/moves").arg(id);
 }
@@ -62,7 +63,7 @@ QString predictionKey(const QString &lesson, int number)
     return QStringLiteral("practice/predictions/%1/%2").arg(lesson).arg(number);
 }
 
-QString roleKey()
+QString rolePlayRightCountKey()
 {
     return QStringLiteral("practice/role/right");
 }
@@ -72,7 +73,7 @@ int of(const QString &key)
     return static_cast<int>(qAbs(KeptWork::instance().item(key).value_or(KeptWork::Item{}).rank));
 }
 
-int predictionsOf(const QString &lesson)
+int rightPredictionCount(const QString &lesson)
 {
     return static_cast<int>(KeptWork::instance().items(predictionKey(lesson, 1).chopped(1)).size());
 }
@@ -83,19 +84,19 @@ void improve(const QString &key, int number)
         KeptWork::instance().store();
 }
 
-void countUp(const QString &key)
+void increment(const QString &key)
 {
-    improve(key, static_cast<int>(std::min<std::int64_t>(of(key), kLargest)) + 1);
+    improve(key, static_cast<int>(std::min<std::int64_t>(of(key), kLargestProgressValue)) + 1);
 }
 
-QByteArray exported()
+QByteArray exportJson()
 {
     std::string out;
     JsonWriter json(out);
     json.object([&] {
         json.field("format", kFormat).key("progress").object([&] {
             for (const QString &key : KeptWork::instance().items().keys())
-                if (isProgress(key))
+                if (isProgressKey(key))
                     json.field(key.toStdString(), of(key));
         });
     });
@@ -115,8 +116,8 @@ Result<int> merge(const QString &fileName, const QByteArray &content)
             json.skip();
         else
             json.object([&](std::string_view key) {
-                numbers[QString::fromStdString(std::string(key))] =
-                    static_cast<int>(std::clamp<std::int64_t>(json.number(), 0, kLargest));
+                numbers[QString::fromStdString(std::string(key))] = static_cast<int>(
+                    std::clamp<std::int64_t>(json.number(), 0, kLargestProgressValue));
             });
     });
     json.finish();
@@ -130,12 +131,12 @@ Result<int> merge(const QString &fileName, const QByteArray &content)
     }
     int improved = 0;
     for (auto each = numbers.cbegin(); each != numbers.cend(); ++each)
-        improved += isProgress(each.key()) && offerNumber(each.key(), each.value()) ? 1 : 0;
+        improved += isProgressKey(each.key()) && offerNumber(each.key(), each.value()) ? 1 : 0;
     KeptWork::instance().store();
     return improved;
 }
 
-QString ownLogsKey()
+QString userEnteredLogsKey()
 {
     return QStringLiteral("ownLogs");
 }
@@ -145,14 +146,15 @@ void adoptSettings(const QSettings &settings)
     KeptWork &work = KeptWork::instance();
     for (const QString &key : settings.allKeys()) {
         const QVariant value = settings.value(key);
-        if (isProgress(key))
+        if (isProgressKey(key))
             offerNumber(key, key.endsWith(u"/done") ? int{value.toBool()} : value.toInt());
-        else if (key == ownLogsKey())
-            work.offer(key, {0, value.toString()});
+        else if (key == userEnteredLogsKey())
+            work.putUnlessOutranked(key, {0, value.toString()});
         else if (key.startsWith(u"assignments/")
-                 && !practice::adoptHandIn(key, value.toString().toUtf8())
-                 && work.offer(QStringLiteral("damaged/") + key, {0, value.toString()}))
-            work.noteDamaged(settings.fileName());
+                 && !practice::importLegacyHandIn(key, value.toString().toUtf8())
+                 && work.putUnlessOutranked(QStringLiteral("damaged/") + key,
+                                            {0, value.toString()}))
+            work.reportDamagedFile(settings.fileName());
     }
     work.store();
 }

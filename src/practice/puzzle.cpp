@@ -54,24 +54,24 @@ bool changesLinks(const Action &action)
 /// Makes a puzzle of the lines of a script. Each take() returns what is wrong with its line, or "".
 class PuzzleReader {
 public:
-    explicit PuzzleReader(const Script &script) : m_script(script), m_network(script.setup)
+    explicit PuzzleReader(const Script &script) : m_script(script), m_linkEngine(script.setup)
     {
         m_puzzle.problem.setup = script.setup;
         m_puzzle.title = QFileInfo(script.fileName).completeBaseName();
-        (void)m_network.start(); // the reference simulation has nothing that could fail
+        (void)m_linkEngine.start(); // the reference simulation has nothing that could fail
     }
 
     Result<Puzzle> read()
     {
         for (const Statement &statement : m_script.statements) {
-            m_line = &statement;
-            const QString wrong =
-                std::visit([this](const auto &what) { return this->take(what); }, statement.what);
+            m_currentStatement = &statement;
+            const QString wrong = std::visit(
+                [this](const auto &what) { return this->handleLine(what); }, statement.what);
             if (!wrong.isEmpty())
                 return errorAt(statement.number, wrong);
             m_puzzle.source += statement.text + u'\n';
         }
-        if (m_puzzle.goals.empty())
+        if (m_puzzle.goalConditions.empty())
             return errorAt(1, QStringLiteral("the puzzle has no goal: add a line such as "
                                              "\"goal S1 state=Leader\""));
         if (!m_script.setup.clients.empty())
@@ -83,8 +83,9 @@ public:
         if (const auto why = search::whyUnsearchable(m_puzzle.problem))
             return errorAt(1, QString::fromStdString(why->message));
         if (search::Walk(m_puzzle.problem).isAtGoal())
-            return errorAt(m_goalLine, QStringLiteral("the goal is reached before the first move: "
-                                                      "change the goal or the presets"));
+            return errorAt(m_goalLineNumber,
+                           QStringLiteral("the goal is reached before the first move: "
+                                          "change the goal or the presets"));
         return std::move(m_puzzle);
     }
 
@@ -96,56 +97,56 @@ private:
     }
 
     template <typename Line>
-    [[nodiscard]] QString take(const Line &) const
+    [[nodiscard]] QString handleLine(const Line &) const
     {
         return QStringLiteral("\"%1\" is not possible in a puzzle: use cluster, set, preset, link, "
                               "partition, isolate, title, say, goal and moves")
-            .arg(m_line->text);
+            .arg(m_currentStatement->text);
     }
-    static QString take(const line::SetUp &) { return {}; }
-    QString take(const line::Title &title)
+    static QString handleLine(const line::SetUp &) { return {}; }
+    QString handleLine(const line::Title &title)
     {
         m_puzzle.title = title.text;
         return {};
     }
-    QString take(const line::Say &say)
+    QString handleLine(const line::Say &say)
     {
-        QString &text = m_puzzle.goals.empty() ? m_puzzle.text : m_puzzle.lesson;
+        QString &text = m_puzzle.goalConditions.empty() ? m_puzzle.text : m_puzzle.textWhenSolved;
         text += text.isEmpty() ? say.text : u'\n' + say.text;
         return {};
     }
-    QString take(const line::Do &what)
+    QString handleLine(const line::Do &what)
     {
-        if (what.leader || !changesLinks(what.action) || !m_network.act(what.action))
-            return take(line::End{});
+        if (what.leader || !changesLinks(what.action) || !m_linkEngine.act(what.action))
+            return handleLine(line::End{});
         return {};
     }
-    QString take(const line::Moves &moves)
+    QString handleLine(const line::Moves &moves)
     {
         if (std::exchange(m_moves, moves))
             return QStringLiteral("a puzzle has one moves line: join this one with the first");
         return {};
     }
-    QString take(const line::Goal &goal)
+    QString handleLine(const line::Goal &goal)
     {
-        m_goalLine = m_line->number;
-        m_puzzle.goals.push_back(m_line->text.section(u' ', 1));
+        m_goalLineNumber = m_currentStatement->number;
+        m_puzzle.goalConditions.push_back(m_currentStatement->text.section(u' ', 1));
         const auto *violated = std::get_if<condition::Violated>(&goal.condition.what);
         if (violated && !goal.condition.negated)
-            return takeViolation(violated->property);
-        if (!addServersOfGoal(goal.condition, m_network.names(), m_puzzle.problem.goal.named))
+            return handleViolationGoal(violated->property);
+        if (!addServersOfGoal(goal.condition, m_linkEngine.names(), m_puzzle.problem.goal.named))
             return QStringLiteral("this condition cannot be a goal: use the fields of a server, "
                                   "leader, leaders, committed, applied K, sync or violation");
         m_conditions.push_back(goal.condition);
         return {};
     }
 
-    QString takeViolation(const std::string &name)
+    QString handleViolationGoal(const std::string &name)
     {
         auto &wanted = m_puzzle.problem.goal.violations;
         if (!wanted.empty())
             return QStringLiteral("a puzzle can have one violation as its goal: remove this one");
-        wanted = search::anyViolation(m_network.brokenRules()).violations;
+        wanted = search::anyViolation(m_linkEngine.brokenRules()).violations;
         QStringList possible;
         for (const search::Property property : wanted)
             possible << QString::fromLatin1(
@@ -181,10 +182,10 @@ private:
 
     void addLinks()
     {
-        const std::vector<NodeId> ids = m_network.names().serverIds();
+        const std::vector<NodeId> ids = m_linkEngine.names().serverIds();
         for (const NodeId one : ids)
             for (const NodeId other : ids)
-                if (one < other && !m_network.links().isUp(one, other))
+                if (one < other && !m_linkEngine.links().isUp(one, other))
                     m_puzzle.problem.cutLinks.emplace_back(one, other);
     }
 
@@ -192,7 +193,7 @@ private:
     {
         if (m_conditions.empty())
             return;
-        m_puzzle.problem.goal.holds = [conditions = m_conditions, names = m_network.names()](
+        m_puzzle.problem.goal.holds = [conditions = m_conditions, names = m_linkEngine.names()](
                                           const std::vector<ServerView> &servers) {
             const std::vector<ClientView> clients;
             const ClusterState state{{}, names, servers, clients};
@@ -202,10 +203,10 @@ private:
     }
 
     const Script &m_script;
-    PureEngine m_network; ///< plays the lines that cut links
+    PureEngine m_linkEngine; ///< plays the lines that cut links
     Puzzle m_puzzle;
-    const Statement *m_line = nullptr;
-    int m_goalLine = 1;
+    const Statement *m_currentStatement = nullptr;
+    int m_goalLineNumber = 1;
     std::optional<line::Moves> m_moves;
     std::vector<Condition> m_conditions;
 };

@@ -17,11 +17,11 @@ struct Puzzle {
     /// Plain text, translated if the level is built in. `lesson` is shown once it is solved.
     QString title;
     QString text;
-    QString lesson;
+    QString textWhenSolved;
     std::optional<int> par; ///< the moves of a shortest solution, if the file says it
     search::Problem problem;
-    std::vector<QString> goals; ///< the conditions, in the scenario language
-    QString source;             ///< the whole level without comments, for a link or a file
+    std::vector<QString> goalConditions; ///< the conditions, in the scenario language
+    QString source;                      ///< the whole level without comments, for a link or a file
 };
 
 /// True if a scenario has a `goal` or a `moves` line.
@@ -40,7 +40,7 @@ struct PuzzleLevel {
 };
 
 /// Returns the built-in levels, easiest first.
-[[nodiscard]] std::vector<PuzzleLevel> puzzleLevels();
+[[nodiscard]] std::vector<PuzzleLevel> builtInPuzzleLevels();
 /// Returns a built-in level by its id.
 [[nodiscard]] Result<Puzzle> builtInPuzzle(const QString &id);
 

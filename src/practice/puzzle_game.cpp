@@ -16,7 +16,7 @@ namespace {
 constexpr std::size_t kMostHintBytes = std::size_t{256} << 20;
 
 /// True of a Vote whose RequestVote has been delivered or held back before.
-bool repeatsRequest(const search::Move &move, const std::vector<search::Move> &played)
+bool repeatsVoteRequest(const search::Move &move, const std::vector<search::Move> &played)
 {
     const search::Move timeout{search::MoveKind::Timeout, move.server};
     return move.kind == search::MoveKind::Vote
@@ -43,7 +43,7 @@ std::pair<Phrase, Phrase> exchangePhrases(search::Late late, bool isCopy)
             phrase("Puzzle", "Deliver the %1 from %2 to %3, and then the reply.")};
 }
 
-PuzzleMove offerOf(const search::Move &move, const search::Walk &walk, const Names &names)
+PuzzleMove describeMove(const search::Move &move, const search::Walk &walk, const Names &names)
 {
     const auto with = [&](const Phrase &label, const Phrase &sentence, const auto &...words) {
         return PuzzleMove{move, QString::fromStdString(label.arg(words...)),
@@ -72,7 +72,8 @@ PuzzleMove offerOf(const search::Move &move, const search::Walk &walk, const Nam
     case search::MoveKind::Append:
         break;
     }
-    const auto [label, sentence] = exchangePhrases(move.late, repeatsRequest(move, walk.played()));
+    const auto [label, sentence] =
+        exchangePhrases(move.late, repeatsVoteRequest(move, walk.played()));
     const std::string type =
         move.kind == search::MoveKind::Vote ? RequestVote::kName : AppendEntries::kName;
     return with(label, sentence, type, server, names.of(move.peer));
@@ -99,65 +100,66 @@ PuzzleHint findHint(const Puzzle &puzzle, const std::vector<search::Move> &playe
     for (const search::Move &move : played)
         walk.play(move);
     return {PuzzleHint::Kind::Move,
-            offerOf(answer.moves.front(), walk, puzzle.problem.setup.names()),
+            describeMove(answer.moves.front(), walk, puzzle.problem.setup.names()),
             static_cast<int>(answer.moves.size())};
 }
 
-PuzzleGame::PuzzleGame(Puzzle puzzle) : m_puzzle(std::move(puzzle)), m_walk(m_puzzle.problem)
+PuzzleGame::PuzzleGame(Puzzle puzzle) : m_puzzle(std::move(puzzle)), m_moveStepper(m_puzzle.problem)
 {
-    update();
+    updateMovesAndSolvedState();
 }
 
 bool PuzzleGame::play(const search::Move &move)
 {
-    const auto offer = std::ranges::find(m_possible, move, &PuzzleMove::move);
-    if (offer == m_possible.end())
+    const auto offer = std::ranges::find(m_possibleMoves, move, &PuzzleMove::move);
+    if (offer == m_possibleMoves.end())
         return false;
-    m_walk.play(move);
-    m_played.push_back(*offer);
-    update();
-    m_played.back().sentence = QString::fromStdString(m_run.moves.back().sentence);
+    m_moveStepper.play(move);
+    m_playedMoves.push_back(*offer);
+    updateMovesAndSolvedState();
+    m_playedMoves.back().sentence = QString::fromStdString(m_stagedRun.moves.back().sentence);
     return true;
 }
 
 bool PuzzleGame::undo()
 {
-    if (m_played.empty())
+    if (m_playedMoves.empty())
         return false;
-    m_played.pop_back();
-    m_walk.undo();
-    update();
+    m_playedMoves.pop_back();
+    m_moveStepper.undo();
+    updateMovesAndSolvedState();
     return true;
 }
 
 void PuzzleGame::restart()
 {
-    for (; !m_played.empty(); m_played.pop_back())
-        m_walk.undo();
-    update();
+    for (; !m_playedMoves.empty(); m_playedMoves.pop_back())
+        m_moveStepper.undo();
+    updateMovesAndSolvedState();
 }
 
-void PuzzleGame::update()
+void PuzzleGame::updateMovesAndSolvedState()
 {
-    m_run = search::stage(m_puzzle.problem, moves(), search::Undelivered::Waiting);
-    m_isSolved = m_walk.isAtGoal();
-    m_possible.clear();
-    if (m_isSolved || m_played.size() == search::kMostMoves)
+    m_stagedRun = search::stage(m_puzzle.problem, moves(), search::Undelivered::Waiting);
+    m_isSolved = m_moveStepper.isAtGoal();
+    m_possibleMoves.clear();
+    if (m_isSolved || m_playedMoves.size() == search::kMostMoves)
         return;
     const Names names = m_puzzle.problem.setup.names();
-    for (const search::Move &move : m_walk.possible())
-        if (!repeatsRequest(move, moves()) || m_walk.wouldChange(move))
-            m_possible.push_back(offerOf(move, m_walk, names));
-    std::ranges::stable_sort(m_possible, {}, [](const PuzzleMove &one) { return one.move.server; });
+    for (const search::Move &move : m_moveStepper.possible())
+        if (!repeatsVoteRequest(move, moves()) || m_moveStepper.wouldChange(move))
+            m_possibleMoves.push_back(describeMove(move, m_moveStepper, names));
+    std::ranges::stable_sort(m_possibleMoves, {},
+                             [](const PuzzleMove &one) { return one.move.server; });
 }
 
 ClusterView PuzzleGame::viewDuringLastMove(double share) const
 {
-    const double left = m_played.empty() ? 0 : 1 - std::clamp(share, 0.0, 1.0);
+    const double left = m_playedMoves.empty() ? 0 : 1 - std::clamp(share, 0.0, 1.0);
     const Instant now =
-        m_run.end()
+        m_stagedRun.end()
         - Duration{std::llround(left * static_cast<double>(search::kMoveLength.micros))};
-    ClusterView view = m_run.timeline.at(now);
+    ClusterView view = m_stagedRun.timeline.at(now);
     for (ServerView &server : view.servers)
         server.timer = {}; // it expires by a move only
     // Every message takes one hop to its receiver, and waits there until a move delivers it.
@@ -172,14 +174,14 @@ ClusterView PuzzleGame::viewDuringLastMove(double share) const
 QString PuzzleGame::lesson() const
 {
     return lessonOf(search::stage(m_puzzle.problem, moves()), m_puzzle.title, m_puzzle.text,
-                    m_isSolved ? m_puzzle.lesson : QString());
+                    m_isSolved ? m_puzzle.textWhenSolved : QString());
 }
 
 QString PuzzleGame::scenario() const
 {
     QString text = scenarioOf(search::stage(m_puzzle.problem, moves()), m_puzzle.title);
     if (m_isSolved)
-        for (const QString &goal : m_puzzle.goals)
+        for (const QString &goal : m_puzzle.goalConditions)
             text += QStringLiteral("expect %1\n").arg(goal);
     return text;
 }

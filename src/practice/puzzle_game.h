@@ -31,7 +31,7 @@ struct PuzzleHint {
     };
     Kind kind = Kind::Unknown;
     PuzzleMove move = {};
-    int movesLeft = 0; ///< of Move: with `move`. Of Unknown: a solution needs more
+    int movesToGoal = 0; ///< of Move: with `move`. Of Unknown: a solution needs more
 };
 
 /// Searches from the position after some moves. Any thread can call it with its own copies of the
@@ -46,7 +46,7 @@ public:
 
     [[nodiscard]] const Puzzle &puzzle() const { return m_puzzle; }
     /// Returns the moves that can be played now, by server. Empty once the puzzle is solved.
-    [[nodiscard]] const std::vector<PuzzleMove> &possibleMoves() const { return m_possible; }
+    [[nodiscard]] const std::vector<PuzzleMove> &possibleMoves() const { return m_possibleMoves; }
     /// Returns false, and does nothing, if the move is not possible now.
     bool play(const search::Move &move);
     /// Returns false if no move has been played.
@@ -56,12 +56,15 @@ public:
     void countHint() { ++m_hintsTaken; }
     [[nodiscard]] int hintsTaken() const { return m_hintsTaken; }
 
-    [[nodiscard]] const std::vector<PuzzleMove> &playedMoves() const { return m_played; }
+    [[nodiscard]] const std::vector<PuzzleMove> &playedMoves() const { return m_playedMoves; }
     /// Returns the same without words, for findHint().
-    [[nodiscard]] const std::vector<search::Move> &moves() const { return m_walk.played(); }
+    [[nodiscard]] const std::vector<search::Move> &moves() const { return m_moveStepper.played(); }
     [[nodiscard]] bool isSolved() const { return m_isSolved; }
     /// Returns the violations of safety properties so far.
-    [[nodiscard]] const std::vector<Violation> &violations() const { return m_run.violations; }
+    [[nodiscard]] const std::vector<Violation> &violations() const
+    {
+        return m_stagedRun.violations;
+    }
 
     /// Returns the present position. Messages that a move can deliver wait at their receivers.
     [[nodiscard]] ClusterView view() const { return viewDuringLastMove(1); }
@@ -74,13 +77,13 @@ public:
     [[nodiscard]] QString lesson() const;
 
 private:
-    void update();
+    void updateMovesAndSolvedState();
 
     Puzzle m_puzzle;
-    search::Walk m_walk;
-    search::StagedRun m_run;
-    std::vector<PuzzleMove> m_possible;
-    std::vector<PuzzleMove> m_played;
+    search::Walk m_moveStepper;
+    search::StagedRun m_stagedRun;
+    std::vector<PuzzleMove> m_possibleMoves;
+    std::vector<PuzzleMove> m_playedMoves;
     bool m_isSolved = false;
     int m_hintsTaken = 0;
 };

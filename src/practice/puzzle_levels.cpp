@@ -41,14 +41,14 @@ Result<Puzzle> loadLevel(const PuzzleLevel &level)
     if (!puzzle)
         return puzzle;
     puzzle->id = level.id;
-    for (QString *text : {&puzzle->title, &puzzle->text, &puzzle->lesson})
+    for (QString *text : {&puzzle->title, &puzzle->text, &puzzle->textWhenSolved})
         *text = QCoreApplication::translate("Lesson", text->toUtf8().constData());
     return puzzle;
 }
 
 } // namespace
 
-std::vector<PuzzleLevel> puzzleLevels()
+std::vector<PuzzleLevel> builtInPuzzleLevels()
 {
     std::vector<PuzzleLevel> levels = levelFiles();
     for (PuzzleLevel &level : levels)

@@ -79,7 +79,7 @@ QString goalWords(const Puzzle &puzzle)
 {
     static const QRegularExpression word(QStringLiteral("(?:[^\\s\"]|\"[^\"]*\")+"));
     QStringList all;
-    for (const QString &goal : puzzle.goals) {
+    for (const QString &goal : puzzle.goalConditions) {
         QStringList words;
         for (auto found = word.globalMatch(goal); found.hasNext();)
             words << found.next().captured();
@@ -93,19 +93,19 @@ QString goalWords(const Puzzle &puzzle)
     return all.join(GoalText::tr(", "));
 }
 
-bool allowsMove(const Puzzle &puzzle, search::MoveKind kind)
+bool allowsMoveKind(const Puzzle &puzzle, search::MoveKind kind)
 {
     const search::Problem &problem = puzzle.problem;
     return !(problem.setup.voters - problem.forbidden[static_cast<std::size_t>(kind)]).empty();
 }
 
-QString limitWords(const Puzzle &puzzle)
+QString moveLimitsWords(const Puzzle &puzzle)
 {
     const search::Bounds &bounds = puzzle.problem.bounds;
     QStringList limits;
-    if (allowsMove(puzzle, search::MoveKind::Timeout))
+    if (allowsMoveKind(puzzle, search::MoveKind::Timeout))
         limits << GoalText::tr("elections up to term %1").arg(bounds.terms);
-    if (allowsMove(puzzle, search::MoveKind::Command))
+    if (allowsMoveKind(puzzle, search::MoveKind::Command))
         limits << GoalText::tr("commands up to index %1").arg(bounds.entries);
     if (bounds.late > 0)
         limits << GoalText::tr("late messages: %1 at a time").arg(bounds.late);
@@ -113,11 +113,11 @@ QString limitWords(const Puzzle &puzzle)
                             : GoalText::tr("Limits: %1").arg(limits.join(GoalText::tr(", ")));
 }
 
-std::uint32_t longestLogOf(const Puzzle &puzzle)
+std::uint32_t longestPossibleLog(const Puzzle &puzzle)
 {
     const search::Problem &problem = puzzle.problem;
     std::uint32_t longest =
-        allowsMove(puzzle, search::MoveKind::Command) ? problem.bounds.entries : 0;
+        allowsMoveKind(puzzle, search::MoveKind::Command) ? problem.bounds.entries : 0;
     for (const ServerSetup &server : problem.setup.servers)
         longest = std::max({longest, server.state.log.lastIndex().value,
                             std::uint32_t{server.options.noop ? 1U : 0U}});

@@ -58,40 +58,40 @@ constexpr std::array kKindRows{
             kFailuresTopic},
 };
 
-QString questionText(const char *text)
+QString translatedQuestionText(const char *text)
 {
     return QCoreApplication::translate("Question", text);
 }
 
 } // namespace
 
-QString gradeId(Grade grade)
+QString difficultyId(Grade grade)
 {
     return QLatin1StringView(byGrade(grade, "easy", "medium", "hard"));
 }
 
-std::optional<Grade> gradeNamed(const QString &id)
+std::optional<Grade> difficultyFromId(const QString &id)
 {
     for (const Grade grade : {Grade::Easy, Grade::Medium, Grade::Hard})
-        if (id == gradeId(grade))
+        if (id == difficultyId(grade))
             return grade;
     return std::nullopt;
 }
 
-QString gradeTitle(Grade grade)
+QString difficultyTitle(Grade grade)
 {
-    return questionText(byGrade(grade, QT_TRANSLATE_NOOP("Question", "Easy"),
-                                QT_TRANSLATE_NOOP("Question", "Medium"),
-                                QT_TRANSLATE_NOOP("Question", "Hard")));
+    return translatedQuestionText(byGrade(grade, QT_TRANSLATE_NOOP("Question", "Easy"),
+                                          QT_TRANSLATE_NOOP("Question", "Medium"),
+                                          QT_TRANSLATE_NOOP("Question", "Hard")));
 }
 
-std::vector<Kind> questionKinds()
+std::vector<QuestionKind> questionKinds()
 {
-    std::vector<Kind> kinds;
+    std::vector<QuestionKind> kinds;
     kinds.reserve(kKindRows.size());
     for (const KindRow &row : kKindRows)
-        kinds.push_back({QLatin1StringView(row.id), questionText(row.title),
-                         questionText(row.about), questionText(row.topic)});
+        kinds.push_back({QLatin1StringView(row.id), translatedQuestionText(row.title),
+                         translatedQuestionText(row.about), translatedQuestionText(row.topic)});
     return kinds;
 }
 
@@ -113,9 +113,9 @@ Question makeQuestion(const QString &kind, Grade grade, std::uint64_t seed)
     question.kind = kind;
     question.grade = grade;
     question.seed = seed;
-    question.title = questionText(row.title);
-    question.source = row.make(dice, grade);
-    question.source->pose(question);
+    question.title = translatedQuestionText(row.title);
+    question.questionCase = row.make(dice, grade);
+    question.questionCase->pose(question);
     Log &committed = question.view.history.committed;
     for (const ServerView &server : question.view.servers)
         if (server.status.commitIndex > committed.lastIndex())
@@ -126,11 +126,11 @@ Question makeQuestion(const QString &kind, Grade grade, std::uint64_t seed)
 Feedback judge(const Question &question, const Answer &answer)
 {
     FLOTILLA_INVARIANT(isComplete(question, answer), "only a complete answer is judged");
-    Feedback feedback = question.source->review(question, answer);
+    Feedback feedback = question.questionCase->review(question, answer);
     feedback.isRight = answer == question.right;
     if (feedback.isRight) {
-        feedback.verdict = questionText(QT_TRANSLATE_NOOP("Question", "Right."));
-        feedback.nudge.clear();
+        feedback.verdict = translatedQuestionText(QT_TRANSLATE_NOOP("Question", "Right."));
+        feedback.retryHint.clear();
     }
     return feedback;
 }
@@ -138,14 +138,14 @@ Feedback judge(const Question &question, const Answer &answer)
 Feedback solution(const Question &question)
 {
     Feedback feedback = judge(question, question.right);
-    feedback.verdict = questionText(QT_TRANSLATE_NOOP("Question", "The answer: %1"))
+    feedback.verdict = translatedQuestionText(QT_TRANSLATE_NOOP("Question", "The answer: %1"))
                            .arg(answerWords(question, question.right));
     return feedback;
 }
 
-QString historyOf(const Question &question)
+QString historyScenarioOf(const Question &question)
 {
-    return question.source->history(question);
+    return question.questionCase->history(question);
 }
 
 } // namespace flotilla::practice

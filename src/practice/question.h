@@ -18,25 +18,25 @@ class Case;
 
 enum class Grade { Easy, Medium, Hard };
 /// Returns "easy", "medium" or "hard", as files and the command line spell it.
-[[nodiscard]] QString gradeId(Grade grade);
-[[nodiscard]] std::optional<Grade> gradeNamed(const QString &id);
+[[nodiscard]] QString difficultyId(Grade grade);
+[[nodiscard]] std::optional<Grade> difficultyFromId(const QString &id);
 /// Returns the name of a grade in the user's language.
-[[nodiscard]] QString gradeTitle(Grade grade);
+[[nodiscard]] QString difficultyTitle(Grade grade);
 
 /// A kind of question. All texts but the id are in the user's language.
-struct Kind {
+struct QuestionKind {
     QString id; ///< never changes: "electable"
     QString title;
     QString about; ///< one line
     QString topic; ///< kinds of one topic follow each other in questionKinds()
 };
 /// Returns all kinds, in an order in which they can be learned.
-[[nodiscard]] std::vector<Kind> questionKinds();
+[[nodiscard]] std::vector<QuestionKind> questionKinds();
 [[nodiscard]] QStringList questionKindIds();
 
 /// One thing that a question asks for.
-struct Part {
-    enum class Way {
+struct QuestionPart {
+    enum class InputType {
         Servers, ///< click any number of servers; a pick is NodeId::value
         Server,  ///< click one server
         Entries, ///< click any number of entries in the log of `row`; a pick is an index
@@ -50,13 +50,19 @@ struct Part {
 
     QString id;     ///< never changes
     QString prompt; ///< what to do: "Click every server that can win the next election."
-    Way way = Way::Option;
+    InputType inputType = InputType::Option;
     std::vector<Option> options = {};
-    NodeId row = {};
+    NodeId logOwner = {};
 
     /// True if it takes any number of picks, or none.
-    [[nodiscard]] bool takesMany() const { return way == Way::Servers || way == Way::Entries; }
-    [[nodiscard]] bool takesServers() const { return way == Way::Servers || way == Way::Server; }
+    [[nodiscard]] bool allowsMultiplePicks() const
+    {
+        return inputType == InputType::Servers || inputType == InputType::Entries;
+    }
+    [[nodiscard]] bool asksForServers() const
+    {
+        return inputType == InputType::Servers || inputType == InputType::Server;
+    }
 };
 
 using Picks = std::set<unsigned>;
@@ -68,15 +74,15 @@ struct Answer {
 };
 
 /// What the picture of a question shows besides roles, terms and the terms of entries.
-struct Shown {
+struct ShownPictureDetails {
     bool commits =
         false; ///< commitIndex, and which entries are committed; else the view has neither
-    bool values = false; ///< the commands of the entries matter
-    bool timers = false; ///< the election timers matter; else the view has none
+    bool commands = false; ///< the commands of the entries matter
+    bool timers = false;   ///< the election timers matter; else the view has none
 };
 
 /// An entry in one server's log.
-struct EntryPlace {
+struct EntryLocation {
     NodeId server;
     Index index;
 };
@@ -93,26 +99,26 @@ struct Question {
     QString text;      ///< the situation and the question, without the parts' prompts
     QStringList facts; ///< what else has to be known, one line each
     ClusterView view;
-    Shown shown;
-    std::optional<EntryPlace> marked; ///< what the question is about; index 0 is the server
-    std::vector<Part> parts;
+    ShownPictureDetails shown;
+    std::optional<EntryLocation> highlighted; ///< what the question is about; index 0 is the server
+    std::vector<QuestionPart> parts;
     Answer right;
     /// Questions of a kind have the same number if they test the same rule or tempt to the same
     /// mistake.
-    unsigned trap = 0;
+    unsigned pitfallId = 0;
 
-    QJsonObject given; ///< the facts, for programs
-    std::shared_ptr<const Case> source;
+    QJsonObject factsJson; ///< the facts, for programs
+    std::shared_ptr<const Case> questionCase;
 };
 
 /// The response to an answer, as plain text in the user's language.
 struct Feedback {
     bool isRight = false;
-    QString verdict = {};    ///< "Not S4, and one is missing."
-    QString reason = {};     ///< about what was chosen, with the section of the paper
-    QString nudge = {};      ///< for another try; "" if the answer is right
-    QString watchLabel = {}; ///< of the button that plays the scenario: "Watch S4 try"
-    QString scenario = {};   ///< a small lesson that refutes a wrong answer, or shows the right one
+    QString verdict = {};          ///< "Not S4, and one is missing."
+    QString reason = {};           ///< about what was chosen, with the section of the paper
+    QString retryHint = {};        ///< for another try; "" if the answer is right
+    QString watchButtonLabel = {}; ///< of the button that plays the scenario: "Watch S4 try"
+    QString scenario = {}; ///< a small lesson that refutes a wrong answer, or shows the right one
 };
 
 /// Returns the question of a seed, which is the same on every platform and in every release.
@@ -125,6 +131,6 @@ struct Feedback {
 [[nodiscard]] Feedback solution(const Question &question);
 
 /// Returns a scenario that leads from empty logs to the question's state; "" if no run does.
-[[nodiscard]] QString historyOf(const Question &question);
+[[nodiscard]] QString historyScenarioOf(const Question &question);
 
 } // namespace flotilla::practice

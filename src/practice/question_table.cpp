@@ -8,7 +8,7 @@ namespace flotilla::practice {
 
 namespace {
 
-QString tableState(const ServerView &server)
+QString serverStateText(const ServerView &server)
 {
     if (!server.up)
         return QCoreApplication::translate("Question", "crashed");
@@ -21,7 +21,7 @@ QString tableState(const ServerView &server)
 
 } // namespace
 
-QStringList timeoutsOf(const Question &question)
+QStringList electionTimeoutTexts(const Question &question)
 {
     QStringList timeouts;
     for (const ServerView &server : question.view.servers)
@@ -32,17 +32,17 @@ QStringList timeoutsOf(const Question &question)
     return timeouts;
 }
 
-QuestionTable tableOf(const Question &question)
+QuestionTable questionTableOf(const Question &question)
 {
     QStringList heading{QString(), QString(), QStringLiteral("currentTerm")};
     if (question.shown.commits)
         heading << QStringLiteral("commitIndex");
-    const QStringList timeouts = timeoutsOf(question);
+    const QStringList timeouts = electionTimeoutTexts(question);
     if (question.shown.timers)
         heading << QCoreApplication::translate("Question", "timeout");
     QuestionTable table{{heading}, heading.size()};
     for (const ServerView &server : question.view.servers) {
-        QStringList row{QString::fromStdString(server.name), tableState(server),
+        QStringList row{QString::fromStdString(server.name), serverStateText(server),
                         QString::fromStdString(server.termText())};
         if (question.shown.commits)
             row << QString::number(server.status.commitIndex.value);
@@ -51,7 +51,7 @@ QuestionTable tableOf(const Question &question)
         for (Index at{1}; server.log.has(at); at = at.next()) {
             const Entry &entry = server.log.at(at);
             row << QString::number(entry.term.value);
-            if (question.shown.values)
+            if (question.shown.commands)
                 row.back() +=
                     QStringLiteral(": ") + QString::fromStdString(commandLabel(entry.value()));
             if (table.rows.front().size() < row.size())

@@ -11,11 +11,11 @@ namespace flotilla::practice {
 struct QuestionTable {
     /// The heading, and a row for each server. A row ends with its server's last entry.
     QList<QStringList> rows;
-    qsizetype firstEntry = 0; ///< the column of index 1
+    qsizetype firstEntryColumn = 0; ///< the column of index 1
 };
 
-[[nodiscard]] QuestionTable tableOf(const Question &question);
+[[nodiscard]] QuestionTable questionTableOf(const Question &question);
 /// Returns the election timeout of each server, such as "150 ms"; no list if they do not matter.
-[[nodiscard]] QStringList timeoutsOf(const Question &question);
+[[nodiscard]] QStringList electionTimeoutTexts(const Question &question);
 
 } // namespace flotilla::practice

@@ -26,21 +26,21 @@ constexpr std::array<std::array<const char *, 4>, 5> kWorksheetTitles{{
     {"标识符", "成绩", "最高分", "上次修改（评分）"},
 }};
 
-Error badRoster(const QString &fileName, const QString &why)
+Error rosterError(const QString &fileName, const QString &why)
 {
     return {QStringLiteral("%1: %2").arg(fileName, why).toStdString(), Fault::BadInput};
 }
 
 /// Returns the words of a name in alphabetical order, without accents.
-QString unorderedName(const QString &name)
+QString sortedNameKey(const QString &name)
 {
-    QStringList words = plainWords(name);
+    QStringList words = normalizedWords(name);
     words.sort();
     return u' ' + words.join(u' '); // no studentKey() has a space
 }
 
 /// parts: the first and the last name, or a whole name, which may be "Last, First, Jr."
-QString ownNameOf(QStringList parts)
+QString naturalNameOf(QStringList parts)
 {
     static const QRegularExpression inverted(
         QStringLiteral("^([^,，]+)[,，](?! *(?:[JS]r|I+|IV)\\.?$)([^,，]+)(?:,([^,]+))?$"));
@@ -51,8 +51,8 @@ QString ownNameOf(QStringList parts)
     return name.contains(familyFirst) ? parts.value(1).trimmed() + parts.value(0).trimmed() : name;
 }
 
-std::optional<std::size_t> onlyStudent(const QMultiHash<QString, std::size_t> &students,
-                                       const QString &key)
+std::optional<std::size_t> uniqueStudent(const QMultiHash<QString, std::size_t> &students,
+                                         const QString &key)
 {
     return students.count(key) == 1 ? std::optional(students.value(key)) : std::nullopt;
 }
@@ -65,26 +65,27 @@ Result<Roster> Roster::read(const QString &fileName, const QByteArray &bytes)
     QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
     QString text = decoder.decode(utf8.value_or(QByteArray()));
     if (!utf8 || decoder.hasError() || text.contains(QChar()) || text.startsWith(u"{\\rtf"))
-        return badRoster(fileName,
-                         QStringLiteral("it is not plain text in UTF-8; save it as CSV UTF-8, "
-                                        "or with one name per line"));
+        return rosterError(fileName,
+                           QStringLiteral("it is not plain text in UTF-8; save it as CSV UTF-8, "
+                                          "or with one name per line"));
     auto table = RosterTable::read(text);
     if (!table)
-        return badRoster(fileName, QString::fromStdString(table.error().message));
+        return rosterError(fileName, QString::fromStdString(table.error().message));
     Roster roster;
     roster.m_table = *std::move(table);
-    roster.findForm();
-    if (roster.m_table.mayHaveOtherNames && roster.m_form != Form::Worksheet)
-        return badRoster(fileName, QStringLiteral("no column of names was found; give it the "
-                                                  "heading \"Name\", or two \"First name\" and "
-                                                  "\"Last name\", or export the table in English"));
+    roster.detectFormat();
+    if (roster.m_table.mayHaveUnknownNameColumn && roster.m_format != Format::MoodleWorksheet)
+        return rosterError(fileName,
+                           QStringLiteral("no column of names was found; give it the "
+                                          "heading \"Name\", or two \"First name\" and "
+                                          "\"Last name\", or export the table in English"));
     for (const QStringList &row : std::as_const(roster.m_table.rows))
-        if (const QString why = roster.add(row); !why.isEmpty())
-            return badRoster(fileName,
-                             QStringLiteral("the row \"%1\" %2")
-                                 .arg(row.join(u' ').simplified().left(kLongestStudentName), why));
+        if (const QString why = roster.addStudentFromRow(row); !why.isEmpty())
+            return rosterError(
+                fileName, QStringLiteral("the row \"%1\" %2")
+                              .arg(row.join(u' ').simplified().left(kMostStudentNameChars), why));
     if (roster.m_students.empty())
-        return badRoster(fileName, QStringLiteral("it has no student; write one name per line"));
+        return rosterError(fileName, QStringLiteral("it has no student; write one name per line"));
     return roster;
 }
 
@@ -92,30 +93,31 @@ Result<Roster> Roster::load(const QString &fileName)
 {
     QFile file(fileName);
     if (!file.open(QIODevice::ReadOnly))
-        return badRoster(
+        return rosterError(
             fileName,
             QStringLiteral("it cannot be read (%1); check the file name").arg(file.errorString()));
     const QByteArray bytes = file.read(kMostRosterMebibytes << 20);
     return file.atEnd()
                ? read(fileName, bytes)
-               : badRoster(
+               : rosterError(
                    fileName,
                    QStringLiteral("a roster can have at most %1 MiB").arg(kMostRosterMebibytes));
 }
 
-void Roster::findForm()
+void Roster::detectFormat()
 {
     const auto column = [&](const char *title) { return m_table.column(QString::fromUtf8(title)); };
-    for (const auto &[identifier, grade, maximum, modified] : kWorksheetTitles) {
+    for (const auto &[identifier, grade, maximum, lastModifiedTitle] : kWorksheetTitles) {
         // Any table may have the columns "ID" and "Note".
         if (column(identifier) < 0 || column(grade) < 0
-            || (column(modified) < 0 && identifier != kWorksheetTitles[0][0]))
+            || (column(lastModifiedTitle) < 0 && identifier != kWorksheetTitles[0][0]))
             continue;
         const auto spelt = [&](const char *title) {
             return m_table.heading.value(column(title), QString::fromUtf8(title));
         };
-        m_form = Form::Worksheet;
-        m_worksheet = {spelt(identifier), spelt(grade), spelt(maximum), spelt(modified)};
+        m_format = Format::MoodleWorksheet;
+        m_worksheetColumnTitles = {spelt(identifier), spelt(grade), spelt(maximum),
+                                   spelt(lastModifiedTitle)};
         m_platformIdColumn = column(identifier);
         if (m_table.nameColumns.isEmpty()) // anonymous submissions
             m_table.nameColumns = {m_platformIdColumn};
@@ -123,24 +125,24 @@ void Roster::findForm()
     }
     if (const qsizetype id = column("ID"); ((id == 1 || id == 2) && column("Section") >= 0)
                                            || (id >= 0 && column("SIS Login ID") >= 0)) {
-        m_form = Form::Canvas;
+        m_format = Format::Canvas;
         m_platformIdColumn = id;
     }
 }
 
 /// Canvas translates the name of its test student, but the login is always a hash.
-bool Roster::isNobody(const QString &name, const QStringList &row) const
+bool Roster::isNonStudentRow(const QString &name, const QStringList &row) const
 {
     static const QRegularExpression hash(QStringLiteral("^[0-9a-f]{40}$"));
     const auto hasHash = [](const QStringList &cells) { return cells.indexOf(hash) >= 0; };
-    const QString words = unorderedName(name).trimmed();
-    return words.isEmpty() || words == u"total" || words == u"student test" || row == m_pointsRow
-           || row == m_table.heading
-           || (m_form == Form::Canvas && hasHash(row) && !m_students.empty()
+    const QString words = sortedNameKey(name).trimmed();
+    return words.isEmpty() || words == u"total" || words == u"student test"
+           || row == m_pointsPossibleRow || row == m_table.heading
+           || (m_format == Format::Canvas && hasHash(row) && !m_students.empty()
                && !hasHash(m_students.front().cells));
 }
 
-QString Roster::add(QStringList row)
+QString Roster::addStudentFromRow(QStringList row)
 {
     // Of "Participant 17", "17.00" and "1,234", the digits of the whole number remain.
     static const QRegularExpression formatting(QStringLiteral("[.,]00?$|\\D"));
@@ -148,69 +150,72 @@ QString Roster::add(QStringList row)
         return QStringLiteral("has too many cells; put a name with a comma in quotation marks");
     row.resize(m_table.heading.size());
     if (row.contains(u"Points Possible", Qt::CaseInsensitive))
-        m_pointsRow = row;
+        m_pointsPossibleRow = row;
     QStringList parts;
     for (const qsizetype column : std::as_const(m_table.nameColumns))
         parts << row[column];
     QStringList keys;
-    for (const qsizetype column : std::as_const(m_table.idColumns))
-        keys << studentKey(row[column]);
+    for (const qsizetype column : std::as_const(m_table.studentIdColumns))
+        keys << normalizedStudentName(row[column]);
     keys.removeAll(QString());
     if (parts.join(QString()).isEmpty())
         parts = {keys.value(0)};
     const QString name = parts.join(u' ').trimmed();
     if (name.contains(u'\n'))
         return QStringLiteral("has a line end in its name; check its quotation marks");
-    if (isNobody(name, row))
+    if (isNonStudentRow(name, row))
         return {};
     const QStringList halves = parts.size() == 1 ? name.split(u',') : parts;
-    keys << studentKey(name) << unorderedName(name) << studentKey(halves.join(u' '))
-         << studentKey(halves.mid(1).join(u' ') + halves.value(0));
+    keys << normalizedStudentName(name) << sortedNameKey(name)
+         << normalizedStudentName(halves.join(u' '))
+         << normalizedStudentName(halves.mid(1).join(u' ') + halves.value(0));
     keys.removeDuplicates();
     for (const QString &key : std::as_const(keys))
-        m_byKey.insert(key, m_students.size());
-    m_byPlatformId.insert(row.value(m_platformIdColumn).remove(formatting), m_students.size());
-    m_students.push_back({name, ownNameOf(parts), std::move(row)});
+        m_studentsByNameOrId.insert(key, m_students.size());
+    m_studentsByPlatformId.insert(row.value(m_platformIdColumn).remove(formatting),
+                                  m_students.size());
+    m_students.push_back({name, naturalNameOf(parts), std::move(row)});
     return {};
 }
 
 QString Roster::summary() const
 {
-    const auto others = m_table.titleRows + m_table.rows.size() - std::ssize(m_students);
-    const bool isOrderGuessed = !m_table.hasOwnHeading && m_table.nameColumns.size() > 1;
+    const auto others = m_table.skippedTopRowCount + m_table.rows.size() - std::ssize(m_students);
+    const bool isOrderGuessed = !m_table.fileHasHeadingRow && m_table.nameColumns.size() > 1;
     return QStringLiteral("roster: %1, from %2 to %3")
                .arg(m_students.size() == 1 ? QStringLiteral("1 student")
                                            : QStringLiteral("%1 students").arg(m_students.size()),
-                    m_students.front().ownName, m_students.back().ownName)
+                    m_students.front().firstNameFirst, m_students.back().firstNameFirst)
            + (others > 0 ? QStringLiteral("; other rows: %1").arg(others) : QString())
            + QLatin1StringView(isOrderGuessed ? "; without a heading, first names come first" : "");
 }
 
-std::optional<std::size_t> Roster::named(const QString &typed) const
+std::optional<std::size_t> Roster::findStudent(const QString &typed) const
 {
-    const QString key = studentKey(typed);
-    return onlyStudent(m_byKey, m_byKey.contains(key) ? key : unorderedName(typed));
+    const QString key = normalizedStudentName(typed);
+    return uniqueStudent(m_studentsByNameOrId,
+                         m_studentsByNameOrId.contains(key) ? key : sortedNameKey(typed));
 }
 
-Roster::Sender Roster::senderOf(const QString &path, std::optional<std::size_t> typed) const
+Roster::Uploader Roster::uploaderOf(const QString &path, std::optional<std::size_t> typed) const
 {
     // "Ada Lovelace_1001_assignsubmission_file_", and "lovelaceada_LATE_17_5120_answers.txt"
     static const QRegularExpression moodle(QStringLiteral("([^/]*?)_(\\d+)_assignsubmission_"));
     static const QRegularExpression canvas(
         QStringLiteral("(?:^|/)([^/]*?)(?:_LATE|_late)?_(\\d+)_(?:\\d+_|text\\.html$)"));
-    const auto match = (m_form == Form::Canvas ? canvas : moodle).match(path);
+    const auto match = (m_format == Format::Canvas ? canvas : moodle).match(path);
     const QString name = match.captured(1);
-    if (!match.hasMatch() || m_form == Form::Plain) {
-        const auto sender = match.hasMatch() ? named(name) : std::nullopt;
-        return sender ? Sender{name, sender} : Sender{{}, typed};
+    if (!match.hasMatch() || m_format == Format::Plain) {
+        const auto sender = match.hasMatch() ? findStudent(name) : std::nullopt;
+        return sender ? Uploader{name, sender} : Uploader{{}, typed};
     }
     // Moodle numbers groups and participants separately, so the name has to confirm the number.
     // An anonymous student is called as in the column "Identifier".
-    const auto letters = [](const QString &text) { return plainWords(text).join(QString()); };
-    if (const auto place = onlyStudent(m_byPlatformId, match.captured(2))) {
+    const auto letters = [](const QString &text) { return normalizedWords(text).join(QString()); };
+    if (const auto place = uniqueStudent(m_studentsByPlatformId, match.captured(2))) {
         const Student &student = m_students[*place];
         const auto isInName = [&](const QString &word) { return letters(name).contains(word); };
-        if (place == typed || std::ranges::all_of(plainWords(student.name), isInName)
+        if (place == typed || std::ranges::all_of(normalizedWords(student.name), isInName)
             || letters(name + match.captured(2)) == letters(student.cells[m_platformIdColumn]))
             return {name, place};
     }

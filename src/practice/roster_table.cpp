@@ -13,12 +13,12 @@ using RosterRows = QList<QStringList>;
 
 constexpr qsizetype kMostTitleRows = 20;
 
-// The titles of columns, as plainWords() without spaces.
+// The titles of columns, as normalizedWords() without spaces.
 constexpr const char *kWholeNameTitles =
     "(full|student|sortable)names?|students?|firstname(last|sur)name|lastnamefirstname"
     "|vollstandigername|nomcomplet|nombrecompleto|nomecompleto|(学生)?姓名|全名|学生|氏名";
 /// These mean the whole name, or the half that has no other column.
-constexpr const char *kAnyNameTitles = "names?|nom|nombres?|nome|naam|名字";
+constexpr const char *kAmbiguousNameTitles = "names?|nom|nombres?|nome|naam|名字";
 constexpr const char *kFirstNameTitles =
     "(student)?(first|given|fore)(names?)?|vorname|prenom|voornaam|名";
 constexpr const char *kLastNameTitles =
@@ -30,20 +30,21 @@ constexpr const char *kIdTitles =
     "|identifi(er|ant|cador)|标识符|学号|用户名|邮箱";
 
 /// Tells a table from a list of names, which may be as "King, Martin Luther, Jr."
-constexpr const char *kTableSigns = "[;\\t|]|,(?! )|(?m)^(?=.*,).*(\\d{3}|@)|, [^,\\n]*, [^,\\n]*,";
+constexpr const char *kTableSyntaxPattern =
+    "[;\\t|]|,(?! )|(?m)^(?=.*,).*(\\d{3}|@)|, [^,\\n]*, [^,\\n]*,";
 
 bool hasPattern(const QString &text, const char *pattern)
 {
     return text.contains(QRegularExpression(QLatin1StringView(pattern)));
 }
 
-qsizetype filledCells(const QStringList &row)
+qsizetype filledCellCount(const QStringList &row)
 {
     return row.size() - row.count(QString());
 }
 
 /// Splits a table into its cells (RFC 4180).
-RosterRows rosterRows(const QString &text, QChar separator)
+RosterRows splitIntoCells(const QString &text, QChar separator)
 {
     RosterRows rows{{QString()}};
     bool isQuoted = false;
@@ -64,7 +65,7 @@ RosterRows rosterRows(const QString &text, QChar separator)
     for (QStringList &row : rows)
         for (QString &cell : row)
             cell = cell.trimmed();
-    rows.removeIf([](const QStringList &row) { return filledCells(row) == 0; });
+    rows.removeIf([](const QStringList &row) { return filledCellCount(row) == 0; });
     return rows;
 }
 
@@ -74,15 +75,15 @@ QList<qsizetype> columnsTitled(const QStringList &heading, const QByteArrayList 
         QRegularExpression::anchoredPattern(QString::fromUtf8(patterns.join('|'))));
     QList<qsizetype> columns;
     for (qsizetype column = 0; column < heading.size(); ++column)
-        if (plainWords(heading[column]).join(QString()).contains(title))
+        if (normalizedWords(heading[column]).join(QString()).contains(title))
             columns << column;
     return columns;
 }
 
 QList<qsizetype> knownColumns(const QStringList &heading)
 {
-    return columnsTitled(
-        heading, {kWholeNameTitles, kAnyNameTitles, kFirstNameTitles, kLastNameTitles, kIdTitles});
+    return columnsTitled(heading, {kWholeNameTitles, kAmbiguousNameTitles, kFirstNameTitles,
+                                   kLastNameTitles, kIdTitles});
 }
 
 /// Tries each separator and each of the first rows. The heading has the most known titles.
@@ -91,15 +92,15 @@ RosterTable tableWithHeading(const QString &text, const QString &separators)
     RosterTable best;
     std::pair<qsizetype, qsizetype> mostKnown{0, 0};
     for (const QChar separator : separators) {
-        if (separator == u'\n' ? hasPattern(text, kTableSigns) : !text.contains(separator))
+        if (separator == u'\n' ? hasPattern(text, kTableSyntaxPattern) : !text.contains(separator))
             continue;
-        const RosterRows rows = rosterRows(text, separator);
+        const RosterRows rows = splitIntoCells(text, separator);
         for (qsizetype at = 0; at < std::min(rows.size(), kMostTitleRows + 1); ++at) {
             const QList<qsizetype> columns = knownColumns(rows[at]);
             const std::pair known{columns.size(), rows[at].size()};
             // One known word may also be a title, a role, or part of the name "Student, Test".
             const bool isOneEnough =
-                (at == 0 || (filledCells(rows[at - 1]) == 1 && at + 1 < rows.size()))
+                (at == 0 || (filledCellCount(rows[at - 1]) == 1 && at + 1 < rows.size()))
                 && knownColumns(rows.value(at + 1)) != columns && rows[at].filter(u"@").isEmpty();
             if (known.first > (isOneEnough ? 0 : 1) && known > mostKnown) {
                 mostKnown = known;
@@ -111,7 +112,7 @@ RosterTable tableWithHeading(const QString &text, const QString &separators)
 }
 
 /// Returns titles for columns by their cells; none if it is not clear which have the names.
-QStringList headingFor(const RosterRows &rows)
+QStringList guessHeading(const RosterRows &rows)
 {
     QStringList heading;
     bool hasWholeNames = false;
@@ -147,18 +148,18 @@ RosterTable tableWithoutHeading(QString text, const QString &separators)
     const QString rest = text.mid(top.capturedLength());
     const bool hasTitle =
         top.hasMatch()
-        && (hasPattern(rest, kTableSigns)
+        && (hasPattern(rest, kTableSyntaxPattern)
                 ? !hasPattern(top.captured(1), "@|,[^ ,]")
                 : hasPattern(top.captured(1), kNoName) && !hasPattern(rest, kNoName));
     if (hasTitle)
         text = rest;
-    if (!hasPattern(text, kTableSigns))
-        return {{QStringLiteral("Name")}, rosterRows(text, u'\n'), hasTitle ? 1 : 0};
+    if (!hasPattern(text, kTableSyntaxPattern))
+        return {{QStringLiteral("Name")}, splitIntoCells(text, u'\n'), hasTitle ? 1 : 0};
     // A comma may be part of a name, so it comes last.
     const auto separator = std::find_if(separators.begin() + 1, separators.end() - 1,
                                         [&](QChar c) { return text.contains(c); });
-    const RosterRows rows = rosterRows(text, *separator);
-    return {headingFor(rows), rows, hasTitle ? 1 : 0};
+    const RosterRows rows = splitIntoCells(text, *separator);
+    return {guessHeading(rows), rows, hasTitle ? 1 : 0};
 }
 
 void findColumns(RosterTable &table)
@@ -168,8 +169,8 @@ void findColumns(RosterTable &table)
     };
     const auto first = firstTitled({kFirstNameTitles});
     const auto last = firstTitled({kLastNameTitles});
-    const auto any = firstTitled({kAnyNameTitles});
-    const auto whole = firstTitled({kWholeNameTitles, kAnyNameTitles});
+    const auto any = firstTitled({kAmbiguousNameTitles});
+    const auto whole = firstTitled({kWholeNameTitles, kAmbiguousNameTitles});
     const auto halves = first + last;
     const auto hasHalf = [&](const QStringList &row) {
         return row.value(any.front()).contains(row.value(halves.front()), Qt::CaseInsensitive);
@@ -179,13 +180,13 @@ void findColumns(RosterTable &table)
         table.nameColumns = first.isEmpty() ? any + last : first + any;
     else
         table.nameColumns = halves.size() == 2 || whole.isEmpty() ? halves : whole;
-    table.idColumns = columnsTitled(table.heading, {kIdTitles});
+    table.studentIdColumns = columnsTitled(table.heading, {kIdTitles});
 
     QStringList others = table.rows.value(0);
     others.resize(table.heading.size());
     for (const qsizetype column : knownColumns(table.heading))
         others[column].clear();
-    table.mayHaveOtherNames =
+    table.mayHaveUnknownNameColumn =
         halves.size() < 2 && whole.isEmpty()
         && (knownColumns(table.heading).isEmpty() || hasPattern(others.join(u' '), "\\p{L}{2}"));
 }
@@ -205,7 +206,7 @@ Result<RosterTable> RosterTable::read(QString text)
     // The line end as a separator leaves one column.
     const QString separators = u'\n' + (named.isEmpty() ? QStringLiteral("\t;|,") : named);
     RosterTable table = tableWithHeading(text, separators);
-    if (!table.hasOwnHeading)
+    if (!table.fileHasHeadingRow)
         table = tableWithoutHeading(text, separators);
     findColumns(table);
     return table;
@@ -213,13 +214,13 @@ Result<RosterTable> RosterTable::read(QString text)
 
 qsizetype RosterTable::column(const QString &title) const
 {
-    const QString key = plainWords(title).join(QString());
+    const QString key = normalizedWords(title).join(QString());
     const auto found = std::ranges::find(
-        heading, key, [](const QString &one) { return plainWords(one).join(QString()); });
+        heading, key, [](const QString &one) { return normalizedWords(one).join(QString()); });
     return found == heading.end() ? -1 : found - heading.begin();
 }
 
-QStringList plainWords(const QString &text)
+QStringList normalizedWords(const QString &text)
 {
     static const QRegularExpression gap(QStringLiteral("[^\\p{L}\\p{N}]+"));
     QString plain = text.normalized(QString::NormalizationForm_KD).toCaseFolded();

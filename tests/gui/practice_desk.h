@@ -109,21 +109,22 @@ public:
     /// Clicks an answer together, on the stage and on the buttons.
     void choose(const practice::Question &question, const practice::Answer &answer)
     {
-        using Way = practice::Part::Way;
+        using InputType = practice::QuestionPart::InputType;
         const auto buttons =
             shown("quizPage")->findChildren<QAbstractButton *>(QStringLiteral("answerButton"));
         qsizetype first = 0;
         for (std::size_t i = 0; i < question.parts.size(); ++i) {
-            const practice::Part &part = question.parts[i];
+            const practice::QuestionPart &part = question.parts[i];
             if (answer.parts[i].empty())
                 click("noneButton");
             for (const unsigned pick : answer.parts[i]) {
-                if (part.way == Way::Option)
+                if (part.inputType == InputType::Option)
                     click(buttons.at(first + pick));
-                else if (part.way == Way::Server || part.way == Way::Servers)
+                else if (part.inputType == InputType::Server
+                         || part.inputType == InputType::Servers)
                     clickOnStage(Names::serverId(pick));
                 else
-                    clickOnStage(EntryHit{part.row, Index{pick}});
+                    clickOnStage(EntryHit{part.logOwner, Index{pick}});
             }
             first += static_cast<qsizetype>(part.options.size());
         }

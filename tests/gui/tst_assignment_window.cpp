@@ -35,9 +35,9 @@ private Q_SLOTS:
         const auto assignment = Assignment::load(file.fileName());
         QVERIFY(assignment);
         const QString name = QStringLiteral("=Ada <b>李</b>");
-        const std::vector<Task> tasks = assignment->tasksOf(name);
+        const std::vector<Task> tasks = assignment->tasksForStudent(name);
         const auto questionAt = [&](std::size_t place) {
-            const auto &task = std::get<QuestionTask>(tasks[place].what);
+            const auto &task = std::get<QuestionTask>(tasks[place].content);
             return makeQuestion(task.kind, task.grade, task.seed);
         };
 
@@ -88,7 +88,7 @@ private Q_SLOTS:
         QVERIFY(graded[0].marks[0].isRight && graded[0].marks[2].isRight);
         QVERIFY(graded[0].marks[1].isAnswered && !graded[0].marks[1].isRight);
         QCOMPARE(graded[0].marks[2].hints, 4);
-        QCOMPARE(pointsOf(graded[0].marks), 1);
+        QCOMPARE(totalPoints(graded[0].marks), 1);
     }
 
     void ownMaterialAndPredictionsCount()
@@ -104,7 +104,7 @@ private Q_SLOTS:
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(text) > 0 && file.flush());
         const auto assignment = Assignment::load(file.fileName());
         QVERIFY(assignment);
-        const Question &question = *std::get<SituationTask>(assignment->tasks[0].what).question;
+        const Question &question = *std::get<SituationTask>(assignment->tasks[0].content).question;
 
         PracticeDesk desk(file.fileName());
         desk.shown("nameEdit")->setFocus();

@@ -40,7 +40,7 @@ private Q_SLOTS:
         QVERIFY(!commands[CommandId::AddServer]->isEnabled());
         QVERIFY(commands[CommandId::ExportPicture]->isEnabled()); // it exports these logs
         m_user->window().practice().openPuzzle(
-            *practice::builtInPuzzle(practice::puzzleLevels().front().id));
+            *practice::builtInPuzzle(practice::builtInPuzzleLevels().front().id));
         QTRY_VERIFY(!commands[CommandId::ExportPicture]->isEnabled());
         QVERIFY(m_user->choose(QStringLiteral("Learn > Puzzles")));
         QVERIFY(commands[CommandId::AddServer]->isEnabled());

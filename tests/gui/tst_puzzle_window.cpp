@@ -44,15 +44,15 @@ private Q_SLOTS:
     {
         PracticeDesk desk;
         desk.window().commands()[CommandId::Puzzles]->trigger();
-        desk.openRow(puzzleLevels().front().title);
-        desk.window().practice().openQuiz(makeRound({}, Grade::Easy, 7));
+        desk.openRow(builtInPuzzleLevels().front().title);
+        desk.window().practice().openQuiz(makeQuestionRound({}, Grade::Easy, 7));
         QVERIFY(desk.shown("quizPage") != nullptr);
     }
 
     void everyPuzzleIsSolvedAtItsPar()
     {
         PracticeDesk desk;
-        const std::vector<PuzzleLevel> levels = puzzleLevels();
+        const std::vector<PuzzleLevel> levels = builtInPuzzleLevels();
         desk.window().commands()[CommandId::Puzzles]->trigger();
         QStringList faults = desk.faults(QStringLiteral("puzzles"));
         desk.openRow(levels.front().title);
@@ -68,8 +68,8 @@ private Q_SLOTS:
             }
             QCOMPARE(desk.text("verdictTitle"), QStringLiteral("Solved with hints."));
             QCOMPARE(desk.shown<QListWidget>("playedList")->count(), level.par);
-            QCOMPARE(progress::of(progress::hintedPuzzleKey(level.id)), level.par);
-            QCOMPARE(progress::of(progress::puzzleKey(level.id)), 0);
+            QCOMPARE(progress::of(progress::hintedBestMovesKey(level.id)), level.par);
+            QCOMPARE(progress::of(progress::unhintedBestMovesKey(level.id)), 0);
             faults << desk.faults(level.id + u'!');
             desk.click("leadButton");
         }
@@ -84,7 +84,7 @@ private Q_SLOTS:
     {
         PracticeDesk desk;
         desk.window().commands()[CommandId::Puzzles]->trigger();
-        desk.openRow(puzzleLevels().front().title);
+        desk.openRow(builtInPuzzleLevels().front().title);
         desk.click(moveButton(desk, QStringLiteral("Time out S3")));
         QCOMPARE(desk.stage()->headline().title, std::string("Goal: S3 leads"));
         QCOMPARE(desk.text("limitsLabel"), u"Limits: elections up to term 3");
@@ -92,7 +92,7 @@ private Q_SLOTS:
         QVERIFY(!desk.stage()->stage().hasLogs); // they stay empty
         desk.click(moveButton(desk, QStringLiteral("RequestVote S3 → S1")));
         QCOMPARE(desk.text("verdictTitle"), u"Solved at par.");
-        QCOMPARE(progress::of(progress::puzzleKey(puzzleLevels().front().id)), 2);
+        QCOMPARE(progress::of(progress::unhintedBestMovesKey(builtInPuzzleLevels().front().id)), 2);
     }
 
     void anEntryIsToldByItsTermUnlessAnotherHasTheSame()
@@ -114,9 +114,9 @@ private Q_SLOTS:
     {
         PracticeDesk desk;
         desk.window().resize(390, 844);
-        for (const PuzzleLevel &level : puzzleLevels()) {
+        for (const PuzzleLevel &level : builtInPuzzleLevels()) {
             const Puzzle puzzle = *builtInPuzzle(level.id);
-            if (puzzle.goals.size() < 2)
+            if (puzzle.goalConditions.size() < 2)
                 continue;
             desk.window().practice().openPuzzle(puzzle);
             desk.click(moveButton(desk, PuzzleGame(puzzle).possibleMoves().front().label));

@@ -58,20 +58,22 @@ private Q_SLOTS:
         desk.window().commands()[CommandId::Questions]->trigger();
         QStringList faults = desk.faults(QStringLiteral("home"));
         for (const Grade grade : {Grade::Easy, Grade::Hard}) {
-            const auto twin = makeRound({}, grade, 7);
-            desk.window().practice().openQuiz(makeRound({}, grade, 7));
+            const auto twin = makeQuestionRound({}, grade, 7);
+            desk.window().practice().openQuiz(makeQuestionRound({}, grade, 7));
             for (std::size_t i = 0; i < twin->size(); ++i) {
-                const Question question = twin->turnTo(i);
+                const Question question = twin->selectQuestion(i);
                 desk.choose(question, question.right);
-                faults << desk.faults(question.kind + u' ' + gradeId(grade));
+                faults << desk.faults(question.kind + u' ' + difficultyId(grade));
                 desk.click("leadButton");
                 QCOMPARE(desk.tone(), QStringLiteral("right"));
-                faults << desk.faults(question.kind + u' ' + gradeId(grade) + u'!');
-                QCOMPARE(progress::of(progress::questionsKey(question.kind, gradeId(grade))), 1);
+                faults << desk.faults(question.kind + u' ' + difficultyId(grade) + u'!');
+                QCOMPARE(
+                    progress::of(progress::rightAnswerCountKey(question.kind, difficultyId(grade))),
+                    1);
                 desk.click("leadButton");
             }
             QVERIFY(desk.text("exerciseTitle").count(QString::number(twin->size())) == 2);
-            faults << desk.faults(QStringLiteral("review ") + gradeId(grade));
+            faults << desk.faults(QStringLiteral("review ") + difficultyId(grade));
         }
         QCOMPARE(desk.window().size(), size);
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
@@ -82,7 +84,7 @@ private Q_SLOTS:
         PracticeDesk desk;
         const Question question = makeQuestion(kElectable, Grade::Medium, 3);
         const Answer wrong = wrongAnswerTo(question);
-        desk.window().practice().openQuiz(makeRound(kElectable, Grade::Medium, 3));
+        desk.window().practice().openQuiz(makeQuestionRound(kElectable, Grade::Medium, 3));
         desk.choose(question, wrong);
         desk.click("leadButton");
         QCOMPARE(desk.tone(), QStringLiteral("wrong"));
@@ -111,7 +113,9 @@ private Q_SLOTS:
         for (const ServerView &server : question.view.servers)
             QCOMPARE(desk.stage()->isPicked(server.id),
                      question.right.parts[0].contains(server.id.value));
-        QCOMPARE(progress::of(progress::questionsKey(kElectable, gradeId(Grade::Medium))), 0);
+        QCOMPARE(
+            progress::of(progress::rightAnswerCountKey(kElectable, difficultyId(Grade::Medium))),
+            0);
     }
 
     void aRoundNeedsNoMouseAndItsKeysDoNotReachTheRun()
@@ -124,7 +128,7 @@ private Q_SLOTS:
         QVERIFY(desk.stage() != nullptr && desk.stage()->hasFocus());
 
         const Question question = makeQuestion(kElectable, Grade::Easy, 5);
-        desk.window().practice().openQuiz(makeRound(kElectable, Grade::Easy, 5));
+        desk.window().practice().openQuiz(makeQuestionRound(kElectable, Grade::Easy, 5));
         for (const Qt::Key key : {Qt::Key_Space, Qt::Key_K, Qt::Key_R})
             desk.press(key);
         for (const ServerView &server : question.view.servers) {
@@ -154,14 +158,14 @@ private Q_SLOTS:
     void aRoundEndsWithAReviewAndItsMistakesAreAskedAgain()
     {
         PracticeDesk desk;
-        const auto twin = makeRound(kElectable, Grade::Easy, 1);
-        desk.window().practice().openQuiz(makeRound(kElectable, Grade::Easy, 1));
+        const auto twin = makeQuestionRound(kElectable, Grade::Easy, 1);
+        desk.window().practice().openQuiz(makeQuestionRound(kElectable, Grade::Easy, 1));
         QVERIFY(!desk.shown("leadButton")->isEnabled()); // nothing is chosen
         QVERIFY(desk.shown("logsButton") == nullptr);
         constexpr std::size_t kMissed = 2;
-        const Question missed = twin->turnTo(kMissed);
+        const Question missed = twin->selectQuestion(kMissed);
         for (std::size_t i = 0; i < twin->size(); ++i) {
-            const Question question = twin->turnTo(i);
+            const Question question = twin->selectQuestion(i);
             desk.choose(question, i == kMissed ? emptyAnswer(question) : question.right);
             desk.click("leadButton");
             if (i == kMissed)
@@ -182,7 +186,7 @@ private Q_SLOTS:
         QCOMPARE(desk.text("leadButton"), u"Practise my mistakes");
         desk.click("leadButton");
         QCOMPARE(desk.text("trailLabel"), u"Your mistakes · Easy · 1 of 2");
-        const Question fresh = twin->withTrapsOf({kMissed})->turnTo(0);
+        const Question fresh = twin->makeReviewRound({kMissed})->selectQuestion(0);
         desk.choose(fresh, fresh.right);
         desk.click("leadButton");
         QCOMPARE(desk.tone(), QStringLiteral("right"));
@@ -194,8 +198,8 @@ private Q_SLOTS:
         PracticeDesk desk;
         const QString kind = QStringLiteral("committed");
         const Question question = makeQuestion(kind, Grade::Medium, 1);
-        desk.window().practice().openQuiz(makeRound(kind, Grade::Medium, 1));
-        const NodeId leader = question.parts[0].row;
+        desk.window().practice().openQuiz(makeQuestionRound(kind, Grade::Medium, 1));
+        const NodeId leader = question.parts[0].logOwner;
         const EntryHit safe{leader, Index{*question.right.parts[0].begin()}};
         QVERIFY(!desk.stage()->wordsOf(safe).contains(u"committed"));
         QVERIFY(desk.stage()->wordsOf(safe).contains(u"term"));
@@ -210,13 +214,13 @@ private Q_SLOTS:
     void asS2AMistakeCanBeWatched()
     {
         PracticeDesk desk;
-        const auto twin = makeRoleQuiz(1);
-        desk.window().practice().openQuiz(makeRoleQuiz(1));
+        const auto twin = makeRolePlayQuiz(1);
+        desk.window().practice().openQuiz(makeRolePlayQuiz(1));
         QStringList faults;
         for (std::size_t i = 0; i < twin->size(); ++i) {
             if (desk.shown("partPrompt") == nullptr)
                 desk.click("leadButton"); // skips the time before the decision
-            const Question question = twin->turnTo(i);
+            const Question question = twin->selectQuestion(i);
             desk.choose(question, i == 0 ? wrongAnswerTo(question) : question.right);
             desk.click("leadButton");
             QCOMPARE(desk.tone(), QLatin1StringView(i == 0 ? "wrong" : "right"));
@@ -233,7 +237,8 @@ private Q_SLOTS:
             }
             desk.click("leadButton");
         }
-        QCOMPARE(progress::of(progress::roleKey()), static_cast<int>(twin->size()) - 1);
+        QCOMPARE(progress::of(progress::rolePlayRightCountKey()),
+                 static_cast<int>(twin->size()) - 1);
         faults << desk.faults(QStringLiteral("role review"));
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
     }

@@ -194,7 +194,7 @@ private Q_SLOTS:
         desk.click("keepButton");
         own->trigger();
         QCOMPARE(logsIn(desk), u"theirs: 1;b: 1");
-        QTRY_VERIFY(KeptWork().items()[progress::ownLogsKey()].text.startsWith(u"theirs"));
+        QTRY_VERIFY(KeptWork().items()[progress::userEnteredLogsKey()].text.startsWith(u"theirs"));
     }
 };
 

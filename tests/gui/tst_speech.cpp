@@ -124,7 +124,7 @@ private Q_SLOTS:
         QTRY_COMPARE(timesSaid("Chosen: d"), 1);
 
         m_user->window().practice().openQuiz(
-            practice::makeRound(QStringLiteral("electable"), practice::Grade::Medium, 3));
+            practice::makeQuestionRound(QStringLiteral("electable"), practice::Grade::Medium, 3));
         auto *stage = qobject_cast<ClusterCanvas *>(m_user->part("practiceCanvas"));
         QVERIFY(stage != nullptr);
         for (const NodeId server : {NodeId{0}, NodeId{1}})

@@ -47,11 +47,11 @@ Assignment ownMaterial()
 
 Question questionOfTask(const Task &task)
 {
-    if (const auto *own = std::get_if<SituationTask>(&task.what))
+    if (const auto *own = std::get_if<SituationTask>(&task.content))
         return *own->question;
-    if (const auto *role = std::get_if<RoleTask>(&task.what))
-        return makeRoleQuiz(role->seed)->turnTo(role->place);
-    const auto &asked = std::get<QuestionTask>(task.what);
+    if (const auto *role = std::get_if<RolePlayTask>(&task.content))
+        return makeRolePlayQuiz(role->seed)->selectQuestion(role->index);
+    const auto &asked = std::get<QuestionTask>(task.content);
     return makeQuestion(asked.kind, asked.grade, asked.seed);
 }
 
@@ -59,16 +59,16 @@ Question questionOfTask(const Task &task)
 HandIn handInOf(const Assignment &assignment, const QString &student, std::size_t right)
 {
     HandIn handIn{assignment.id(), student, {}};
-    for (const Task &task : assignment.tasksOf(student)) {
+    for (const Task &task : assignment.tasksForStudent(student)) {
         const std::size_t place = handIn.answers.size();
-        if (const auto *level = std::get_if<PuzzleTask>(&task.what)) {
+        if (const auto *level = std::get_if<PuzzleTask>(&task.content)) {
             auto moves = search::findShortest(level->puzzle->problem, {}).moves;
             moves.resize(place < right ? moves.size() : 1);
-            handIn.answers[place] = movesText(moves);
+            handIn.answers[place] = serializePuzzleMoves(moves);
             continue;
         }
-        if (const auto *asked = std::get_if<PredictionTask>(&task.what)) {
-            const std::size_t key = asked->prediction().right.front();
+        if (const auto *asked = std::get_if<PredictionTask>(&task.content)) {
+            const std::size_t key = asked->prediction().rightOptionIndexes.front();
             handIn.answers[place] = QString::number(place < right ? key + 1 : key == 0 ? 2 : 1);
             continue;
         }
@@ -76,7 +76,7 @@ HandIn handInOf(const Assignment &assignment, const QString &student, std::size_
         Answer answer = question.right;
         for (unsigned picked = 0; place >= right && answer == question.right; ++picked)
             pick(question, answer, 0, picked);
-        handIn.answers[place] = answerText(question, answer);
+        handIn.answers[place] = serializeAnswer(question, answer);
     }
     return handIn;
 }
@@ -163,16 +163,16 @@ void save(const QTemporaryDir &folder, const QString &name, const QByteArray &co
     QVERIFY(file.open(QIODevice::WriteOnly) && file.write(content) == content.size());
 }
 
-std::size_t pointsOf(const GradedFile &file)
+std::size_t totalPoints(const GradedFile &file)
 {
-    return static_cast<std::size_t>(practice::pointsOf(file.marks));
+    return static_cast<std::size_t>(practice::totalPoints(file.marks));
 }
 
 QString statesOf(const std::vector<GradedFile> &files)
 {
     QStringList states;
     for (const GradedFile &file : files)
-        states << stateId(file.state) + QString::number(pointsOf(file));
+        states << gradingStateId(file.state) + QString::number(totalPoints(file));
     return states.join(u' ');
 }
 
@@ -184,7 +184,8 @@ QString studentsOf(const QByteArray &bytes)
         return QString::fromStdString(roster.error().message);
     QStringList names;
     for (const Roster::Student &student : roster->students())
-        names << (roster->named(student.ownName) ? student.ownName : QStringLiteral("?"));
+        names << (roster->findStudent(student.firstNameFirst) ? student.firstNameFirst
+                                                              : QStringLiteral("?"));
     return names.join(u'+');
 }
 
@@ -254,7 +255,9 @@ private Q_SLOTS:
     void casesDependOnTheNameButNotOnItsSpelling()
     {
         const auto seedOf = [](const char *name) {
-            return std::get<QuestionTask>(small().tasksOf(QString::fromUtf8(name)).at(1).what).seed;
+            return std::get<QuestionTask>(
+                       small().tasksForStudent(QString::fromUtf8(name)).at(1).content)
+                .seed;
         };
         QCOMPARE(seedOf("Zoë Li"), seedOf(" zoe\xcc\x88\xe3\x80\x80ＬI"));
         QVERIFY(seedOf("Zoë Li") != seedOf("Zoe Li"));
@@ -307,7 +310,7 @@ private Q_SLOTS:
             QVERIFY2(files[i].state == GradedFile::State::Graded,
                      qPrintable(files[i].file + files[i].note));
             QCOMPARE(files[i].handIn.student, QStringLiteral("学生 Zoë %1").arg(i));
-            QCOMPARE(pointsOf(files[i]), i % 22);
+            QCOMPARE(totalPoints(files[i]), i % 22);
         }
     }
 
@@ -338,7 +341,7 @@ private Q_SLOTS:
             *gradeHandIns(small(), folder.path(), {folder.filePath(QStringLiteral("grades.csv"))});
         QStringList states;
         for (const GradedFile &file : files) {
-            states << stateId(file.state) + QString::number(pointsOf(file));
+            states << gradingStateId(file.state) + QString::number(totalPoints(file));
             QCOMPARE(file.note.isEmpty(), file.state == GradedFile::State::Graded);
         }
         QCOMPARE(states.join(u' '),
@@ -353,7 +356,7 @@ private Q_SLOTS:
         QStringList keys;
         for (std::size_t task = 0; task < 4; ++task) {
             const Question question = questionOfTask(assignment.tasks[task]);
-            keys << answerText(question, question.right);
+            keys << serializeAnswer(question, question.right);
             QVERIFY(!question.view.servers[0].traits.showsTerm);
             for (const unsigned picked : possiblePicks(question, 0)) {
                 const Feedback feedback = judge(question, {{{picked}}});
@@ -369,17 +372,17 @@ private Q_SLOTS:
     {
         Assignment assignment = ownMaterial();
         HandIn handIn = handInOf(assignment, QStringLiteral("Ada"), 11);
-        const auto points = [&] { return practice::pointsOf(*marksOf(assignment, handIn)); };
+        const auto points = [&] { return practice::totalPoints(*markHandIn(assignment, handIn)); };
         QCOMPARE(points(), 17);
         handIn.hints[4] = 2;
         QCOMPARE(points(), 15);
         handIn.hints[4] = 9;
         QCOMPARE(points(), 12);
-        assignment.hints = Hints::Free;
+        assignment.hints = HintPolicy::Free;
         assignment.tasks[0].points = 4;
         QCOMPARE(assignment.id(), handIn.assignment);
         QCOMPARE(points(), 18);
-        QVERIFY(gradesCsv(assignment, {{{}, {}, {}, handIn, *marksOf(assignment, handIn)}}, u',')
+        QVERIFY(gradesCsv(assignment, {{{}, {}, {}, handIn, *markHandIn(assignment, handIn)}}, u',')
                     .endsWith(",1,9,18\r\n"));
         handIn = handInOf(assignment, QStringLiteral("Ada"), 0);
         QCOMPARE(points(), 0);
@@ -391,20 +394,23 @@ private Q_SLOTS:
         QString keys;
         for (const int number :
              {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 23, 24, 25, 26, 27, 28}) {
-            const auto lesson = builtInLesson(number);
+            const auto lesson = builtInAssignedLesson(number);
             QVERIFY2(lesson, lesson ? "" : lesson.error().message.c_str());
             for (const Prediction &prediction : lesson->predictions)
-                for (const std::size_t option : prediction.right)
+                for (const std::size_t option : prediction.rightOptionIndexes)
                     keys += QString::number(option + 1);
             keys += u' ';
         }
         const Assignment assignment = ownMaterial();
-        QVERIFY(std::get<QuestionTask>(assignment.tasksOf(QStringLiteral("Bob"))[10].what).seed
-                == 8);
-        const auto run = makeRoleQuiz(std::get<RoleTask>(assignment.tasksOf({})[8].what).seed);
+        QVERIFY(
+            std::get<QuestionTask>(assignment.tasksForStudent(QStringLiteral("Bob"))[10].content)
+                .seed
+            == 8);
+        const auto run = makeRolePlayQuiz(
+            std::get<RolePlayTask>(assignment.tasksForStudent({})[8].content).seed);
         for (std::size_t place = 0; place < run->size(); ++place) {
-            const Question question = run->turnTo(place);
-            keys += answerText(question, question.right) + u' ';
+            const Question question = run->selectQuestion(place);
+            keys += serializeAnswer(question, question.right) + u' ';
         }
         QCOMPARE(keys + assignment.id(),
                  QStringLiteral("21 22 21 11 3 2112 32 21 22 332 22 21 21 1 31 22 2 1 11 2 3 "
@@ -420,9 +426,9 @@ private Q_SLOTS:
             const HandIn handIn{{},
                                 QString::number(files.size()),
                                 {{0, QLatin1StringView(answer)}, {1, QStringLiteral("none")}}};
-            files.push_back({{}, {}, {}, handIn, *marksOf(assignment, handIn)});
+            files.push_back({{}, {}, {}, handIn, *markHandIn(assignment, handIn)});
         }
-        QCOMPARE(taskReport(assignment, files).join(u'\n'),
+        QCOMPARE(taskSummaryLines(assignment, files).join(u'\n'),
                  QStringLiteral("task 1 electable: 1 of 4 right; commonest wrong answer (2): "
                                 "\"S1, S2, S3\" instead of \"S1, S3\"\n"
                                 "task 2 electable: 0 of 4 right; commonest wrong answer (4): "
@@ -512,7 +518,7 @@ private Q_SLOTS:
         QVERIFY(read);
         const std::vector<GradedFile> files = *gradeHandIns(small(), folder.path(), {}, &*read);
         QCOMPARE(statesOf(files), states);
-        QCOMPARE(gradebookCsv(small(), files, *read, *gradeColumnOf(small(), *read)),
+        QCOMPARE(gradebookCsv(small(), files, *read, *gradebookColumnOf(small(), *read)),
                  gradebook.replace('\'', '"').replace("\n", "\r\n"));
     }
 
@@ -596,8 +602,8 @@ private Q_SLOTS:
         QFETCH(QString, column);
         const auto read = Roster::read({}, roster);
         QVERIFY(read);
-        if (const auto found = gradeColumnOf(small(), *read))
-            QCOMPARE(found->title + QStringLiteral(": %1").arg(found->maximum), column);
+        if (const auto found = gradebookColumnOf(small(), *read))
+            QCOMPARE(found->title + QStringLiteral(": %1").arg(found->maximumGrade), column);
         else
             QVERIFY(QString::fromStdString(found.error().message).contains(column));
     }
@@ -614,9 +620,10 @@ private Q_SLOTS:
             QByteArrayList states;
             for (const GradedFile &file : *files)
                 if (file.state != GradedFile::State::Missing)
-                    states << stateId(file.state).toUtf8()
-                                  + (file.listed ? QByteArray::number(qulonglong{*file.listed})
-                                                 : "");
+                    states << gradingStateId(file.state).toUtf8()
+                                  + (file.rosterIndex
+                                         ? QByteArray::number(qulonglong{*file.rosterIndex})
+                                         : "");
             return states.join(' ');
         };
         const QByteArray moodle =

@@ -21,8 +21,9 @@ using namespace flotilla;
 class TestKeptProgress : public QObject {
     Q_OBJECT
 
-    const QString m_puzzle = progress::puzzleKey(QStringLiteral("split-vote"));
-    const QString m_asked = progress::questionsKey(QStringLiteral("reply"), QStringLiteral("hard"));
+    const QString m_puzzle = progress::unhintedBestMovesKey(QStringLiteral("split-vote"));
+    const QString m_asked =
+        progress::rightAnswerCountKey(QStringLiteral("reply"), QStringLiteral("hard"));
     const QString m_lesson = QStringLiteral("lessons/02-heartbeats/done");
     const QString m_name = QStringLiteral("p.json");
 
@@ -43,8 +44,8 @@ private Q_SLOTS:
     {
         for (const int moves : {7, 5, 9})
             progress::improve(m_puzzle, moves);
-        progress::countUp(m_asked);
-        progress::countUp(m_asked);
+        progress::increment(m_asked);
+        progress::increment(m_asked);
         progress::improve(m_asked, 1);
         QCOMPARE(progress::of(m_puzzle), 5);
         QCOMPARE(progress::of(m_asked), 2);
@@ -63,7 +64,7 @@ private Q_SLOTS:
         progress::improve(m_asked, 3);
         progress::improve(m_lesson, 1);
         QSettings().setValue(QStringLiteral("theme"), 2);
-        QByteArray file = progress::exported();
+        QByteArray file = progress::exportJson();
         QVERIFY(!file.contains("theme"));
         if (isResaved)
             file = QStringEncoder(QStringEncoder::Utf16LE, QStringEncoder::Flag::WriteBom)(
@@ -85,7 +86,7 @@ private Q_SLOTS:
                     "{\"practice/duels/won\":3,\"theme\":2,\"practice/../etcd/program\":1}}"));
         QCOMPARE(KeptWork().items().keys(), QStringList{QStringLiteral("practice/duels/won")});
         QCOMPARE(QSettings().allKeys(), QStringList());
-        QVERIFY(progress::exported().contains("\"practice/duels/won\":3"));
+        QVERIFY(progress::exportJson().contains("\"practice/duels/won\":3"));
     }
 
     void aBadFileIsNamedAndChangesNothing()
@@ -131,9 +132,9 @@ private Q_SLOTS:
                 KeptWork work;
                 bool ok = true;
                 for (int item = 0; item < kItems; ++item)
-                    ok = work.offer(QStringLiteral("%1/%2").arg(writer).arg(item), {1})
+                    ok = work.putUnlessOutranked(QStringLiteral("%1/%2").arg(writer).arg(item), {1})
                          && work.store() && ok;
-                return ok && work.takeDamaged().isEmpty();
+                return ok && work.takeDamagedFiles().isEmpty();
             }));
         for (auto &writer : writers)
             QVERIFY(writer.get());
@@ -144,12 +145,13 @@ private Q_SLOTS:
     {
 #ifdef Q_OS_UNIX
         progress::improve(m_puzzle, 5);
-        const QSignalSpy troubled(&KeptWork::instance(), &KeptWork::troubled);
+        const QSignalSpy storageProblemOccurred(&KeptWork::instance(),
+                                                &KeptWork::storageProblemOccurred);
         {
             const test::FullDisk full(20);
             progress::improve(m_asked, 3);
         }
-        QCOMPARE(troubled.size(), 1);
+        QCOMPARE(storageProblemOccurred.size(), 1);
         QCOMPARE(progress::of(m_asked), 3);
         QCOMPARE(KeptWork().items().keys(), QStringList{m_puzzle});
         QVERIFY(KeptWork::instance().store());
@@ -166,9 +168,9 @@ private Q_SLOTS:
         QVERIFY(saveCopy(folder.entryInfoList(QDir::Files).front().filePath(), copy));
         QVERIFY(saveFile(notes, "my notes"));
         KeptWork work;
-        QVERIFY(work.offer(m_lesson, {1}) && work.store());
+        QVERIFY(work.putUnlessOutranked(m_lesson, {1}) && work.store());
         QVERIFY(QFile::exists(copy) && QFile::exists(notes));
-        QCOMPARE(work.takeDamaged(), QStringList());
+        QCOMPARE(work.takeDamagedFiles(), QStringList());
     }
 
     void damageIsToldAndTheRestIsKept()
@@ -184,10 +186,10 @@ private Q_SLOTS:
             QVERIFY(saveFile(file, damaged));
             KeptWork work;
             QCOMPARE(work.items().keys(), QStringList{m_puzzle});
-            QCOMPARE(work.takeDamaged(), QStringList{file});
+            QCOMPARE(work.takeDamagedFiles(), QStringList{file});
         }
         KeptWork work;
-        QVERIFY(work.offer(m_lesson, {1}) && work.store());
+        QVERIFY(work.putUnlessOutranked(m_lesson, {1}) && work.store());
         QCOMPARE(bytesOfFile(file + QStringLiteral("-damaged")), changed);
         QCOMPARE(KeptWork().items().keys(), (QStringList{m_lesson, m_puzzle}));
     }

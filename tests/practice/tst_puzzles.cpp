@@ -46,8 +46,9 @@ class TestPuzzles : public QObject {
 private Q_SLOTS:
     void goalsAndLimitsAreSaidInWords()
     {
-        const auto said = [](const char *goals) {
-            const auto puzzle = puzzleIn(QStringLiteral("cluster 3\n") + QLatin1StringView(goals));
+        const auto said = [](const char *goalConditions) {
+            const auto puzzle =
+                puzzleIn(QStringLiteral("cluster 3\n") + QLatin1StringView(goalConditions));
             return goalWords(*puzzle).replace(QChar::Nbsp, u' ');
         };
         QCOMPARE(goalWords(level("split-vote")), u"no server leads, S1 is in term 1, S2 is in term "
@@ -56,7 +57,7 @@ private Q_SLOTS:
                  u"the leader has commitIndex ≥ 1, the log of the leader is [1 2]");
         QCOMPARE(said("goal not S1 state=Follower"), u"it is not so that S1 has state = Follower");
         QCOMPARE(said("goal violation \"Log Matching\""), u"Log Matching is violated");
-        QCOMPARE(limitWords(*puzzleIn(QStringLiteral(
+        QCOMPARE(moveLimitsWords(*puzzleIn(QStringLiteral(
                      "cluster 3\ngoal leader\nmoves timeout vote command terms=2 late=1"))),
                  u"Limits: elections up to term 2, commands up to index 1, late messages: 1 at a "
                  "time");
@@ -65,7 +66,7 @@ private Q_SLOTS:
     void listsItsLevels()
     {
         QSet<QString> ids;
-        for (const PuzzleLevel &one : puzzleLevels()) {
+        for (const PuzzleLevel &one : builtInPuzzleLevels()) {
             QVERIFY2(!one.title.isEmpty() && !one.text.isEmpty() && one.par > 0,
                      qPrintable(one.file));
             ids.insert(one.id);
@@ -77,7 +78,7 @@ private Q_SLOTS:
     void hintsSolveEachLevelAtItsPar_data()
     {
         QTest::addColumn<QString>("id");
-        for (const PuzzleLevel &one : puzzleLevels())
+        for (const PuzzleLevel &one : builtInPuzzleLevels())
             QTest::newRow(qPrintable(one.id)) << one.id;
     }
     void hintsSolveEachLevelAtItsPar()
@@ -89,10 +90,11 @@ private Q_SLOTS:
         for (int left = puzzle->par.value_or(0); left > 0; --left) {
             const PuzzleHint hint = hintFor(game);
             QCOMPARE(hint.kind, PuzzleHint::Kind::Move);
-            QCOMPARE(hint.movesLeft, left);
+            QCOMPARE(hint.movesToGoal, left);
             QVERIFY(game.play(hint.move.move));
         }
-        QVERIFY(game.isSolved() && game.possibleMoves().empty() && !puzzle->lesson.isEmpty());
+        QVERIFY(game.isSolved() && game.possibleMoves().empty()
+                && !puzzle->textWhenSolved.isEmpty());
         QCOMPARE(hintFor(game).kind, PuzzleHint::Kind::Solved);
         QCOMPARE(game.violations().empty(), puzzle->problem.setup.options.broken.empty());
         QVERIFY(parseScript(id, game.scenario().toUtf8()));
@@ -159,7 +161,7 @@ private Q_SLOTS:
     void aGoalCanNameTheLeader()
     {
         const auto puzzle = puzzleIn(QStringLiteral("cluster 3\ngoal leader commitIndex=1"));
-        QCOMPARE(findHint(*puzzle, {}, false).movesLeft, 3); // the no-op is entry 1
+        QCOMPARE(findHint(*puzzle, {}, false).movesToGoal, 3); // the no-op is entry 1
     }
 
     void refusesABadLevel_data()

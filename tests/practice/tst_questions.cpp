@@ -37,7 +37,7 @@ QByteArray compact(const QJsonValue &value)
 QByteArray named(const Question &question, const QString &trouble)
 {
     return QStringLiteral("flotilla-cli question %1 --grade %2 --seed %3: %4")
-        .arg(question.kind, gradeId(question.grade))
+        .arg(question.kind, difficultyId(question.grade))
         .arg(question.seed)
         .arg(trouble)
         .toUtf8();
@@ -80,8 +80,9 @@ std::map<QString, Answer> guesses(const Question &question)
                 picks.empty() ? Picks() : Picks{picks[picks.size() - 1 - at]});
         }
     }
-    const Part &part = question.parts.front();
-    if (part.way == Part::Way::Servers || part.way == Part::Way::Server) {
+    const QuestionPart &part = question.parts.front();
+    if (part.inputType == QuestionPart::InputType::Servers
+        || part.inputType == QuestionPart::InputType::Server) {
         const auto length = [](const ServerView &server) { return server.log.lastIndex().value; };
         answers[QStringLiteral("longest log")] = {{best(question, length)}};
         answers[QStringLiteral("all")] = {{best(question, [](const ServerView &) { return 0; })}};
@@ -112,7 +113,7 @@ private Q_SLOTS:
             const Question question = questionNumber(kind, number);
             QJsonObject json = questionJson(question);
             const QJsonValue claimed = json.take(u"answer");
-            const QString history = historyOf(question);
+            const QString history = historyScenarioOf(question);
             if (kind != u"log-possible" || claimed.toString() == u"possible") {
                 const referee::Table table(history);
                 QVERIFY2(table.trouble().isEmpty(), named(question, table.trouble()));
@@ -133,12 +134,12 @@ private Q_SLOTS:
             const Question question = questionNumber(kind, number);
             QSet<QString> played;
             for (const Answer &answer : nearAnswers(question)) {
-                const QString text = answerText(question, answer);
-                QVERIFY2(readAnswer(question, text) == answer, named(question, text));
+                const QString text = serializeAnswer(question, answer);
+                QVERIFY2(parseAnswerText(question, text) == answer, named(question, text));
                 const Feedback feedback = judge(question, answer);
                 QCOMPARE(feedback.isRight, answer == question.right);
-                QCOMPARE(feedback.nudge.isEmpty(), feedback.isRight);
-                QVERIFY2(!feedback.verdict.isEmpty() && !feedback.watchLabel.isEmpty()
+                QCOMPARE(feedback.retryHint.isEmpty(), feedback.isRight);
+                QVERIFY2(!feedback.verdict.isEmpty() && !feedback.watchButtonLabel.isEmpty()
                              && feedback.reason.contains(source)
                              && feedback.scenario.contains(u"\nsay \"")
                              && feedback.scenario.contains(check),
@@ -172,9 +173,9 @@ private Q_SLOTS:
             slowest = std::max(slowest, clock.nsecsElapsed());
             sum += clock.nsecsElapsed();
             different << compact(questionJson(question));
-            ++hits[QStringLiteral("always ") + answerText(question, question.right)];
+            ++hits[QStringLiteral("always ") + serializeAnswer(question, question.right)];
             for (std::size_t part = 0; part < question.parts.size(); ++part)
-                if (question.parts[part].way == Part::Way::Option)
+                if (question.parts[part].inputType == QuestionPart::InputType::Option)
                     ++places[question.parts[part].id][*question.right.parts[part].begin()];
             for (const auto &[method, answer] : guesses(question))
                 hits[method] += answer == question.right ? 1U : 0U;
@@ -202,17 +203,17 @@ private Q_SLOTS:
     void mistakesAreAskedAgainWithNewCasesOfTheirTraps()
     {
         QFETCH_GLOBAL(QString, kind);
-        const auto round = makeRound(kind, Grade::Medium, 1);
+        const auto round = makeQuestionRound(kind, Grade::Medium, 1);
         QSet<unsigned> traps;
         for (std::size_t place = 0; place < round->size(); ++place)
-            traps << round->turnTo(place).trap;
+            traps << round->selectQuestion(place).pitfallId;
         const std::vector<std::size_t> missed{1, 4, 6};
-        const auto again = round->withTrapsOf(missed);
+        const auto again = round->makeReviewRound(missed);
         QCOMPARE(again->size(), std::size_t{6});
         for (std::size_t place = 0; place < again->size(); ++place) {
-            const Question old = round->turnTo(missed[place % missed.size()]);
-            const Question fresh = again->turnTo(place);
-            QCOMPARE(fresh.trap, old.trap);
+            const Question old = round->selectQuestion(missed[place % missed.size()]);
+            const Question fresh = again->selectQuestion(place);
+            QCOMPARE(fresh.pitfallId, old.pitfallId);
             QVERIFY(fresh.kind == kind && questionJson(fresh) != questionJson(old));
         }
         QVERIFY(traps.size() > 1 || kind == u"electable"); // above easy, the lengths always mislead
@@ -234,11 +235,11 @@ private Q_SLOTS:
     {
         QFETCH_GLOBAL(QString, kind);
         const Question question = questionNumber(kind, 1);
-        const QString right = answerText(question, question.right);
+        const QString right = serializeAnswer(question, question.right);
         for (const QString &text :
              {QString(), QStringLiteral("S9"), QStringLiteral("99"), QString(right + u';' + right),
               QString(right + QStringLiteral(",x"))})
-            QVERIFY2(!readAnswer(question, text), qPrintable(text));
+            QVERIFY2(!parseAnswerText(question, text), qPrintable(text));
     }
 
     /// Hand-ins hold answers only, so these must never change. Wordings may.
@@ -260,8 +261,8 @@ private Q_SLOTS:
             for (const auto *key : {u"text", u"facts", u"parts"})
                 json.remove(key);
             hash.addData(compact(json));
-            for (const Part &part : question.parts)
-                for (const Part::Option &option : part.options)
+            for (const QuestionPart &part : question.parts)
+                for (const QuestionPart::Option &option : part.options)
                     hash.addData(option.id.toUtf8());
         }
         QCOMPARE(hash.result().toHex().left(12), pinned[kind.toUtf8()]);

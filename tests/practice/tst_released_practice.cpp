@@ -92,11 +92,11 @@ private Q_SLOTS:
         Coursework work(*assignment, QStringLiteral("Ada Lovelace"));
         QCOMPARE(work.handIn().write(assignment->title),
                  bytesOf(ownMaterial("class/hand-ins/ada.txt")));
-        QCOMPARE(KeptWork().items()[progress::ownLogsKey()].text.toUtf8(),
+        QCOMPARE(KeptWork().items()[progress::userEnteredLogsKey()].text.toUtf8(),
                  bytesOf(ownMaterial("logs/logs.txt")).trimmed());
         QCOMPARE(bytesOf(ownMaterial("coursework.conf")), before);
 
-        work.countHint(2);
+        work.recordHintTaken(2);
         work.answer(3, work.handIn().answers.at(0), false);
         progress::adoptSettings(settings); // at the next start
         const Coursework again(*assignment, QStringLiteral("Ada Lovelace"));
@@ -123,8 +123,9 @@ private Q_SLOTS:
                  bytesOf(folder + QStringLiteral("grades.csv")));
 
         const HandIn &ada = files->front().handIn;
-        QVERIFY(adoptHandIn(QStringLiteral("assignments/%1/c596982c16a3a4cb").arg(ada.assignment),
-                            bytesOf(handIn)));
+        QVERIFY(importLegacyHandIn(
+            QStringLiteral("assignments/%1/c596982c16a3a4cb").arg(ada.assignment),
+            bytesOf(handIn)));
         const Coursework work(*assignment, ada.student);
         QVERIFY(work.handIn() == ada && std::ranges::all_of(work.marks(), &TaskMark::isRight));
         QCOMPARE(Coursework(*assignment, QStringLiteral("Bob")).handIn().assignment,
@@ -148,7 +149,7 @@ private Q_SLOTS:
             Assignment::load(releasedRoot() + QStringLiteral("/e075db13/notations.assignment"));
         QVERIFY(assignment);
         QCOMPARE(assignment->id(), u"3dc73ec54adf");
-        QVERIFY(!assignment->doubts.filter(u"Two readings fit").isEmpty());
+        QVERIFY(!assignment->warnings.filter(u"Two readings fit").isEmpty());
     }
 
     void storedWorkGivesTheSameHandInAndPoints()
@@ -218,12 +219,12 @@ private:
     {
         const QString puzzle = QStringLiteral("split-vote");
         const QString asked =
-            progress::questionsKey(QStringLiteral("reply"), QStringLiteral("hard"));
-        QCOMPARE(progress::of(progress::puzzleKey(puzzle)),
+            progress::rightAnswerCountKey(QStringLiteral("reply"), QStringLiteral("hard"));
+        QCOMPARE(progress::of(progress::unhintedBestMovesKey(puzzle)),
                  builtInPuzzle(puzzle)->par.value_or(-1));
         QCOMPARE(progress::of(asked), 3);
-        QCOMPARE(progress::of(progress::roleKey()), 2);
-        QCOMPARE(progress::predictionsOf(QStringLiteral("02-heartbeats")), 1);
+        QCOMPARE(progress::of(progress::rolePlayRightCountKey()), 2);
+        QCOMPARE(progress::rightPredictionCount(QStringLiteral("02-heartbeats")), 1);
         QCOMPARE(progress::of(QStringLiteral("lessons/02-heartbeats/done")), 1);
     }
 };

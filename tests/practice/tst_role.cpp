@@ -2,7 +2,7 @@
 #include "practice/answer.h"
 #include "practice/question_scene.h"
 #include "practice/quiz.h"
-#include "practice/role_mistake.h"
+#include "practice/role_play_mistake.h"
 #include "session/backend/engine_backend.h"
 #include "session/player/runner.h"
 #include "sim/pure_engine.h"
@@ -17,7 +17,7 @@ using namespace flotilla::practice;
 
 namespace {
 
-using Duty = RoleDecision::Duty;
+using DecisionKind = RolePlayDecision::DecisionKind;
 
 std::uint32_t paperVote(const ServerView &own, const Message &message)
 {
@@ -45,16 +45,16 @@ std::uint32_t paperLeaderCommit(const ServerView &own, const Message &message)
 }
 
 /// Returns what Figure 2 says, from nothing but the question's picture and message.
-std::uint32_t paperAnswer(Duty duty, const ClusterView &view)
+std::uint32_t paperAnswer(DecisionKind kind, const ClusterView &view)
 {
-    const ServerView &own = *view.server(kRoleServer);
+    const ServerView &own = *view.server(kStudentServer);
     const Message &message = *view.inFlight.at(0).message;
-    if (duty == Duty::Vote)
+    if (kind == DecisionKind::Vote)
         return paperVote(own, message);
-    if (duty == Duty::LeaderCommit)
+    if (kind == DecisionKind::LeaderCommit)
         return paperLeaderCommit(own, message);
     const auto &request = std::get<AppendEntries>(message.body);
-    if (duty == Duty::Reply)
+    if (kind == DecisionKind::Reply)
         return message.term >= own.status.currentTerm && request.prevLogIndex <= own.log.lastIndex()
                        && own.log.termAt(request.prevLogIndex) == request.prevLogTerm
                    ? 1
@@ -62,20 +62,21 @@ std::uint32_t paperAnswer(Duty duty, const ClusterView &view)
     Index at = request.prevLogIndex;
     for (const Entry &entry : request.entries) {
         at = at.next();
-        if (duty == Duty::Delete && own.log.has(at) && own.log.termAt(at) != entry.term)
+        if (kind == DecisionKind::FirstIndexToDelete && own.log.has(at)
+            && own.log.termAt(at) != entry.term)
             return at.value;
     }
-    return duty == Duty::Delete
+    return kind == DecisionKind::FirstIndexToDelete
                ? 0
                : std::max(own.status.commitIndex, std::min(at, request.leaderCommit)).value;
 }
 
 /// Returns the answer of a student who is too generous, or too cautious if there is no such one.
-std::uint32_t wrongAnswer(const RoleDecision &decision)
+std::uint32_t wrongAnswer(const RolePlayDecision &decision)
 {
-    if (decision.duty == Duty::Vote || decision.duty == Duty::Reply)
+    if (decision.kind == DecisionKind::Vote || decision.kind == DecisionKind::Reply)
         return 1 - decision.answer;
-    if (decision.duty == Duty::Delete)
+    if (decision.kind == DecisionKind::FirstIndexToDelete)
         return decision.answer == 0 ? decision.before.log.lastIndex().value : 0;
     return decision.answer < decision.after.log.lastIndex().value ? decision.answer + 1
                                                                   : decision.answer - 1;
@@ -96,21 +97,21 @@ private Q_SLOTS:
     void eachDecisionFollowsFromWhatIsShown()
     {
         for (std::uint64_t seed = 1; seed <= static_cast<std::uint64_t>(roleSeeds(4)); ++seed) {
-            const RoleRun run = roleRunOf(seed);
-            const auto quiz = makeRoleQuiz(seed);
+            const RolePlayRun run = makeRolePlayRun(seed);
+            const auto quiz = makeRolePlayQuiz(seed);
             QVERIFY(quiz->size() >= 8);
             QSet<int> duties;
             for (std::size_t i = 0; i < quiz->size(); ++i) {
-                const RoleDecision &decision = run.decisions[i];
-                const Question question = quiz->turnTo(i);
-                duties << static_cast<int>(decision.duty);
-                QCOMPARE(decision.answer, paperAnswer(decision.duty, question.view));
+                const RolePlayDecision &decision = run.decisions[i];
+                const Question question = quiz->selectQuestion(i);
+                duties << static_cast<int>(decision.kind);
+                QCOMPARE(decision.answer, paperAnswer(decision.kind, question.view));
                 QVERIFY(isComplete(question, question.right));
                 QVERIFY(quiz->judge(question, question.right).isRight);
                 Answer other = question.right;
                 const std::vector<unsigned> picks = possiblePicks(question, 0);
                 QVERIFY(pick(question, other, 0,
-                             other.parts[0] == Picks{0} || question.parts[0].takesMany()
+                             other.parts[0] == Picks{0} || question.parts[0].allowsMultiplePicks()
                                  ? picks.back()
                                  : picks.front()));
                 QVERIFY(!quiz->judge(question, other).isRight);
@@ -123,12 +124,12 @@ private Q_SLOTS:
     {
         int seen = 0;
         for (std::uint64_t seed = 1; seed <= static_cast<std::uint64_t>(roleSeeds(4)); ++seed) {
-            const RoleRun run = roleRunOf(seed);
-            for (const RoleDecision &decision : run.decisions) {
+            const RolePlayRun run = makeRolePlayRun(seed);
+            for (const RolePlayDecision &decision : run.decisions) {
                 const test::scene::State asked(run.timeline.at(decision.moment));
                 const int index = static_cast<int>(decision.answer) + 1;
-                const int term = asked[kRoleServer.value].at(index);
-                if (decision.duty != Duty::LeaderCommit || term == 0
+                const int term = asked[kStudentServer.value].at(index);
+                if (decision.kind != DecisionKind::LeaderCommit || term == 0
                     || asked.isMajority(asked.holders(index, term)))
                     continue;
                 const test::scene::Reading mistake(
@@ -145,13 +146,13 @@ private Q_SLOTS:
 
     void mistakesAreAskedAgainInOtherRuns()
     {
-        const auto round = makeRoleQuiz(1);
-        const auto again = round->withTrapsOf({2});
-        const Question missed = round->turnTo(2);
+        const auto round = makeRolePlayQuiz(1);
+        const auto again = round->makeReviewRound({2});
+        const Question missed = round->selectQuestion(2);
         QCOMPARE(again->size(), std::size_t{2});
         for (std::size_t place = 0; place < again->size(); ++place) {
-            const Question fresh = again->turnTo(place);
-            QCOMPARE(fresh.trap, missed.trap);
+            const Question fresh = again->selectQuestion(place);
+            QCOMPARE(fresh.pitfallId, missed.pitfallId);
             QVERIFY(fresh.view.now != missed.view.now && again->judge(fresh, fresh.right).isRight);
         }
     }
@@ -164,8 +165,8 @@ private Q_SLOTS:
         int losses = 0;
         int undecided = 0;
         for (std::uint64_t seed = 1; seed <= static_cast<std::uint64_t>(roleSeeds(2)); ++seed) {
-            const RoleRun run = roleRunOf(seed);
-            for (const RoleDecision &decision : run.decisions) {
+            const RolePlayRun run = makeRolePlayRun(seed);
+            for (const RolePlayDecision &decision : run.decisions) {
                 const QString text = mistakeScenario(run, decision, wrongAnswer(decision));
                 const auto script = parseScript(QStringLiteral("mistake"), text.toUtf8());
                 QVERIFY2(script, script ? "" : script.error().message.c_str());

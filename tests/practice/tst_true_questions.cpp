@@ -282,7 +282,7 @@ bool hasBypassedMajority(const State &state)
 /// True if an entry is on a minority when the first leader after its own is elected.
 bool isCopiedLater(const Scene &s, int index, int term)
 {
-    const Reading history(historyOf(s.question));
+    const Reading history(historyScenarioOf(s.question));
     for (const Reading::Page &page : history.pages)
         if (const State state(page.view); state.where([&](auto &one) { return one.leads && one.term > term; }) != 0)
             return !state.isMajority(state.holders(index, term));
@@ -344,7 +344,7 @@ int chosenIndex(const Scene &s)
 
 int markedTerm(const Scene &s)
 {
-    return s.asked[s.question.marked->server.value].at(static_cast<int>(s.question.marked->index.value));
+    return s.asked[s.question.highlighted->server.value].at(static_cast<int>(s.question.highlighted->index.value));
 }
 
 Sentences ofFates()
@@ -374,9 +374,9 @@ Sentences ofFates()
         {"A majority is not enough here. @ lacks the entry, but its log ends in term #. It can still be elected and overwrite the entry (§5.4.2, Figure 8).",
          HOLDS(s.now.isMajority(s.holders()) && s.now[v[0]].last() == v[1] && v[1] > s.term && canOverwrite(s, v[0]))},
         {"@ has the entry and can be elected. When it commits an entry of its own term, all entries before that one are committed too (§5.4.2).",
-         HOLDS(isIn(v[0], s.now.electable() & s.aboutEntry(static_cast<int>(s.question.marked->index.value), markedTerm(s))))},
+         HOLDS(isIn(v[0], s.now.electable() & s.aboutEntry(static_cast<int>(s.question.highlighted->index.value), markedTerm(s))))},
         {"Every future leader has entry # of term #, which is on &. A log with the entry in question has term # at that index, so its server cannot be elected (§5.4.1).",
-         HOLDS(s.aboutEntry(v[0], v[1]) == v[2] && isPart(s.now.electable(), v[2]) && s.now[s.question.marked->server.value].at(v[0]) == v[3] && v[3] != v[1])},
+         HOLDS(s.aboutEntry(v[0], v[1]) == v[2] && isPart(s.now.electable(), v[2]) && s.now[s.question.highlighted->server.value].at(v[0]) == v[3] && v[3] != v[1])},
         {"All crashed servers restart.", HOLDS(s.now.up() != s.now.all() && s.next.up() == s.now.all())},
         {"@, which has the entry, starts an election.", HOLDS(isIn(v[0], s.holders()) && s.next[v[0]].term > s.now[v[0]].term)},
         {"@, which lacks the entry, starts an election.", HOLDS(!isIn(v[0], s.holders()) && s.next[v[0]].term > s.now[v[0]].term)},
@@ -639,7 +639,7 @@ public:
                     asked,    asked,  onPage(0), onPage(run.pages.size())};
         for (const QString &text :
              {question.headline, question.detail, question.text, question.facts.join(u' '),
-              feedback.verdict, feedback.reason, feedback.nudge})
+              feedback.verdict, feedback.reason, feedback.retryHint})
             read(text, scene, where);
         for (std::size_t page = 0; page < run.pages.size(); ++page) {
             scene.now = onPage(page);
@@ -712,7 +712,7 @@ private Q_SLOTS:
             const Question question =
                 makeQuestion(kind, static_cast<Grade>(number % 3), number / 3 + 1);
             const QString where =
-                QStringLiteral("%1 %2").arg(gradeId(question.grade)).arg(question.seed);
+                QStringLiteral("%1 %2").arg(difficultyId(question.grade)).arg(question.seed);
             std::map<QString, Reading> runs;
             for (const Answer &answer : answersTo(question)) {
                 const Feedback feedback = judge(question, answer);
@@ -731,9 +731,9 @@ private Q_SLOTS:
         Proofreader reader(ofRole() + ofReply());
         const Reading none({});
         for (unsigned seed = 1; seed <= seedCount() / 3; ++seed) {
-            const auto quiz = makeRoleQuiz(seed);
+            const auto quiz = makeRolePlayQuiz(seed);
             for (std::size_t place = 0; place < quiz->size(); ++place) {
-                const Question question = quiz->turnTo(place);
+                const Question question = quiz->selectQuestion(place);
                 reader.read(question, question.right, quiz->solution(question), none,
                             QStringLiteral("%1.%2").arg(seed).arg(place + 1));
             }

@@ -16,7 +16,7 @@ namespace flotilla {
 
 namespace {
 
-using PartInputKind = practice::Part::Way;
+using PartInputKind = practice::QuestionPart::InputType;
 
 QLabel *addPartLabel(QWidget *form, const char *name)
 {
@@ -27,10 +27,10 @@ QLabel *addPartLabel(QWidget *form, const char *name)
 }
 
 /// Returns how many options share a row.
-int optionsPerRow(const practice::Part &part)
+int optionsPerRow(const practice::QuestionPart &part)
 {
     qsizetype longest = 0;
-    for (const practice::Part::Option &option : part.options)
+    for (const practice::QuestionPart::Option &option : part.options)
         longest = std::max(longest, option.label.size());
     const int count = static_cast<int>(part.options.size());
     return longest <= 3 ? std::min(count, 5) : longest <= 8 ? std::min(count, 3) : 1;
@@ -49,25 +49,26 @@ AnswerForm::AnswerForm(practice::Question question, QWidget *parent)
 
 void AnswerForm::addWidgetsForPart(std::size_t part)
 {
-    const practice::Part &asked = m_question.parts[part];
+    const practice::QuestionPart &asked = m_question.parts[part];
     addPartLabel(this, "partPrompt")->setText(asked.prompt);
     m_pickSummaryLabels.push_back(
-        asked.way == PartInputKind::Option ? nullptr : addPartLabel(this, "partChosen"));
-    m_noneButtons.push_back(asked.takesMany() ? new AnswerButton(tr("None"), true, this) : nullptr);
+        asked.inputType == PartInputKind::Option ? nullptr : addPartLabel(this, "partChosen"));
+    m_noneButtons.push_back(asked.allowsMultiplePicks() ? new AnswerButton(tr("None"), true, this)
+                                                        : nullptr);
     if (QAbstractButton *none = m_noneButtons.back()) {
         none->setObjectName(QStringLiteral("noneButton"));
         none->setAccessibleDescription(asked.prompt);
         connect(none, &QAbstractButton::clicked, this, [this, part] { chooseNone(part); });
         layout()->addWidget(none);
     }
-    if (asked.way != PartInputKind::Option)
+    if (asked.inputType != PartInputKind::Option)
         return;
     auto *grid = new QGridLayout;
     grid->setSpacing(5);
     static_cast<QBoxLayout *>(layout())->addLayout(grid);
     const int perRow = optionsPerRow(asked);
     int place = 0;
-    for (const practice::Part::Option &option : asked.options) {
+    for (const practice::QuestionPart::Option &option : asked.options) {
         auto *button = new AnswerButton(option.label, perRow > 1, this);
         button->setAccessibleDescription(asked.prompt);
         const PickInPart choice{part, static_cast<unsigned>(place)};
@@ -98,10 +99,10 @@ std::optional<AnswerForm::PickInPart> AnswerForm::choiceAt(const Hit &what) cons
     std::optional<PickInPart> found;
     for (std::size_t i = 0; i < m_question.parts.size() && server != nullptr && !m_isReadOnly;
          ++i) {
-        const practice::Part &part = m_question.parts[i];
-        const bool isServer = part.takesServers();
-        if (part.way == PartInputKind::Option
-            || (!isServer && (entry == nullptr || *server != part.row)))
+        const practice::QuestionPart &part = m_question.parts[i];
+        const bool isServer = part.asksForServers();
+        if (part.inputType == PartInputKind::Option
+            || (!isServer && (entry == nullptr || *server != part.logOwner)))
             continue;
         const unsigned pick = isServer ? server->value : entry->index.value;
         const std::vector<unsigned> possible = practice::possiblePicks(m_question, i);
@@ -116,7 +117,7 @@ QString AnswerForm::clickEffectWords(const Hit &what) const
     const auto choice = choiceAt(what);
     if (!choice)
         return {};
-    const bool releases = m_question.parts[choice->part].takesMany()
+    const bool releases = m_question.parts[choice->part].allowsMultiplePicks()
                           && m_answer.parts[choice->part].contains(choice->pick);
     return (releases ? tr("take %1 out of the answer") : tr("choose %1"))
         .arg(practice::pickWords(m_question, choice->part, {choice->pick}));
@@ -134,11 +135,11 @@ void AnswerForm::handleDigitKey(int number)
         return button.widget->accessibleName() == QString::number(number);
     });
     const auto place = static_cast<std::size_t>(number - 1);
-    if (m_optionButtons.empty() && m_question.parts.front().takesServers())
+    if (m_optionButtons.empty() && m_question.parts.front().asksForServers())
         handleStageClick(Names::serverId(place));
     else if (m_optionButtons.empty())
         handleStageClick(
-            EntryHit{m_question.parts.front().row, Index{static_cast<std::uint32_t>(number)}});
+            EntryHit{m_question.parts.front().logOwner, Index{static_cast<std::uint32_t>(number)}});
     else if (named != m_optionButtons.end())
         choose(named->choice);
     else if (place < m_optionButtons.size())
@@ -197,7 +198,7 @@ void AnswerForm::updateWidgets()
             m_noneButtons[part]->setChecked(isNone);
             m_noneButtons[part]->setHidden(m_isReadOnly && !isNone);
         }
-        if (picks.empty() && !m_question.parts[part].takesMany())
+        if (picks.empty() && !m_question.parts[part].allowsMultiplePicks())
             m_pickSummaryLabels[part]->setText(tr("Click it in the picture."));
         else if (picks.empty() && !isNone)
             m_pickSummaryLabels[part]->setText(tr("Click them in the picture, or choose “None”."));
@@ -213,8 +214,8 @@ CanvasTask AnswerForm::canvasTask() const
     task.pressWords = [form = QPointer(this)](const Hit &what) {
         return form ? form->clickEffectWords(what) : QString();
     };
-    for (const practice::Part &part : m_question.parts)
-        if (part.way != PartInputKind::Option && !m_isReadOnly)
+    for (const practice::QuestionPart &part : m_question.parts)
+        if (part.inputType != PartInputKind::Option && !m_isReadOnly)
             task.prompt = part.prompt;
     return task;
 }
@@ -225,17 +226,19 @@ CanvasTask canvasTaskFor(const practice::Question &question, const practice::Ans
     task.hidesCommits = !question.shown.commits;
     task.hidesReach = true;
     task.hasLongTitle = true;
-    task.timeouts = practice::timeoutsOf(question);
-    if (const auto &marked = question.marked)
-        task.asked = marked->index == Index{} ? Hit(marked->server)
-                                              : Hit(EntryHit{marked->server, marked->index});
+    task.timeouts = practice::electionTimeoutTexts(question);
+    if (const auto &highlighted = question.highlighted)
+        task.asked = highlighted->index == Index{}
+                         ? Hit(highlighted->server)
+                         : Hit(EntryHit{highlighted->server, highlighted->index});
     for (std::size_t i = 0; i < question.parts.size(); ++i) {
-        const practice::Part &part = question.parts[i];
-        if (part.way == PartInputKind::Option)
+        const practice::QuestionPart &part = question.parts[i];
+        if (part.inputType == PartInputKind::Option)
             continue;
         for (const unsigned pick : answer.parts[i])
-            task.picked.push_back(part.takesServers() ? Hit(Names::serverId(pick))
-                                                      : Hit(EntryHit{part.row, Index{pick}}));
+            task.picked.push_back(part.asksForServers()
+                                      ? Hit(Names::serverId(pick))
+                                      : Hit(EntryHit{part.logOwner, Index{pick}}));
     }
     return task;
 }

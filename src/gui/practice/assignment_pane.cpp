@@ -66,7 +66,7 @@ void AssignmentPane::begin()
 void AssignmentPane::submitName()
 {
     const QString name = m_ui->nameEdit->text().simplified();
-    if (const QString why = practice::whyNotStudent(name); !why.isEmpty())
+    if (const QString why = practice::studentNameError(name); !why.isEmpty())
         return m_ui->verdictCard->showVerdict({VerdictCard::Tone::Wrong, why});
     QSettings().setValue(kStudentSetting, name);
     m_coursework = std::make_shared<practice::Coursework>(m_assignment, name);
@@ -94,7 +94,7 @@ QString AssignmentPane::taskRowText(std::size_t index) const
     if (task.points != 1 || mark.hints > 0)
         words << (mark.isAnswered
                       ? tr("points: %1 of %2").arg(mark.points).arg(task.points)
-                      : tr("points: %1").arg(pointsFor(m_assignment, task, mark.hints)));
+                      : tr("points: %1").arg(pointsAfterHints(m_assignment, task, mark.hints)));
     const QString dot = QStringLiteral(" · ");
     const QString title = QStringLiteral("%1  ").arg(index + 1) + task.title();
     if (words.size() > 1)
@@ -104,7 +104,7 @@ QString AssignmentPane::taskRowText(std::size_t index) const
 
 void AssignmentPane::listTasks()
 {
-    m_coursework->refresh();
+    m_coursework->reloadFromKeptWork();
     const std::vector<practice::TaskMark> &marks = m_coursework->marks();
     m_ui->taskList->clear();
     for (std::size_t index = 0; index < marks.size(); ++index)
@@ -115,12 +115,12 @@ void AssignmentPane::listTasks()
     m_ui->taskList->setCurrentRow(open > 0 ? static_cast<int>(first) : 0);
     QStringList lines{
         tr("%1 · points: %2 of %3")
-            .arg(m_coursework->handIn().student, QString::number(pointsOf(marks)),
+            .arg(m_coursework->handIn().student, QString::number(totalPoints(marks)),
                  QString::number(m_assignment.points())),
         open > 0 ? tr("Open tasks: %1. Your first answer to each question counts.").arg(open)
                  : tr("All tasks are done. Save the hand-in, and send it to your teacher.")};
     const auto isPrediction = [](const practice::Task &task) {
-        return std::holds_alternative<practice::PredictionTask>(task.what);
+        return std::holds_alternative<practice::PredictionTask>(task.content);
     };
     if (open > 0 && std::ranges::any_of(m_assignment.tasks, isPrediction))
         lines << tr("A prediction that you skip counts as wrong.");
@@ -134,7 +134,7 @@ void AssignmentPane::handleMainButton()
 {
     if (m_coursework == nullptr)
         return submitName();
-    m_coursework->refresh();
+    m_coursework->reloadFromKeptWork();
     Q_EMIT taskChosen(m_coursework, static_cast<std::size_t>(m_ui->taskList->currentRow()));
 }
 

@@ -30,11 +30,11 @@ LearnHome::LearnHome(QWidget *parent) : QWidget(parent), m_ui(std::make_unique<U
     setFocusProxy(m_ui->lessonsView);
     m_ui->homeMenuButton->setMenu(new QMenu(this));
     for (const practice::Grade each : {Easy, Medium, Hard})
-        m_ui->gradeBox->addItem(practice::gradeTitle(each), practice::gradeId(each));
+        m_ui->gradeBox->addItem(practice::difficultyTitle(each), practice::difficultyId(each));
     m_ui->gradeBox->setCurrentIndex(
         std::max(0, m_ui->gradeBox->findData(QSettings().value(kGradeSetting).toString())));
     connect(m_ui->gradeBox, &QComboBox::currentIndexChanged, this, [this] {
-        QSettings().setValue(kGradeSetting, practice::gradeId(selectedDifficulty()));
+        QSettings().setValue(kGradeSetting, practice::difficultyId(selectedDifficulty()));
         turnTo(m_section);
     });
     connect(m_ui->lessonsTab, &QToolButton::clicked, this, [this] { turnTo(Section::Lessons); });
@@ -57,7 +57,7 @@ QMenu *LearnHome::menu() const
 
 practice::Grade LearnHome::selectedDifficulty() const
 {
-    return practice::gradeNamed(m_ui->gradeBox->currentData().toString())
+    return practice::difficultyFromId(m_ui->gradeBox->currentData().toString())
         .value_or(practice::Grade::Easy);
 }
 
@@ -89,7 +89,7 @@ void LearnHome::listLessons()
 {
     m_ui->shelfHint->setText(tr("Learn Raft in short lessons. No previous knowledge is needed."));
     for (const ShelfLesson &lesson : shelfLessons()) {
-        const int right = progress::predictionsOf(QFileInfo(lesson.file).completeBaseName());
+        const int right = progress::rightPredictionCount(QFileInfo(lesson.file).completeBaseName());
         addHeading(lesson.group);
         addRow({lesson.file,
                 lesson.title,
@@ -109,16 +109,17 @@ void LearnHome::listQuestions()
         row.isDone = right >= kRightAnswersForDone;
         return row;
     };
-    for (const practice::Kind &kind : practice::questionKinds()) {
+    for (const practice::QuestionKind &kind : practice::questionKinds()) {
         addHeading(kind.topic);
-        addRow(counted({.id = kind.id, .title = kind.title, .description = kind.about},
-                       progress::questionsKey(kind.id, practice::gradeId(selectedDifficulty()))));
+        addRow(counted(
+            {.id = kind.id, .title = kind.title, .description = kind.about},
+            progress::rightAnswerCountKey(kind.id, practice::difficultyId(selectedDifficulty()))));
     }
     addHeading(tr("All together"));
     addRow(counted({.id = kRoleQuizRowId,
                     .title = tr("You are S2"),
                     .description = tr("Decide one server's votes, replies, deletions and commits")},
-                   progress::roleKey()));
+                   progress::rolePlayRightCountKey()));
     addRow({.id = {}, .title = tr("One question of each kind")});
 }
 
@@ -127,9 +128,9 @@ void LearnHome::listPuzzles()
     m_ui->shelfHint->setText(tr("You are the network and the failures. Reach the goal in as few "
                                 "moves as you can."));
     int number = 0;
-    for (const practice::PuzzleLevel &level : practice::puzzleLevels()) {
-        const int moves = progress::of(progress::puzzleKey(level.id));
-        const bool isHinted = progress::of(progress::hintedPuzzleKey(level.id)) > 0;
+    for (const practice::PuzzleLevel &level : practice::builtInPuzzleLevels()) {
+        const int moves = progress::of(progress::unhintedBestMovesKey(level.id));
+        const bool isHinted = progress::of(progress::hintedBestMovesKey(level.id)) > 0;
         const QString progressText = moves == 0 ? (isHinted ? tr("with hints") : QString())
                                      : moves <= level.par
                                          ? tr("at par")

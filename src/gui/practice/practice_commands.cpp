@@ -68,10 +68,10 @@ PracticeCommands::PracticeCommands(SessionLink *session, Commands *commands, Sid
     commands->fill(m_learnHome->menu(), {OwnLogs, OpenAssignment, ExportProgress, ImportProgress});
     connect(m_learnHome, &LearnHome::questionRoundChosen, this,
             [this](const QString &kind, practice::Grade grade) {
-                openQuiz(practice::makeRound(kind, grade, freshPracticeSeed()));
+                openQuiz(practice::makeQuestionRound(kind, grade, freshPracticeSeed()));
             });
     connect(m_learnHome, &LearnHome::rolePlayQuizChosen, this,
-            [this] { openQuiz(practice::makeRoleQuiz(freshPracticeSeed())); });
+            [this] { openQuiz(practice::makeRolePlayQuiz(freshPracticeSeed())); });
     connect(m_learnHome, &LearnHome::puzzleChosen, this,
             [this](const QString &id) { openPuzzle(*practice::builtInPuzzle(id)); });
     connect(opener, &RunOpener::puzzleLoaded, this, &PracticeCommands::openPuzzle);
@@ -118,7 +118,7 @@ void PracticeCommands::openQuiz(std::unique_ptr<practice::Quiz> quiz)
 
 void PracticeCommands::openPuzzle(const practice::Puzzle &puzzle)
 {
-    const std::vector<practice::PuzzleLevel> levels = practice::puzzleLevels();
+    const std::vector<practice::PuzzleLevel> levels = practice::builtInPuzzleLevels();
     const auto level = std::ranges::find(levels, puzzle.id, &practice::PuzzleLevel::id);
     const QString next = std::distance(level, levels.end()) > 1 ? std::next(level)->id : QString();
     auto pane = std::make_unique<PuzzlePane>(
@@ -183,10 +183,10 @@ void PracticeCommands::openEditorWithShownLogs(const ClusterView *run)
 void PracticeCommands::openAssignmentTask(const std::shared_ptr<practice::Coursework> &coursework,
                                           std::size_t task)
 {
-    const auto &what = coursework->tasks()[task].what;
-    if (const auto *prediction = std::get_if<practice::PredictionTask>(&what))
+    const auto &content = coursework->tasks()[task].content;
+    if (const auto *prediction = std::get_if<practice::PredictionTask>(&content))
         return openLesson(coursework, *prediction);
-    const auto *puzzle = std::get_if<practice::PuzzleTask>(&what);
+    const auto *puzzle = std::get_if<practice::PuzzleTask>(&content);
     if (puzzle == nullptr)
         return startExercise(
             std::make_unique<QuizPane>(practice::makeTaskQuiz(coursework, task), room().canvas()),
@@ -195,10 +195,10 @@ void PracticeCommands::openAssignmentTask(const std::shared_ptr<practice::Course
     pane->setLinkBaseUrl(m_runOpener->page());
     pane->setAssignmentHintPolicy(coursework->assignment().hints, coursework->marks()[task].hints);
     connect(pane.get(), &PuzzlePane::hintTaken, this,
-            [coursework, task] { coursework->countHint(task); });
+            [coursework, task] { coursework->recordHintTaken(task); });
     connect(pane.get(), &PuzzlePane::solved, this,
             [coursework, task](const std::vector<search::Move> &moves) {
-                coursework->solve(task, moves);
+                coursework->recordPuzzleSolution(task, moves);
             });
     startExercise(std::move(pane), {}, coursework);
 }
@@ -209,12 +209,12 @@ void PracticeCommands::openLesson(const std::shared_ptr<practice::Coursework> &c
 {
     const Script &script = task.lesson->script;
     const std::size_t page =
-        task.place == 0 ? 1 : task.lesson->predictions[task.place - 1].page + 1;
+        task.index == 0 ? 1 : task.lesson->predictions[task.index - 1].page + 1;
     LessonPanel *panel = m_sidePanel->lessons();
     disconnect(panel, &LessonPanel::predictionRevealed, this, nullptr);
     connect(panel, &LessonPanel::predictionRevealed, this,
             [coursework](const QString &file, int number, std::optional<std::size_t> option) {
-                coursework->predict(file, number, option);
+                coursework->recordPrediction(file, number, option);
             });
     if (m_runOpener->open(LoadedRun{RunSource::of(script, page), script.setup,
                                     LoadedRun::Storage::AsGiven, task.lesson->title}))

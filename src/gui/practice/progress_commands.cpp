@@ -34,7 +34,7 @@ ProgressCommands::ProgressCommands(const Commands *commands, QWidget *window)
             [this](const QString &file) { importProgressFrom(file); });
     });
     window->installEventFilter(this);
-    connect(&KeptWork::instance(), &KeptWork::troubled, this,
+    connect(&KeptWork::instance(), &KeptWork::storageProblemOccurred, this,
             &ProgressCommands::reportStorageProblems, Qt::QueuedConnection);
     QTimer::singleShot(0, this,
                        &ProgressCommands::reportStorageProblems); // from before there was a window
@@ -52,7 +52,7 @@ bool ProgressCommands::eventFilter(QObject *watched, QEvent *event)
 /// It uses dialogs, because an exercise hides the notices.
 void ProgressCommands::reportStorageProblems()
 {
-    if (const QStringList files = KeptWork::instance().takeDamaged(); !files.isEmpty()) {
+    if (const QStringList files = KeptWork::instance().takeDamagedFiles(); !files.isEmpty()) {
         auto *box = new QMessageBox(
             QMessageBox::Warning, tr("Some of your work cannot be read"),
             tr("%1 is damaged or cannot be read. Its readable part is used, so some progress or "
@@ -62,7 +62,7 @@ void ProgressCommands::reportStorageProblems()
         box->setAttribute(Qt::WA_DeleteOnClose);
         box->open();
     }
-    if (!KeptWork::instance().whyUnstored().isEmpty() && m_retrySavingDialog == nullptr)
+    if (!KeptWork::instance().storeError().isEmpty() && m_retrySavingDialog == nullptr)
         askToRetrySaving(false);
 }
 
@@ -76,7 +76,7 @@ void ProgressCommands::askToRetrySaving(bool isClosing)
            "written: %2.\n\nThey are lost when you close the window. Free some space or make the "
            "folder writable, and try again. You can also save your hand-in, or export your "
            "progress or logs, to another place.")
-            .arg(QDir::toNativeSeparators(KeptWork::folder()), KeptWork::instance().whyUnstored()),
+            .arg(QDir::toNativeSeparators(KeptWork::folder()), KeptWork::instance().storeError()),
         isClosing ? QMessageBox::Retry | QMessageBox::Discard | QMessageBox::Cancel
                   : QMessageBox::Retry | QMessageBox::Ok,
         m_window);
@@ -97,7 +97,7 @@ void ProgressCommands::askToRetrySaving(bool isClosing)
 
 void ProgressCommands::exportProgressTo(const QString &file)
 {
-    if (const auto saved = m_fileChooser->save(file, progress::exported()); !saved)
+    if (const auto saved = m_fileChooser->save(file, progress::exportJson()); !saved)
         return Q_EMIT noticeRequested(MessageBar::Tone::Problem,
                                       QString::fromStdString(saved.error().message));
     Q_EMIT noticeRequested(MessageBar::Tone::Note,

@@ -42,7 +42,7 @@ PuzzlePane::PuzzlePane(practice::Puzzle puzzle, const QString &finishButtonText,
     });
     m_ui->exerciseTitle->setText(m_game.puzzle().title);
     m_ui->exerciseText->setText(m_game.puzzle().text);
-    m_ui->limitsLabel->setText(practice::limitWords(m_game.puzzle()));
+    m_ui->limitsLabel->setText(practice::moveLimitsWords(m_game.puzzle()));
     m_ui->limitsLabel->setHidden(m_ui->limitsLabel->text().isEmpty());
     m_ui->leadButton->setText(finishButtonText);
     auto *menu = new QMenu(this);
@@ -70,11 +70,11 @@ PuzzlePane::~PuzzlePane()
     cancelHintSearch();
 }
 
-void PuzzlePane::setAssignmentHintPolicy(practice::Hints hints, int takenEarlier)
+void PuzzlePane::setAssignmentHintPolicy(practice::HintPolicy hints, int takenEarlier)
 {
     m_isAssignmentTask = true;
-    m_offersHints = hints != practice::Hints::Off;
-    if (hints == practice::Hints::Cost)
+    m_offersHints = hints != practice::HintPolicy::Off;
+    if (hints == practice::HintPolicy::CostPoints)
         m_ui->hintButton->setText(tr("Hint (−1 point)"));
     while (m_game.hintsTaken() < takenEarlier)
         m_game.countHint();
@@ -96,9 +96,9 @@ void PuzzlePane::begin()
                                    : tr("choose a move");
     };
     task.hasLongTitle = true;
-    task.hidesCommits = !practice::allowsMove(m_game.puzzle(), search::MoveKind::Append);
+    task.hidesCommits = !practice::allowsMoveKind(m_game.puzzle(), search::MoveKind::Append);
     canvas().setTask(task);
-    const std::uint32_t columns = practice::longestLogOf(m_game.puzzle());
+    const std::uint32_t columns = practice::longestPossibleLog(m_game.puzzle());
     canvas().setLogsShown(columns > 0);
     canvas().setTermColumns(std::min(columns, kMostReservedLogColumns));
     canvas().setFocus(Qt::OtherFocusReason);
@@ -159,8 +159,8 @@ void PuzzlePane::play(search::Move move)
     if (!m_game.isSolved())
         return;
     if (const QString &id = m_game.puzzle().id; !id.isEmpty())
-        progress::improve(m_game.hintsTaken() > 0 ? progress::hintedPuzzleKey(id)
-                                                  : progress::puzzleKey(id),
+        progress::improve(m_game.hintsTaken() > 0 ? progress::hintedBestMovesKey(id)
+                                                  : progress::unhintedBestMovesKey(id),
                           static_cast<int>(m_game.moves().size()));
     Q_EMIT solved(m_game.moves());
 }
@@ -278,7 +278,7 @@ void PuzzlePane::showSolved()
     m_onVerdictButtonClicked = [this] { Q_EMIT watchRequested(m_game.lesson()); };
     VerdictCard::Content content{VerdictCard::Tone::Right,
                                  isBest ? tr("Solved at par.") : tr("Solved."),
-                                 m_game.puzzle().lesson, tr("Watch it as a run")};
+                                 m_game.puzzle().textWhenSolved, tr("Watch it as a run")};
     if (m_game.hintsTaken() > 0) {
         content.title = tr("Solved with hints.");
         if (!m_isAssignmentTask)
@@ -323,13 +323,14 @@ void PuzzlePane::showHint()
     showScore();
     if (hint.kind == Kind::Move) {
         content = {VerdictCard::Tone::Note, hint.move.label, hint.move.sentence,
-                   tr("Play this move"), tr("Moves to the goal from here: %1").arg(hint.movesLeft)};
+                   tr("Play this move"),
+                   tr("Moves to the goal from here: %1").arg(hint.movesToGoal)};
         m_onVerdictButtonClicked = [this, move = hint.move.move] { play(move); };
     } else if (hint.kind == Kind::NoSolution) {
         content.title = tr("No allowed moves lead from here to the goal.");
     } else {
         content.title = tr("The search has found no way within its memory.");
-        content.reason = tr("No solution from here ends by move %1.").arg(hint.movesLeft);
+        content.reason = tr("No solution from here ends by move %1.").arg(hint.movesToGoal);
     }
     if (hint.kind != Kind::Move && !m_game.moves().empty())
         content.buttonText = tr("Undo the last move");

@@ -36,7 +36,7 @@ public:
     /// Sets the address of the web page that copied links lead to.
     void setLinkBaseUrl(const QString &url) { m_linkBaseUrl = url; }
     /// Makes the puzzle a task of an assignment. taken: the hints of earlier attempts.
-    void setAssignmentHintPolicy(practice::Hints hints, int takenEarlier);
+    void setAssignmentHintPolicy(practice::HintPolicy hints, int takenEarlier);
 
 Q_SIGNALS:
     void solved(const std::vector<flotilla::search::Move> &moves);

@@ -39,7 +39,7 @@ QString spokenQuestion(const practice::Question &question)
 {
     QStringList texts{question.title, question.headline, question.detail, question.text};
     texts << question.facts;
-    for (const practice::Part &part : question.parts)
+    for (const practice::QuestionPart &part : question.parts)
         texts << part.prompt;
     texts.removeDuplicates();
     return spokenTogether(texts);
@@ -80,7 +80,7 @@ void QuizPane::beginRound(std::unique_ptr<practice::Quiz> quiz)
 
 void QuizPane::requestDemonstration(const practice::Answer &answer)
 {
-    Q_EMIT watchRequested(m_feedback.scenario.isEmpty() ? m_quiz->slowScenario(answer)
+    Q_EMIT watchRequested(m_feedback.scenario.isEmpty() ? m_quiz->computeFeedbackScenario(answer)
                                                         : m_feedback.scenario);
 }
 
@@ -99,10 +99,10 @@ void QuizPane::goToQuestion(std::size_t index)
                                  : tr("%1 · %2 of %3")
                                        .arg(m_quiz->title(), QString::number(index + 1),
                                             QString::number(m_quiz->size())));
-    const practice::Question question = m_quiz->turnTo(index);
+    const practice::Question question = m_quiz->selectQuestion(index);
     m_firstTries.push_back({question});
     m_ui->exerciseTitle->setText(question.title);
-    if (m_quiz->leadIn() == Duration{})
+    if (m_quiz->simulatedLeadInDuration() == Duration{})
         return ask(question);
     setHeadline(tr("The cluster runs until your next decision."),
                 tr("Meanwhile S2 follows Raft's rules without you."));
@@ -113,8 +113,8 @@ void QuizPane::goToQuestion(std::size_t index)
     canvas().setTask(task);
     canvas().setTermColumns(termColumnsOf(question));
     setPhase(Phase::AnimatingLeadIn);
-    const std::int64_t millis = m_quiz->leadIn().micros * kLeadInSlowdown / 1000;
-    animate([this](double share) { return m_quiz->leadInAt(share); },
+    const std::int64_t millis = m_quiz->simulatedLeadInDuration().micros * kLeadInSlowdown / 1000;
+    animate([this](double share) { return m_quiz->leadInViewAt(share); },
             static_cast<int>(std::clamp(millis, kLeadInLeastMillis, kLeadInMostMillis)),
             [this, question] { ask(question); });
 }
@@ -171,7 +171,7 @@ void QuizPane::checkAnswer()
                                                            : ProgressDots::FirstTryResult::Wrong;
         m_firstTries[m_questionIndex].answer = m_answerForm->answer();
         m_firstTries[m_questionIndex].isRight = feedback.isRight;
-        m_quiz->keep(m_answerForm->question(), m_answerForm->answer(), feedback.isRight);
+        m_quiz->recordAnswer(m_answerForm->question(), m_answerForm->answer(), feedback.isRight);
     }
     if (feedback.isRight)
         m_answerForm->showFinalAnswer(m_answerForm->answer());
@@ -194,8 +194,9 @@ void QuizPane::showFeedback(const practice::Feedback &feedback, Phase phase)
     const Tone tone = phase == Phase::Wrong ? Tone::Wrong
                       : feedback.isRight    ? Tone::Right
                                             : Tone::Note;
-    m_ui->verdictCard->showVerdict({tone, feedback.verdict, feedback.reason, feedback.watchLabel,
-                                    phase == Phase::Wrong ? feedback.nudge : QString()});
+    m_ui->verdictCard->showVerdict({tone, feedback.verdict, feedback.reason,
+                                    feedback.watchButtonLabel,
+                                    phase == Phase::Wrong ? feedback.retryHint : QString()});
     m_ui->leadButton->setFocus(Qt::OtherFocusReason);
 }
 
@@ -212,7 +213,7 @@ void QuizPane::showRoundReview()
 {
     if (m_quiz->size() == 1)
         return Q_EMIT finished();
-    m_nextRound = m_quiz->another();
+    m_nextRound = m_quiz->nextRound();
     const std::vector<std::size_t> missed = wrongOrSkippedIndexes();
     Q_EMIT breadcrumbChanged(tr("%1 · Review").arg(m_quiz->title()));
     m_ui->exerciseTitle->setText(tr("%1 of %2 right at the first try")
@@ -236,7 +237,7 @@ void QuizPane::showRoundReview()
 void QuizPane::reviewQuestion(std::size_t index)
 {
     m_questionIndex = index;
-    const practice::Question question = m_quiz->turnTo(index);
+    const practice::Question question = m_quiz->selectQuestion(index);
     const FirstTry &first = m_firstTries[index];
     const bool reveals = first.answer || m_nextRound != nullptr;
     showQuestion(question);
@@ -248,7 +249,7 @@ void QuizPane::reviewQuestion(std::size_t index)
     const practice::Feedback solution = m_quiz->solution(question);
     m_feedback = first.answer && !first.isRight ? m_quiz->judge(question, *first.answer) : solution;
     m_roundReview->expandRow(index, {VerdictCard::Tone::Note, solution.verdict, m_feedback.reason,
-                                     m_feedback.watchLabel, factLines(question)});
+                                     m_feedback.watchButtonLabel, factLines(question)});
 }
 
 void QuizPane::setPhase(Phase phase)
@@ -304,7 +305,7 @@ void QuizPane::handleMainButton()
         return goToQuestion(m_questionIndex + 1);
     case Phase::Reviewing:
         return beginRound(m_nextRound && !wrongOrSkippedIndexes().empty()
-                              ? m_quiz->withTrapsOf(wrongOrSkippedIndexes())
+                              ? m_quiz->makeReviewRound(wrongOrSkippedIndexes())
                               : std::move(m_nextRound));
     }
 }

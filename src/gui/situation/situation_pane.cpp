@@ -46,7 +46,7 @@ SituationPane::SituationPane(const std::optional<QString> &text, const QString &
     m_ui->setupUi(this);
     m_ui->copyButton->setMenu(m_exports->copyMenu());
     m_ui->exportButton->setMenu(m_exports->exportMenu());
-    const auto own = KeptWork::instance().item(progress::ownLogsKey());
+    const auto own = KeptWork::instance().item(progress::userEnteredLogsKey());
     m_ui->logsEdit->setPlainText(own ? own->text : QString(kExampleLogs));
     m_ui->keepButton->setVisible(text && own && own->text != kExampleLogs
                                  && own->text.trimmed() != text->trimmed());
@@ -166,9 +166,9 @@ void SituationPane::storeText()
         || isLink(text))
         return;
     KeptWork &work = KeptWork::instance();
-    const qint64 before = work.item(progress::ownLogsKey()).value_or(KeptWork::Item{}).rank;
-    work.offer(progress::ownLogsKey(),
-               {std::max(before + 1, QDateTime::currentMSecsSinceEpoch()), text});
+    const qint64 before = work.item(progress::userEnteredLogsKey()).value_or(KeptWork::Item{}).rank;
+    work.putUnlessOutranked(progress::userEnteredLogsKey(),
+                            {std::max(before + 1, QDateTime::currentMSecsSinceEpoch()), text});
     m_storeTextTimer.start(kStoreLogsDelay);
 }
 

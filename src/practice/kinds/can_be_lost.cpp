@@ -17,7 +17,7 @@ public:
     CanBeLostCase(Dice &dice, Grade grade) : m_right(dice.between(Safe, Doomed))
     {
         const bool hasTrap = dice.percent(byGrade(grade, 0U, 50U, 75U));
-        std::vector<EntryPlace> fitting;
+        std::vector<EntryLocation> fitting;
         while (fitting.empty()) {
             m_position = drawPosition(dice, byGrade(grade, 3U, 5U, 5U), byGrade(grade, 2U, 3U, 4U));
             m_position.crash(*m_position.leader());
@@ -41,16 +41,16 @@ public:
                "message may be dropped. What can happen to entry %1 of %2, which is of term %3?"),
             index, name, m_position[m_marked.server].termAt(index));
         question.view = m_position.view(false);
-        question.marked = m_marked;
+        question.highlighted = m_marked;
         question.parts = {{QStringLiteral("fate"),
                            tr("Choose what is true of this entry."),
-                           Part::Way::Option,
+                           QuestionPart::InputType::Option,
                            {{QStringLiteral("safe"), tr("It can never be lost")},
                             {QStringLiteral("open"), tr("It can still be committed or lost")},
                             {QStringLiteral("doomed"), tr("It can never be committed")}}}};
         question.right.parts = {{m_right}};
-        question.trap = m_right * 2 + (fits(m_marked.server, index, true) ? 1U : 0U);
-        question.given[u"entry"] =
+        question.pitfallId = m_right * 2 + (fits(m_marked.server, index, true) ? 1U : 0U);
+        question.factsJson[u"entry"] =
             QJsonObject{{QStringLiteral("server"), name}, {QStringLiteral("index"), qint64{index}}};
     }
 
@@ -73,7 +73,8 @@ public:
                 m_right == Safe ? fate.showSafe(question.title) : fate.showDoomed(question.title);
             feedback.verdict = tr("Only one of the two can happen.");
         }
-        feedback.nudge = tr("Find all servers that can be elected. Which of them have the entry?");
+        feedback.retryHint =
+            tr("Find all servers that can be elected. Which of them have the entry?");
         return feedback;
     }
 
@@ -97,7 +98,7 @@ private:
     }
 
     unsigned m_right;
-    EntryPlace m_marked;
+    EntryLocation m_marked;
 };
 
 } // namespace

@@ -34,12 +34,12 @@ public:
         question.view = m_position.view(false);
         question.parts = {{QStringLiteral("index"),
                            tr("Choose the last safe entry in the log of %1.").arg(name),
-                           Part::Way::Entry,
+                           QuestionPart::InputType::Entry,
                            {},
                            m_leader}};
         question.right.parts = {{m_position.committed()}};
-        question.trap = isNextOnMajority() ? 1 : 0;
-        question.given[u"leader"] = name;
+        question.pitfallId = isNextOnMajority() ? 1 : 0;
+        question.factsJson[u"leader"] = name;
     }
 
     [[nodiscard]] Feedback review(const Question &question, const Answer &answer) const override
@@ -50,12 +50,13 @@ public:
         if (chosen < safe) {
             feedback = Fate(m_position, m_leader, chosen + 1).showSafe(question.title);
             feedback.verdict = tr("More is safe.");
-            feedback.nudge = tr("Go on from there: could a server without the next entry win an "
-                                "election?");
+            feedback.retryHint =
+                tr("Go on from there: could a server without the next entry win an "
+                   "election?");
         } else if (chosen > safe) {
             feedback = Fate(m_position, m_leader, chosen).showLost(question.title);
             feedback.verdict = tr("Entry %1 can still be lost.").arg(chosen);
-            feedback.nudge = tr("Look for the last entry that every electable server has.");
+            feedback.retryHint = tr("Look for the last entry that every electable server has.");
         } else {
             feedback = Fate(m_position, m_leader, safe + 1).showLost(question.title);
             feedback.reason =

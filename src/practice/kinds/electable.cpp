@@ -46,9 +46,9 @@ public:
         question.view = m_position.view(false);
         question.parts = {{QStringLiteral("servers"),
                            tr("Choose every server that can win the next election."),
-                           Part::Way::Servers}};
+                           QuestionPart::InputType::Servers}};
         question.right.parts = {picksOf(m_right)};
-        question.trap = m_right == electableByLength() ? 0 : 1;
+        question.pitfallId = m_right == electableByLength() ? 0 : 1;
     }
 
     [[nodiscard]] Feedback review(const Question &question, const Answer &answer) const override
@@ -61,21 +61,22 @@ public:
                                            : mostTempting(running.empty() ? wrong : running);
         Feedback feedback;
         feedback.verdict = setVerdict(serverWords(wrong), missing.size());
-        feedback.nudge = tr("For each server, count the running servers whose logs are not more up "
-                            "to date than its own.");
+        feedback.retryHint =
+            tr("For each server, count the running servers whose logs are not more up "
+               "to date than its own.");
         Demo demo(m_position, question.title);
         if (!m_position[shown].up) {
             const NodeId other = leastTempting(m_right);
             feedback.reason = filled(tr("%1 is down. It cannot start an election or vote, but a "
                                         "majority is still %2 of %3 servers (§5.2)."),
                                      shown, m_position.majority(), m_position.size());
-            feedback.watchLabel = filled(tr("Watch an election without %1"), shown);
+            feedback.watchButtonLabel = filled(tr("Watch an election without %1"), shown);
             demo.say(feedback.reason, shown);
             demo.campaign(other);
             demo.say(ballotWords(m_position, other, m_position.up()), other);
         } else {
             feedback.reason = ballotWords(m_position, shown, m_position.up());
-            feedback.watchLabel = watchTry(shown);
+            feedback.watchButtonLabel = watchTry(shown);
             demo.say(filled(tr("Suppose that the election timer of %1 expires first."), shown),
                      shown);
             demo.campaign(shown);

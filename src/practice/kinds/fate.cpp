@@ -38,13 +38,13 @@ std::optional<NodeId> Fate::committer() const
     return candidates.empty() ? std::nullopt : std::optional(m_position.newest(candidates));
 }
 
-std::optional<EntryPlace> Fate::doomedBy() const
+std::optional<EntryLocation> Fate::doomedBy() const
 {
     const NodeId newest = m_position.newest(m_position.all());
     const unsigned index = m_position[newest].sharedWith(m_position[m_server]) + 1;
     if (index > m_entry.index || !Fate(m_position, newest, index).safeBy())
         return std::nullopt;
-    return EntryPlace{newest, Index{index}};
+    return EntryLocation{newest, Index{index}};
 }
 
 QString Fate::whereStored() const
@@ -92,7 +92,7 @@ Feedback Fate::showSafe(const QString &title) const
         return {.reason =
                     paragraph({whereStored(), tr("So every future leader has it, and a leader "
                                                  "never deletes its own entries (§5.3, §5.4).")}),
-                .watchLabel = tr("Watch the next leader"),
+                .watchButtonLabel = tr("Watch the next leader"),
                 .scenario = takeOver(title, idsOf(m_position.electable(m_holders)).back(),
                                      tr("Entry %1 is still in every log.").arg(m_entry.index))};
     const QString why = guard.index == m_entry.index
@@ -103,7 +103,7 @@ Feedback Fate::showSafe(const QString &title) const
     return {.reason = paragraph({whereStored(), why,
                                  tr("So this majority votes only for servers that have it, and "
                                     "every future leader has it (§5.4).")}),
-            .watchLabel = watchTry(m_position.newest(others)),
+            .watchButtonLabel = watchTry(m_position.newest(others)),
             .scenario = takeOver(
                 title, m_position.newest(others),
                 tr("No other server without entry %1 would get more votes.").arg(m_entry.index))};
@@ -122,7 +122,7 @@ Feedback Fate::showLost(const QString &title) const
                    "%2. It can still be elected and overwrite the entry (§5.4.2, Figure 8)."),
                 rival, m_position[rival].lastTerm());
     return {.reason = paragraph({whereStored(), why}),
-            .watchLabel = filled(tr("Watch %1 overwrite it"), rival),
+            .watchButtonLabel = filled(tr("Watch %1 overwrite it"), rival),
             .scenario = takeOver(title, rival,
                                  filled(tr("Entry %1 of term %2 is deleted from every log."),
                                         m_entry.index, m_entry.term))};
@@ -135,7 +135,7 @@ Feedback Fate::showCommitted(const QString &title) const
         .reason = filled(tr("%1 has the entry and can be elected. When it commits an entry of its "
                             "own term, all entries before that one are committed too (§5.4.2)."),
                          heir),
-        .watchLabel = filled(tr("Watch %1 commit it"), heir),
+        .watchButtonLabel = filled(tr("Watch %1 commit it"), heir),
         .scenario =
             takeOver(title, heir,
                      filled(tr("Entry %1 of term %2 is committed."), m_entry.index, m_entry.term))};
@@ -151,7 +151,7 @@ Feedback Fate::showDoomed(const QString &title) const
                "in question has term %4 at that index, so its server cannot be elected (§5.4.1)."),
             safe.index, safe.term, m_position.holders(safe),
             m_position[m_server].termAt(safe.index)),
-        .watchLabel = watchTry(m_position.newest(m_holders)),
+        .watchButtonLabel = watchTry(m_position.newest(m_holders)),
         .scenario = takeOver(title, m_position.newest(m_holders),
                              tr("No other server with this entry would get more votes."))};
 }

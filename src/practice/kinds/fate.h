@@ -27,7 +27,7 @@ public:
     /// Returns a server that has the entry and can be elected now.
     [[nodiscard]] std::optional<NodeId> committer() const;
     /// Returns a safe entry that cannot be in one log with this one.
-    [[nodiscard]] std::optional<EntryPlace> doomedBy() const;
+    [[nodiscard]] std::optional<EntryLocation> doomedBy() const;
 
     // Each returns the reason, the label and the run for one of the four above.
     [[nodiscard]] Feedback showSafe(const QString &title) const;

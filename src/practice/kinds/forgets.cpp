@@ -44,14 +44,14 @@ public:
         question.parts = {
             {QStringLiteral("safe"),
              tr("Choose an answer."),
-             Part::Way::Option,
+             QuestionPart::InputType::Option,
              {{QStringLiteral("always"), tr("Safe in every state: it need not be on the disk")},
               {QStringLiteral("here"), tr("Safe in this state, but not in all")},
               {QStringLiteral("unsafe"), tr("Unsafe in this state")}}}};
         question.right.parts = {{m_right}};
-        question.trap = static_cast<unsigned>(m_variable) * 3 + m_right;
-        question.given[u"server"] = serverName(m_loss.server());
-        question.given[u"variable"] = m_loss.name();
+        question.pitfallId = static_cast<unsigned>(m_variable) * 3 + m_right;
+        question.factsJson[u"server"] = serverName(m_loss.server());
+        question.factsJson[u"variable"] = m_loss.name();
     }
 
     [[nodiscard]] Feedback review(const Question &question, const Answer &answer) const override
@@ -69,10 +69,10 @@ public:
             feedback.reason = tr("%1 is persistent state (Figure 2). Other servers rely on it when "
                                  "they count a majority.")
                                   .arg(m_loss.name());
-            feedback.watchLabel = tr("Watch it fail in another state");
+            feedback.watchButtonLabel = tr("Watch it fail in another state");
         }
-        feedback.nudge = tr("Has another server counted on this variable? If so, count that "
-                            "majority again without it.");
+        feedback.retryHint = tr("Has another server counted on this variable? If so, count that "
+                                "majority again without it.");
         return feedback;
     }
 

@@ -79,16 +79,16 @@ public:
                            "have crashed, and messages may have been dropped. Can a correct Raft "
                            "reach this state?");
         question.view = m_shown.view(false);
-        std::vector<Part::Option> options{
+        std::vector<QuestionPart::Option> options{
             {QStringLiteral("possible"), tr("Yes")},
             {QStringLiteral("terms"), tr("No: one server's terms are impossible on their own")},
             {QStringLiteral("matching"), tr("No: two logs contradict each other")},
             {QStringLiteral("election"), tr("No: a leader lacked a committed entry")}};
         options.resize(m_lastOption + 1);
-        question.parts = {
-            {QStringLiteral("possible"), tr("Choose an answer."), Part::Way::Option, options}};
+        question.parts = {{QStringLiteral("possible"), tr("Choose an answer."),
+                           QuestionPart::InputType::Option, options}};
         question.right.parts = {{m_right}};
-        question.trap = m_right * 2 + (bypassOf(m_shown) ? 1U : 0U);
+        question.pitfallId = m_right * 2 + (bypassOf(m_shown) ? 1U : 0U);
     }
 
     [[nodiscard]] Feedback review(const Question &question, const Answer &answer) const override
@@ -101,8 +101,8 @@ public:
         feedback.verdict = chosen == Possible ? tr("One rule is broken.") : tr("That rule holds.");
         if (chosen != m_right && chosen != Possible)
             feedback.reason = whyItHolds(chosen);
-        feedback.nudge = tr("Check each server alone, then pairs of logs, then how each leader "
-                            "could get its votes.");
+        feedback.retryHint = tr("Check each server alone, then pairs of logs, then how each leader "
+                                "could get its votes.");
         return feedback;
     }
 
@@ -169,7 +169,7 @@ private:
         return {.reason =
                     paragraph({tr("A run with crashes and dropped messages produces these logs."),
                                whyItHolds(m_lastOption)}),
-                .watchLabel = tr("Watch a run that produces them"),
+                .watchButtonLabel = tr("Watch a run that produces them"),
                 .scenario = history(question)};
     }
 
@@ -199,7 +199,7 @@ private:
                        reason}),
             m_changed);
         return {.reason = reason,
-                .watchLabel = filled(tr("Watch %1 get that entry"), m_changed),
+                .watchButtonLabel = filled(tr("Watch %1 get that entry"), m_changed),
                 .scenario = demo.text()};
     }
 
@@ -238,7 +238,7 @@ private:
                       "it has made one of the copies, or has the vote of a server with the entry. "
                       "But %4 has an entry of term %3 without it (§5.4)."),
                    entry.index, entry.term, entry.term + 1, m_changed);
-        feedback.watchLabel = watchTry(m_changed);
+        feedback.watchButtonLabel = watchTry(m_changed);
         Demo demo(m_real, title);
         demo.say(filled(tr("This is the state before term %1. %2 starts an election."),
                         entry.term + 1, m_changed),

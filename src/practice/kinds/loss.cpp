@@ -137,7 +137,7 @@ Feedback Loss::showVote(const QString &title, const QString &opening) const
              : filled(tr("But %1 keep their votes and are a majority, so there is no second leader "
                          "(§5.2)."),
                       leadersVoters(after()))});
-    feedback.watchLabel = watchTry(m_rival);
+    feedback.watchButtonLabel = watchTry(m_rival);
     Demo demo(m_position, title);
     demo.add("run 1us"); // as part of the set-up, the rule would leave the preset on the disk
     demo.add(m_variable == Variable::VotedFor ? "set %1 rule.persistVote=off"
@@ -164,7 +164,7 @@ Feedback Loss::showLog(const QString &title, const QString &opening) const
          m_isUnsafe
              ? filled(tr("Now %1 can be elected without it, and overwrite it (§5.4)."), m_rival)
              : tr("That is still a majority, which votes for no server without it (§5.4).")});
-    feedback.watchLabel = watchTry(m_rival);
+    feedback.watchButtonLabel = watchTry(m_rival);
     // The safety monitor would end the run at once: a committed entry is on a minority.
     Demo demo(later, title, QStringLiteral("invariants=off"));
     demo.say(opening, m_server);
@@ -205,7 +205,7 @@ Feedback Loss::showVolatile(const QString &title) const
              ? tr("Each new leader starts it at 0, and learns it from the followers' replies.")
              : tr("The log is still there. The leader's next message tells the server what is "
                   "committed, and it applies those entries again.")});
-    feedback.watchLabel = filled(tr("Watch %1 restart"), m_server);
+    feedback.watchButtonLabel = filled(tr("Watch %1 restart"), m_server);
     Demo demo(m_position, title);
     demo.say(words(), m_server);
     demo.crash(m_server);

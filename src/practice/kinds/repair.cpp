@@ -77,19 +77,20 @@ public:
                "them.")};
         question.view = m_position.view(false);
         question.parts = {{QStringLiteral("roundTrips"),
-                           tr("Round trips, including the successful one:"), Part::Way::Option,
-                           numberOptions(1, kMostTrips)},
+                           tr("Round trips, including the successful one:"),
+                           QuestionPart::InputType::Option, numberOptions(1, kMostTrips)},
                           {QStringLiteral("deleted"),
                            tr("Choose every entry that %1 deletes, if any.").arg(follower),
-                           Part::Way::Entries,
+                           QuestionPart::InputType::Entries,
                            {},
                            m_follower}};
         const Picks deleted = picksBetween(kept() + 1, m_position[m_follower].length());
         question.right.parts = {{static_cast<unsigned>(m_probes.size() - 1)}, deleted};
-        question.trap = static_cast<unsigned>(m_probes.size() * 2) + (deleted.empty() ? 0U : 1U);
-        question.given[u"leader"] = leader;
-        question.given[u"follower"] = follower;
-        question.given[u"nextIndex"] = qint64{m_probes.front() + 1};
+        question.pitfallId =
+            static_cast<unsigned>(m_probes.size() * 2) + (deleted.empty() ? 0U : 1U);
+        question.factsJson[u"leader"] = leader;
+        question.factsJson[u"follower"] = follower;
+        question.factsJson[u"nextIndex"] = qint64{m_probes.front() + 1};
     }
 
     [[nodiscard]] Feedback review(const Question &question, const Answer &answer) const override
@@ -105,17 +106,17 @@ public:
             feedback.verdict = trips < m_probes.size() ? tr("It takes more round trips.")
                                                        : tr("It takes fewer round trips.");
             feedback.reason = tripsWords(std::min(trips, m_probes.size()));
-            feedback.nudge = differing.empty() ? tr("The deleted entries are right.")
-                                               : tr("Check the deleted entries too.");
+            feedback.retryHint = differing.empty() ? tr("The deleted entries are right.")
+                                                   : tr("Check the deleted entries too.");
         } else if (!differing.empty()) {
             feedback.verdict = tr("The round trips are right, but not the deleted entries.");
             feedback.reason = entryWords(differing.front());
-            feedback.nudge =
+            feedback.retryHint =
                 tr("Compare the two logs index by index. Only a different term deletes entries.");
         } else {
             feedback.reason = paragraph({tripsWords(trips), deletionWords()});
         }
-        feedback.watchLabel = tr("Watch the repair");
+        feedback.watchButtonLabel = tr("Watch the repair");
         feedback.scenario = run(question);
         return feedback;
     }

@@ -24,18 +24,18 @@ void ReplyCase::pose(Question &question) const
                            m_from, name);
     question.parts = {{QStringLiteral("reply"),
                        tr("The reply of %1:").arg(name),
-                       Part::Way::Option,
+                       QuestionPart::InputType::Option,
                        {{QStringLiteral("yes"), QStringLiteral("true")},
                         {QStringLiteral("no"), QStringLiteral("false")}}},
                       {QStringLiteral("currentTerm"), tr("Its currentTerm afterwards:"),
-                       Part::Way::Option, numberOptions(m_firstTerm, kNumbers)}};
+                       QuestionPart::InputType::Option, numberOptions(m_firstTerm, kNumbers)}};
     question.right.parts = {{m_isAccepted ? 0U : 1U}, {m_after.term - m_firstTerm}};
     QJsonObject json{{QStringLiteral("type"), type},
                      {QStringLiteral("from"), serverName(m_from)},
                      {QStringLiteral("to"), name},
                      {QStringLiteral("term"), qint64{m_term}}};
     poseMore(question, json);
-    question.given[u"message"] = json;
+    question.factsJson[u"message"] = json;
     question.view = m_position.view(question.shown.commits);
     question.view.now = Instant{} + Duration::millis(6);
     question.view.inFlight = {{1, message, Instant{}, Instant{} + Duration::millis(10)}};
@@ -74,10 +74,10 @@ Feedback ReplyCase::review(const Question &question, const Answer &answer) const
     else if (!wrong.empty())
         feedback.verdict =
             tr("The reply is right, but not %1.").arg(question.parts[wrong.front()].id);
-    feedback.nudge = wrong.size() > 1
-                         ? tr("Another part is wrong too. Apply the rules of Figure 2 in order.")
+    feedback.retryHint =
+        wrong.size() > 1 ? tr("Another part is wrong too. Apply the rules of Figure 2 in order.")
                          : tr("The other parts are right.");
-    feedback.watchLabel = filled(tr("Watch %1 reply"), m_to);
+    feedback.watchButtonLabel = filled(tr("Watch %1 reply"), m_to);
 
     Demo demo(m_position, question.title);
     demo.say(question.facts.join(u'\n'), m_to);

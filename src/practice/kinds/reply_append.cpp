@@ -55,7 +55,7 @@ protected:
     void poseMore(Question &question, QJsonObject &message) const override
     {
         question.shown.commits = m_asksCommit;
-        question.trap = 1 + 2 * static_cast<unsigned>(verdict());
+        question.pitfallId = 1 + 2 * static_cast<unsigned>(verdict());
         QStringList carried;
         for (unsigned index = m_prev.index; const unsigned term : m_entries)
             carried << filled(tr("entry %1 of term %2"), ++index, term);
@@ -73,7 +73,7 @@ protected:
         message[u"entries"] = entries;
         message[u"leaderCommit"] = qint64{m_leaderCommit};
 
-        Part part{QStringLiteral("log"), tr("The terms in its log afterwards:")};
+        QuestionPart part{QStringLiteral("log"), tr("The terms in its log afterwards:")};
         for (const Terms &log : m_logs) {
             if (log == m_after.log)
                 question.right.parts.push_back({static_cast<unsigned>(part.options.size())});
@@ -86,7 +86,8 @@ protected:
         question.facts.back() += QStringLiteral(", commitIndex %1").arg(before().commitIndex);
         question.facts << tr("commitIndex never falls.");
         question.parts.push_back({QStringLiteral("commitIndex"), tr("Its commitIndex afterwards:"),
-                                  Part::Way::Option, numberOptions(m_firstCommit, kNumbers)});
+                                  QuestionPart::InputType::Option,
+                                  numberOptions(m_firstCommit, kNumbers)});
         question.right.parts.push_back({m_after.commitIndex - m_firstCommit});
     }
 

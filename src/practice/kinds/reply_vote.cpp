@@ -53,10 +53,10 @@ protected:
                    candidate().length(), candidate().lastTerm()),
             filled(QStringLiteral("%1: currentTerm %2, votedFor %3"), m_to, before().term,
                    voteWords(before().votedFor))};
-        question.trap = 2 * static_cast<unsigned>(verdict());
+        question.pitfallId = 2 * static_cast<unsigned>(verdict());
         message[u"lastLogIndex"] = qint64{candidate().length()};
         message[u"lastLogTerm"] = qint64{candidate().lastTerm()};
-        Part part{QStringLiteral("votedFor"), tr("Its votedFor afterwards:")};
+        QuestionPart part{QStringLiteral("votedFor"), tr("Its votedFor afterwards:")};
         for (const std::optional<NodeId> vote : m_votes) {
             if (vote == m_after.votedFor)
                 question.right.parts.push_back({static_cast<unsigned>(part.options.size())});

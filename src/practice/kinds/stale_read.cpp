@@ -57,16 +57,16 @@ public:
         question.parts = {
             {QStringLiteral("answers"),
              tr("Choose an answer."),
-             Part::Way::Option,
+             QuestionPart::InputType::Option,
              {{QStringLiteral("yes"), tr("Yes")},
               {QStringLiteral("unconfirmed"), tr("No: it may have been deposed")},
               {QStringLiteral("uncommitted"), tr("No: it may not know all committed entries")},
               {QStringLiteral("both"), tr("No, for both reasons")}}}};
         question.right.parts = {{m_missing}};
-        question.trap = m_missing;
-        question.given[u"leader"] = name;
-        question.given[u"repliedAfter"] = serversJson(m_confirmed);
-        question.given[u"repliedBefore"] = serversJson(m_earlier);
+        question.pitfallId = m_missing;
+        question.factsJson[u"leader"] = name;
+        question.factsJson[u"repliedAfter"] = serversJson(m_confirmed);
+        question.factsJson[u"repliedBefore"] = serversJson(m_earlier);
     }
 
     [[nodiscard]] Feedback review(const Question &question, const Answer &answer) const override
@@ -74,14 +74,14 @@ public:
         const unsigned chosen = pickOf(answer);
         const unsigned overlooked = m_missing & ~chosen;
         Feedback feedback;
-        feedback.nudge = tr("Check two things: the replies since the read, and the term of the "
-                            "entry at the leader's commitIndex.");
+        feedback.retryHint = tr("Check two things: the replies since the read, and the term of the "
+                                "entry at the leader's commitIndex.");
         if (overlooked != 0) {
             const bool isDeposed = (overlooked & Confirmation) != 0;
             feedback.verdict =
                 chosen == 0 ? tr("The value could be stale.") : tr("You have missed a reason.");
             feedback.reason = isDeposed ? confirmationWords() : commitWords();
-            feedback.watchLabel = tr("Watch a stale read");
+            feedback.watchButtonLabel = tr("Watch a stale read");
             feedback.scenario = isDeposed ? deposedRun(question.title) : behindRun(question.title);
             return feedback;
         }
@@ -89,7 +89,7 @@ public:
         feedback.verdict = tr("A reason that you chose does not apply.");
         feedback.reason = paragraph({invented != OwnCommit ? confirmationWords() : QString(),
                                      invented != Confirmation ? commitWords() : QString()});
-        feedback.watchLabel = tr("Watch the read");
+        feedback.watchButtonLabel = tr("Watch the read");
         feedback.scenario = correctRun(question.title);
         return feedback;
     }

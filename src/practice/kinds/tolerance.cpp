@@ -32,7 +32,7 @@ public:
             question.facts << tr("The cluster is in joint consensus, and no server leads.")
                            << filled(tr("Old voters: %1"), m_members.voters)
                            << filled(tr("New voters: %1"), m_members.next);
-            question.given[u"newVoters"] = serversJson(m_members.next);
+            question.factsJson[u"newVoters"] = serversJson(m_members.next);
         }
         if (!m_down.empty())
             question.facts << filled(tr("Crashed: %1"), m_down);
@@ -44,14 +44,14 @@ public:
         question.shown.commits = true;
         question.parts = {{QStringLiteral("commits"),
                            tr("Choose an answer."),
-                           Part::Way::Option,
+                           QuestionPart::InputType::Option,
                            {{QStringLiteral("robust"), tr("Yes, even after any one more crash")},
                             {QStringLiteral("fragile"), tr("Yes, but one more crash can stop it")},
                             {QStringLiteral("stuck"), tr("No")}}}};
         question.right.parts = {{m_right}};
-        question.trap = m_right * 2 + (isTrap() ? 1U : 0U);
-        question.given[u"voters"] = serversJson(m_members.voters);
-        question.given[u"cutOff"] = serversJson(m_apart);
+        question.pitfallId = m_right * 2 + (isTrap() ? 1U : 0U);
+        question.factsJson[u"voters"] = serversJson(m_members.voters);
+        question.factsJson[u"cutOff"] = serversJson(m_apart);
     }
 
     [[nodiscard]] Feedback review(const Question &question, const Answer &answer) const override
@@ -71,8 +71,9 @@ public:
                                      crashesMore && m_right == Robust
                                          ? tr("Any other single crash leaves enough servers too.")
                                          : QString()});
-        feedback.nudge = tr("A majority counts all voters, also those that are down or cut off.");
-        feedback.watchLabel = tr("Watch a command");
+        feedback.retryHint =
+            tr("A majority counts all voters, also those that are down or cut off.");
+        feedback.watchButtonLabel = tr("Watch a command");
 
         Demo demo = opening(question.title);
         demo.say(paragraph({question.facts.join(u'\n'), supposed}));

@@ -48,20 +48,20 @@ public:
         question.facts << tr(
             "A server restarts its timer only when it starts an election or grants a vote.")
                        << tr("A message takes %1 ms.").arg(m_timing.delay);
-        question.given[u"timeoutsMs"] = timeoutsJson;
-        question.given[u"delayMs"] = qint64{m_timing.delay};
+        question.factsJson[u"timeoutsMs"] = timeoutsJson;
+        question.factsJson[u"delayMs"] = qint64{m_timing.delay};
         if (m_timing.slow) {
             question.facts << filled(tr("To and from %1, it takes %2 ms."), *m_timing.slow,
                                      m_timing.slowDelay);
-            question.given[u"slow"] =
+            question.factsJson[u"slow"] =
                 QJsonObject{{QStringLiteral("server"), serverName(*m_timing.slow)},
                             {QStringLiteral("delayMs"), qint64{m_timing.slowDelay}}};
         }
         question.parts = {{QStringLiteral("leader"),
                            tr("Choose the server that becomes the leader first."),
-                           Part::Way::Server}};
+                           QuestionPart::InputType::Server}};
         question.right.parts = {picksOf(only(*m_race.winner))};
-        question.trap = quickerThan(*m_race.winner);
+        question.pitfallId = quickerThan(*m_race.winner);
     }
 
     [[nodiscard]] Feedback review(const Question &question, const Answer &answer) const override
@@ -69,9 +69,9 @@ public:
         const NodeId chosen = idsOf(serversOf(answer.parts[0])).front();
         return {.verdict = setVerdict(serverName(chosen), 0),
                 .reason = reasonFor(chosen),
-                .nudge = tr("Take the timeouts in order. A server restarts its timer when it "
-                            "grants a vote, but not when it refuses one."),
-                .watchLabel = tr("Watch the election"),
+                .retryHint = tr("Take the timeouts in order. A server restarts its timer when it "
+                                "grants a vote, but not when it refuses one."),
+                .watchButtonLabel = tr("Watch the election"),
                 .scenario = run(question, chosen)};
     }
 

@@ -108,9 +108,9 @@ QString watchTry(NodeId server)
     return filled(Wording::tr("Watch %1 try"), server);
 }
 
-std::vector<Part::Option> numberOptions(unsigned first, unsigned count)
+std::vector<QuestionPart::Option> numberOptions(unsigned first, unsigned count)
 {
-    std::vector<Part::Option> options;
+    std::vector<QuestionPart::Option> options;
     for (unsigned number = first; number < first + count; ++number)
         options.push_back({QString::number(number), QString::number(number)});
     return options;

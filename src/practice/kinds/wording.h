@@ -54,7 +54,7 @@ template <typename... Values>
 [[nodiscard]] QString watchTry(NodeId server);
 
 /// Returns options for consecutive numbers.
-[[nodiscard]] std::vector<Part::Option> numberOptions(unsigned first, unsigned count);
+[[nodiscard]] std::vector<QuestionPart::Option> numberOptions(unsigned first, unsigned count);
 /// Returns the indexes from first to last; none if first is 0.
 [[nodiscard]] Picks picksBetween(unsigned first, unsigned last);
 [[nodiscard]] Picks picksOf(NodeSet servers);

@@ -1,4 +1,4 @@
-#include "practice/role_loss.h"
+#include "practice/role_play_loss.h"
 
 #include "formats/scenario/parser.h"
 #include "practice/kinds/wording.h"
@@ -16,7 +16,7 @@ namespace flotilla::practice {
 
 namespace {
 
-struct LossText {
+struct EntryLossText {
     Q_DECLARE_TR_FUNCTIONS(flotilla::Role)
 };
 
@@ -24,11 +24,12 @@ constexpr Duration kLossRoundTrip = Duration::millis(30);
 constexpr int kMostLossRounds = 16;
 
 /// One attempt to let a leader overwrite an entry that another server has applied.
-class Overwriting {
+class OverwriteAttempt {
 public:
-    Overwriting(const EngineCheckpoint &from, const ServerView &witness, NodeId rival)
-        : m_engine(from), m_witness(witness.id), m_index(witness.status.lastApplied),
-          m_term(witness.log.termAt(m_index)), m_rival(rival)
+    OverwriteAttempt(const EngineCheckpoint &from, const ServerView &applyingServer, NodeId rival)
+        : m_engine(from), m_applyingServer(applyingServer.id),
+          m_index(applyingServer.status.lastApplied), m_term(applyingServer.log.termAt(m_index)),
+          m_rival(rival)
     {
         (void)m_engine.start();
     }
@@ -39,31 +40,35 @@ public:
         if (hasEntry(rival()))
             return {};
         QString page =
-            filled(LossText::tr("%1 has applied entry %2 of term %3. %4 lacks that entry."),
-                   m_witness, m_index, m_term, m_rival);
-        const std::vector<NodeId> restarting = knowing();
+            filled(EntryLossText::tr("%1 has applied entry %2 of term %3. %4 lacks that entry."),
+                   m_applyingServer, m_index, m_term, m_rival);
+        const std::vector<NodeId> restarting = serversToRestart();
         for (const NodeId id : restarting)
-            page += u' ' + filled(LossText::tr("%1 restarts, which resets its commitIndex."), id);
+            page +=
+                u' ' + filled(EntryLossText::tr("%1 restarts, which resets its commitIndex."), id);
         const bool leads = leaderAmong(m_engine.servers()) == &rival();
-        say(leads ? page : page + u' ' + filled(LossText::tr("%1 starts an election."), m_rival));
+        addPage(leads ? page
+                      : page + u' ' + filled(EntryLossText::tr("%1 starts an election."), m_rival));
         perform(act::Heal{});
         perform(act::Drop{});
         for (const NodeId id : restarting) {
             perform(act::Crash{id});
             perform(act::Restart{{id}});
         }
-        if (!leads && !elect())
+        if (!leads && !electRival())
             return {};
-        say(filled(LossText::tr("%1 leads term %2. It appends an entry, and replicates its log."),
-                   m_rival, rival().status.currentTerm));
-        if (!replicate())
+        addPage(filled(
+            EntryLossText::tr("%1 leads term %2. It appends an entry, and replicates its log."),
+            m_rival, rival().status.currentTerm));
+        if (!replicateRivalLog())
             return {};
-        m_lines += "run until violation within 1s\n"; // so that none of them ends the scenario
-        say(filled(
-            LossText::tr(
+        m_scenarioLines +=
+            "run until violation within 1s\n"; // so that none of them ends the scenario
+        addPage(filled(
+            EntryLossText::tr(
                 "Entry %1 of term %2 is deleted from every log, although %3 has applied it."),
-            m_index, m_term, m_witness));
-        return QString::fromStdString(m_lines);
+            m_index, m_term, m_applyingServer));
+        return QString::fromStdString(m_scenarioLines);
     }
 
 private:
@@ -75,7 +80,7 @@ private:
 
     /// Returns the servers that would refuse the rival's log. While all rules are on, a server keeps
     /// the entries up to its commitIndex.
-    [[nodiscard]] std::vector<NodeId> knowing() const
+    [[nodiscard]] std::vector<NodeId> serversToRestart() const
     {
         std::vector<NodeId> ids;
         for (const ServerView &server : m_engine.servers())
@@ -87,24 +92,24 @@ private:
         return ids;
     }
 
-    void say(const QString &page)
+    void addPage(const QString &page)
     {
-        m_lines += "say " + quoted(page.toStdString()) + "\nlook " + rival().name + '\n';
+        m_scenarioLines += "say " + quoted(page.toStdString()) + "\nlook " + rival().name + '\n';
     }
     bool perform(const Action &action)
     {
         const bool isDone = m_engine.act(action).ok();
         if (isDone)
-            m_lines += actionText(action, m_engine.names()) + '\n';
+            m_scenarioLines += actionText(action, m_engine.names()) + '\n';
         return isDone;
     }
-    void passRoundTrip()
+    void runOneRoundTrip()
     {
         (void)m_engine.run(m_engine.now() + kLossRoundTrip);
-        m_lines += "run " + durationText(kLossRoundTrip) + '\n';
+        m_scenarioLines += "run " + durationText(kLossRoundTrip) + '\n';
     }
 
-    bool elect()
+    bool electRival()
     {
         const Term highest = highestTermOf(m_engine.servers());
         for (int round = 0; round < kMostLossRounds && rival().status.currentTerm <= highest;
@@ -112,15 +117,15 @@ private:
             perform(act::Drop{});
             perform(act::Timeout{m_rival});
         }
-        passRoundTrip();
+        runOneRoundTrip();
         return leaderAmong(m_engine.servers()) == &rival();
     }
 
-    bool replicate()
+    bool replicateRivalLog()
     {
         perform(act::Propose{m_rival, "put w 0"});
         for (int round = 0; round < kMostLossRounds && perform(act::Heartbeat{m_rival}); ++round) {
-            passRoundTrip();
+            runOneRoundTrip();
             if (std::ranges::none_of(m_engine.servers(),
                                      [this](const ServerView &one) { return hasEntry(one); }))
                 return true;
@@ -129,16 +134,16 @@ private:
     }
 
     PureEngine m_engine;
-    NodeId m_witness;
+    NodeId m_applyingServer;
     Index m_index;
     Term m_term;
     NodeId m_rival;
-    std::string m_lines;
+    std::string m_scenarioLines;
 };
 
 } // namespace
 
-QString withLossOfEntry(const QString &scenario)
+QString extendToEntryLoss(const QString &scenario)
 {
     const auto script = parseScript(QStringLiteral("mistake"), scenario.toUtf8());
     FLOTILLA_INVARIANT(script.ok(), "a mistake is written as a valid scenario");
@@ -154,9 +159,10 @@ QString withLossOfEntry(const QString &scenario)
                           [&](NodeId id) { return engine.server(id).status.role == Role::Leader; });
     const EngineCheckpoint end = engine.checkpoint();
     for (const NodeId rival : rivals)
-        for (const ServerView &witness : engine.servers())
-            if (witness.status.lastApplied != Index{})
-                if (const QString lines = Overwriting(end, witness, rival).play(); !lines.isEmpty())
+        for (const ServerView &applyingServer : engine.servers())
+            if (applyingServer.status.lastApplied != Index{})
+                if (const QString lines = OverwriteAttempt(end, applyingServer, rival).play();
+                    !lines.isEmpty())
                     return scenario + lines;
     return scenario;
 }

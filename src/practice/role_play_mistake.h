@@ -1,6 +1,6 @@
 #pragma once
 
-#include "practice/role_run.h"
+#include "practice/role_play_run.h"
 
 #include <QString>
 
@@ -11,8 +11,8 @@ namespace flotilla::practice {
 /// If not, it is the shortest run from empty logs in which the same mistake violates a property.
 /// After a violation it continues until an applied entry is lost, if that is possible.
 ///
-/// answer: as in RoleDecision::Duty. It takes up to a few tenths of a second.
-[[nodiscard]] QString mistakeScenario(const RoleRun &run, const RoleDecision &decision,
+/// answer: as in RolePlayDecision::DecisionKind. It takes up to a few tenths of a second.
+[[nodiscard]] QString mistakeScenario(const RolePlayRun &run, const RolePlayDecision &decision,
                                       std::uint32_t answer);
 
 } // namespace flotilla::practice

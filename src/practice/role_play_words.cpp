@@ -1,4 +1,4 @@
-#include "practice/role_words.h"
+#include "practice/role_play_words.h"
 
 #include "practice/kinds/wording.h"
 
@@ -10,120 +10,127 @@ namespace flotilla::practice {
 
 namespace {
 
-using Duty = RoleDecision::Duty;
+using DecisionKind = RolePlayDecision::DecisionKind;
 
-class RoleWords {
+class RolePlayWords {
     Q_DECLARE_TR_FUNCTIONS(flotilla::Role)
 
 public:
-    explicit RoleWords(const RoleDecision &decision)
-        : m_decision(decision), m_message(*decision.message), m_own(decision.before.status),
+    explicit RolePlayWords(const RolePlayDecision &decision)
+        : m_decision(decision), m_message(*decision.message), m_ownStatus(decision.before.status),
           m_log(decision.before.log), m_sender(serverName(m_message.from))
     {
     }
 
-    void pose(Question &question) const
+    void fillQuestion(Question &question) const
     {
         question.title = tr("You are S2");
         question.detail = tr("Time is paused until you have decided.");
         question.facts = {ownFacts(), messageFacts()};
         question.right.parts = {{m_decision.answer}};
-        switch (m_decision.duty) {
-        case Duty::Vote:
+        switch (m_decision.kind) {
+        case DecisionKind::Vote:
             question.headline = tr("%1 asks for your vote.").arg(m_sender);
-            question.parts = {yesOrNo(tr("Do you grant your vote?"), tr("Refuse"), tr("Grant"))};
+            question.parts = {yesNoPart(tr("Do you grant your vote?"), tr("Refuse"), tr("Grant"))};
             break;
-        case Duty::Reply:
+        case DecisionKind::Reply:
             question.headline = tr("%1 sends you an AppendEntries.").arg(m_sender);
-            question.parts = {yesOrNo(tr("What do you reply?"), tr("Reject"), tr("Success"))};
+            question.parts = {yesNoPart(tr("What do you reply?"), tr("Reject"), tr("Success"))};
             break;
-        case Duty::Delete:
+        case DecisionKind::FirstIndexToDelete:
             question.headline =
                 tr("You accept the AppendEntries of %1. What do you delete?").arg(m_sender);
-            question.parts = {
-                entries(tr("Choose every entry of yours that you delete. “None” may be right."))};
+            question.parts = {entriesPart(
+                tr("Choose every entry of yours that you delete. “None” may be right."))};
             question.right.parts = {picksBetween(m_decision.answer, m_log.lastIndex().value)};
             break;
-        case Duty::Commit:
+        case DecisionKind::FollowerCommit:
             question.headline =
                 tr("You accept the AppendEntries of %1. What is committed now?").arg(m_sender);
             question.facts << tr("commitIndex never falls.");
-            question.parts = {commitOptions()};
+            question.parts = {commitIndexPart()};
             break;
-        case Duty::LeaderCommit:
+        case DecisionKind::LeaderCommit:
             question.headline = tr("You lead, and %1 confirms entries.").arg(m_sender);
-            question.parts = {entries(
+            question.parts = {entriesPart(
                 tr("Choose every entry of yours that you commit now. “None” may be right."))};
-            question.right.parts = {picksBetween(m_own.commitIndex.value + 1, m_decision.answer)};
+            question.right.parts = {
+                picksBetween(m_ownStatus.commitIndex.value + 1, m_decision.answer)};
             break;
         }
     }
 
-    [[nodiscard]] Feedback solve() const
+    [[nodiscard]] Feedback solutionFeedback() const
     {
         Feedback feedback;
         const std::uint32_t answer = m_decision.answer;
-        switch (m_decision.duty) {
-        case Duty::Vote:
+        switch (m_decision.kind) {
+        case DecisionKind::Vote:
             feedback.verdict = answer != 0 ? tr("S2 grants its vote.") : tr("S2 refuses.");
             feedback.reason = voteReason();
             break;
-        case Duty::Reply:
+        case DecisionKind::Reply:
             feedback.verdict = answer != 0 ? tr("S2 replies with success.") : tr("S2 rejects it.");
             feedback.reason = replyReason();
             break;
-        case Duty::Delete:
+        case DecisionKind::FirstIndexToDelete:
             feedback.verdict = answer != 0 ? tr("S2 deletes from entry %1 on.").arg(answer)
                                            : tr("S2 deletes nothing.");
             feedback.reason = deleteReason();
             break;
-        case Duty::Commit:
-        case Duty::LeaderCommit:
-            feedback.verdict = answer == m_own.commitIndex.value
+        case DecisionKind::FollowerCommit:
+        case DecisionKind::LeaderCommit:
+            feedback.verdict = answer == m_ownStatus.commitIndex.value
                                    ? tr("commitIndex stays %1.").arg(answer)
                                    : tr("commitIndex becomes %1.").arg(answer);
-            feedback.reason = m_decision.duty == Duty::Commit ? commitReason() : leaderReason();
+            feedback.reason = m_decision.kind == DecisionKind::FollowerCommit
+                                  ? commitReason()
+                                  : leaderCommitReason();
             break;
         }
         return feedback;
     }
 
 private:
-    [[nodiscard]] const AppendEntries &append() const
+    [[nodiscard]] const AppendEntries &appendRequest() const
     {
         return std::get<AppendEntries>(m_message.body);
     }
-    [[nodiscard]] std::uint32_t lastNew() const
+    [[nodiscard]] std::uint32_t lastNewEntryIndex() const
     {
-        return append().prevLogIndex.plus(append().entries.size()).value;
+        return appendRequest().prevLogIndex.plus(appendRequest().entries.size()).value;
     }
 
-    static Part yesOrNo(const QString &prompt, const QString &no, const QString &yes)
+    static QuestionPart yesNoPart(const QString &prompt, const QString &no, const QString &yes)
     {
         return {QStringLiteral("reply"),
                 prompt,
-                Part::Way::Option,
+                QuestionPart::InputType::Option,
                 {{QStringLiteral("no"), no}, {QStringLiteral("yes"), yes}}};
     }
-    static Part entries(const QString &prompt)
+    static QuestionPart entriesPart(const QString &prompt)
     {
-        return {QStringLiteral("entries"), prompt, Part::Way::Entries, {}, kRoleServer};
+        return {QStringLiteral("entries"),
+                prompt,
+                QuestionPart::InputType::Entries,
+                {},
+                kStudentServer};
     }
     /// The position of an option is its index.
-    [[nodiscard]] Part commitOptions() const
+    [[nodiscard]] QuestionPart commitIndexPart() const
     {
-        const Index most = std::max(append().leaderCommit, m_decision.after.log.lastIndex());
+        const Index most = std::max(appendRequest().leaderCommit, m_decision.after.log.lastIndex());
         return {QStringLiteral("commit"), tr("What is your commitIndex afterwards?"),
-                Part::Way::Option, numberOptions(0, most.value + 1)};
+                QuestionPart::InputType::Option, numberOptions(0, most.value + 1)};
     }
 
     [[nodiscard]] QString ownFacts() const
     {
-        if (m_decision.duty == Duty::Vote)
-            return filled(tr("You: currentTerm %1, votedFor %2"), m_own.currentTerm,
-                          m_own.votedFor ? serverName(*m_own.votedFor) : tr("nobody"));
-        return filled(tr("You: currentTerm %1, commitIndex %2"), m_own.currentTerm,
-                      m_own.commitIndex);
+        if (m_decision.kind == DecisionKind::Vote)
+            return filled(tr("You: currentTerm %1, votedFor %2"), m_ownStatus.currentTerm,
+                          m_ownStatus.votedFor ? serverName(*m_ownStatus.votedFor) : tr("nobody"));
+        return filled(tr("You: currentTerm %1, commitIndex %2"), m_ownStatus.currentTerm,
+                      m_ownStatus.commitIndex);
     }
 
     [[nodiscard]] QString messageFacts() const
@@ -132,7 +139,7 @@ private:
             return filled(tr("RequestVote of %1: term %2, lastLogIndex %3, lastLogTerm %4"),
                           m_sender, m_message.term, request->lastLogIndex, request->lastLogTerm);
         QStringList list;
-        if (m_decision.duty == Duty::LeaderCommit) {
+        if (m_decision.kind == DecisionKind::LeaderCommit) {
             const Status &after = m_decision.after.status;
             after.peers.forEach([&](NodeId peer) {
                 list << filled(QStringLiteral("%1\u00a0%2"), serverName(peer) + u':',
@@ -140,34 +147,34 @@ private:
             });
             return tr("Your matchIndex with this reply: %1").arg(list.join(QStringLiteral(", ")));
         }
-        Index at = append().prevLogIndex;
-        for (const Entry &entry : append().entries) {
+        Index at = appendRequest().prevLogIndex;
+        for (const Entry &entry : appendRequest().entries) {
             at = at.next();
             list << filled(tr("entry %1 of term %2"), at, entry.term);
         }
         return filled(tr("AppendEntries of %1: term %2, prevLogIndex %3, prevLogTerm %4, "
                          "leaderCommit %5. It carries %6."),
-                      m_sender, m_message.term, append().prevLogIndex, append().prevLogTerm,
-                      append().leaderCommit,
+                      m_sender, m_message.term, appendRequest().prevLogIndex,
+                      appendRequest().prevLogTerm, appendRequest().leaderCommit,
                       list.isEmpty() ? tr("no entries") : list.join(QStringLiteral(", ")));
     }
 
-    [[nodiscard]] QString staleReason() const
+    [[nodiscard]] QString staleTermReason() const
     {
         return filled(tr("The message is of term %1, and your term is %2. A server rejects every "
                          "request of an earlier term (§5.1)."),
-                      m_message.term, m_own.currentTerm);
+                      m_message.term, m_ownStatus.currentTerm);
     }
 
     [[nodiscard]] QString voteReason() const
     {
         const auto &request = std::get<RequestVote>(m_message.body);
         if (m_decision.verdict == Verdict::StaleTerm)
-            return staleReason();
+            return staleTermReason();
         if (m_decision.verdict == Verdict::AlreadyVoted)
             return filled(tr("You have voted for %1 in term %2. With two votes of yours, this term "
                              "could get two leaders (§5.2)."),
-                          *m_own.votedFor, m_own.currentTerm);
+                          *m_ownStatus.votedFor, m_ownStatus.currentTerm);
         const QString logs =
             request.lastLogIndex == Index{}
                 ? tr("The log of %1 is empty, so yours is more up to date (§5.4.1).").arg(m_sender)
@@ -184,9 +191,9 @@ private:
 
     [[nodiscard]] QString replyReason() const
     {
-        const Index prev = append().prevLogIndex;
+        const Index prev = appendRequest().prevLogIndex;
         if (m_decision.verdict == Verdict::StaleTerm)
-            return staleReason();
+            return staleTermReason();
         if (m_decision.verdict == Verdict::NoSuchEntry)
             return filled(tr("Your log ends at index %1, before prevLogIndex %2. The leader has to "
                              "go back and send the missing entries (§5.3)."),
@@ -194,12 +201,12 @@ private:
         if (m_decision.verdict == Verdict::TermMismatch)
             return filled(tr("Your entry %1 has term %2, but prevLogTerm is %3. Success would tell "
                              "the leader that your log equals its own up to there (§5.3)."),
-                          prev, m_log.termAt(prev), append().prevLogTerm);
+                          prev, m_log.termAt(prev), appendRequest().prevLogTerm);
         const QString fits =
             prev == Index{}
                 ? tr("Every log matches at prevLogIndex 0 (§5.3).")
                 : filled(tr("Your entry %1 has term %2, which equals prevLogTerm (§5.3)."), prev,
-                         append().prevLogTerm);
+                         appendRequest().prevLogTerm);
         return tr("Term %1 is not earlier than yours.").arg(m_message.term.value) + u' ' + fits;
     }
 
@@ -220,13 +227,13 @@ private:
         return filled(tr("This message proves that your log equals the leader's up to index %1, "
                          "and leaderCommit is %2. You take the smaller one, and commitIndex never "
                          "goes back (Figure 2, §5.3)."),
-                      lastNew(), append().leaderCommit);
+                      lastNewEntryIndex(), appendRequest().leaderCommit);
     }
 
-    [[nodiscard]] QString leaderReason() const
+    [[nodiscard]] QString leaderCommitReason() const
     {
-        const Index stored = indexOnMajority(m_decision.after.status);
-        if (stored <= m_own.commitIndex)
+        const Index stored = highestIndexOnMajority(m_decision.after.status);
+        if (stored <= m_ownStatus.commitIndex)
             return tr("As far as you know, no further entry is on three of the five servers. Only "
                       "matchIndex and your own log count (§5.3).");
         if (stored.value > m_decision.answer)
@@ -239,16 +246,16 @@ private:
             .arg(stored.value);
     }
 
-    const RoleDecision &m_decision;
+    const RolePlayDecision &m_decision;
     const Message &m_message;
-    const Status &m_own;
+    const Status &m_ownStatus;
     const Log &m_log;
     QString m_sender;
 };
 
 } // namespace
 
-Question roleQuestion(const RoleRun &run, const RoleDecision &decision)
+Question rolePlayQuestion(const RolePlayRun &run, const RolePlayDecision &decision)
 {
     Question question;
     question.view = run.timeline.at(decision.moment);
@@ -256,16 +263,17 @@ Question roleQuestion(const RoleRun &run, const RoleDecision &decision)
     const Instant now = question.view.now;
     question.view.inFlight = {{decision.messageId, decision.message, now - Duration::millis(7),
                                now + Duration::millis(3)}};
-    question.shown.commits = decision.duty != Duty::Commit && decision.duty != Duty::LeaderCommit;
-    question.marked = {kRoleServer, {}};
-    question.trap = decision.trap;
-    RoleWords(decision).pose(question);
+    question.shown.commits = decision.kind != DecisionKind::FollowerCommit
+                             && decision.kind != DecisionKind::LeaderCommit;
+    question.highlighted = {kStudentServer, {}};
+    question.pitfallId = decision.trap;
+    RolePlayWords(decision).fillQuestion(question);
     return question;
 }
 
-Feedback roleSolution(const RoleDecision &decision)
+Feedback rolePlaySolution(const RolePlayDecision &decision)
 {
-    return RoleWords(decision).solve();
+    return RolePlayWords(decision).solutionFeedback();
 }
 
 } // namespace flotilla::practice

@@ -1,11 +1,11 @@
-#include "practice/role_mistake.h"
+#include "practice/role_play_mistake.h"
 
 #include "core/hash.h"
 #include "explain/action_words.h"
 #include "explain/message_words.h"
 #include "explain/violation_words.h"
 #include "formats/scenario/recording.h"
-#include "practice/role_loss.h"
+#include "practice/role_play_loss.h"
 #include "session/player/staged_run.h"
 #include "sim/exhaustive/breaking.h"
 #include "sim/pure_engine.h"
@@ -24,9 +24,10 @@ struct MistakeText {
     Q_DECLARE_TR_FUNCTIONS(flotilla::Role)
 };
 
-constexpr std::size_t kMostSequelFaults = 4;
-constexpr std::uint64_t kSequelTries = 150;           ///< for each number of faults
-constexpr Duration kSequelGap = Duration::millis(60); ///< enough for an election and a commit
+constexpr std::size_t kMostContinuationFaults = 4;
+constexpr std::uint64_t kContinuationTries = 150; ///< for each number of faults
+constexpr Duration kContinuationFaultGap =
+    Duration::millis(60); ///< enough for an election and a commit
 
 /// The actions that make S2 behave as a wrong answer says.
 struct Mistake {
@@ -36,7 +37,7 @@ struct Mistake {
     std::optional<Rule> rule = {}; ///< with which all servers make this mistake
 };
 
-Match onlyMessage(const RoleDecision &decision)
+Match matchDecisionMessage(const RolePlayDecision &decision)
 {
     Match match;
     match.ids = {decision.messageId};
@@ -44,9 +45,10 @@ Match onlyMessage(const RoleDecision &decision)
 }
 
 /// S2 disregards these rules during some actions.
-std::vector<Action> withoutRules(std::initializer_list<Rule> rules, std::vector<Action> actions)
+std::vector<Action> withRulesDisabled(std::initializer_list<Rule> rules,
+                                      std::vector<Action> actions)
 {
-    act::Set off{{kRoleServer}, {}};
+    act::Set off{{kStudentServer}, {}};
     act::Set on = off;
     for (const Rule rule : rules) {
         off.change.rulesOff.insert(rule);
@@ -58,72 +60,74 @@ std::vector<Action> withoutRules(std::initializer_list<Rule> rules, std::vector<
 }
 
 /// S2 changes nothing, and sends this reply.
-std::vector<Action> replyOnly(const RoleDecision &decision, MessageBody reply)
+std::vector<Action> forgeReply(const RolePlayDecision &decision, MessageBody reply)
 {
     const Message &request = *decision.message;
-    return {act::Drop{onlyMessage(decision)},
-            act::Inject{{kRoleServer, request.from, request.term, std::move(reply)}}};
+    return {act::Drop{matchDecisionMessage(decision)},
+            act::Inject{{kStudentServer, request.from, request.term, std::move(reply)}}};
 }
 
-std::vector<Action> claimStored(const RoleDecision &decision)
+std::vector<Action> forgeSuccessReply(const RolePlayDecision &decision)
 {
     const auto &request = std::get<AppendEntries>(decision.message->body);
-    return replyOnly(
+    return forgeReply(
         decision, AppendEntriesReply{true, request.prevLogIndex.plus(request.entries.size()), {}});
 }
 
-Mistake voteMistake(const RoleDecision &decision, bool grants)
+Mistake voteMistake(const RolePlayDecision &decision, bool grants)
 {
     if (!grants)
         return {MistakeText::tr("S2 does not give its vote."),
-                replyOnly(decision, RequestVoteReply{false}), true};
+                forgeReply(decision, RequestVoteReply{false}), true};
     const QString words = MistakeText::tr("S2 gives its vote.");
     if (decision.verdict == Verdict::StaleTerm)
-        return {words, replyOnly(decision, RequestVoteReply{true})};
+        return {words, forgeReply(decision, RequestVoteReply{true})};
     return {words,
-            withoutRules({Rule::OneVote, Rule::UpToDate}, {act::Deliver{onlyMessage(decision)}}),
+            withRulesDisabled({Rule::OneVote, Rule::UpToDate},
+                              {act::Deliver{matchDecisionMessage(decision)}}),
             false, decision.verdict == Verdict::AlreadyVoted ? Rule::OneVote : Rule::UpToDate};
 }
 
-Mistake replyMistake(const RoleDecision &decision, bool accepts)
+Mistake replyMistake(const RolePlayDecision &decision, bool accepts)
 {
     if (!accepts)
         return {MistakeText::tr("S2 does not accept the AppendEntries."),
-                {act::Drop{onlyMessage(decision)}},
+                {act::Drop{matchDecisionMessage(decision)}},
                 true};
     if (decision.verdict == Verdict::TermMismatch)
-        return {MistakeText::tr("S2 accepts the AppendEntries without comparing prevLogTerm."),
-                withoutRules({Rule::PrevLogTerm}, {act::Deliver{onlyMessage(decision)}}), false,
-                Rule::PrevLogTerm};
+        return {
+            MistakeText::tr("S2 accepts the AppendEntries without comparing prevLogTerm."),
+            withRulesDisabled({Rule::PrevLogTerm}, {act::Deliver{matchDecisionMessage(decision)}}),
+            false, Rule::PrevLogTerm};
     return {MistakeText::tr("S2 replies with success, although its log is not the sender's."),
-            claimStored(decision)};
+            forgeSuccessReply(decision)};
 }
 
-Mistake deleteMistake(const RoleDecision &decision, std::uint32_t first)
+Mistake deleteMistake(const RolePlayDecision &decision, std::uint32_t first)
 {
     if (decision.answer != 0 && (first == 0 || first > decision.answer))
         return {MistakeText::tr("S2 keeps its conflicting entry %1, and replies with success.")
                     .arg(decision.answer),
-                claimStored(decision)};
+                forgeSuccessReply(decision)};
     const Index prev = std::get<AppendEntries>(decision.message->body).prevLogIndex;
     return {MistakeText::tr("S2 deletes entries without a conflict: here, all after index %1.")
                 .arg(prev.value),
-            withoutRules({Rule::KeepMatching}, {act::Deliver{onlyMessage(decision)}}), false,
-            Rule::KeepMatching};
+            withRulesDisabled({Rule::KeepMatching}, {act::Deliver{matchDecisionMessage(decision)}}),
+            false, Rule::KeepMatching};
 }
 
-Mistake commitMistake(const RoleDecision &decision, Index commit)
+Mistake commitMistake(const RolePlayDecision &decision, Index commit)
 {
     const Message &message = *decision.message;
     if (commit.value < decision.answer)
         return {MistakeText::tr("S2 does not raise its commitIndex yet. Here the message is "
                                 "dropped to show that."),
-                {act::Drop{onlyMessage(decision)}},
+                {act::Drop{matchDecisionMessage(decision)}},
                 true};
-    std::vector<Action> actions{act::Deliver{onlyMessage(decision)}};
-    if (decision.duty == RoleDecision::Duty::Commit) {
+    std::vector<Action> actions{act::Deliver{matchDecisionMessage(decision)}};
+    if (decision.kind == RolePlayDecision::DecisionKind::FollowerCommit) {
         actions.emplace_back(act::Inject{
-            {message.from, kRoleServer, message.term, AppendEntries{{}, {}, {}, commit}}});
+            {message.from, kStudentServer, message.term, AppendEntries{{}, {}, {}, commit}}});
     } else { // S2 counts followers that have not confirmed the entry, if it needs them
         const Status &status = decision.after.status;
         int missing = static_cast<int>(status.peers.size()) / 2;
@@ -132,33 +136,33 @@ Mistake commitMistake(const RoleDecision &decision, Index commit)
         status.peers.forEach([&](NodeId peer) {
             if (status.matchIndex[peer.value] < commit && missing-- > 0)
                 actions.emplace_back(act::Inject{
-                    {peer, kRoleServer, message.term, AppendEntriesReply{true, commit, {}}}});
+                    {peer, kStudentServer, message.term, AppendEntriesReply{true, commit, {}}}});
         });
     }
-    const bool countsOldTerm = decision.duty == RoleDecision::Duty::LeaderCommit
-                               && commit <= indexOnMajority(decision.after.status);
+    const bool countsOldTerm = decision.kind == RolePlayDecision::DecisionKind::LeaderCommit
+                               && commit <= highestIndexOnMajority(decision.after.status);
     return {MistakeText::tr("S2 takes entry %1 for committed, and applies it.").arg(commit.value),
-            withoutRules({Rule::LastNewEntry, Rule::CurrentTermCommit}, std::move(actions)), false,
-            countsOldTerm ? std::optional(Rule::CurrentTermCommit) : std::nullopt};
+            withRulesDisabled({Rule::LastNewEntry, Rule::CurrentTermCommit}, std::move(actions)),
+            false, countsOldTerm ? std::optional(Rule::CurrentTermCommit) : std::nullopt};
 }
 
-Mistake mistakeOf(const RoleDecision &decision, std::uint32_t answer)
+Mistake mistakeOf(const RolePlayDecision &decision, std::uint32_t answer)
 {
-    switch (decision.duty) {
-    case RoleDecision::Duty::Vote:
+    switch (decision.kind) {
+    case RolePlayDecision::DecisionKind::Vote:
         return voteMistake(decision, answer != 0);
-    case RoleDecision::Duty::Reply:
+    case RolePlayDecision::DecisionKind::Reply:
         return replyMistake(decision, answer != 0);
-    case RoleDecision::Duty::Delete:
+    case RolePlayDecision::DecisionKind::FirstIndexToDelete:
         return deleteMistake(decision, answer);
-    case RoleDecision::Duty::Commit:
-    case RoleDecision::Duty::LeaderCommit:
+    case RolePlayDecision::DecisionKind::FollowerCommit:
+    case RolePlayDecision::DecisionKind::LeaderCommit:
         break;
     }
     return commitMistake(decision, Index{answer});
 }
 
-Action sequelFault(const Engine &engine, std::uint64_t draw)
+Action randomContinuationFault(const Engine &engine, std::uint64_t draw)
 {
     const std::size_t count = engine.servers().size();
     const NodeId server = Names::serverId((draw >> 8) % count);
@@ -179,48 +183,49 @@ Action sequelFault(const Engine &engine, std::uint64_t draw)
 }
 
 /// What follows a mistake: faults at equal gaps, the first one at once.
-struct Sequel {
+struct Continuation {
     std::vector<Action> faults;
     std::optional<Violation> violation;
     Instant end;
 };
 
-Sequel playSequel(const EngineCheckpoint &from, std::size_t length, std::uint64_t seed)
+Continuation playContinuation(const EngineCheckpoint &from, std::size_t length, std::uint64_t seed)
 {
     PureEngine engine(from);
     (void)engine.start();
-    Sequel sequel;
+    Continuation continuation;
     for (std::size_t i = 0; i < std::max<std::size_t>(length, 1); ++i) {
         if (!engine.violations().empty())
             break;
         if (length > 0) {
-            sequel.faults.push_back(sequelFault(engine, hashOf(seed, length, i)));
-            if (!engine.act(sequel.faults.back()))
+            continuation.faults.push_back(randomContinuationFault(engine, hashOf(seed, length, i)));
+            if (!engine.act(continuation.faults.back()))
                 return {};
         }
-        (void)engine.run(engine.now() + kSequelGap * (length > 0 ? 1 : 5));
+        (void)engine.run(engine.now() + kContinuationFaultGap * (length > 0 ? 1 : 5));
     }
-    sequel.end = engine.now();
+    continuation.end = engine.now();
     if (!engine.violations().empty())
-        sequel.violation = engine.violations().front();
-    return sequel;
+        continuation.violation = engine.violations().front();
+    return continuation;
 }
 
 /// Returns the first of the sequels with the fewest faults that violates a property. If there is
 /// none, the run continues without faults.
-Sequel worstSequel(const EngineCheckpoint &from, bool isHarmless)
+Continuation findViolatingContinuation(const EngineCheckpoint &from, bool isHarmless)
 {
-    Sequel calm = playSequel(from, 0, 0);
-    for (std::size_t length = 1; !calm.violation && !isHarmless && length <= kMostSequelFaults;
-         ++length)
-        for (std::uint64_t seed = 0; seed < kSequelTries; ++seed)
-            if (Sequel sequel = playSequel(from, length, seed); sequel.violation)
-                return sequel;
+    Continuation calm = playContinuation(from, 0, 0);
+    for (std::size_t length = 1;
+         !calm.violation && !isHarmless && length <= kMostContinuationFaults; ++length)
+        for (std::uint64_t seed = 0; seed < kContinuationTries; ++seed)
+            if (Continuation continuation = playContinuation(from, length, seed);
+                continuation.violation)
+                return continuation;
     return calm;
 }
 
 /// Returns the shortest run that is broken by the lack of a rule; "" if the search finds none.
-QString sameMistakeElsewhere(Rule rule, const QString &title)
+QString shortestViolationLesson(Rule rule, const QString &title)
 {
     search::Breaking breaking;
     breaking.broken.insert(rule);
@@ -240,30 +245,31 @@ QString sameMistakeElsewhere(Rule rule, const QString &title)
             .arg(QString::fromStdString(violatedWords(run.violations.front()))));
 }
 
-std::string pageLine(const QString &text)
+std::string sayCommandLine(const QString &text)
 {
     return "say " + quoted(text.toStdString()) + "\n";
 }
 
-QString endingOf(const Mistake &mistake, const Sequel &sequel)
+QString closingPageText(const Mistake &mistake, const Continuation &continuation)
 {
-    if (sequel.violation)
+    if (continuation.violation)
         return MistakeText::tr("Your decision has led to this: %1.")
-                   .arg(QString::fromStdString(violatedWords(*sequel.violation)))
-               + u' ' + QString::fromStdString(asSentence(violationWords(*sequel.violation)));
+                   .arg(QString::fromStdString(violatedWords(*continuation.violation)))
+               + u' ' + QString::fromStdString(asSentence(violationWords(*continuation.violation)));
     if (mistake.costsOnlyTime)
         return MistakeText::tr("This mistake costs time, not safety. A server that always decided "
                                "like this would never help the cluster to make progress.");
     return MistakeText::tr("Flotilla tried %1 ways to continue with up to %2 faults, and none "
                            "violated a safety property. That proves nothing: a server cannot know "
                            "whether its position is one of the harmless ones.")
-        .arg(kSequelTries * kMostSequelFaults)
-        .arg(kMostSequelFaults);
+        .arg(kContinuationTries * kMostContinuationFaults)
+        .arg(kMostContinuationFaults);
 }
 
 } // namespace
 
-QString mistakeScenario(const RoleRun &run, const RoleDecision &decision, std::uint32_t answer)
+QString mistakeScenario(const RolePlayRun &run, const RolePlayDecision &decision,
+                        std::uint32_t answer)
 {
     PureEngine engine(run.setup);
     (void)engine.start();
@@ -277,32 +283,34 @@ QString mistakeScenario(const RoleRun &run, const RoleDecision &decision, std::u
     const Mistake mistake = mistakeOf(decision, answer);
     const QString title = MistakeText::tr("Where your decision leads");
     text += "title " + quoted(title.toStdString()) + "\n";
-    text +=
-        pageLine(MistakeText::tr("This is the moment of your decision.") + u' ' + mistake.words);
+    text += sayCommandLine(MistakeText::tr("This is the moment of your decision.") + u' '
+                           + mistake.words);
     text += "look S2\nspeed 1/40\n";
     for (const Action &action : mistake.actions)
         if (engine.act(action))
             text += actionText(action, engine.names()) + "\n";
 
-    const Sequel sequel = worstSequel(engine.checkpoint(), mistake.costsOnlyTime);
-    if (!sequel.violation && mistake.rule)
-        if (QString other = sameMistakeElsewhere(*mistake.rule, title); !other.isEmpty())
-            return withLossOfEntry(other);
+    const Continuation continuation =
+        findViolatingContinuation(engine.checkpoint(), mistake.costsOnlyTime);
+    if (!continuation.violation && mistake.rule)
+        if (QString other = shortestViolationLesson(*mistake.rule, title); !other.isEmpty())
+            return extendToEntryLoss(other);
     Instant at = engine.now();
-    for (const Action &fault : sequel.faults) {
+    for (const Action &fault : continuation.faults) {
         const std::string line = actionText(fault, engine.names());
         if (at > engine.now())
             text += lines.passed(at, 0);
         text +=
-            pageLine(
+            sayCommandLine(
                 MistakeText::tr("Next step: %1.").arg(QString::fromStdString(actionWords(line))))
             + line + "\n";
-        at = at + kSequelGap;
+        at = at + kContinuationFaultGap;
     }
-    text += sequel.violation ? "run until violation within 1s\n" : lines.passed(sequel.end, 0);
-    text += pageLine(endingOf(mistake, sequel));
+    text += continuation.violation ? "run until violation within 1s\n"
+                                   : lines.passed(continuation.end, 0);
+    text += sayCommandLine(closingPageText(mistake, continuation));
     const QString scenario = QString::fromStdString(text);
-    return sequel.violation ? withLossOfEntry(scenario) : scenario;
+    return continuation.violation ? extendToEntryLoss(scenario) : scenario;
 }
 
 } // namespace flotilla::practice

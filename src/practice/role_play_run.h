@@ -10,19 +10,19 @@
 namespace flotilla::practice {
 
 /// The server whose decisions the student makes: S2.
-inline constexpr NodeId kRoleServer{1};
+inline constexpr NodeId kStudentServer{1};
 
 /// A message that S2 handles in a run, and one thing to decide about it.
-struct RoleDecision {
-    enum class Duty {
-        Vote,        ///< 1 grants, 0 refuses
-        Reply,       ///< to an AppendEntries: 1 accepts, 0 rejects
-        Delete,      ///< the first index that is deleted; 0: none
-        Commit,      ///< a follower's new commitIndex
-        LeaderCommit ///< a leader's new commitIndex
+struct RolePlayDecision {
+    enum class DecisionKind {
+        Vote,               ///< 1 grants, 0 refuses
+        Reply,              ///< to an AppendEntries: 1 accepts, 0 rejects
+        FirstIndexToDelete, ///< the first index that is deleted; 0: none
+        FollowerCommit,     ///< a follower's new commitIndex
+        LeaderCommit        ///< a leader's new commitIndex
     };
 
-    Duty duty = Duty::Vote;
+    DecisionKind kind = DecisionKind::Vote;
     std::uint32_t answer = 0; ///< what the core did, as in Duty
     unsigned trap = 0;        ///< as in Question
     Verdict verdict = Verdict::Plain;
@@ -35,17 +35,17 @@ struct RoleDecision {
 };
 
 /// "You are S2": a run of five servers with faults, and the decisions of S2 that are worth asking.
-struct RoleRun {
+struct RolePlayRun {
     RunSetup setup;
     Recording actions;
     Timeline timeline;
-    std::vector<RoleDecision> decisions; ///< in the order of the run
+    std::vector<RolePlayDecision> decisions; ///< in the order of the run
 };
 
 /// Returns the highest index that is on a majority, as far as this leader knows.
-[[nodiscard]] Index indexOnMajority(const Status &leader);
+[[nodiscard]] Index highestIndexOnMajority(const Status &leader);
 
 /// Returns the run of a seed.
-[[nodiscard]] RoleRun roleRunOf(std::uint64_t seed);
+[[nodiscard]] RolePlayRun makeRolePlayRun(std::uint64_t seed);
 
 } // namespace flotilla::practice

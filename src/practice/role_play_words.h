@@ -1,13 +1,13 @@
 #pragma once
 
 #include "practice/question.h"
-#include "practice/role_run.h"
+#include "practice/role_play_run.h"
 
 namespace flotilla::practice {
 
 /// Returns a decision as a question, with everything that S2 knows when it makes it.
-[[nodiscard]] Question roleQuestion(const RoleRun &run, const RoleDecision &decision);
+[[nodiscard]] Question rolePlayQuestion(const RolePlayRun &run, const RolePlayDecision &decision);
 /// Returns what S2 does and why, with the section of the paper.
-[[nodiscard]] Feedback roleSolution(const RoleDecision &decision);
+[[nodiscard]] Feedback rolePlaySolution(const RolePlayDecision &decision);
 
 } // namespace flotilla::practice
