@@ -1,7 +1,7 @@
 #include "practice/own_situation.h"
 
 #include "formats/situation/situation_text.h"
-#include "practice/kinds/case.h"
+#include "practice/kinds/question_case.h"
 #include "practice/kinds/wording.h"
 #include "sim/situation/answers.h"
 #include "sim/situation/proofs.h"
@@ -21,7 +21,7 @@ using situation::JudgedEntry;
 constexpr std::uint32_t kLongestAskedLog = 20; ///< more do not fit on a printed sheet
 
 /// A question whose key and reasons are the verdicts on a situation.
-class OwnCase : public Case {
+class OwnCase : public QuestionCase {
     Q_DECLARE_TR_FUNCTIONS(OwnCase)
 
 public:
@@ -53,10 +53,10 @@ public:
         return {};
     }
 
-    void pose(Question &question) const override
+    void fillQuestion(Question &question) const override
     {
         fillViewAndFacts(question);
-        question.detail = termsHint();
+        question.detail = numberIsTermExplanation();
         if (isKind("electable"))
             poseElectable(question);
         else if (isKind("log-possible"))
@@ -66,29 +66,30 @@ public:
         else
             poseFate(question);
         question.text =
-            paragraph({tr("These are all servers. A value that is not given can be anything."),
-                       question.text});
+            joinSentences({tr("These are all servers. A value that is not given can be anything."),
+                           question.text});
         if (!m_spec.text.isEmpty())
             question.text.prepend(m_spec.text + u'\n');
     }
 
-    [[nodiscard]] Feedback review(const Question &question, const Answer &answer) const override
+    [[nodiscard]] Feedback feedbackFor(const Question &question,
+                                       const Answer &answer) const override
     {
         if (isKind("electable"))
             return reviewElectable(serversOf(answer.parts[0]));
         if (isKind("committed"))
-            return reviewCommitted(pickOf(answer));
+            return reviewCommitted(singlePickOf(answer));
         if (isKind("can-be-lost"))
-            return reviewFate(*m_verdicts.find(m_spec.entry), EntryFate(pickOf(answer)));
+            return reviewFate(*m_verdicts.find(m_spec.entry), EntryFate(singlePickOf(answer)));
         Feedback feedback;
         feedback.verdict = QString::fromStdString(headlineOf(m_verdicts));
         feedback.reason = QString::fromStdString(existenceOf(m_verdicts));
-        feedback.scenario = history(question);
+        feedback.scenario = historyScenario(question);
         feedback.watchButtonLabel = feedback.scenario.isEmpty() ? QString() : tr("Watch how");
         return feedback;
     }
 
-    [[nodiscard]] QString history(const Question & /*question*/) const override
+    [[nodiscard]] QString historyScenario(const Question & /*question*/) const override
     {
         return m_verdicts.origin.history ? scenarioOf(showHistory(m_verdicts)) : QString();
     }
@@ -106,18 +107,18 @@ private:
 
     void fillViewAndFacts(Question &question) const
     {
-        Position position(static_cast<unsigned>(logs().rows.size()));
+        MiniCluster cluster(static_cast<unsigned>(logs().rows.size()));
         for (const NodeId id : situation::idsOf(logs().all())) {
             const situation::Row &row = logs()[id];
-            position[id].term = row.term.value_or(row.termAt(row.length()));
-            position[id].up = !row.isCrashed;
-            position[id].role = row.leads ? Role::Leader : Role::Follower;
+            cluster[id].term = row.term.value_or(row.termAt(row.length()));
+            cluster[id].up = !row.isCrashed;
+            cluster[id].role = row.leads ? Role::Leader : Role::Follower;
             for (const situation::Cell &cell : row.log)
-                position[id].log.push_back(cell.term);
+                cluster[id].log.push_back(cell.term);
             if (const QStringList values = valuesNotInPicture(row); !values.isEmpty())
                 question.facts << nameOf(id) + QStringLiteral(": ") + values.join(u", ");
         }
-        question.view = position.view(false);
+        question.view = cluster.view(false);
         for (ServerView &server : question.view.servers) {
             server.name = logs()[server.id].name;
             server.traits.showsTerm = logs()[server.id].term.has_value();
@@ -180,12 +181,13 @@ private:
     void poseCommitted(Question &question) const
     {
         question.headline = tr("Up to which index are entries safe to apply?");
-        question.text = paragraph({tr("An entry is safe to apply if every later leader has it."),
-                                   failureAssumptionsText()});
+        question.text =
+            joinSentences({tr("An entry is safe to apply if every later leader has it."),
+                           failureAssumptionsText()});
         question.parts = {{QStringLiteral("index"),
                            tr("Choose the index of the last safe entry, or 0 if none is safe."),
                            QuestionPart::InputType::Option,
-                           numberOptions(0, logs().longestLogLength() + 1)}};
+                           consecutiveNumberOptions(0, logs().longestLogLength() + 1)}};
         question.right.parts = {{lastSafeIndex()}};
     }
 
@@ -217,12 +219,12 @@ private:
         const NodeSet missing = m_verdicts.electable - chosen;
         const NodeSet explained = (wrong | missing).empty() ? logs().all() : wrong | missing;
         Feedback feedback;
-        feedback.verdict =
-            setVerdict(wrong.empty() ? QString() : QString::fromStdString(namesOf(logs(), wrong)),
-                       missing.size());
+        feedback.verdict = wrongSelectionVerdict(
+            wrong.empty() ? QString() : QString::fromStdString(namesOf(logs(), wrong)),
+            missing.size());
         for (const NodeId id : situation::idsOf(explained)) {
             feedback.reason =
-                paragraph({feedback.reason, QString::fromStdString(reasonOf(logs(), id).text)});
+                joinSentences({feedback.reason, QString::fromStdString(reasonOf(logs(), id).text)});
             if (feedback.scenario.isEmpty() && !logs()[id].isCrashed) {
                 feedback.watchButtonLabel = tr("Watch %1 try").arg(nameOf(id));
                 feedback.scenario = scenarioOf(showElection(m_verdicts, id));
@@ -243,7 +245,7 @@ private:
             if (entry == nullptr || (index == safe ? chosen > safe : chosen < safe))
                 continue;
             const Feedback own = reviewFate(*entry, EntryFate::Safe);
-            feedback.reason = paragraph(
+            feedback.reason = joinSentences(
                 {feedback.reason,
                  tr("%1: %2").arg(QString::fromStdString(entryWords(entry->key)), own.reason)});
             feedback.watchButtonLabel = own.watchButtonLabel;
@@ -305,7 +307,7 @@ Result<Question> makeSituationQuestion(const situation::Situation &logs,
     question.kind = spec.kind;
     question.title = std::ranges::find(kinds, spec.kind, &QuestionKind::id)->title;
     question.questionCase = questionCase;
-    questionCase->pose(question);
+    questionCase->fillQuestion(question);
     return question;
 }
 

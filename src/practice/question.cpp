@@ -2,7 +2,7 @@
 
 #include "core/invariant.h"
 #include "practice/answer.h"
-#include "practice/kinds/case.h"
+#include "practice/kinds/question_case.h"
 
 #include <QCoreApplication>
 
@@ -14,7 +14,7 @@ namespace {
 
 struct KindRow {
     const char *id;
-    std::shared_ptr<const Case> (*make)(Dice &, Grade);
+    std::shared_ptr<const QuestionCase> (*make)(Dice &, Grade);
     const char *title;
     const char *about;
     const char *topic;
@@ -26,34 +26,39 @@ constexpr const char *kCommitmentTopic = QT_TRANSLATE_NOOP("Question", "Commitme
 constexpr const char *kFailuresTopic = QT_TRANSLATE_NOOP("Question", "Failures");
 
 constexpr std::array kKindRows{
-    KindRow{"electable", makeElectable, QT_TRANSLATE_NOOP("Question", "Who can be elected?"),
+    KindRow{"electable", makeElectableCase, QT_TRANSLATE_NOOP("Question", "Who can be elected?"),
             QT_TRANSLATE_NOOP("Question", "Compare logs as a voter does."), kElectionsTopic},
-    KindRow{"who-wins", makeWhoWins, QT_TRANSLATE_NOOP("Question", "Who wins the election?"),
+    KindRow{"who-wins", makeElectionRaceCase,
+            QT_TRANSLATE_NOOP("Question", "Who wins the election?"),
             QT_TRANSLATE_NOOP("Question", "Follow timeouts, delays and votes to the next leader."),
             kElectionsTopic},
-    KindRow{"reply", makeReply, QT_TRANSLATE_NOOP("Question", "What is the reply?"),
+    KindRow{"reply", makeReplyCase, QT_TRANSLATE_NOOP("Question", "What is the reply?"),
             QT_TRANSLATE_NOOP("Question", "Handle one RequestVote or AppendEntries."), kLogsTopic},
-    KindRow{"repair", makeRepair, QT_TRANSLATE_NOOP("Question", "How is this log repaired?"),
+    KindRow{"repair", makeLogRepairCase, QT_TRANSLATE_NOOP("Question", "How is this log repaired?"),
             QT_TRANSLATE_NOOP("Question", "Count the round trips, and find the deleted entries."),
             kLogsTopic},
-    KindRow{"log-possible", makeLogPossible, QT_TRANSLATE_NOOP("Question", "Can these logs exist?"),
+    KindRow{"log-possible", makeLogPossibleCase,
+            QT_TRANSLATE_NOOP("Question", "Can these logs exist?"),
             QT_TRANSLATE_NOOP("Question", "Tell real logs from those that Raft cannot produce."),
             kLogsTopic},
-    KindRow{"committed", makeCommitted, QT_TRANSLATE_NOOP("Question", "What is safe to apply?"),
+    KindRow{"committed", makeCommittedEntriesCase,
+            QT_TRANSLATE_NOOP("Question", "What is safe to apply?"),
             QT_TRANSLATE_NOOP("Question", "Find the last entry that every future leader has."),
             kCommitmentTopic},
-    KindRow{"can-be-lost", makeCanBeLost, QT_TRANSLATE_NOOP("Question", "Can this entry be lost?"),
+    KindRow{"can-be-lost", makeCanBeLostCase,
+            QT_TRANSLATE_NOOP("Question", "Can this entry be lost?"),
             QT_TRANSLATE_NOOP("Question", "Decide what can still happen to one entry."),
             kCommitmentTopic},
-    KindRow{"tolerance", makeTolerance,
+    KindRow{"tolerance", makeFaultToleranceCase,
             QT_TRANSLATE_NOOP("Question", "Does the cluster still commit?"),
             QT_TRANSLATE_NOOP("Question",
                               "Count majorities with crashes, partitions and changing members."),
             kFailuresTopic},
-    KindRow{"stale-read", makeStaleRead, QT_TRANSLATE_NOOP("Question", "May the leader answer?"),
+    KindRow{"stale-read", makeStaleReadCase,
+            QT_TRANSLATE_NOOP("Question", "May the leader answer?"),
             QT_TRANSLATE_NOOP("Question", "Decide whether a read could return an old value."),
             kFailuresTopic},
-    KindRow{"forgets", makeForgets, QT_TRANSLATE_NOOP("Question", "Is it safe to forget?"),
+    KindRow{"forgets", makeLostVariableCase, QT_TRANSLATE_NOOP("Question", "Is it safe to forget?"),
             QT_TRANSLATE_NOOP("Question", "Decide what a server has to keep on its disk."),
             kFailuresTopic},
 };
@@ -67,7 +72,7 @@ QString translatedQuestionText(const char *text)
 
 QString difficultyId(Grade grade)
 {
-    return QLatin1StringView(byGrade(grade, "easy", "medium", "hard"));
+    return QLatin1StringView(valueForDifficulty(grade, "easy", "medium", "hard"));
 }
 
 std::optional<Grade> difficultyFromId(const QString &id)
@@ -80,9 +85,9 @@ std::optional<Grade> difficultyFromId(const QString &id)
 
 QString difficultyTitle(Grade grade)
 {
-    return translatedQuestionText(byGrade(grade, QT_TRANSLATE_NOOP("Question", "Easy"),
-                                          QT_TRANSLATE_NOOP("Question", "Medium"),
-                                          QT_TRANSLATE_NOOP("Question", "Hard")));
+    return translatedQuestionText(valueForDifficulty(grade, QT_TRANSLATE_NOOP("Question", "Easy"),
+                                                     QT_TRANSLATE_NOOP("Question", "Medium"),
+                                                     QT_TRANSLATE_NOOP("Question", "Hard")));
 }
 
 std::vector<QuestionKind> questionKinds()
@@ -115,7 +120,7 @@ Question makeQuestion(const QString &kind, Grade grade, std::uint64_t seed)
     question.seed = seed;
     question.title = translatedQuestionText(row.title);
     question.questionCase = row.make(dice, grade);
-    question.questionCase->pose(question);
+    question.questionCase->fillQuestion(question);
     Log &committed = question.view.history.committed;
     for (const ServerView &server : question.view.servers)
         if (server.status.commitIndex > committed.lastIndex())
@@ -126,7 +131,7 @@ Question makeQuestion(const QString &kind, Grade grade, std::uint64_t seed)
 Feedback judge(const Question &question, const Answer &answer)
 {
     FLOTILLA_INVARIANT(isComplete(question, answer), "only a complete answer is judged");
-    Feedback feedback = question.questionCase->review(question, answer);
+    Feedback feedback = question.questionCase->feedbackFor(question, answer);
     feedback.isRight = answer == question.right;
     if (feedback.isRight) {
         feedback.verdict = translatedQuestionText(QT_TRANSLATE_NOOP("Question", "Right."));
@@ -145,7 +150,7 @@ Feedback solution(const Question &question)
 
 QString historyScenarioOf(const Question &question)
 {
-    return question.questionCase->history(question);
+    return question.questionCase->historyScenario(question);
 }
 
 } // namespace flotilla::practice

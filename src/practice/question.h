@@ -14,7 +14,7 @@
 
 namespace flotilla::practice {
 
-class Case;
+class QuestionCase;
 
 enum class Grade { Easy, Medium, Hard };
 /// Returns "easy", "medium" or "hard", as files and the command line spell it.
@@ -108,7 +108,7 @@ struct Question {
     unsigned pitfallId = 0;
 
     QJsonObject factsJson; ///< the facts, for programs
-    std::shared_ptr<const Case> questionCase;
+    std::shared_ptr<const QuestionCase> questionCase;
 };
 
 /// The response to an answer, as plain text in the user's language.

@@ -39,16 +39,19 @@ public:
     {
         if (hasEntry(rival()))
             return {};
-        QString page =
-            filled(EntryLossText::tr("%1 has applied entry %2 of term %3. %4 lacks that entry."),
-                   m_applyingServer, m_index, m_term, m_rival);
+        QString page = fillPlaceholders(
+            EntryLossText::tr("%1 has applied entry %2 of term %3. %4 lacks that entry."),
+            m_applyingServer, m_index, m_term, m_rival);
         const std::vector<NodeId> restarting = serversToRestart();
         for (const NodeId id : restarting)
-            page +=
-                u' ' + filled(EntryLossText::tr("%1 restarts, which resets its commitIndex."), id);
+            page += u' '
+                    + fillPlaceholders(
+                        EntryLossText::tr("%1 restarts, which resets its commitIndex."), id);
         const bool leads = leaderAmong(m_engine.servers()) == &rival();
-        addPage(leads ? page
-                      : page + u' ' + filled(EntryLossText::tr("%1 starts an election."), m_rival));
+        addPage(leads
+                    ? page
+                    : page + u' '
+                          + fillPlaceholders(EntryLossText::tr("%1 starts an election."), m_rival));
         perform(act::Heal{});
         perform(act::Drop{});
         for (const NodeId id : restarting) {
@@ -57,14 +60,14 @@ public:
         }
         if (!leads && !electRival())
             return {};
-        addPage(filled(
+        addPage(fillPlaceholders(
             EntryLossText::tr("%1 leads term %2. It appends an entry, and replicates its log."),
             m_rival, rival().status.currentTerm));
         if (!replicateRivalLog())
             return {};
         m_scenarioLines +=
             "run until violation within 1s\n"; // so that none of them ends the scenario
-        addPage(filled(
+        addPage(fillPlaceholders(
             EntryLossText::tr(
                 "Entry %1 of term %2 is deleted from every log, although %3 has applied it."),
             m_index, m_term, m_applyingServer));

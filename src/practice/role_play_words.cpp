@@ -42,7 +42,8 @@ public:
                 tr("You accept the AppendEntries of %1. What do you delete?").arg(m_sender);
             question.parts = {entriesPart(
                 tr("Choose every entry of yours that you delete. “None” may be right."))};
-            question.right.parts = {picksBetween(m_decision.answer, m_log.lastIndex().value)};
+            question.right.parts = {
+                logIndexPicksBetween(m_decision.answer, m_log.lastIndex().value)};
             break;
         case DecisionKind::FollowerCommit:
             question.headline =
@@ -55,7 +56,7 @@ public:
             question.parts = {entriesPart(
                 tr("Choose every entry of yours that you commit now. “None” may be right."))};
             question.right.parts = {
-                picksBetween(m_ownStatus.commitIndex.value + 1, m_decision.answer)};
+                logIndexPicksBetween(m_ownStatus.commitIndex.value + 1, m_decision.answer)};
             break;
         }
     }
@@ -121,49 +122,53 @@ private:
     {
         const Index most = std::max(appendRequest().leaderCommit, m_decision.after.log.lastIndex());
         return {QStringLiteral("commit"), tr("What is your commitIndex afterwards?"),
-                QuestionPart::InputType::Option, numberOptions(0, most.value + 1)};
+                QuestionPart::InputType::Option, consecutiveNumberOptions(0, most.value + 1)};
     }
 
     [[nodiscard]] QString ownFacts() const
     {
         if (m_decision.kind == DecisionKind::Vote)
-            return filled(tr("You: currentTerm %1, votedFor %2"), m_ownStatus.currentTerm,
-                          m_ownStatus.votedFor ? serverName(*m_ownStatus.votedFor) : tr("nobody"));
-        return filled(tr("You: currentTerm %1, commitIndex %2"), m_ownStatus.currentTerm,
-                      m_ownStatus.commitIndex);
+            return fillPlaceholders(tr("You: currentTerm %1, votedFor %2"), m_ownStatus.currentTerm,
+                                    m_ownStatus.votedFor ? serverName(*m_ownStatus.votedFor)
+                                                         : tr("nobody"));
+        return fillPlaceholders(tr("You: currentTerm %1, commitIndex %2"), m_ownStatus.currentTerm,
+                                m_ownStatus.commitIndex);
     }
 
     [[nodiscard]] QString messageFacts() const
     {
         if (const auto *request = std::get_if<RequestVote>(&m_message.body))
-            return filled(tr("RequestVote of %1: term %2, lastLogIndex %3, lastLogTerm %4"),
-                          m_sender, m_message.term, request->lastLogIndex, request->lastLogTerm);
+            return fillPlaceholders(
+                tr("RequestVote of %1: term %2, lastLogIndex %3, lastLogTerm %4"), m_sender,
+                m_message.term, request->lastLogIndex, request->lastLogTerm);
         QStringList list;
         if (m_decision.kind == DecisionKind::LeaderCommit) {
             const Status &after = m_decision.after.status;
             after.peers.forEach([&](NodeId peer) {
-                list << filled(QStringLiteral("%1\u00a0%2"), serverName(peer) + u':',
-                               after.matchIndex[peer.value]);
+                list << fillPlaceholders(QStringLiteral("%1\u00a0%2"), serverName(peer) + u':',
+                                         after.matchIndex[peer.value]);
             });
             return tr("Your matchIndex with this reply: %1").arg(list.join(QStringLiteral(", ")));
         }
         Index at = appendRequest().prevLogIndex;
         for (const Entry &entry : appendRequest().entries) {
             at = at.next();
-            list << filled(tr("entry %1 of term %2"), at, entry.term);
+            list << fillPlaceholders(tr("entry %1 of term %2"), at, entry.term);
         }
-        return filled(tr("AppendEntries of %1: term %2, prevLogIndex %3, prevLogTerm %4, "
-                         "leaderCommit %5. It carries %6."),
-                      m_sender, m_message.term, appendRequest().prevLogIndex,
-                      appendRequest().prevLogTerm, appendRequest().leaderCommit,
-                      list.isEmpty() ? tr("no entries") : list.join(QStringLiteral(", ")));
+        return fillPlaceholders(tr("AppendEntries of %1: term %2, prevLogIndex %3, prevLogTerm %4, "
+                                   "leaderCommit %5. It carries %6."),
+                                m_sender, m_message.term, appendRequest().prevLogIndex,
+                                appendRequest().prevLogTerm, appendRequest().leaderCommit,
+                                list.isEmpty() ? tr("no entries")
+                                               : list.join(QStringLiteral(", ")));
     }
 
     [[nodiscard]] QString staleTermReason() const
     {
-        return filled(tr("The message is of term %1, and your term is %2. A server rejects every "
-                         "request of an earlier term (§5.1)."),
-                      m_message.term, m_ownStatus.currentTerm);
+        return fillPlaceholders(
+            tr("The message is of term %1, and your term is %2. A server rejects every "
+               "request of an earlier term (§5.1)."),
+            m_message.term, m_ownStatus.currentTerm);
     }
 
     [[nodiscard]] QString voteReason() const
@@ -172,19 +177,22 @@ private:
         if (m_decision.verdict == Verdict::StaleTerm)
             return staleTermReason();
         if (m_decision.verdict == Verdict::AlreadyVoted)
-            return filled(tr("You have voted for %1 in term %2. With two votes of yours, this term "
-                             "could get two leaders (§5.2)."),
-                          *m_ownStatus.votedFor, m_ownStatus.currentTerm);
+            return fillPlaceholders(
+                tr("You have voted for %1 in term %2. With two votes of yours, this term "
+                   "could get two leaders (§5.2)."),
+                *m_ownStatus.votedFor, m_ownStatus.currentTerm);
         const QString logs =
             request.lastLogIndex == Index{}
                 ? tr("The log of %1 is empty, so yours is more up to date (§5.4.1).").arg(m_sender)
             : request.lastLogTerm != m_log.lastTerm()
-                ? filled(tr("The log of %1 ends in term %2, and yours in term %3. The later term "
-                            "is more up to date, whatever the lengths (§5.4.1)."),
-                         m_sender, request.lastLogTerm, m_log.lastTerm())
-                : filled(tr("Both logs end in term %1, so the lengths decide (§5.4.1). The log of "
-                            "%2 ends at index %3, and yours at %4."),
-                         request.lastLogTerm, m_sender, request.lastLogIndex, m_log.lastIndex());
+                ? fillPlaceholders(
+                    tr("The log of %1 ends in term %2, and yours in term %3. The later term "
+                       "is more up to date, whatever the lengths (§5.4.1)."),
+                    m_sender, request.lastLogTerm, m_log.lastTerm())
+                : fillPlaceholders(
+                    tr("Both logs end in term %1, so the lengths decide (§5.4.1). The log of "
+                       "%2 ends at index %3, and yours at %4."),
+                    request.lastLogTerm, m_sender, request.lastLogIndex, m_log.lastIndex());
         return tr("You have not voted for another server in term %1.").arg(m_message.term.value)
                + u' ' + logs;
     }
@@ -195,18 +203,20 @@ private:
         if (m_decision.verdict == Verdict::StaleTerm)
             return staleTermReason();
         if (m_decision.verdict == Verdict::NoSuchEntry)
-            return filled(tr("Your log ends at index %1, before prevLogIndex %2. The leader has to "
-                             "go back and send the missing entries (§5.3)."),
-                          m_log.lastIndex(), prev);
+            return fillPlaceholders(
+                tr("Your log ends at index %1, before prevLogIndex %2. The leader has to "
+                   "go back and send the missing entries (§5.3)."),
+                m_log.lastIndex(), prev);
         if (m_decision.verdict == Verdict::TermMismatch)
-            return filled(tr("Your entry %1 has term %2, but prevLogTerm is %3. Success would tell "
-                             "the leader that your log equals its own up to there (§5.3)."),
-                          prev, m_log.termAt(prev), appendRequest().prevLogTerm);
+            return fillPlaceholders(
+                tr("Your entry %1 has term %2, but prevLogTerm is %3. Success would tell "
+                   "the leader that your log equals its own up to there (§5.3)."),
+                prev, m_log.termAt(prev), appendRequest().prevLogTerm);
         const QString fits =
-            prev == Index{}
-                ? tr("Every log matches at prevLogIndex 0 (§5.3).")
-                : filled(tr("Your entry %1 has term %2, which equals prevLogTerm (§5.3)."), prev,
-                         appendRequest().prevLogTerm);
+            prev == Index{} ? tr("Every log matches at prevLogIndex 0 (§5.3).")
+                            : fillPlaceholders(
+                                tr("Your entry %1 has term %2, which equals prevLogTerm (§5.3)."),
+                                prev, appendRequest().prevLogTerm);
         return tr("Term %1 is not earlier than yours.").arg(m_message.term.value) + u' ' + fits;
     }
 
@@ -217,17 +227,19 @@ private:
             return tr("No new entry has another term than yours at its index. Only a conflict "
                       "deletes entries: this message may be older than one that you have "
                       "confirmed (Figure 2, §5.3).");
-        return filled(tr("Your entry %1 has term %2, and the new one term %3. You delete the first "
-                         "entry that conflicts, and all that follow it (§5.3)."),
-                      first, m_log.termAt(first), m_decision.after.log.termAt(first));
+        return fillPlaceholders(
+            tr("Your entry %1 has term %2, and the new one term %3. You delete the first "
+               "entry that conflicts, and all that follow it (§5.3)."),
+            first, m_log.termAt(first), m_decision.after.log.termAt(first));
     }
 
     [[nodiscard]] QString commitReason() const
     {
-        return filled(tr("This message proves that your log equals the leader's up to index %1, "
-                         "and leaderCommit is %2. You take the smaller one, and commitIndex never "
-                         "goes back (Figure 2, §5.3)."),
-                      lastNewEntryIndex(), appendRequest().leaderCommit);
+        return fillPlaceholders(
+            tr("This message proves that your log equals the leader's up to index %1, "
+               "and leaderCommit is %2. You take the smaller one, and commitIndex never "
+               "goes back (Figure 2, §5.3)."),
+            lastNewEntryIndex(), appendRequest().leaderCommit);
     }
 
     [[nodiscard]] QString leaderCommitReason() const
@@ -237,10 +249,11 @@ private:
             return tr("As far as you know, no further entry is on three of the five servers. Only "
                       "matchIndex and your own log count (§5.3).");
         if (stored.value > m_decision.answer)
-            return filled(tr("Entry %1 is on a majority, but it is of term %2, not of yours. Its "
-                             "copies alone do not commit it. It is committed together with an "
-                             "entry of your own term (§5.4.2)."),
-                          stored, m_log.termAt(stored));
+            return fillPlaceholders(
+                tr("Entry %1 is on a majority, but it is of term %2, not of yours. Its "
+                   "copies alone do not commit it. It is committed together with an "
+                   "entry of your own term (§5.4.2)."),
+                stored, m_log.termAt(stored));
         return tr("Entry %1 is of your term, and on a majority if you count yourself. That commits "
                   "it, and all entries before it (§5.3, §5.4.2).")
             .arg(stored.value);

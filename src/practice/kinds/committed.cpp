@@ -1,6 +1,6 @@
-#include "practice/kinds/case.h"
 #include "practice/kinds/demo.h"
 #include "practice/kinds/fate.h"
+#include "practice/kinds/question_case.h"
 #include "practice/kinds/wording.h"
 
 namespace flotilla::practice {
@@ -8,82 +8,84 @@ namespace flotilla::practice {
 namespace {
 
 /// Which entries are safe to apply? (§5.4.2)
-class CommittedCase : public PositionCase {
+class CommittedCase : public MiniClusterCase {
     Q_DECLARE_TR_FUNCTIONS(CommittedCase)
 
 public:
     CommittedCase(Dice &dice, Grade grade)
     {
-        const bool hasTrap = dice.percent(byGrade(grade, 0U, 50U, 70U));
+        const bool hasTrap = dice.isTrueWithPercentChance(valueForDifficulty(grade, 0U, 50U, 70U));
         const unsigned least = dice.between(1, 4); // or short prefixes would be most answers
         do {
-            m_position = drawPosition(dice, 5, byGrade(grade, 2U, 3U, 4U), least);
-            m_leader = *m_position.leader();
-        } while (!fits(grade, hasTrap));
+            m_cluster = generateCluster(dice, 5, valueForDifficulty(grade, 2U, 3U, 4U), least);
+            m_leader = *m_cluster.leader();
+        } while (!isSuitableState(grade, hasTrap));
     }
 
-    void pose(Question &question) const override
+    void fillQuestion(Question &question) const override
     {
         const QString name = serverName(m_leader);
-        question.headline = filled(tr("%1 leads term %2. Which of its entries are safe to apply?"),
-                                   name, m_position[m_leader].term);
-        question.detail = paragraph({termsHint(), tr("commitIndex is hidden.")});
+        question.headline =
+            fillPlaceholders(tr("%1 leads term %2. Which of its entries are safe to apply?"), name,
+                             m_cluster[m_leader].term);
+        question.detail = joinSentences({numberIsTermExplanation(), tr("commitIndex is hidden.")});
         question.text = tr("An entry is safe to apply if no future leader can overwrite it. Any "
                            "server may crash at any time. Up to which entry is the log of %1 safe?")
                             .arg(name);
-        question.view = m_position.view(false);
+        question.view = m_cluster.view(false);
         question.parts = {{QStringLiteral("index"),
                            tr("Choose the last safe entry in the log of %1.").arg(name),
                            QuestionPart::InputType::Entry,
                            {},
                            m_leader}};
-        question.right.parts = {{m_position.committed()}};
-        question.pitfallId = isNextOnMajority() ? 1 : 0;
+        question.right.parts = {{m_cluster.highestCommitIndex()}};
+        question.pitfallId = isFirstUncommittedOnMajority() ? 1 : 0;
         question.factsJson[u"leader"] = name;
     }
 
-    [[nodiscard]] Feedback review(const Question &question, const Answer &answer) const override
+    [[nodiscard]] Feedback feedbackFor(const Question &question,
+                                       const Answer &answer) const override
     {
-        const unsigned chosen = pickOf(answer);
-        const unsigned safe = m_position.committed();
+        const unsigned chosen = singlePickOf(answer);
+        const unsigned safe = m_cluster.highestCommitIndex();
         Feedback feedback;
         if (chosen < safe) {
-            feedback = Fate(m_position, m_leader, chosen + 1).showSafe(question.title);
+            feedback = Fate(m_cluster, m_leader, chosen + 1).explainSafe(question.title);
             feedback.verdict = tr("More is safe.");
             feedback.retryHint =
                 tr("Go on from there: could a server without the next entry win an "
                    "election?");
         } else if (chosen > safe) {
-            feedback = Fate(m_position, m_leader, chosen).showLost(question.title);
+            feedback = Fate(m_cluster, m_leader, chosen).explainCanBeLost(question.title);
             feedback.verdict = tr("Entry %1 can still be lost.").arg(chosen);
             feedback.retryHint = tr("Look for the last entry that every electable server has.");
         } else {
-            feedback = Fate(m_position, m_leader, safe + 1).showLost(question.title);
+            feedback = Fate(m_cluster, m_leader, safe + 1).explainCanBeLost(question.title);
             feedback.reason =
-                paragraph({Fate(m_position, m_leader, safe).showSafe(question.title).reason,
-                           feedback.reason});
+                joinSentences({Fate(m_cluster, m_leader, safe).explainSafe(question.title).reason,
+                               feedback.reason});
         }
         return feedback;
     }
 
 private:
-    [[nodiscard]] bool isNextOnMajority() const
+    [[nodiscard]] bool isFirstUncommittedOnMajority() const
     {
-        const EntryKey next = m_position[m_leader].entry(m_position.committed() + 1);
-        return m_position.holders(next).size() >= m_position.majority();
+        const EntryKey next = m_cluster[m_leader].entry(m_cluster.highestCommitIndex() + 1);
+        return m_cluster.serversWithEntry(next).size() >= m_cluster.majority();
     }
 
     /// True if exactly the committed entries are safe, so that both readings give one answer.
-    [[nodiscard]] bool fits(Grade grade, bool hasTrap) const
+    [[nodiscard]] bool isSuitableState(Grade grade, bool hasTrap) const
     {
-        const Replica &leader = m_position[m_leader];
-        const unsigned safe = m_position.committed();
+        const MiniServerState &leader = m_cluster[m_leader];
+        const unsigned safe = m_cluster.highestCommitIndex();
         if (safe == leader.length() || (grade == Grade::Easy && leader.termAt(safe) != leader.term))
             return false;
-        return isNextOnMajority() == hasTrap
-               && (hasTrap || m_position.holders(leader.entry(safe)) != m_position.all())
-               && Fate(m_position, m_leader, safe).safeBy()
-               && Fate(m_position, m_leader, safe + 1).overwriter();
+        return isFirstUncommittedOnMajority() == hasTrap
+               && (hasTrap || m_cluster.serversWithEntry(leader.entry(safe)) != m_cluster.all())
+               && Fate(m_cluster, m_leader, safe).indexProvingSafety()
+               && Fate(m_cluster, m_leader, safe + 1).electableWithoutEntry();
     }
 
     NodeId m_leader;
@@ -91,7 +93,7 @@ private:
 
 } // namespace
 
-std::shared_ptr<const Case> makeCommitted(Dice &dice, Grade grade)
+std::shared_ptr<const QuestionCase> makeCommittedEntriesCase(Dice &dice, Grade grade)
 {
     return std::make_shared<CommittedCase>(dice, grade);
 }

@@ -8,170 +8,173 @@
 
 namespace flotilla::practice {
 
-Demo::Demo(Position start, const QString &title, const QString &options)
-    : m_position(std::move(start))
+Demo::Demo(MiniCluster start, const QString &title, const QString &options)
+    : m_cluster(std::move(start))
 {
-    add(QStringLiteral("cluster %1 noop=off electionTimeout=20s heartbeat=10s %2")
-            .arg(serverNames(m_position.all()).join(u' '), options)
-            .trimmed());
-    add("net delay=10ms");
-    m_position.all().forEach([this](NodeId id) { preset(id); });
-    (m_position.all() - m_position.up()).forEach([this](NodeId id) { add("crash %1", id); });
-    add(QStringLiteral("title ") + inQuotes(title));
-    add("speed 1/60");
+    addLine(QStringLiteral("cluster %1 noop=off electionTimeout=20s heartbeat=10s %2")
+                .arg(serverNames(m_cluster.all()).join(u' '), options)
+                .trimmed());
+    addLine("net delay=10ms");
+    m_cluster.all().forEach([this](NodeId id) { addServerPresetLine(id); });
+    (m_cluster.all() - m_cluster.up()).forEach([this](NodeId id) { addLine("crash %1", id); });
+    addLine(QStringLiteral("title ") + quotedForScenario(title));
+    addLine("speed 1/60");
 }
 
-void Demo::preset(NodeId server)
+void Demo::addServerPresetLine(NodeId server)
 {
-    const Replica &own = m_position[server];
+    const MiniServerState &own = m_cluster[server];
     if (own.term == 0)
         return;
-    QString line = filled(QStringLiteral("preset %1 term=%2"), server, own.term);
+    QString line = fillPlaceholders(QStringLiteral("preset %1 term=%2"), server, own.term);
     if (own.votedFor)
         line += QStringLiteral(" votedFor=") + serverName(*own.votedFor);
     if (!own.log.empty())
-        line += filled(QStringLiteral(" log=%1 values=%2 commit=%3"), termsText(own.log, u','),
-                       valuesText(own.log, 1), own.commitIndex);
-    add(own.role == Role::Leader ? line + QStringLiteral(" state=Leader") : line);
+        line += fillPlaceholders(QStringLiteral(" log=%1 values=%2 commit=%3"),
+                                 termsText(own.log, u','), entryCommandsText(own.log, 1),
+                                 own.commitIndex);
+    addLine(own.role == Role::Leader ? line + QStringLiteral(" state=Leader") : line);
 }
 
-void Demo::say(const QString &page, std::optional<NodeId> look)
+void Demo::addPage(const QString &page, std::optional<NodeId> highlighted)
 {
-    add(QStringLiteral("say ") + inQuotes(page));
-    if (look)
-        add("look %1", *look);
+    addLine(QStringLiteral("say ") + quotedForScenario(page));
+    if (highlighted)
+        addLine("look %1", *highlighted);
 }
 
-void Demo::reachOnly(NodeId sender, NodeSet reached)
+void Demo::addDropMessagesExceptTo(NodeId sender, NodeSet reached)
 {
-    if (const NodeSet others = m_position.all() - reached - only(sender); !others.empty())
-        add("drop from=%1 to=%2", sender, serverNames(others).join(u','));
+    if (const NodeSet others = m_cluster.all() - reached - only(sender); !others.empty())
+        addLine("drop from=%1 to=%2", sender, serverNames(others).join(u','));
 }
 
-void Demo::expectState(NodeId server, const Replica &state)
+void Demo::addExpectTermAndLog(NodeId server, const MiniServerState &state)
 {
-    add("expect %1 currentTerm=%2 log=%3", server, state.term, termsText(state.log, u','));
+    addLine("expect %1 currentTerm=%2 log=%3", server, state.term, termsText(state.log, u','));
 }
 
-void Demo::stand(NodeId candidate, NodeSet reached)
+void Demo::startElection(NodeId candidate, NodeSet reached)
 {
-    m_position.stand(candidate, reached);
-    add("timeout %1", candidate);
-    reachOnly(candidate, reached);
-    add("run 20001us");
-    add("drop all");
-    add(m_position[candidate].role == Role::Leader ? "expect %1 state=Leader"
-                                                   : "expect not %1 state=Leader",
-        candidate);
+    m_cluster.startElection(candidate, reached);
+    addLine("timeout %1", candidate);
+    addDropMessagesExceptTo(candidate, reached);
+    addLine("run 20001us");
+    addLine("drop all");
+    addLine(m_cluster[candidate].role == Role::Leader ? "expect %1 state=Leader"
+                                                      : "expect not %1 state=Leader",
+            candidate);
 }
 
-void Demo::campaign(NodeId candidate)
+void Demo::addElectionWithRetry(NodeId candidate)
 {
-    const unsigned highest = m_position.highestTerm(m_position.up());
-    const bool isBehind = m_position[candidate].term < highest;
-    stand(candidate, m_position.all());
-    if (!isBehind || m_position[candidate].role == Role::Leader)
+    const unsigned highest = m_cluster.highestTerm(m_cluster.up());
+    const bool isBehind = m_cluster[candidate].term < highest;
+    startElection(candidate, m_cluster.all());
+    if (!isBehind || m_cluster[candidate].role == Role::Leader)
         return;
-    say(filled(
+    addPage(
+        fillPlaceholders(
             tr("Other servers are in term %1 already. %2 times out again, and starts a new term."),
             highest, candidate),
         candidate);
-    stand(candidate, m_position.all());
+    startElection(candidate, m_cluster.all());
 }
 
 void Demo::propose(NodeId leader)
 {
-    m_position.propose(leader);
-    const Replica &own = m_position[leader];
-    add("propose %1 %2", leader, valuesText({own.term}, own.length()));
-    add("drop all");
+    m_cluster.propose(leader);
+    const MiniServerState &own = m_cluster[leader];
+    addLine("propose %1 %2", leader, entryCommandsText({own.term}, own.length()));
+    addLine("drop all");
 }
 
-void Demo::copy(NodeId leader, NodeSet followers)
+void Demo::replicate(NodeId leader, NodeSet followers)
 {
-    followers = (followers & m_position.up()) - only(leader);
-    add("heartbeat %1", leader);
-    reachOnly(leader, followers);
-    add("run until quiet");
+    followers = (followers & m_cluster.up()) - only(leader);
+    addLine("heartbeat %1", leader);
+    addDropMessagesExceptTo(leader, followers);
+    addLine("run until quiet");
     followers.forEach([&](NodeId follower) {
-        m_position.copy(leader, follower);
-        expectState(follower, m_position[follower]);
+        m_cluster.replicate(leader, follower);
+        addExpectTermAndLog(follower, m_cluster[follower]);
     });
 }
 
 void Demo::crash(NodeId server)
 {
-    m_position.crash(server);
-    add("crash %1", server);
+    m_cluster.crash(server);
+    addLine("crash %1", server);
 }
 
 void Demo::restart(NodeSet servers)
 {
     servers.forEach([this](NodeId id) {
-        m_position.restart(id);
-        add("restart %1", id);
+        m_cluster.restart(id);
+        addLine("restart %1", id);
     });
 }
 
-QString Demo::historyOf(const Position &position, const QString &title)
+QString Demo::historyScenarioOf(const MiniCluster &cluster, const QString &title)
 {
-    using What = Position::Step::What;
-    Demo demo(Position(static_cast<unsigned>(position.size())), title);
-    demo.say(tr("All logs are empty. In this run, leaders add no no-op, and many messages are "
-                "dropped."));
-    for (const auto &[what, server, reached] : position.steps()) {
-        switch (what) {
-        case What::Stand:
-            demo.stand(server, reached);
-            if (demo.m_position[server].role == Role::Leader)
-                demo.say(
-                    filled(tr("%1 is elected in term %2."), server, demo.m_position[server].term),
-                    server);
+    using StepType = MiniCluster::Step::StepType;
+    Demo demo(MiniCluster(static_cast<unsigned>(cluster.size())), title);
+    demo.addPage(tr("All logs are empty. In this run, leaders add no no-op, and many messages are "
+                    "dropped."));
+    for (const auto &[type, server, reached] : cluster.steps()) {
+        switch (type) {
+        case StepType::StartElection:
+            demo.startElection(server, reached);
+            if (demo.m_cluster[server].role == Role::Leader)
+                demo.addPage(fillPlaceholders(tr("%1 is elected in term %2."), server,
+                                              demo.m_cluster[server].term),
+                             server);
             break;
-        case What::Propose:
+        case StepType::Propose:
             demo.propose(server);
             break;
-        case What::Copy:
-            demo.copy(server, reached);
+        case StepType::ReplicateLog:
+            demo.replicate(server, reached);
             break;
-        case What::Crash:
+        case StepType::Crash:
             demo.crash(server);
             break;
-        case What::Restart:
+        case StepType::Restart:
             demo.restart(only(server));
             break;
         }
     }
-    demo.say(tr("These are the logs of the question."));
-    return demo.text();
+    demo.addPage(tr("These are the logs of the question."));
+    return demo.scenarioText();
 }
 
-QString inQuotes(const QString &text)
+QString quotedForScenario(const QString &text)
 {
     return QString::fromStdString(flotilla::quoted(text.toStdString()));
 }
 
-QString valuesText(const Terms &entries, unsigned firstIndex)
+QString entryCommandsText(const EntryTerms &entries, unsigned firstIndex)
 {
     QStringList values;
     for (const unsigned term : entries)
-        values << inQuotes(QString::fromStdString(commandOf({firstIndex++, term})));
+        values << quotedForScenario(QString::fromStdString(commandTextOf({firstIndex++, term})));
     return values.join(u',');
 }
 
-QString injectedEntries(NodeId from, NodeId to, unsigned term, EntryKey prev, const Terms &entries,
-                        unsigned leaderCommit)
+QString injectAppendEntriesLine(NodeId from, NodeId to, unsigned term, EntryKey prev,
+                                const EntryTerms &entries, unsigned leaderCommit)
 {
-    QString line = filled(QStringLiteral("inject %1 AppendEntries from=%2 term=%3 prevLogIndex=%4 "
-                                         "prevLogTerm=%5 leaderCommit=%6"),
-                          to, from, term, prev.index, prev.term, leaderCommit);
+    QString line =
+        fillPlaceholders(QStringLiteral("inject %1 AppendEntries from=%2 term=%3 prevLogIndex=%4 "
+                                        "prevLogTerm=%5 leaderCommit=%6"),
+                         to, from, term, prev.index, prev.term, leaderCommit);
     if (!entries.empty())
         line += QStringLiteral(" entries=%1 values=%2")
-                    .arg(termsText(entries, u','), valuesText(entries, prev.index + 1));
+                    .arg(termsText(entries, u','), entryCommandsText(entries, prev.index + 1));
     return line;
 }
 
-ClusterView viewAfter(const QString &scenario)
+ClusterView viewAfterScenario(const QString &scenario)
 {
     auto script = parseScript(QStringLiteral("question"), scenario.toUtf8());
     FLOTILLA_INVARIANT(script.ok(), "a question writes a valid scenario");

@@ -21,26 +21,33 @@ public:
     /// Returns a number from low to high, both included.
     unsigned between(unsigned low, unsigned high)
     {
-        FLOTILLA_INVARIANT(m_draws < kMostDraws, "a kind looks for a case that is not that rare");
-        return static_cast<unsigned>(scaled(combine(m_seed, ++m_draws), low, high));
+        FLOTILLA_INVARIANT(m_drawCount < kMostDraws,
+                           "a kind looks for a case that is not that rare");
+        return static_cast<unsigned>(scaled(combine(m_seed, ++m_drawCount), low, high));
     }
     /// Returns true in so many cases of a hundred.
-    bool percent(unsigned share) { return between(1, 100) <= share; }
+    bool isTrueWithPercentChance(unsigned percentage) { return between(1, 100) <= percentage; }
     /// Returns a position in a list that is not empty.
-    unsigned below(std::size_t size) { return between(0, static_cast<unsigned>(size) - 1); }
-    NodeId oneOf(NodeSet servers) { return idsOf(servers)[below(servers.size())]; }
+    unsigned randomIndexBelow(std::size_t size)
+    {
+        return between(0, static_cast<unsigned>(size) - 1);
+    }
+    NodeId randomServerOf(NodeSet servers)
+    {
+        return idsOf(servers)[randomIndexBelow(servers.size())];
+    }
     /// Returns so many of the servers, or all if they are fewer.
-    NodeSet someOf(NodeSet servers, std::size_t count)
+    NodeSet randomSubsetOf(NodeSet servers, std::size_t count)
     {
         while (servers.size() > count)
-            servers.erase(oneOf(servers));
+            servers.erase(randomServerOf(servers));
         return servers;
     }
     template <typename Item>
     void shuffle(std::vector<Item> &items)
     {
         for (std::size_t rest = items.size(); rest > 1; --rest)
-            std::swap(items[rest - 1], items[below(rest)]);
+            std::swap(items[rest - 1], items[randomIndexBelow(rest)]);
     }
 
 private:
@@ -48,7 +55,7 @@ private:
     static constexpr std::uint64_t kMostDraws = 20'000'000;
 
     std::uint64_t m_seed;
-    std::uint64_t m_draws = 0;
+    std::uint64_t m_drawCount = 0;
 };
 
 } // namespace flotilla::practice

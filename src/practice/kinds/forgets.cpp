@@ -1,6 +1,6 @@
-#include "practice/kinds/case.h"
 #include "practice/kinds/demo.h"
 #include "practice/kinds/loss.h"
+#include "practice/kinds/question_case.h"
 #include "practice/kinds/wording.h"
 
 namespace flotilla::practice {
@@ -8,38 +8,41 @@ namespace flotilla::practice {
 namespace {
 
 /// This variable is lost in a crash. Is that safe? (Figure 2)
-class ForgetsCase : public Case {
+class ForgetsCase : public QuestionCase {
     Q_DECLARE_TR_FUNCTIONS(ForgetsCase)
 
     using Variable = Loss::Variable;
-    enum Option : unsigned { Always, Here, Unsafe };
+    enum Option : unsigned { AlwaysSafe, SafeInThisState, Unsafe };
 
 public:
     ForgetsCase(Dice &dice, Grade grade)
-        : m_right(dice.between(Always, Unsafe)), m_variable(drawVariable(dice, grade)),
-          m_loss(dice, grade, m_variable, m_right == Unsafe)
+        : m_rightOption(dice.between(AlwaysSafe, Unsafe)),
+          m_lostVariable(randomVariable(dice, grade)),
+          m_loss(dice, grade, m_lostVariable, m_rightOption == Unsafe)
     {
-        if (m_right == Here)
-            m_elsewhere.emplace(dice, Grade::Easy, m_variable, true);
+        if (m_rightOption == SafeInThisState)
+            m_unsafeExample.emplace(dice, Grade::Easy, m_lostVariable, true);
     }
 
-    void pose(Question &question) const override
+    void fillQuestion(Question &question) const override
     {
-        const Position &position = m_loss.position();
-        const NodeId leader = *position.leader();
-        const unsigned term = position[leader].term;
-        question.headline =
-            filled(tr("%1 loses its %2 in a crash. Is that safe?"), m_loss.server(), m_loss.name());
+        const MiniCluster &cluster = m_loss.cluster();
+        const NodeId leader = *cluster.leader();
+        const unsigned term = cluster[leader].term;
+        question.headline = fillPlaceholders(tr("%1 loses its %2 in a crash. Is that safe?"),
+                                             m_loss.crashingServer(), m_loss.lostVariableName());
         question.detail = tr("The mark in a log is that server's commitIndex.");
-        question.text = paragraph(
-            {m_loss.words(), tr("No message is in flight. Otherwise, all servers follow Raft's "
-                                "rules. Does the cluster stay safe, whatever happens next?")});
-        const NodeSet voters = position.where(
-            [&](const Replica &voter) { return voter.term == term && voter.votedFor; });
-        question.facts << filled(tr("Votes for %1 in term %2: %3."), leader, term, voters);
-        if (voters != position.all())
+        question.text =
+            joinSentences({m_loss.crashAndRestartWords(),
+                           tr("No message is in flight. Otherwise, all servers follow Raft's "
+                              "rules. Does the cluster stay safe, whatever happens next?")});
+        const NodeSet voters = cluster.where(
+            [&](const MiniServerState &voter) { return voter.term == term && voter.votedFor; });
+        question.facts << fillPlaceholders(tr("Votes for %1 in term %2: %3."), leader, term,
+                                           voters);
+        if (voters != cluster.all())
             question.facts << tr("The others have not voted in that term.");
-        question.view = position.view(true);
+        question.view = cluster.view(true);
         question.shown.commits = true;
         question.parts = {
             {QStringLiteral("safe"),
@@ -48,27 +51,29 @@ public:
              {{QStringLiteral("always"), tr("Safe in every state: it need not be on the disk")},
               {QStringLiteral("here"), tr("Safe in this state, but not in all")},
               {QStringLiteral("unsafe"), tr("Unsafe in this state")}}}};
-        question.right.parts = {{m_right}};
-        question.pitfallId = static_cast<unsigned>(m_variable) * 3 + m_right;
-        question.factsJson[u"server"] = serverName(m_loss.server());
-        question.factsJson[u"variable"] = m_loss.name();
+        question.right.parts = {{m_rightOption}};
+        question.pitfallId = static_cast<unsigned>(m_lostVariable) * 3 + m_rightOption;
+        question.factsJson[u"server"] = serverName(m_loss.crashingServer());
+        question.factsJson[u"variable"] = m_loss.lostVariableName();
     }
 
-    [[nodiscard]] Feedback review(const Question &question, const Answer &answer) const override
+    [[nodiscard]] Feedback feedbackFor(const Question &question,
+                                       const Answer &answer) const override
     {
-        const bool isLucky = m_right == Here && pickOf(answer) == Always;
+        const bool isLucky = m_rightOption == SafeInThisState && singlePickOf(answer) == AlwaysSafe;
         Feedback feedback =
-            isLucky ? m_elsewhere->show(question.title,
-                                        tr("This is another state than that of the question."))
-                    : m_loss.show(question.title);
-        feedback.verdict = m_right == Unsafe   ? tr("Safety can be violated.")
-                           : m_right == Always ? tr("This loss is harmless.")
-                                               : tr("Nothing can go wrong in this state.");
+            isLucky ? m_unsafeExample->explainOutcome(
+                question.title, tr("This is another state than that of the question."))
+                    : m_loss.explainOutcome(question.title);
+        feedback.verdict = m_rightOption == Unsafe ? tr("Safety can be violated.")
+                           : m_rightOption == AlwaysSafe
+                               ? tr("This loss is harmless.")
+                               : tr("Nothing can go wrong in this state.");
         if (isLucky) {
             feedback.verdict = tr("It has to be on the disk.");
             feedback.reason = tr("%1 is persistent state (Figure 2). Other servers rely on it when "
                                  "they count a majority.")
-                                  .arg(m_loss.name());
+                                  .arg(m_loss.lostVariableName());
             feedback.watchButtonLabel = tr("Watch it fail in another state");
         }
         feedback.retryHint = tr("Has another server counted on this variable? If so, count that "
@@ -76,30 +81,30 @@ public:
         return feedback;
     }
 
-    [[nodiscard]] QString history(const Question &question) const override
+    [[nodiscard]] QString historyScenario(const Question &question) const override
     {
-        return Demo::historyOf(m_loss.position(), question.title);
+        return Demo::historyScenarioOf(m_loss.cluster(), question.title);
     }
 
 private:
-    [[nodiscard]] Variable drawVariable(Dice &dice, Grade grade) const
+    [[nodiscard]] Variable randomVariable(Dice &dice, Grade grade) const
     {
         const std::vector variables =
-            m_right == Always
+            m_rightOption == AlwaysSafe
                 ? std::vector{Variable::CommitIndex, Variable::LastApplied, Variable::MatchIndex}
                 : std::vector{Variable::VotedFor, Variable::Log, Variable::CurrentTerm};
         return variables[dice.between(0, grade == Grade::Easy ? 1 : 2)];
     }
 
-    unsigned m_right;
-    Variable m_variable;
+    unsigned m_rightOption;
+    Variable m_lostVariable;
     Loss m_loss;
-    std::optional<Loss> m_elsewhere; ///< the same loss in a state where it is unsafe
+    std::optional<Loss> m_unsafeExample; ///< the same loss in a state where it is unsafe
 };
 
 } // namespace
 
-std::shared_ptr<const Case> makeForgets(Dice &dice, Grade grade)
+std::shared_ptr<const QuestionCase> makeLostVariableCase(Dice &dice, Grade grade)
 {
     return std::make_shared<ForgetsCase>(dice, grade);
 }

@@ -1,5 +1,5 @@
-#include "practice/kinds/case.h"
 #include "practice/kinds/demo.h"
+#include "practice/kinds/question_case.h"
 #include "practice/kinds/wording.h"
 #include "sim/situation/flaws.h"
 
@@ -8,77 +8,79 @@ namespace flotilla::practice {
 namespace {
 
 /// Returns the logs and terms of a position, for the solver of situations.
-situation::Situation logsOf(const Position &position)
+situation::Situation logsOf(const MiniCluster &cluster)
 {
     situation::Situation logs;
-    for (const NodeId id : idsOf(position.all())) {
-        logs.rows.push_back({serverName(id).toStdString(), {}, position[id].term});
-        for (const unsigned term : position[id].log)
+    for (const NodeId id : idsOf(cluster.all())) {
+        logs.rows.push_back({serverName(id).toStdString(), {}, cluster[id].term});
+        for (const unsigned term : cluster[id].log)
             logs[id].log.push_back({term});
     }
     return logs;
 }
 
 /// An entry on a majority, and a server without it whose log ends in a later term.
-struct Bypass {
+struct SkippedMajorityEntry {
     EntryKey entry;
     NodeId server;
 };
 
 /// Returns the one with the latest entry. Figure 8 shows that it need not be a flaw.
-std::optional<Bypass> bypassOf(const Position &position)
+std::optional<SkippedMajorityEntry> findSkippedMajorityEntry(const MiniCluster &cluster)
 {
-    std::optional<Bypass> latest;
-    for (const NodeId id : idsOf(position.all()))
-        for (unsigned index = 1; index <= position[id].length(); ++index) {
-            const EntryKey entry = position[id].entry(index);
-            const NodeSet later = position.where([&](const Replica &other) {
+    std::optional<SkippedMajorityEntry> latest;
+    for (const NodeId id : idsOf(cluster.all()))
+        for (unsigned index = 1; index <= cluster[id].length(); ++index) {
+            const EntryKey entry = cluster[id].entry(index);
+            const NodeSet later = cluster.where([&](const MiniServerState &other) {
                 return !other.has(entry) && other.lastTerm() > entry.term;
             });
-            if (!later.empty() && position.holders(entry).size() >= position.majority()
+            if (!later.empty() && cluster.serversWithEntry(entry).size() >= cluster.majority()
                 && (!latest || entry.term > latest->entry.term))
-                latest = Bypass{entry, position.newest(later)};
+                latest = SkippedMajorityEntry{entry, cluster.mostUpToDate(later)};
         }
     return latest;
 }
 
 /// Returns a bypass that is a flaw: only the entry's own leader can have replicated it.
-std::optional<Bypass> electionFlawOf(const Position &position)
+std::optional<SkippedMajorityEntry> electionFlawOf(const MiniCluster &cluster)
 {
-    const std::optional<Bypass> bypass = bypassOf(position);
-    return bypass && bypass->entry.term + 1 == position.highestTerm(position.all()) ? bypass
+    const std::optional<SkippedMajorityEntry> skipped = findSkippedMajorityEntry(cluster);
+    return skipped && skipped->entry.term + 1 == cluster.highestTerm(cluster.all()) ? skipped
                                                                                     : std::nullopt;
 }
 
 /// Can these logs exist together? An impossible case is a real one in which one server is changed.
-class LogPossibleCase : public Case {
+class LogPossibleCase : public QuestionCase {
     Q_DECLARE_TR_FUNCTIONS(LogPossibleCase)
 
-    enum Option : unsigned { Possible, BadTerms, BadMatch, BadElection };
+    enum Option : unsigned { Possible, BadTerms, BadLogMatching, BadElection };
 
 public:
     LogPossibleCase(Dice &dice, Grade grade)
-        : m_lastOption(grade == Grade::Easy ? BadMatch : BadElection),
-          m_right(dice.between(Possible, m_lastOption))
+        : m_lastOption(grade == Grade::Easy ? BadLogMatching : BadElection),
+          m_rightOption(dice.between(Possible, m_lastOption))
     {
-        const bool hasTrap = dice.percent(byGrade(grade, 0U, 50U, 80U));
-        const bool lowersTerm = dice.percent(50);
+        const bool hasTrap = dice.isTrueWithPercentChance(valueForDifficulty(grade, 0U, 50U, 80U));
+        const bool lowersTerm = dice.isTrueWithPercentChance(50);
         do {
-            m_real = drawPosition(dice, byGrade(grade, 3U, 5U, 5U), byGrade(grade, 3U, 3U, 4U));
-            m_real.reboot(*m_real.leader());
-            m_shown = m_real;
-        } while (!change(dice, lowersTerm) || !hasOnlyItsFlaw()
-                 || (m_right == Possible && hasTrap && !bypassOf(m_shown)));
+            m_reachableState = generateCluster(dice, valueForDifficulty(grade, 3U, 5U, 5U),
+                                               valueForDifficulty(grade, 3U, 3U, 4U));
+            m_reachableState.crashAndRestart(*m_reachableState.leader());
+            m_shownState = m_reachableState;
+        } while (
+            !introduceFlaw(dice, lowersTerm) || !hasOnlyIntendedFlaw()
+            || (m_rightOption == Possible && hasTrap && !findSkippedMajorityEntry(m_shownState)));
     }
 
-    void pose(Question &question) const override
+    void fillQuestion(Question &question) const override
     {
         question.headline = tr("Can these logs exist at the same time?");
-        question.detail = termsHint();
+        question.detail = numberIsTermExplanation();
         question.text = tr("The picture shows the log and currentTerm of every server. Servers may "
                            "have crashed, and messages may have been dropped. Can a correct Raft "
                            "reach this state?");
-        question.view = m_shown.view(false);
+        question.view = m_shownState.view(false);
         std::vector<QuestionPart::Option> options{
             {QStringLiteral("possible"), tr("Yes")},
             {QStringLiteral("terms"), tr("No: one server's terms are impossible on their own")},
@@ -87,179 +89,194 @@ public:
         options.resize(m_lastOption + 1);
         question.parts = {{QStringLiteral("possible"), tr("Choose an answer."),
                            QuestionPart::InputType::Option, options}};
-        question.right.parts = {{m_right}};
-        question.pitfallId = m_right * 2 + (bypassOf(m_shown) ? 1U : 0U);
+        question.right.parts = {{m_rightOption}};
+        question.pitfallId = m_rightOption * 2 + (findSkippedMajorityEntry(m_shownState) ? 1U : 0U);
     }
 
-    [[nodiscard]] Feedback review(const Question &question, const Answer &answer) const override
+    [[nodiscard]] Feedback feedbackFor(const Question &question,
+                                       const Answer &answer) const override
     {
-        Feedback feedback = m_right == BadTerms      ? showTerms(question.title)
-                            : m_right == BadMatch    ? showMatch(question.title)
-                            : m_right == BadElection ? showElection(question.title)
-                                                     : showHistory(question);
-        const unsigned chosen = pickOf(answer);
+        Feedback feedback = m_rightOption == BadTerms ? explainBadTerms(question.title)
+                            : m_rightOption == BadLogMatching
+                                ? explainBadLogMatching(question.title)
+                            : m_rightOption == BadElection ? explainBadElection(question.title)
+                                                           : explainPossible(question);
+        const unsigned chosen = singlePickOf(answer);
         feedback.verdict = chosen == Possible ? tr("One rule is broken.") : tr("That rule holds.");
-        if (chosen != m_right && chosen != Possible)
-            feedback.reason = whyItHolds(chosen);
+        if (chosen != m_rightOption && chosen != Possible)
+            feedback.reason = ruleSatisfiedWords(chosen);
         feedback.retryHint = tr("Check each server alone, then pairs of logs, then how each leader "
                                 "could get its votes.");
         return feedback;
     }
 
-    [[nodiscard]] QString history(const Question &question) const override
+    [[nodiscard]] QString historyScenario(const Question &question) const override
     {
-        return m_right == Possible ? Demo::historyOf(m_real, question.title) : QString();
+        return m_rightOption == Possible ? Demo::historyScenarioOf(m_reachableState, question.title)
+                                         : QString();
     }
 
 private:
     /// Returns false if the drawn change does not apply.
-    bool change(Dice &dice, bool lowersTerm)
+    bool introduceFlaw(Dice &dice, bool lowersTerm)
     {
-        m_changed = dice.oneOf(m_real.all());
-        m_reign = m_real.reigns()[dice.below(m_real.reigns().size())];
-        Replica &own = m_shown[m_changed];
-        const unsigned term = m_reign.state.term;
-        if (m_right == Possible)
+        m_changedServer = dice.randomServerOf(m_reachableState.all());
+        m_leadership = m_reachableState.leadersOfAllTerms()[dice.randomIndexBelow(
+            m_reachableState.leadersOfAllTerms().size())];
+        MiniServerState &own = m_shownState[m_changedServer];
+        const unsigned term = m_leadership.state.term;
+        if (m_rightOption == Possible)
             return true;
-        if (m_changed == m_reign.leader || own.log.empty() || own.length() == kMostEntries)
+        if (m_changedServer == m_leadership.leader || own.log.empty()
+            || own.length() == kMostLogEntries)
             return false;
-        if (m_right == BadElection) {
-            const unsigned next = m_real.highestTerm(m_real.all()) + 1;
-            m_shown.all().forEach([&](NodeId id) { m_shown[id].observe(next); });
+        if (m_rightOption == BadElection) {
+            const unsigned next = m_reachableState.highestTerm(m_reachableState.all()) + 1;
+            m_shownState.all().forEach(
+                [&](NodeId id) { m_shownState[id].adoptTermIfHigher(next); });
             own.log.push_back(next);
             return true;
         }
-        if (m_right == BadTerms && lowersTerm) {
+        if (m_rightOption == BadTerms && lowersTerm) {
             own.term = term - 1;
             own.votedFor.reset();
             return own.lastTerm() == term && term > 1;
         }
-        const bool fits = m_right == BadTerms ? term < own.lastTerm() : term > own.lastTerm();
+        const bool fits = m_rightOption == BadTerms ? term < own.lastTerm() : term > own.lastTerm();
         own.log.push_back(term);
-        own.observe(term);
+        own.adoptTermIfHigher(term);
         return fits;
     }
 
-    [[nodiscard]] bool hasOnlyItsFlaw() const
+    [[nodiscard]] bool hasOnlyIntendedFlaw() const
     {
-        return termFlawOf(logsOf(m_shown)).has_value() == (m_right == BadTerms)
-               && matchFlawOf(logsOf(m_shown)).has_value() == (m_right == BadMatch)
-               && (m_right == BadElection ? electionFlawOf(m_shown).has_value()
-                                          : m_right == Possible || !bypassOf(m_shown));
+        return termFlawOf(logsOf(m_shownState)).has_value() == (m_rightOption == BadTerms)
+               && matchFlawOf(logsOf(m_shownState)).has_value() == (m_rightOption == BadLogMatching)
+               && (m_rightOption == BadElection
+                       ? electionFlawOf(m_shownState).has_value()
+                       : m_rightOption == Possible || !findSkippedMajorityEntry(m_shownState));
     }
 
-    [[nodiscard]] QString whyItHolds(unsigned option) const
+    [[nodiscard]] QString ruleSatisfiedWords(unsigned option) const
     {
         if (option == BadTerms)
             return tr("In each log the terms never fall, and none is above that server's "
                       "currentTerm. Terms may be skipped (§5.1).");
-        if (option == BadMatch)
+        if (option == BadLogMatching)
             return tr("Logs may differ at an index. They only have to agree up to their entries of "
                       "a common term, and these logs do (§5.3).");
-        if (const auto bypass = bypassOf(m_shown))
-            return filled(tr("Entry %1 of term %2 is on a majority, and %3 has a later term "
-                             "without it. But a later leader made some of the copies, so it was "
-                             "not committed in term %2 (§5.4.2, Figure 8)."),
-                          bypass->entry.index, bypass->entry.term, bypass->server);
+        if (const auto skipped = findSkippedMajorityEntry(m_shownState))
+            return fillPlaceholders(
+                tr("Entry %1 of term %2 is on a majority, and %3 has a later term "
+                   "without it. But a later leader made some of the copies, so it was "
+                   "not committed in term %2 (§5.4.2, Figure 8)."),
+                skipped->entry.index, skipped->entry.term, skipped->server);
         return tr("Every entry on a majority is also in all logs that end in a later term (§5.4).");
     }
 
-    [[nodiscard]] Feedback showHistory(const Question &question) const
+    [[nodiscard]] Feedback explainPossible(const Question &question) const
     {
-        return {.reason =
-                    paragraph({tr("A run with crashes and dropped messages produces these logs."),
-                               whyItHolds(m_lastOption)}),
+        return {.reason = joinSentences(
+                    {tr("A run with crashes and dropped messages produces these logs."),
+                     ruleSatisfiedWords(m_lastOption)}),
                 .watchButtonLabel = tr("Watch a run that produces them"),
-                .scenario = history(question)};
+                .scenario = historyScenario(question)};
     }
 
-    /// Returns a run in which the leader of m_reign sends entries to the changed server.
-    [[nodiscard]] Feedback showAppend(const QString &title, const Position &start, EntryKey prev,
-                                      const Terms &entries) const
+    /// Returns a run in which the leader of m_leadership sends entries to the changed server.
+    [[nodiscard]] Feedback explainByAppendEntries(const QString &title, const MiniCluster &start,
+                                                  EntryKey prev, const EntryTerms &entries) const
     {
-        const QString reason = QString::fromStdString(plainFlawOf(logsOf(m_shown))->text);
-        const unsigned term = m_reign.state.term;
-        Replica after = start[m_changed];
+        const QString reason = QString::fromStdString(plainFlawOf(logsOf(m_shownState))->text);
+        const unsigned term = m_leadership.state.term;
+        MiniServerState after = start[m_changedServer];
         const bool isAccepted = term >= after.term && after.has(prev);
-        after.observe(term);
+        after.adoptTermIfHigher(term);
         if (isAccepted)
-            after.store(prev.index, entries);
+            after.appendEntries(prev.index, entries);
         Demo demo(start, title);
-        demo.say(
-            filled(tr("Suppose that %1, the leader of term %2, sends an entry of its term to %3."),
-                   m_reign.leader, term, m_changed),
-            m_changed);
-        demo.add(injectedEntries(m_reign.leader, m_changed, term, prev, entries, 0));
-        demo.expectState(m_changed, after);
-        demo.add("run 5ms");
-        demo.say(
-            paragraph({(isAccepted ? tr("%1 accepts it, but its state is not that of the question.")
-                                   : tr("%1 rejects it."))
-                           .arg(serverName(m_changed)),
-                       reason}),
-            m_changed);
+        demo.addPage(
+            fillPlaceholders(
+                tr("Suppose that %1, the leader of term %2, sends an entry of its term to %3."),
+                m_leadership.leader, term, m_changedServer),
+            m_changedServer);
+        demo.addLine(
+            injectAppendEntriesLine(m_leadership.leader, m_changedServer, term, prev, entries, 0));
+        demo.addExpectTermAndLog(m_changedServer, after);
+        demo.addLine("run 5ms");
+        demo.addPage(
+            joinSentences(
+                {(isAccepted ? tr("%1 accepts it, but its state is not that of the question.")
+                             : tr("%1 rejects it."))
+                     .arg(serverName(m_changedServer)),
+                 reason}),
+            m_changedServer);
         return {.reason = reason,
-                .watchButtonLabel = filled(tr("Watch %1 get that entry"), m_changed),
-                .scenario = demo.text()};
+                .watchButtonLabel =
+                    fillPlaceholders(tr("Watch %1 get that entry"), m_changedServer),
+                .scenario = demo.scenarioText()};
     }
 
-    [[nodiscard]] Feedback showTerms(const QString &title) const
+    [[nodiscard]] Feedback explainBadTerms(const QString &title) const
     {
-        const unsigned index = termFlawOf(logsOf(m_shown))->index;
-        const Replica &own = m_shown[m_changed];
-        Position start = m_shown;
-        start[m_changed].log.resize(index - 1);
-        start[m_changed].commitIndex = 0;
-        return showAppend(title, start, own.entry(index - 1), {own.termAt(index)});
+        const unsigned index = termFlawOf(logsOf(m_shownState))->index;
+        const MiniServerState &own = m_shownState[m_changedServer];
+        MiniCluster start = m_shownState;
+        start[m_changedServer].log.resize(index - 1);
+        start[m_changedServer].commitIndex = 0;
+        return explainByAppendEntries(title, start, own.entry(index - 1), {own.termAt(index)});
     }
 
-    [[nodiscard]] Feedback showMatch(const QString &title) const
+    [[nodiscard]] Feedback explainBadLogMatching(const QString &title) const
     {
-        Position start = m_real;
-        start[m_changed].term = m_reign.state.term;
-        start[m_changed].votedFor.reset();
-        const unsigned length = start[m_changed].length();
-        Replica leader = m_reign.state;
+        MiniCluster start = m_reachableState;
+        start[m_changedServer].term = m_leadership.state.term;
+        start[m_changedServer].votedFor.reset();
+        const unsigned length = start[m_changedServer].length();
+        MiniServerState leader = m_leadership.state;
         do
             leader.log.push_back(leader.term);
         while (leader.length() <= length);
-        Terms entries;
+        EntryTerms entries;
         while (entries.empty() || entries.back() != leader.term)
             entries.push_back(leader.log[length + entries.size()]);
-        return showAppend(title, start, leader.entry(length), entries);
+        return explainByAppendEntries(title, start, leader.entry(length), entries);
     }
 
-    [[nodiscard]] Feedback showElection(const QString &title) const
+    [[nodiscard]] Feedback explainBadElection(const QString &title) const
     {
-        const EntryKey entry = electionFlawOf(m_shown)->entry;
+        const EntryKey entry = electionFlawOf(m_shownState)->entry;
         Feedback feedback;
-        feedback.reason =
-            filled(tr("Entry %1 of term %2 is on a majority. So the leader of term %3 has it too: "
-                      "it has made one of the copies, or has the vote of a server with the entry. "
-                      "But %4 has an entry of term %3 without it (§5.4)."),
-                   entry.index, entry.term, entry.term + 1, m_changed);
-        feedback.watchButtonLabel = watchTry(m_changed);
-        Demo demo(m_real, title);
-        demo.say(filled(tr("This is the state before term %1. %2 starts an election."),
-                        entry.term + 1, m_changed),
-                 m_changed);
-        demo.campaign(m_changed);
-        demo.say(paragraph({ballotWords(m_real, m_changed, m_real.all()), feedback.reason}));
-        feedback.scenario = demo.text();
+        feedback.reason = fillPlaceholders(
+            tr("Entry %1 of term %2 is on a majority. So the leader of term %3 has it too: "
+               "it has made one of the copies, or has the vote of a server with the entry. "
+               "But %4 has an entry of term %3 without it (§5.4)."),
+            entry.index, entry.term, entry.term + 1, m_changedServer);
+        feedback.watchButtonLabel = watchElectionLabel(m_changedServer);
+        Demo demo(m_reachableState, title);
+        demo.addPage(
+            fillPlaceholders(tr("This is the state before term %1. %2 starts an election."),
+                             entry.term + 1, m_changedServer),
+            m_changedServer);
+        demo.addElectionWithRetry(m_changedServer);
+        demo.addPage(joinSentences(
+            {possibleVotesWords(m_reachableState, m_changedServer, m_reachableState.all()),
+             feedback.reason}));
+        feedback.scenario = demo.scenarioText();
         return feedback;
     }
 
     unsigned m_lastOption;
-    unsigned m_right;
-    Position m_real;
-    Position m_shown;
-    NodeId m_changed;
-    Position::Reign m_reign; ///< whose term the change is about
+    unsigned m_rightOption;
+    MiniCluster m_reachableState;
+    MiniCluster m_shownState;
+    NodeId m_changedServer;
+    MiniCluster::LeaderOfTerm m_leadership; ///< whose term the change is about
 };
 
 } // namespace
 
-std::shared_ptr<const Case> makeLogPossible(Dice &dice, Grade grade)
+std::shared_ptr<const QuestionCase> makeLogPossibleCase(Dice &dice, Grade grade)
 {
     return std::make_shared<LogPossibleCase>(dice, grade);
 }

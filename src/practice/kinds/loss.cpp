@@ -1,8 +1,8 @@
 #include "practice/kinds/loss.h"
 
-#include "practice/kinds/case.h"
 #include "practice/kinds/demo.h"
 #include "practice/kinds/fate.h"
+#include "practice/kinds/question_case.h"
 #include "practice/kinds/wording.h"
 
 #include <array>
@@ -10,92 +10,98 @@
 namespace flotilla::practice {
 
 Loss::Loss(Dice &dice, Grade grade, Variable variable, bool isUnsafe)
-    : m_variable(variable), m_isUnsafe(isUnsafe)
+    : m_lostVariable(variable), m_lossViolatesSafety(isUnsafe)
 {
     for (bool fits = false; !fits;) {
-        m_position = drawPosition(dice, 5, byGrade(grade, 1U, 2U, 3U));
-        m_leader = *m_position.leader();
-        fits = variable < Variable::Log    ? drawVote(dice)
-               : variable == Variable::Log ? drawLog(dice)
-                                           : drawVolatile(dice);
+        m_cluster = generateCluster(dice, 5, valueForDifficulty(grade, 1U, 2U, 3U));
+        m_leader = *m_cluster.leader();
+        fits = variable < Variable::Log    ? generateVoteLoss(dice)
+               : variable == Variable::Log ? generateLogLoss(dice)
+                                           : generateVolatileLoss(dice);
     }
 }
 
-NodeSet Loss::leadersVoters(const Position &position)
+NodeSet Loss::votersForLeader(const MiniCluster &cluster)
 {
-    const NodeId leader = *position.leader();
-    return position.where([&](const Replica &voter) {
-        return voter.term == position[leader].term && voter.votedFor == leader;
+    const NodeId leader = *cluster.leader();
+    return cluster.where([&](const MiniServerState &voter) {
+        return voter.term == cluster[leader].term && voter.votedFor == leader;
     });
 }
 
 /// It is safe if the leader's other voters are a majority: they elect nobody else up to its term.
-bool Loss::drawVote(Dice &dice)
+bool Loss::generateVoteLoss(Dice &dice)
 {
-    m_position.reboot(m_leader);
-    m_leader = dice.oneOf(m_position.electable(m_position.all()));
-    const NodeSet alsoReached = dice.someOf(m_position.all(), dice.between(0, 2));
-    elect(m_position, dice, m_leader, alsoReached);
-    m_server = dice.oneOf(leadersVoters(m_position) - only(m_leader));
-    const unsigned term = m_position[m_leader].term;
-    const NodeSet rivals = m_position.where([&](const Replica &r) { return r.term + 1 == term; });
+    m_cluster.crashAndRestart(m_leader);
+    m_leader = dice.randomServerOf(m_cluster.electableAmong(m_cluster.all()));
+    const NodeSet alsoReached = dice.randomSubsetOf(m_cluster.all(), dice.between(0, 2));
+    electByBareMajority(m_cluster, dice, m_leader, alsoReached);
+    m_crashingServer = dice.randomServerOf(votersForLeader(m_cluster) - only(m_leader));
+    const unsigned term = m_cluster[m_leader].term;
+    const NodeSet rivals =
+        m_cluster.where([&](const MiniServerState &r) { return r.term + 1 == term; });
     if (rivals.empty())
         return false;
-    m_rival = m_position.newest(rivals);
-    Position later = after();
-    const bool isBlocked = leadersVoters(later).size() >= later.majority();
-    const NodeSet votes = later.stand(m_rival, later.all());
-    return votes.contains(m_server) && (m_isUnsafe ? votes.size() >= later.majority() : isBlocked);
+    m_rivalCandidate = m_cluster.mostUpToDate(rivals);
+    MiniCluster later = clusterAfterRestart();
+    const bool isBlocked = votersForLeader(later).size() >= later.majority();
+    const NodeSet votes = later.startElection(m_rivalCandidate, later.all());
+    return votes.contains(m_crashingServer)
+           && (m_lossViolatesSafety ? votes.size() >= later.majority() : isBlocked);
 }
 
 /// The server has committed entries only, so the leader's matchIndex for it commits nothing more.
-bool Loss::drawLog(Dice &dice)
+bool Loss::generateLogLoss(Dice &dice)
 {
-    const unsigned committed = m_position[m_leader].commitIndex;
-    m_server = dice.oneOf(m_position.all() - only(m_leader));
-    const Replica &own = m_position[m_server];
-    if (committed == 0 || committed != m_position.committed() || own.length() != committed
-        || !own.has(m_position[m_leader].entry(committed)))
+    const unsigned leaderCommitIndex = m_cluster[m_leader].commitIndex;
+    m_crashingServer = dice.randomServerOf(m_cluster.all() - only(m_leader));
+    const MiniServerState &own = m_cluster[m_crashingServer];
+    if (leaderCommitIndex == 0 || leaderCommitIndex != m_cluster.highestCommitIndex()
+        || own.length() != leaderCommitIndex
+        || !own.has(m_cluster[m_leader].entry(leaderCommitIndex)))
         return false;
-    const Position later = after();
-    const Fate fate(later, m_leader, committed);
-    m_rival = later.newest(later.all() - later.holders(own.entry(committed)));
-    return m_isUnsafe ? fate.overwriter().has_value() : fate.safeBy().has_value();
+    const MiniCluster later = clusterAfterRestart();
+    const Fate fate(later, m_leader, leaderCommitIndex);
+    m_rivalCandidate =
+        later.mostUpToDate(later.all() - later.serversWithEntry(own.entry(leaderCommitIndex)));
+    return m_lossViolatesSafety ? fate.electableWithoutEntry().has_value()
+                                : fate.indexProvingSafety().has_value();
 }
 
-bool Loss::drawVolatile(Dice &dice)
+bool Loss::generateVolatileLoss(Dice &dice)
 {
-    m_server = m_variable == Variable::MatchIndex ? m_leader
-                                                  : dice.oneOf(m_position.all() - only(m_leader));
-    return m_position[m_server].commitIndex > 0
-           && m_position[m_leader].commitIndex == m_position.committed();
+    m_crashingServer = m_lostVariable == Variable::MatchIndex
+                           ? m_leader
+                           : dice.randomServerOf(m_cluster.all() - only(m_leader));
+    return m_cluster[m_crashingServer].commitIndex > 0
+           && m_cluster[m_leader].commitIndex == m_cluster.highestCommitIndex();
 }
 
-Position Loss::after() const
+MiniCluster Loss::clusterAfterRestart() const
 {
-    Position later = m_position;
-    later.reboot(m_server);
-    Replica &own = later[m_server];
-    if (m_variable == Variable::CurrentTerm)
+    MiniCluster later = m_cluster;
+    later.crashAndRestart(m_crashingServer);
+    MiniServerState &own = later[m_crashingServer];
+    if (m_lostVariable == Variable::CurrentTerm)
         own.term = own.lastTerm();
-    if (m_variable == Variable::Log)
+    if (m_lostVariable == Variable::Log)
         own.log.clear();
     else
         own.votedFor.reset();
     return later;
 }
 
-QString Loss::name() const
+QString Loss::lostVariableName() const
 {
     constexpr std::array kNames{"votedFor",    "currentTerm", "log",
                                 "commitIndex", "lastApplied", "matchIndex"};
-    return QLatin1StringView(kNames.at(static_cast<std::size_t>(m_variable)));
+    return QLatin1StringView(kNames.at(static_cast<std::size_t>(m_lostVariable)));
 }
 
-QString Loss::words() const
+QString Loss::crashAndRestartWords() const
 {
-    const QString server = serverName(m_server);
-    switch (m_variable) {
+    const QString server = serverName(m_crashingServer);
+    switch (m_lostVariable) {
     case Variable::VotedFor:
         return tr("%1 crashes, and restarts without its vote.").arg(server);
     case Variable::CurrentTerm:
@@ -115,110 +121,121 @@ QString Loss::words() const
     return {};
 }
 
-Feedback Loss::show(const QString &title, const QString &preface) const
+Feedback Loss::explainOutcome(const QString &title, const QString &preface) const
 {
-    if (m_variable > Variable::Log)
-        return showVolatile(title);
-    const QString opening =
-        paragraph({preface, words(), filled(tr("Then %1 starts an election."), m_rival)});
-    return m_variable == Variable::Log ? showLog(title, opening) : showVote(title, opening);
+    if (m_lostVariable > Variable::Log)
+        return explainVolatileLoss(title);
+    const QString firstPage =
+        joinSentences({preface, crashAndRestartWords(),
+                       fillPlaceholders(tr("Then %1 starts an election."), m_rivalCandidate)});
+    return m_lostVariable == Variable::Log ? explainLogLoss(title, firstPage)
+                                           : explainVoteLoss(title, firstPage);
 }
 
-Feedback Loss::showVote(const QString &title, const QString &opening) const
+Feedback Loss::explainVoteLoss(const QString &title, const QString &firstPage) const
 {
-    const unsigned term = m_position[m_leader].term;
+    const unsigned term = m_cluster[m_leader].term;
     Feedback feedback;
-    feedback.reason = paragraph(
-        {filled(tr("%1 has voted for %2 in term %3. After the restart it can vote again in that "
-                   "term, for %4."),
-                m_server, m_leader, term, m_rival),
-         m_isUnsafe
-             ? filled(tr("That gives %1 a majority, and the term has two leaders (§5.2)."), m_rival)
-             : filled(tr("But %1 keep their votes and are a majority, so there is no second leader "
-                         "(§5.2)."),
-                      leadersVoters(after()))});
-    feedback.watchButtonLabel = watchTry(m_rival);
-    Demo demo(m_position, title);
-    demo.add("run 1us"); // as part of the set-up, the rule would leave the preset on the disk
-    demo.add(m_variable == Variable::VotedFor ? "set %1 rule.persistVote=off"
-                                              : "set %1 rule.persistTerm=off",
-             m_server);
-    demo.say(opening, m_server);
-    demo.add("crash %1\nrun 10ms\nrestart %1\ntimeout %2", m_server, m_rival);
-    demo.add(m_isUnsafe ? "run until violation within 30ms\nexpect leaders 2"
-                        : "run 21ms\nexpect leaders 1");
-    demo.add("expect %1 votedFor=%2", m_server, m_rival);
-    demo.say(feedback.reason, m_rival);
-    feedback.scenario = demo.text();
+    feedback.reason = joinSentences(
+        {fillPlaceholders(
+             tr("%1 has voted for %2 in term %3. After the restart it can vote again in that "
+                "term, for %4."),
+             m_crashingServer, m_leader, term, m_rivalCandidate),
+         m_lossViolatesSafety
+             ? fillPlaceholders(
+                 tr("That gives %1 a majority, and the term has two leaders (§5.2)."),
+                 m_rivalCandidate)
+             : fillPlaceholders(
+                 tr("But %1 keep their votes and are a majority, so there is no second leader "
+                    "(§5.2)."),
+                 votersForLeader(clusterAfterRestart()))});
+    feedback.watchButtonLabel = watchElectionLabel(m_rivalCandidate);
+    Demo demo(m_cluster, title);
+    demo.addLine("run 1us"); // as part of the set-up, the rule would leave the preset on the disk
+    demo.addLine(m_lostVariable == Variable::VotedFor ? "set %1 rule.persistVote=off"
+                                                      : "set %1 rule.persistTerm=off",
+                 m_crashingServer);
+    demo.addPage(firstPage, m_crashingServer);
+    demo.addLine("crash %1\nrun 10ms\nrestart %1\ntimeout %2", m_crashingServer, m_rivalCandidate);
+    demo.addLine(m_lossViolatesSafety ? "run until violation within 30ms\nexpect leaders 2"
+                                      : "run 21ms\nexpect leaders 1");
+    demo.addLine("expect %1 votedFor=%2", m_crashingServer, m_rivalCandidate);
+    demo.addPage(feedback.reason, m_rivalCandidate);
+    feedback.scenario = demo.scenarioText();
     return feedback;
 }
 
-Feedback Loss::showLog(const QString &title, const QString &opening) const
+Feedback Loss::explainLogLoss(const QString &title, const QString &firstPage) const
 {
-    const Position later = after();
-    const EntryKey entry = later[m_leader].entry(later.committed());
+    const MiniCluster later = clusterAfterRestart();
+    const EntryKey entry = later[m_leader].entry(later.highestCommitIndex());
     Feedback feedback;
-    feedback.reason = paragraph(
-        {filled(tr("Entry %1 is committed. Without the copy of %2, it is on %3 of %4 servers."),
-                entry.index, m_server, later.holders(entry).size(), later.size()),
-         m_isUnsafe
-             ? filled(tr("Now %1 can be elected without it, and overwrite it (§5.4)."), m_rival)
+    feedback.reason = joinSentences(
+        {fillPlaceholders(
+             tr("Entry %1 is committed. Without the copy of %2, it is on %3 of %4 servers."),
+             entry.index, m_crashingServer, later.serversWithEntry(entry).size(), later.size()),
+         m_lossViolatesSafety
+             ? fillPlaceholders(tr("Now %1 can be elected without it, and overwrite it (§5.4)."),
+                                m_rivalCandidate)
              : tr("That is still a majority, which votes for no server without it (§5.4).")});
-    feedback.watchButtonLabel = watchTry(m_rival);
+    feedback.watchButtonLabel = watchElectionLabel(m_rivalCandidate);
     // The safety monitor would end the run at once: a committed entry is on a minority.
     Demo demo(later, title, QStringLiteral("invariants=off"));
-    demo.say(opening, m_server);
-    demo.campaign(m_rival);
-    if (m_isUnsafe)
-        overwrite(demo, entry, feedback.reason);
+    demo.addPage(firstPage, m_crashingServer);
+    demo.addElectionWithRetry(m_rivalCandidate);
+    if (m_lossViolatesSafety)
+        addEntryOverwriteSteps(demo, entry, feedback.reason);
     else
-        demo.say(feedback.reason, m_rival);
-    feedback.scenario = demo.text();
+        demo.addPage(feedback.reason, m_rivalCandidate);
+    feedback.scenario = demo.scenarioText();
     return feedback;
 }
 
 /// A server keeps the entries up to its commitIndex, so those that know of the commit restart.
-void Loss::overwrite(Demo &demo, EntryKey entry, const QString &reason) const
+void Loss::addEntryOverwriteSteps(Demo &demo, EntryKey entry, const QString &reason) const
 {
-    const Replica rival = demo.position()[m_rival];
-    const NodeSet knowing = demo.position().where(
-        [&](const Replica &other) { return other.commitIndex > other.sharedWith(rival); });
+    const MiniServerState rival = demo.cluster()[m_rivalCandidate];
+    const NodeSet knowing = demo.cluster().where([&](const MiniServerState &other) {
+        return other.commitIndex > other.commonPrefixLength(rival);
+    });
     QStringList page{reason, tr("Now it appends an entry and replicates its log.")};
     knowing.forEach([&](NodeId id) {
-        page << filled(tr("Meanwhile %1 restarts, which resets its commitIndex."), id);
+        page << fillPlaceholders(tr("Meanwhile %1 restarts, which resets its commitIndex."), id);
     });
-    demo.say(paragraph(page), m_rival);
+    demo.addPage(joinSentences(page), m_rivalCandidate);
     knowing.forEach([&](NodeId id) { demo.crash(id); });
     demo.restart(knowing);
-    demo.propose(m_rival);
-    demo.add("heartbeat %1\nrun until violation within 1s\nrun until quiet", m_rival);
-    demo.say(filled(tr("Entry %1 of term %2 is deleted from every log, although it was committed."),
-                    entry.index, entry.term));
+    demo.propose(m_rivalCandidate);
+    demo.addLine("heartbeat %1\nrun until violation within 1s\nrun until quiet", m_rivalCandidate);
+    demo.addPage(fillPlaceholders(
+        tr("Entry %1 of term %2 is deleted from every log, although it was committed."),
+        entry.index, entry.term));
 }
 
-Feedback Loss::showVolatile(const QString &title) const
+Feedback Loss::explainVolatileLoss(const QString &title) const
 {
     Feedback feedback;
-    feedback.reason = paragraph(
-        {tr("%1 is volatile state: every crash loses it (Figure 2).").arg(name()),
-         m_server == m_leader
+    feedback.reason = joinSentences(
+        {tr("%1 is volatile state: every crash loses it (Figure 2).").arg(lostVariableName()),
+         m_crashingServer == m_leader
              ? tr("Each new leader starts it at 0, and learns it from the followers' replies.")
              : tr("The log is still there. The leader's next message tells the server what is "
                   "committed, and it applies those entries again.")});
-    feedback.watchButtonLabel = filled(tr("Watch %1 restart"), m_server);
-    Demo demo(m_position, title);
-    demo.say(words(), m_server);
-    demo.crash(m_server);
-    demo.add("run 10ms");
-    demo.restart(only(m_server));
-    if (m_server == m_leader) {
-        demo.campaign(m_leader);
+    feedback.watchButtonLabel = fillPlaceholders(tr("Watch %1 restart"), m_crashingServer);
+    Demo demo(m_cluster, title);
+    demo.addPage(crashAndRestartWords(), m_crashingServer);
+    demo.crash(m_crashingServer);
+    demo.addLine("run 10ms");
+    demo.restart(only(m_crashingServer));
+    if (m_crashingServer == m_leader) {
+        demo.addElectionWithRetry(m_leader);
         demo.propose(m_leader);
     }
-    demo.copy(m_leader, m_server == m_leader ? m_position.all() : only(m_server));
-    demo.add("expect %1 lastApplied>=%2", m_server, m_position.committed());
-    demo.say(feedback.reason, m_server);
-    feedback.scenario = demo.text();
+    demo.replicate(m_leader,
+                   m_crashingServer == m_leader ? m_cluster.all() : only(m_crashingServer));
+    demo.addLine("expect %1 lastApplied>=%2", m_crashingServer, m_cluster.highestCommitIndex());
+    demo.addPage(feedback.reason, m_crashingServer);
+    feedback.scenario = demo.scenarioText();
     return feedback;
 }
 

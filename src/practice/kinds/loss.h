@@ -1,6 +1,6 @@
 #pragma once
 
-#include "practice/kinds/position.h"
+#include "practice/kinds/mini_cluster.h"
 #include "practice/question.h"
 
 #include <QCoreApplication>
@@ -20,36 +20,36 @@ public:
     /// isUnsafe: has to be false for a volatile variable.
     Loss(Dice &dice, Grade grade, Variable variable, bool isUnsafe);
 
-    [[nodiscard]] const Position &position() const { return m_position; }
-    [[nodiscard]] NodeId server() const { return m_server; }
+    [[nodiscard]] const MiniCluster &cluster() const { return m_cluster; }
+    [[nodiscard]] NodeId crashingServer() const { return m_crashingServer; }
     /// Returns the name of the variable in Figure 2.
-    [[nodiscard]] QString name() const;
+    [[nodiscard]] QString lostVariableName() const;
     /// Returns how the server restarts.
-    [[nodiscard]] QString words() const;
+    [[nodiscard]] QString crashAndRestartWords() const;
     /// Returns the reason, the label and the run that show the consequence. preface: begins the
     /// first page of the run.
-    [[nodiscard]] Feedback show(const QString &title, const QString &preface = {}) const;
+    [[nodiscard]] Feedback explainOutcome(const QString &title, const QString &preface = {}) const;
 
 private:
-    [[nodiscard]] bool drawVote(Dice &dice);
-    [[nodiscard]] bool drawLog(Dice &dice);
-    [[nodiscard]] bool drawVolatile(Dice &dice);
+    [[nodiscard]] bool generateVoteLoss(Dice &dice);
+    [[nodiscard]] bool generateLogLoss(Dice &dice);
+    [[nodiscard]] bool generateVolatileLoss(Dice &dice);
     /// Returns the position after the restart.
-    [[nodiscard]] Position after() const;
+    [[nodiscard]] MiniCluster clusterAfterRestart() const;
     /// Returns who has voted for the leader in its term.
-    [[nodiscard]] static NodeSet leadersVoters(const Position &position);
+    [[nodiscard]] static NodeSet votersForLeader(const MiniCluster &cluster);
 
-    [[nodiscard]] Feedback showVote(const QString &title, const QString &opening) const;
-    [[nodiscard]] Feedback showLog(const QString &title, const QString &opening) const;
-    void overwrite(Demo &demo, EntryKey entry, const QString &reason) const;
-    [[nodiscard]] Feedback showVolatile(const QString &title) const;
+    [[nodiscard]] Feedback explainVoteLoss(const QString &title, const QString &firstPage) const;
+    [[nodiscard]] Feedback explainLogLoss(const QString &title, const QString &firstPage) const;
+    void addEntryOverwriteSteps(Demo &demo, EntryKey entry, const QString &reason) const;
+    [[nodiscard]] Feedback explainVolatileLoss(const QString &title) const;
 
-    Variable m_variable;
-    bool m_isUnsafe;
-    Position m_position;
+    Variable m_lostVariable;
+    bool m_lossViolatesSafety;
+    MiniCluster m_cluster;
     NodeId m_leader;
-    NodeId m_server;
-    NodeId m_rival; ///< tries to be elected
+    NodeId m_crashingServer;
+    NodeId m_rivalCandidate; ///< tries to be elected
 };
 
 } // namespace flotilla::practice

@@ -15,114 +15,126 @@ class AppendReplyCase : public ReplyCase {
     Q_DECLARE_TR_FUNCTIONS(AppendReplyCase)
 
 public:
-    AppendReplyCase(Dice &dice, Grade grade) : m_asksCommit(grade == Grade::Hard)
+    AppendReplyCase(Dice &dice, Grade grade) : m_asksForCommitIndex(grade == Grade::Hard)
     {
         const std::vector accepted{Verdict::Appended, Verdict::Replaced, Verdict::Plain};
         const std::vector refused{Verdict::NoSuchEntry, Verdict::StaleTerm, Verdict::TermMismatch};
-        m_isAccepted = dice.percent(byGrade(grade, 50U, 50U, 60U));
-        const unsigned sort = dice.between(byGrade(grade, 0U, 0U, 1U), byGrade(grade, 1U, 2U, 2U));
-        const Verdict wanted = (m_isAccepted ? accepted : refused)[sort];
+        m_isMessageAccepted =
+            dice.isTrueWithPercentChance(valueForDifficulty(grade, 50U, 50U, 60U));
+        const unsigned sort = dice.between(valueForDifficulty(grade, 0U, 0U, 1U),
+                                           valueForDifficulty(grade, 1U, 2U, 2U));
+        const Verdict wanted = (m_isMessageAccepted ? accepted : refused)[sort];
         const unsigned committed = dice.between(1, 4);
         do {
-            m_position = drawPosition(dice, byGrade(grade, 3U, 5U, 5U), byGrade(grade, 3U, 3U, 4U),
-                                      committed);
-            drawMessage(dice);
+            m_cluster = generateCluster(dice, valueForDifficulty(grade, 3U, 5U, 5U),
+                                        valueForDifficulty(grade, 3U, 3U, 4U), committed);
+            generateMessage(dice);
         } while (verdict() != wanted || !isInstructive());
 
-        m_after = before();
-        m_after.observe(m_term);
-        if (m_isAccepted) {
-            m_after.store(m_prev.index, m_entries);
-            m_after.commitIndex =
-                std::max(m_after.commitIndex, std::min(m_leaderCommit, lastNew()));
+        m_receiverAfter = receiverBefore();
+        m_receiverAfter.adoptTermIfHigher(m_messageTerm);
+        if (m_isMessageAccepted) {
+            m_receiverAfter.appendEntries(m_prevLogEntry.index, m_entries);
+            m_receiverAfter.commitIndex = std::max(m_receiverAfter.commitIndex,
+                                                   std::min(m_leaderCommit, lastNewEntryIndex()));
         }
-        m_firstTerm = firstNumber(dice, m_after.term, 1);
-        m_firstCommit = firstNumber(dice, m_after.commitIndex, 0);
-        m_logs = plausibleLogs();
-        dice.shuffle(m_logs);
+        m_lowestOfferedTerm = randomLowestOptionValue(dice, m_receiverAfter.term, 1);
+        m_firstCommitOption = randomLowestOptionValue(dice, m_receiverAfter.commitIndex, 0);
+        m_logOptions = plausibleLogs();
+        dice.shuffle(m_logOptions);
     }
 
 protected:
-    [[nodiscard]] MessageBody body() const override
+    [[nodiscard]] MessageBody messageBody() const override
     {
-        AppendEntries request{Index{m_prev.index}, Term{m_prev.term}, {}, Index{m_leaderCommit}};
-        unsigned index = m_prev.index;
+        AppendEntries request{
+            Index{m_prevLogEntry.index}, Term{m_prevLogEntry.term}, {}, Index{m_leaderCommit}};
+        unsigned index = m_prevLogEntry.index;
         for (const unsigned term : m_entries)
-            request.entries.push_back({Term{term}, makeCommand(commandOf({++index, term}))});
+            request.entries.push_back({Term{term}, makeCommand(commandTextOf({++index, term}))});
         return request;
     }
 
-    void poseMore(Question &question, QJsonObject &message) const override
+    void fillMessageDetails(Question &question, QJsonObject &message) const override
     {
-        question.shown.commits = m_asksCommit;
+        question.shown.commits = m_asksForCommitIndex;
         question.pitfallId = 1 + 2 * static_cast<unsigned>(verdict());
         QStringList carried;
-        for (unsigned index = m_prev.index; const unsigned term : m_entries)
-            carried << filled(tr("entry %1 of term %2"), ++index, term);
+        for (unsigned index = m_prevLogEntry.index; const unsigned term : m_entries)
+            carried << fillPlaceholders(tr("entry %1 of term %2"), ++index, term);
         question.facts = {
-            filled(QStringLiteral(
-                       "AppendEntries: term %1, prevLogIndex %2, prevLogTerm %3, leaderCommit %4"),
-                   m_term, m_prev.index, m_prev.term, m_leaderCommit),
+            fillPlaceholders(
+                QStringLiteral(
+                    "AppendEntries: term %1, prevLogIndex %2, prevLogTerm %3, leaderCommit %4"),
+                m_messageTerm, m_prevLogEntry.index, m_prevLogEntry.term, m_leaderCommit),
             tr("It carries %1.").arg(carried.join(QStringLiteral(", "))),
-            filled(QStringLiteral("%1: currentTerm %2"), m_to, before().term)};
+            fillPlaceholders(QStringLiteral("%1: currentTerm %2"), m_receiver,
+                             receiverBefore().term)};
         QJsonArray entries;
         for (const unsigned term : m_entries)
             entries << qint64{term};
-        message[u"prevLogIndex"] = qint64{m_prev.index};
-        message[u"prevLogTerm"] = qint64{m_prev.term};
+        message[u"prevLogIndex"] = qint64{m_prevLogEntry.index};
+        message[u"prevLogTerm"] = qint64{m_prevLogEntry.term};
         message[u"entries"] = entries;
         message[u"leaderCommit"] = qint64{m_leaderCommit};
 
         QuestionPart part{QStringLiteral("log"), tr("The terms in its log afterwards:")};
-        for (const Terms &log : m_logs) {
-            if (log == m_after.log)
+        for (const EntryTerms &log : m_logOptions) {
+            if (log == m_receiverAfter.log)
                 question.right.parts.push_back({static_cast<unsigned>(part.options.size())});
             part.options.push_back({u'[' + termsText(log, u'.') + u']',
                                     log.empty() ? tr("empty") : termsText(log, u' ')});
         }
         question.parts.push_back(part);
-        if (!m_asksCommit)
+        if (!m_asksForCommitIndex)
             return;
-        question.facts.back() += QStringLiteral(", commitIndex %1").arg(before().commitIndex);
+        question.facts.back() +=
+            QStringLiteral(", commitIndex %1").arg(receiverBefore().commitIndex);
         question.facts << tr("commitIndex never falls.");
-        question.parts.push_back({QStringLiteral("commitIndex"), tr("Its commitIndex afterwards:"),
-                                  QuestionPart::InputType::Option,
-                                  numberOptions(m_firstCommit, kNumbers)});
-        question.right.parts.push_back({m_after.commitIndex - m_firstCommit});
+        question.parts.push_back(
+            {QStringLiteral("commitIndex"), tr("Its commitIndex afterwards:"),
+             QuestionPart::InputType::Option,
+             consecutiveNumberOptions(m_firstCommitOption, kNumericOptionCount)});
+        question.right.parts.push_back({m_receiverAfter.commitIndex - m_firstCommitOption});
     }
 
-    [[nodiscard]] QString whyReplied() const override
+    [[nodiscard]] QString reasonForReply() const override
     {
-        const QString name = serverName(m_to);
+        const QString name = serverName(m_receiver);
         if (verdict() == Verdict::NoSuchEntry)
-            return filled(tr("%1 has no entry at prevLogIndex %2, so it replies false (§5.3)."),
-                          name, m_prev.index);
+            return fillPlaceholders(
+                tr("%1 has no entry at prevLogIndex %2, so it replies false (§5.3)."), name,
+                m_prevLogEntry.index);
         if (verdict() == Verdict::TermMismatch)
-            return filled(
+            return fillPlaceholders(
                 tr("Entry %1 of %2 has term %3, not prevLogTerm %4. So it replies false (§5.3)."),
-                m_prev.index, name, before().termAt(m_prev.index), m_prev.term);
-        return filled(tr("The message is not of an old term, and entry %1 of %2 has prevLogTerm. "
-                         "So it replies true, whatever follows that entry (§5.3)."),
-                      m_prev.index, name);
+                m_prevLogEntry.index, name, receiverBefore().termAt(m_prevLogEntry.index),
+                m_prevLogEntry.term);
+        return fillPlaceholders(
+            tr("The message is not of an old term, and entry %1 of %2 has prevLogTerm. "
+               "So it replies true, whatever follows that entry (§5.3)."),
+            m_prevLogEntry.index, name);
     }
 
-    [[nodiscard]] QString whyChanged(std::size_t part) const override
+    [[nodiscard]] QString reasonForStateChange(std::size_t part) const override
     {
-        if (!m_isAccepted)
+        if (!m_isMessageAccepted)
             return tr("A server that replies false changes neither its log nor commitIndex "
                       "(Figure 2).");
-        if (part == 3 && m_after.commitIndex == before().commitIndex)
-            return filled(tr("commitIndex stays %1. The smaller of leaderCommit, %2, and the index "
-                             "of the message's last entry, %3, is not higher (Figure 2)."),
-                          m_after.commitIndex, m_leaderCommit, lastNew());
+        if (part == 3 && m_receiverAfter.commitIndex == receiverBefore().commitIndex)
+            return fillPlaceholders(
+                tr("commitIndex stays %1. The smaller of leaderCommit, %2, and the index "
+                   "of the message's last entry, %3, is not higher (Figure 2)."),
+                m_receiverAfter.commitIndex, m_leaderCommit, lastNewEntryIndex());
         if (part == 3)
-            return filled(tr("commitIndex rises to the smaller of leaderCommit, %1, and the index "
-                             "of the message's last entry, %2. It never falls (Figure 2)."),
-                          m_leaderCommit, lastNew());
+            return fillPlaceholders(
+                tr("commitIndex rises to the smaller of leaderCommit, %1, and the index "
+                   "of the message's last entry, %2. It never falls (Figure 2)."),
+                m_leaderCommit, lastNewEntryIndex());
         if (verdict() == Verdict::Replaced)
             return tr("Its entry %1 has another term than the new one. It deletes that entry and "
                       "all that follow, and appends the new ones (§5.3).")
-                .arg(before().sharedWith(m_after) + 1);
+                .arg(receiverBefore().commonPrefixLength(m_receiverAfter) + 1);
         if (verdict() == Verdict::Appended)
             return tr(
                 "Nothing conflicts. It appends those entries that it does not have yet (§5.3).");
@@ -130,89 +142,94 @@ protected:
                   "ones stay (§5.3).");
     }
 
-    [[nodiscard]] QString injection() const override
+    [[nodiscard]] QString injectMessageLine() const override
     {
-        return injectedEntries(m_from, m_to, m_term, m_prev, m_entries, m_leaderCommit);
+        return injectAppendEntriesLine(m_sender, m_receiver, m_messageTerm, m_prevLogEntry,
+                                       m_entries, m_leaderCommit);
     }
 
 private:
     /// Takes a piece of the log of a present or former leader.
-    void drawMessage(Dice &dice)
+    void generateMessage(Dice &dice)
     {
-        const auto &[leader, state] = m_position.reigns()[dice.below(m_position.reigns().size())];
-        m_from = leader;
-        m_to = dice.oneOf(m_position.all() - only(leader));
-        m_term = state.term;
+        const auto &[leader, state] =
+            m_cluster
+                .leadersOfAllTerms()[dice.randomIndexBelow(m_cluster.leadersOfAllTerms().size())];
+        m_sender = leader;
+        m_receiver = dice.randomServerOf(m_cluster.all() - only(leader));
+        m_messageTerm = state.term;
         m_leaderCommit = state.commitIndex;
-        m_prev = state.entry(dice.between(1, state.length()));
-        const unsigned last = std::min(m_prev.index + dice.between(1, 3), state.length());
+        m_prevLogEntry = state.entry(dice.between(1, state.length()));
+        const unsigned last = std::min(m_prevLogEntry.index + dice.between(1, 3), state.length());
         m_entries.clear();
-        for (unsigned index = m_prev.index + 1; index <= last; ++index)
+        for (unsigned index = m_prevLogEntry.index + 1; index <= last; ++index)
             m_entries.push_back(state.termAt(index));
     }
 
-    [[nodiscard]] unsigned lastNew() const
+    [[nodiscard]] unsigned lastNewEntryIndex() const
     {
-        return m_prev.index + static_cast<unsigned>(m_entries.size());
+        return m_prevLogEntry.index + static_cast<unsigned>(m_entries.size());
     }
 
     [[nodiscard]] Verdict verdict() const
     {
-        if (isStale())
+        if (hasStaleTerm())
             return Verdict::StaleTerm;
-        if (!before().has(m_prev))
-            return m_prev.index > before().length() ? Verdict::NoSuchEntry : Verdict::TermMismatch;
-        Replica after = before();
-        after.store(m_prev.index, m_entries);
-        if (after.log == before().log)
+        if (!receiverBefore().has(m_prevLogEntry))
+            return m_prevLogEntry.index > receiverBefore().length() ? Verdict::NoSuchEntry
+                                                                    : Verdict::TermMismatch;
+        MiniServerState after = receiverBefore();
+        after.appendEntries(m_prevLogEntry.index, m_entries);
+        if (after.log == receiverBefore().log)
             return Verdict::Plain;
-        return before().sharedWith(after) < before().length() ? Verdict::Replaced
-                                                              : Verdict::Appended;
+        return receiverBefore().commonPrefixLength(after) < receiverBefore().length()
+                   ? Verdict::Replaced
+                   : Verdict::Appended;
     }
 
     /// True if one rule decides, and a wrong rule would give another log.
     [[nodiscard]] bool isInstructive() const
     {
-        return !m_entries.empty() && (!isStale() || before().has(m_prev))
-               && (verdict() != Verdict::Plain || before().length() > lastNew())
-               && (!m_asksCommit || m_leaderCommit > before().commitIndex
-                   || before().commitIndex > 0)
+        return !m_entries.empty() && (!hasStaleTerm() || receiverBefore().has(m_prevLogEntry))
+               && (verdict() != Verdict::Plain || receiverBefore().length() > lastNewEntryIndex())
+               && (!m_asksForCommitIndex || m_leaderCommit > receiverBefore().commitIndex
+                   || receiverBefore().commitIndex > 0)
                && plausibleLogs().size() >= 3;
     }
 
     /// Returns the results of the right rules and of the usual wrong ones.
-    [[nodiscard]] std::vector<Terms> plausibleLogs() const
+    [[nodiscard]] std::vector<EntryTerms> plausibleLogs() const
     {
-        const auto cut = [&](unsigned length, const Terms &entries) {
-            Terms log = before().log;
-            log.resize(std::min(length, before().length()));
+        const auto cut = [&](unsigned length, const EntryTerms &entries) {
+            EntryTerms log = receiverBefore().log;
+            log.resize(std::min(length, receiverBefore().length()));
             log.insert(log.end(), entries.begin(), entries.end());
             return log;
         };
-        std::set<Terms> logs{before().log, cut(m_prev.index, m_entries)};
-        if (before().has(m_prev)) {
-            Replica stored = before();
-            stored.store(m_prev.index, m_entries);
+        std::set<EntryTerms> logs{receiverBefore().log, cut(m_prevLogEntry.index, m_entries)};
+        if (receiverBefore().has(m_prevLogEntry)) {
+            MiniServerState stored = receiverBefore();
+            stored.appendEntries(m_prevLogEntry.index, m_entries);
             logs.insert(stored.log);
-            logs.insert(cut(before().length(), m_entries));
-            logs.insert(cut(m_prev.index - 1, m_entries));
+            logs.insert(cut(receiverBefore().length(), m_entries));
+            logs.insert(cut(m_prevLogEntry.index - 1, m_entries));
         } else {
-            logs.insert(cut(std::min(m_prev.index, before().length()) - 1, {}));
+            logs.insert(cut(std::min(m_prevLogEntry.index, receiverBefore().length()) - 1, {}));
         }
         return {logs.begin(), logs.end()};
     }
 
-    bool m_asksCommit;
-    EntryKey m_prev;
-    Terms m_entries;
+    bool m_asksForCommitIndex;
+    EntryKey m_prevLogEntry;
+    EntryTerms m_entries;
     unsigned m_leaderCommit = 0;
-    unsigned m_firstCommit = 0; ///< of the options
-    std::vector<Terms> m_logs;  ///< the options
+    unsigned m_firstCommitOption = 0;     ///< of the options
+    std::vector<EntryTerms> m_logOptions; ///< the options
 };
 
 } // namespace
 
-std::shared_ptr<const Case> makeAppendReply(Dice &dice, Grade grade)
+std::shared_ptr<const QuestionCase> makeAppendReplyCase(Dice &dice, Grade grade)
 {
     return std::make_shared<AppendReplyCase>(dice, grade);
 }

@@ -24,7 +24,7 @@ QStringList serverNames(NodeSet servers)
     return names;
 }
 
-QString serverWords(NodeSet servers)
+QString serverListWords(NodeSet servers)
 {
     QStringList names = serverNames(servers);
     if (names.size() < 2)
@@ -38,7 +38,7 @@ QJsonArray serversJson(NodeSet servers)
     return QJsonArray::fromStringList(serverNames(servers));
 }
 
-QString termsText(const Terms &terms, QChar separator)
+QString termsText(const EntryTerms &terms, QChar separator)
 {
     QStringList numbers;
     for (const unsigned term : terms)
@@ -46,7 +46,7 @@ QString termsText(const Terms &terms, QChar separator)
     return numbers.join(separator);
 }
 
-QString paragraph(const QStringList &sentences)
+QString joinSentences(const QStringList &sentences)
 {
     constexpr char16_t kFirstWideCharacter = 0x3000; // such punctuation includes its space
     QString text;
@@ -58,57 +58,59 @@ QString paragraph(const QStringList &sentences)
     return text;
 }
 
-QString termsHint()
+QString numberIsTermExplanation()
 {
     return Wording::tr("The number in an entry is its term.");
 }
 
-QString ballotWords(const Position &position, NodeId candidate, NodeSet voters)
+QString possibleVotesWords(const MiniCluster &cluster, NodeId candidate, NodeSet voters)
 {
-    const Replica &own = position[candidate];
-    const NodeSet votes = position.supporters(candidate, voters);
-    const NodeSet later = voters & position.where([&](const Replica &voter) {
+    const MiniServerState &own = cluster[candidate];
+    const NodeSet votes = cluster.votersAcceptingLogOf(candidate, voters);
+    const NodeSet later = voters & cluster.where([&](const MiniServerState &voter) {
         return voter.lastTerm() > own.lastTerm();
     });
     const NodeSet longer = voters - votes - later;
     QStringList sentences;
     if (own.log.empty())
-        sentences << filled(Wording::tr("The log of %1 is empty."), candidate);
+        sentences << fillPlaceholders(Wording::tr("The log of %1 is empty."), candidate);
     else
-        sentences << filled(Wording::tr("The log of %1 ends at index %2, in term %3."), candidate,
-                            own.length(), own.lastTerm());
+        sentences << fillPlaceholders(Wording::tr("The log of %1 ends at index %2, in term %3."),
+                                      candidate, own.length(), own.lastTerm());
     if (!later.empty())
-        sentences << filled(Wording::tr("It gets no vote from %1: a log that ends in a later term "
-                                        "is more up to date, whatever its length."),
-                            later);
+        sentences << fillPlaceholders(
+            Wording::tr("It gets no vote from %1: a log that ends in a later term "
+                        "is more up to date, whatever its length."),
+            later);
     if (!longer.empty())
-        sentences << filled(Wording::tr("It gets no vote from %1: if the last terms are equal, the "
-                                        "longer log is more up to date."),
-                            longer);
-    sentences << filled(
+        sentences << fillPlaceholders(
+            Wording::tr("It gets no vote from %1: if the last terms are equal, the "
+                        "longer log is more up to date."),
+            longer);
+    sentences << fillPlaceholders(
         Wording::tr("%1 can get %2 of %3 votes, including its own, and needs %4 (§5.4.1)."),
-        candidate, votes.size(), position.size(), position.majority());
-    return paragraph(sentences);
+        candidate, votes.size(), cluster.size(), cluster.majority());
+    return joinSentences(sentences);
 }
 
-QString setVerdict(const QString &wrong, std::size_t missing)
+QString wrongSelectionVerdict(const QString &wrong, std::size_t missing)
 {
     if (wrong.isEmpty())
         return missing == 1 ? Wording::tr("One is missing.")
                             : Wording::tr("Your answer lacks %1 others.").arg(missing);
     if (missing == 0)
         return Wording::tr("Not %1.").arg(wrong);
-    return missing == 1
-               ? Wording::tr("Not %1, and one is missing.").arg(wrong)
-               : filled(Wording::tr("Not %1, and your answer lacks %2 others."), wrong, missing);
+    return missing == 1 ? Wording::tr("Not %1, and one is missing.").arg(wrong)
+                        : fillPlaceholders(Wording::tr("Not %1, and your answer lacks %2 others."),
+                                           wrong, missing);
 }
 
-QString watchTry(NodeId server)
+QString watchElectionLabel(NodeId server)
 {
-    return filled(Wording::tr("Watch %1 try"), server);
+    return fillPlaceholders(Wording::tr("Watch %1 try"), server);
 }
 
-std::vector<QuestionPart::Option> numberOptions(unsigned first, unsigned count)
+std::vector<QuestionPart::Option> consecutiveNumberOptions(unsigned first, unsigned count)
 {
     std::vector<QuestionPart::Option> options;
     for (unsigned number = first; number < first + count; ++number)
@@ -116,7 +118,7 @@ std::vector<QuestionPart::Option> numberOptions(unsigned first, unsigned count)
     return options;
 }
 
-Picks picksBetween(unsigned first, unsigned last)
+Picks logIndexPicksBetween(unsigned first, unsigned last)
 {
     Picks picks;
     for (unsigned index = first; first > 0 && index <= last; ++index)

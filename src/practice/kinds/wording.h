@@ -1,6 +1,6 @@
 #pragma once
 
-#include "practice/kinds/position.h"
+#include "practice/kinds/mini_cluster.h"
 #include "practice/question.h"
 
 #include <QJsonArray>
@@ -15,12 +15,12 @@ namespace flotilla::practice {
 [[nodiscard]] QString serverName(NodeId server);
 [[nodiscard]] QStringList serverNames(NodeSet servers);
 /// Returns "S1, S2 and S3", in the user's language.
-[[nodiscard]] QString serverWords(NodeSet servers);
+[[nodiscard]] QString serverListWords(NodeSet servers);
 [[nodiscard]] QJsonArray serversJson(NodeSet servers);
 /// Returns the terms with a separator between them.
-[[nodiscard]] QString termsText(const Terms &terms, QChar separator);
+[[nodiscard]] QString termsText(const EntryTerms &terms, QChar separator);
 /// Joins sentences to a paragraph, and leaves out empty ones.
-[[nodiscard]] QString paragraph(const QStringList &sentences);
+[[nodiscard]] QString joinSentences(const QStringList &sentences);
 
 /// Returns a text, a number, a server or a set of servers as it stands in a sentence.
 template <typename Value>
@@ -29,7 +29,7 @@ template <typename Value>
     if constexpr (std::is_same_v<Value, NodeId>)
         return serverName(value);
     else if constexpr (std::is_same_v<Value, NodeSet>)
-        return serverWords(value);
+        return serverListWords(value);
     else if constexpr (std::is_convertible_v<Value, QString>)
         return value;
     else
@@ -38,25 +38,27 @@ template <typename Value>
 
 /// Returns a text with such values in place of %1, %2 ..
 template <typename... Values>
-[[nodiscard]] QString filled(const QString &text, const Values &...values)
+[[nodiscard]] QString fillPlaceholders(const QString &text, const Values &...values)
 {
     return text.arg(valueWords(values)...);
 }
 
 /// Returns the sentence that says how to read the logs.
-[[nodiscard]] QString termsHint();
+[[nodiscard]] QString numberIsTermExplanation();
 /// Returns who refuses a candidate because of its log and why, and how many votes it can get.
-[[nodiscard]] QString ballotWords(const Position &position, NodeId candidate, NodeSet voters);
+[[nodiscard]] QString possibleVotesWords(const MiniCluster &cluster, NodeId candidate,
+                                         NodeSet voters);
 
 /// Returns the verdict on a wrong set. wrong: those that do not belong in it, or "".
-[[nodiscard]] QString setVerdict(const QString &wrong, std::size_t missing);
+[[nodiscard]] QString wrongSelectionVerdict(const QString &wrong, std::size_t missing);
 /// Returns "Watch S4 try".
-[[nodiscard]] QString watchTry(NodeId server);
+[[nodiscard]] QString watchElectionLabel(NodeId server);
 
 /// Returns options for consecutive numbers.
-[[nodiscard]] std::vector<QuestionPart::Option> numberOptions(unsigned first, unsigned count);
+[[nodiscard]] std::vector<QuestionPart::Option> consecutiveNumberOptions(unsigned first,
+                                                                         unsigned count);
 /// Returns the indexes from first to last; none if first is 0.
-[[nodiscard]] Picks picksBetween(unsigned first, unsigned last);
+[[nodiscard]] Picks logIndexPicksBetween(unsigned first, unsigned last);
 [[nodiscard]] Picks picksOf(NodeSet servers);
 [[nodiscard]] NodeSet serversOf(const Picks &picks);
 
