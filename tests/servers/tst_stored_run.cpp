@@ -174,7 +174,7 @@ private Q_SLOTS:
         QVERIFY2(made, made ? "" : made.error().message.c_str());
         Cluster &cluster = **made;
         QSignalSpy lost(&cluster, &Cluster::memoryLost);
-        QSignalSpy noted(&cluster, &Cluster::folderNoted);
+        QSignalSpy noted(&cluster, &Cluster::folderNoteRaised);
         QVERIFY(cluster.start());
         QCOMPARE(cluster.setup().voters.size(), std::size_t(3));
         QCOMPARE(cluster.server(S2).up, !isLost);

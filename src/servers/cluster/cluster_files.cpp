@@ -193,9 +193,10 @@ Result<Done> Cluster::discard(const QString &file, const std::string &server)
     const auto aside = RunDirectory::moveDatabaseAside(file);
     if (!aside)
         return aside.error();
-    Q_EMIT folderNoted(tr("The run no longer has the file %1. It was changed outside of Flotilla, "
-                          "so it is kept as %2.")
-                           .arg(QFileInfo(file).fileName(), QDir::toNativeSeparators(*aside)));
+    Q_EMIT folderNoteRaised(
+        tr("The run no longer has the file %1. It was changed outside of Flotilla, "
+           "so it is kept as %2.")
+            .arg(QFileInfo(file).fileName(), QDir::toNativeSeparators(*aside)));
     return Done{};
 }
 
@@ -214,7 +215,7 @@ Result<Done> Cluster::rewriteServerFiles()
         askToRewrite(id);
     if (auto done = awaitFiles(); !done)
         return done;
-    describeRun();
+    storeRunMetadata();
     for (const NodeId id : names().serverIds())
         tellRewritten(folder()->directory().serverFile(names(), id));
     return Done{};
@@ -353,7 +354,7 @@ QString Cluster::rewrittenWords(const QString &name, const QString &kept)
 void Cluster::tellRewritten(const QString &file)
 {
     if (const auto note = m_changeNotes.extract(file))
-        Q_EMIT folderNoted(note.mapped());
+        Q_EMIT folderNoteRaised(note.mapped());
 }
 
 } // namespace flotilla

@@ -17,13 +17,13 @@ std::vector<LedgerRow> ledgerRowsIn(const RunDirectory &directory, const QString
     return LedgerFile::soundRows(directory.ledgerFile(), cluster);
 }
 
-bool hasAllOf(const LedgerModel &ledger, const std::vector<LedgerRow> &rows)
+bool containsAllRows(const LedgerModel &ledger, const std::vector<LedgerRow> &rows)
 {
     return std::ranges::all_of(rows, [&](const LedgerRow &row) { return ledger.holds(row); });
 }
 
 /// Returns nothing if the journal cannot be played.
-std::optional<EngineCheckpoint> stateAtEndOf(const QString &journalFile)
+std::optional<EngineCheckpoint> replayJournalToEnd(const QString &journalFile)
 {
     if (QFileInfo(journalFile).size() == 0)
         return std::nullopt;
@@ -43,8 +43,9 @@ bool FolderHistory::isUnsettled(const RunDirectory &directory)
     return QFile::exists(directory.pendingFile()) || !directory.branchFolders().isEmpty();
 }
 
-std::optional<EngineCheckpoint> FolderHistory::withRows(const EngineCheckpoint &state,
-                                                        const std::vector<LedgerRow> &rows)
+std::optional<EngineCheckpoint>
+FolderHistory::advanceToIncludeRows(const EngineCheckpoint &state,
+                                    const std::vector<LedgerRow> &rows)
 {
     PureEngine engine(state);
     if (!engine.start())
@@ -58,16 +59,16 @@ std::optional<EngineCheckpoint> FolderHistory::withRows(const EngineCheckpoint &
     return engine.checkpoint();
 }
 
-std::vector<LedgerRow> FolderHistory::rows() const
+std::vector<LedgerRow> FolderHistory::intactLedgerRows() const
 {
     return ledgerRowsIn(directory(), m_folder->cluster());
 }
 
-Result<Done> FolderHistory::settleRecord()
+Result<Done> FolderHistory::prepareForReplay()
 {
-    auto done = joinBranchFolders();
+    auto done = migrateBranchFolders();
     m_folder->adoptCluster();
-    return done && QFile::exists(directory().pendingFile()) ? chooseRecord() : done;
+    return done && QFile::exists(directory().pendingFile()) ? recoverBranchSwitch() : done;
 }
 
 Result<Done> FolderHistory::settleFiles()
@@ -76,15 +77,15 @@ Result<Done> FolderHistory::settleFiles()
         return Done{};
     auto done = checkUnlocked();
     if (done)
-        done = settleRecord();
-    if (done && m_pending) {
+        done = prepareForReplay();
+    if (done && m_stateToWrite) {
         ClusterOptions options;
         options.stores = options.oracle = options.timeline = false;
-        const auto cluster = Cluster::branch(*m_pending, options);
+        const auto cluster = Cluster::branch(*m_stateToWrite, options);
         if (!cluster)
             return cluster.error();
-        QObject::connect(cluster->get(), &Cluster::folderNoted,
-                         [this](const QString &note) { m_notes << note; });
+        QObject::connect(cluster->get(), &Cluster::folderNoteRaised,
+                         [this](const QString &note) { m_notesForUser << note; });
         done = (*cluster)->start();
         if (done)
             done = (*cluster)->useFiles(m_folder);
@@ -106,49 +107,52 @@ Result<Done> FolderHistory::checkUnlocked() const
                          .arg(QDir::toNativeSeparators(file)));
 }
 
-Result<Done> FolderHistory::keepOther()
+Result<Done> FolderHistory::backUpStoredRun()
 {
     const auto copy = directory().copyAside();
     if (!copy)
         return copy.error();
-    noteOther(*copy);
+    noteOtherHistory(*copy);
     return Done{};
 }
 
-void FolderHistory::noteOther(const QString &folder)
+void FolderHistory::noteOtherHistory(const QString &folder)
 {
-    m_notes << tr("This folder had two histories. The run continues the recorded one. The other "
-                  "one, with its leader_logs.db, is kept in %1.")
-                   .arg(QDir::toNativeSeparators(folder));
+    m_notesForUser
+        << tr("This folder had two histories. The run continues the recorded one. The other "
+              "one, with its leader_logs.db, is kept in %1.")
+               .arg(QDir::toNativeSeparators(folder));
 }
 
 /// A change of branch has happened if the ledger has changed, which it does in one transaction.
-Result<Done> FolderHistory::chooseRecord()
+Result<Done> FolderHistory::recoverBranchSwitch()
 {
-    const std::vector<LedgerRow> held = rows();
+    const std::vector<LedgerRow> held = intactLedgerRows();
     const auto isHeld = [&](const std::optional<EngineCheckpoint> &end) {
-        return end && end->state.ledger.size() == held.size() && hasAllOf(end->state.ledger, held);
+        return end && end->state.ledger.size() == held.size()
+               && containsAllRows(end->state.ledger, held);
     };
     const QString journal = directory().journalFile();
-    m_pending = stateAtEndOf(journal);
-    if (auto next = stateAtEndOf(directory().pendingFile()); isHeld(next) && !isHeld(m_pending)) {
+    m_stateToWrite = replayJournalToEnd(journal);
+    if (auto next = replayJournalToEnd(directory().pendingFile());
+        isHeld(next) && !isHeld(m_stateToWrite)) {
         WrittenMark(journal).write(0);
         if (const auto saved = saveCopy(directory().pendingFile(), journal); !saved)
             return fileError(tr("%1 cannot be written (%2)").arg(journal, whyUnsaved(saved)));
-        m_pending = std::move(next);
+        m_stateToWrite = std::move(next);
     }
     directory().keepLeftBranch();
-    if (!m_pending) {
-        m_notes << tr(
+    if (!m_stateToWrite) {
+        m_notesForUser << tr(
             "The databases may lack the end of the last run, and its record cannot be played.");
         return Done{};
     }
-    return hasAllOf(m_pending->state.ledger, held) ? Done{} : keepOther();
+    return containsAllRows(m_stateToWrite->state.ledger, held) ? Done{} : backUpStoredRun();
 }
 
 /// The window of earlier versions continued in a branch folder, and their command line in the
 /// directory itself. After a kill, all steps can be repeated.
-Result<Done> FolderHistory::joinBranchFolders()
+Result<Done> FolderHistory::migrateBranchFolders()
 {
     const RunDirectory live(directory().liveFolder());
     const bool hasFiles = !live.serverFiles().isEmpty(); // simulated servers have none
@@ -167,10 +171,11 @@ Result<Done> FolderHistory::joinBranchFolders()
 
     const std::vector<LedgerRow> own = ledgerRowsIn(directory());
     const std::vector<LedgerRow> branch = ledgerRowsIn(live);
-    const auto recorded = stateAtEndOf(directory().journalFile());
-    const bool isOwnAhead = !hasAllOf(LedgerModel(branch), own);
-    const bool staysOwn = !hasFiles || (isOwnAhead && recorded && withRows(*recorded, own));
-    if (auto done = staysOwn ? Done{} : takeFilesOf(live); !done)
+    const auto recorded = replayJournalToEnd(directory().journalFile());
+    const bool isOwnAhead = !containsAllRows(LedgerModel(branch), own);
+    const bool staysOwn =
+        !hasFiles || (isOwnAhead && recorded && advanceToIncludeRows(*recorded, own));
+    if (auto done = staysOwn ? Done{} : adoptDatabasesOf(live); !done)
         return done;
     if (!hasFiles)
         if (auto done = saveFile(directory().pendingFile(), QByteArray()); !done)
@@ -178,14 +183,14 @@ Result<Done> FolderHistory::joinBranchFolders()
     const auto moved = directory().moveBranchFolders(*earlier);
     if (!moved)
         return moved.error();
-    if (staysOwn && !hasAllOf(LedgerModel(own), branch))
-        noteOther(QDir(*moved).filePath(QFileInfo(live.path()).fileName()));
+    if (staysOwn && !containsAllRows(LedgerModel(own), branch))
+        noteOtherHistory(QDir(*moved).filePath(QFileInfo(live.path()).fileName()));
     else if (!staysOwn && isOwnAhead)
-        noteOther(*earlier);
+        noteOtherHistory(*earlier);
     return Done{};
 }
 
-Result<Done> FolderHistory::takeFilesOf(const RunDirectory &branch)
+Result<Done> FolderHistory::adoptDatabasesOf(const RunDirectory &branch)
 {
     if (auto done = directory().takeServerFiles(branch); !done)
         return done;

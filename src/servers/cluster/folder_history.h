@@ -27,30 +27,30 @@ public:
     /// Returns the state itself if it has all these rows, or else the one that gets them without
     /// another action: a record lacks the last moments before a kill. Empty if they are of another history.
     [[nodiscard]] static std::optional<EngineCheckpoint>
-    withRows(const EngineCheckpoint &state, const std::vector<LedgerRow> &rows);
+    advanceToIncludeRows(const EngineCheckpoint &state, const std::vector<LedgerRow> &rows);
 
     /// Prepares the folder for a run that continues the record.
-    [[nodiscard]] Result<Done> settleRecord();
+    [[nodiscard]] Result<Done> prepareForReplay();
     /// Prepares it for a run that begins with the servers' files.
     [[nodiscard]] Result<Done> settleFiles();
     /// Keeps a copy of the stored run, which another one is about to replace.
-    [[nodiscard]] Result<Done> keepOther();
+    [[nodiscard]] Result<Done> backUpStoredRun();
     /// Returns the sound rows of leader_logs.db.
-    [[nodiscard]] std::vector<LedgerRow> rows() const;
+    [[nodiscard]] std::vector<LedgerRow> intactLedgerRows() const;
     /// Returns what the user has to know, in sentences.
-    [[nodiscard]] const QStringList &notes() const { return m_notes; }
+    [[nodiscard]] const QStringList &notes() const { return m_notesForUser; }
 
 private:
     [[nodiscard]] const RunDirectory &directory() const { return m_folder->directory(); }
-    [[nodiscard]] Result<Done> joinBranchFolders();
-    [[nodiscard]] Result<Done> takeFilesOf(const RunDirectory &branch);
-    [[nodiscard]] Result<Done> chooseRecord();
+    [[nodiscard]] Result<Done> migrateBranchFolders();
+    [[nodiscard]] Result<Done> adoptDatabasesOf(const RunDirectory &branch);
+    [[nodiscard]] Result<Done> recoverBranchSwitch();
     [[nodiscard]] Result<Done> checkUnlocked() const;
-    void noteOther(const QString &folder);
+    void noteOtherHistory(const QString &folder);
 
     std::shared_ptr<DataFolder> m_folder;
-    std::optional<EngineCheckpoint> m_pending; ///< what the databases have yet to hold
-    QStringList m_notes;
+    std::optional<EngineCheckpoint> m_stateToWrite; ///< what the databases have yet to hold
+    QStringList m_notesForUser;
 };
 
 } // namespace flotilla

@@ -62,40 +62,40 @@ void LiveCluster::noteStart()
     const std::shared_ptr<DataFolder> folder = m_folder;
     for (const act::Disk &disk : folder->disks())
         (void)engine().act(disk); // a cluster that is broken says so with the next request
-    describeRun();
+    storeRunMetadata();
     if (!folder->lost().empty() || !folder->notes().isEmpty()) // who starts a run listens later
-        QMetaObject::invokeMethod(this, &LiveCluster::tellOfFolder, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(this, &LiveCluster::reportFolderFindings, Qt::QueuedConnection);
 }
 
-void LiveCluster::describeRun()
+void LiveCluster::storeRunMetadata()
 {
     if (!m_folder)
         return;
     m_folder->keepMembers(engine().names(), engine().setup().voters);
-    keepDisks();
+    storeDiskOptions();
 }
 
-void LiveCluster::keepDisks()
+void LiveCluster::storeDiskOptions()
 {
     if (const auto kept = m_folder->keepDisks(engine()); !kept)
-        Q_EMIT folderNoted(QString::fromStdString(kept.error().message));
+        Q_EMIT folderNoteRaised(QString::fromStdString(kept.error().message));
 }
 
-void LiveCluster::tellOfFolder()
+void LiveCluster::reportFolderFindings()
 {
     if (!m_folder)
         return;
     for (const StoredRun::Lost &lost : m_folder->lost())
         Q_EMIT memoryLost(lost.server, QString::fromStdString(lost.why.message));
     for (const QString &note : m_folder->notes())
-        Q_EMIT folderNoted(note);
+        Q_EMIT folderNoteRaised(note);
 }
 
 void LiveCluster::noteAction(const Action &action)
 {
     Q_EMIT actionRecorded();
     if (m_folder && std::holds_alternative<act::Disk>(action))
-        keepDisks();
+        storeDiskOptions();
     if (m_folder && std::holds_alternative<act::CreateServer>(action))
         m_folder->keepMembers(engine().names(), engine().setup().voters);
 }

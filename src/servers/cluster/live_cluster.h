@@ -61,7 +61,7 @@ Q_SIGNALS:
     /// Emitted when a run is resumed and a server's file cannot be read. The server stays down.
     void memoryLost(flotilla::NodeId server, const QString &why);
     /// Emitted for everything else that was found in the folder, and if the disks' options cannot be stored.
-    void folderNoted(const QString &what);
+    void folderNoteRaised(const QString &what);
     /// Emitted when pressure() changes.
     void pressed();
     /// Emitted when an unauthenticated connection to a server was refused, at most once per second.
@@ -77,7 +77,7 @@ protected:
     [[nodiscard]] DataFolder *folder() const { return m_folder.get(); }
     void setFolder(std::shared_ptr<DataFolder> folder) { m_folder = std::move(folder); }
     /// Writes the list of servers and the options of the disks.
-    void describeRun();
+    void storeRunMetadata();
     void addCheckpoint(EngineCheckpoint checkpoint);
     /// From now on checkpointAt() refuses.
     void forgetCheckpoints() { m_checkpoints = {}; }
@@ -87,8 +87,8 @@ protected:
     void noteAction(const Action &action);
 
 private:
-    void tellOfFolder();
-    void keepDisks();
+    void reportFolderFindings();
+    void storeDiskOptions();
 
     std::shared_ptr<DataFolder> m_folder;
     Checkpoints m_checkpoints;

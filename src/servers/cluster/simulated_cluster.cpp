@@ -17,7 +17,8 @@ Result<std::unique_ptr<SimulatedCluster>> SimulatedCluster::make(RunSetup setup,
 
 SimulatedCluster::SimulatedCluster(RunSetup setup, const ClusterOptions &options,
                                    std::shared_ptr<DataFolder> folder)
-    : LiveCluster(std::move(folder)), PureEngine(std::move(setup)), m_hasHistory(options.timeline)
+    : LiveCluster(std::move(folder)), PureEngine(std::move(setup)),
+      m_keepsCheckpoints(options.timeline)
 {
     if (options.timeline)
         keepTimeline();
@@ -33,7 +34,7 @@ Result<std::unique_ptr<SimulatedCluster>> SimulatedCluster::branch(const EngineC
 SimulatedCluster::SimulatedCluster(const EngineCheckpoint &from, const ClusterOptions &options,
                                    const Past &past)
     : LiveCluster(nullptr, past.checkpoints.upTo(from.state.place())), PureEngine(from),
-      m_hasHistory(options.timeline)
+      m_keepsCheckpoints(options.timeline)
 {
     if (options.timeline)
         keepTimeline(past.timeline);
@@ -48,7 +49,7 @@ Result<Done> SimulatedCluster::started()
 
 void SimulatedCluster::timeMoved(Instant)
 {
-    if (m_hasHistory && checkpoints().isDue(turns()))
+    if (m_keepsCheckpoints && checkpoints().isDue(turns()))
         addCheckpoint(checkpoint());
 }
 

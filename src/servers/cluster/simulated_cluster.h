@@ -31,7 +31,7 @@ private:
                      std::shared_ptr<DataFolder> folder);
     SimulatedCluster(const EngineCheckpoint &from, const ClusterOptions &options, const Past &past);
 
-    bool m_hasHistory;
+    bool m_keepsCheckpoints;
 };
 
 } // namespace flotilla

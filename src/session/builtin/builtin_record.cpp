@@ -35,7 +35,9 @@ Result<Done> BuiltInBackend::startSuspended(const BuiltInCheckpoint &checkpoint)
         const auto isOwn = [&](const LedgerRow &row) {
             return checkpoint.engine->state.ledger.holds(row);
         };
-        if (auto kept = std::ranges::all_of(history.rows(), isOwn) ? Done{} : history.keepOther();
+        if (auto kept = std::ranges::all_of(history.intactLedgerRows(), isOwn)
+                            ? Done{}
+                            : history.backUpStoredRun();
             !kept)
             return kept;
         tellOfFolder(history.notes().join(u' '));
@@ -56,10 +58,11 @@ ReplayGoesOn BuiltInBackend::openingWatch()
 
 Result<Done> BuiltInBackend::clearFolder(FolderHistory &history)
 {
-    if (auto settled = history.settleRecord(); !settled)
+    if (auto settled = history.prepareForReplay(); !settled)
         return settled;
-    return m_folder->directory().describe() && !m_source.replacesUnplayed ? history.keepOther()
-                                                                          : Done{};
+    return m_folder->directory().describe() && !m_source.replacesUnplayed
+               ? history.backUpStoredRun()
+               : Done{};
 }
 
 Result<Done> BuiltInBackend::startSaved(const Script &script)
@@ -95,7 +98,7 @@ Result<Done> BuiltInBackend::startRecorded(RecordedRun run)
 Result<Done> BuiltInBackend::prepareFolder(FolderHistory &history, RecordedRun &run)
 {
     const RunDirectory &directory = m_folder->directory();
-    if (auto settled = history.settleRecord(); !settled)
+    if (auto settled = history.prepareForReplay(); !settled)
         return settled;
     if (!QFile::exists(directory.pendingFile()))
         return Done{};
@@ -143,14 +146,15 @@ Result<Done> BuiltInBackend::playRecorded(FolderHistory &history, const Recorded
     auto current = replayed(run.record.actions, run.record.end);
     if (current && run.isStored && !(deviation && run.isOfEarlierRaft)
         && !QFile::exists(m_folder->directory().pendingFile())) {
-        const auto later = FolderHistory::withRows(*current->engine, history.rows());
+        const auto later =
+            FolderHistory::advanceToIncludeRows(*current->engine, history.intactLedgerRows());
         if (!later && startWithServerFiles()) {
             tellOfFolder(
                 tr("leader_logs.db has commits that the record of this run lacks, so a new "
                    "run starts with the data that the servers had saved."));
             return Done{};
         }
-        if (auto kept = later ? Done{} : history.keepOther(); !kept)
+        if (auto kept = later ? Done{} : history.backUpStoredRun(); !kept)
             return kept;
         if (later && later->state.now > run.record.end.at)
             current = replayed(run.record.actions, {run.record.end.actions, later->state.now, 0});

@@ -179,7 +179,7 @@ void BuiltInBackend::connectTo(LiveCluster *cluster)
                 Q_EMIT staysDown(server, name, why + before);
                 before += u'\n' + why;
             });
-    connect(cluster, &LiveCluster::folderNoted, this, &BuiltInBackend::tellOfFolder);
+    connect(cluster, &LiveCluster::folderNoteRaised, this, &BuiltInBackend::tellOfFolder);
     connect(cluster, &LiveCluster::strangerMet, this, &BuiltInBackend::reportStranger);
 }
 
