@@ -238,7 +238,8 @@ private Q_SLOTS:
         QFETCH(const bool, isFromScenario);
         const ReleasedFolder copy(QStringLiteral("bf5bebe"), name);
         const RunDirectory directory(copy.path());
-        const QString commits = commitsOf(RunDirectory(directory.liveFolder()).ledgerFile());
+        const QString commits =
+            commitsOf(RunDirectory(directory.latestServerFolder()).ledgerFile());
         const QStringList marks = captionsOf(directory.bookmarks());
         start(
             {isFromScenario ? QStringLiteral(":/flotilla/scenarios/figure-7.flotilla") : QString(),

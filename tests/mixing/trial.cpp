@@ -310,7 +310,7 @@ std::string damage(const QString &folder, const RunSetup &setup, bool losesList)
                 QFile::remove(directory.serverFile(names, id) + QLatin1StringView(part));
         }
     if (losesList)
-        QDir(folder).remove(RunDirectory::memberListName());
+        QDir(folder).remove(RunDirectory::memberListFileName());
     const auto stored = directory.storedSetup();
     return stored && stored->setup.names().servers == names.servers
                    && stored->setup.voters == setup.voters
@@ -348,7 +348,7 @@ Trial tryMix(std::uint64_t seed, bool withServers, Focus focus)
         trial.fault = damage(options.dataFolder, resumed, seed % 4 < 2);
     options.resume = true;
     Run second(generator, seed);
-    second.resumedDisks = diskActionsOf(first.writer.engine());
+    second.resumedDisks = diskOptionActionsOf(first.writer.engine());
     std::istringstream lines(beginningOf(resumed));
     for (std::string line; std::getline(lines, line);)
         second.writer.add(line);

@@ -161,7 +161,7 @@ private Q_SLOTS:
         std::string lines;
         for (const act::Disk &action : *actions)
             lines += actionText(action, names) + '\n';
-        QCOMPARE(QByteArray::fromStdString(lines), bytesOf(directory.disksFile()));
+        QCOMPARE(QByteArray::fromStdString(lines), bytesOf(directory.diskOptionsFile()));
         const RealRun run(clusterOf(3), inFolder(folder.path(), true));
         QCOMPARE(run.cluster->server(S1).log.lastIndex(), Index{2});
     }

@@ -133,11 +133,12 @@ private Q_SLOTS:
             PureEngine engine(clusterOf(3));
             QVERIFY(engine.start());
             Journal journal;
-            QCOMPARE(*directory().moveRecordsAside(),
+            QCOMPARE(*directory().moveRecordToEarlierFolder(),
                      m_folder->filePath(QStringLiteral("earlier-%1").arg(number)));
             journal.open(directory(), clusterOf(3));
             QVERIFY(journal.rewrite(engine));
-            QCOMPARE(*directory().moveRecordsAside(), QString()); // nothing has happened in it
+            QCOMPARE(*directory().moveRecordToEarlierFolder(),
+                     QString()); // nothing has happened in it
             QVERIFY(engine.run(Instant{} + Duration::seconds(1)) && journal.append(engine));
             journal.setBranches({1, std::vector<BranchFacts>(1)});
             QVERIFY(directory().readJournal());
@@ -310,7 +311,7 @@ private Q_SLOTS:
         const PastBranches past = directory().readBranches();
         QCOMPARE(past.left.size(), std::size_t(1));
         QVERIFY(!directory().setBranches(past.facts));
-        (void)directory().moveRecordsAside();
+        (void)directory().moveRecordToEarlierFolder();
         for (const auto &[name, bytes] : own)
             QCOMPARE(contents(root.filePath(QString::fromStdString(name))), bytes);
     }

@@ -241,7 +241,7 @@ std::optional<PastRun> storedRunAt(const QString &path)
         return std::nullopt;
     // The windows of earlier versions kept their databases in a folder below the record.
     const RunDirectory above(QFileInfo(directory.path()).path());
-    const bool isBelow = above.wasRecorded() && above.liveFolder() == directory.path();
+    const bool isBelow = above.wasRecorded() && above.latestServerFolder() == directory.path();
     return (isBelow ? above : directory).describe();
 }
 

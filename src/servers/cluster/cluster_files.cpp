@@ -336,7 +336,7 @@ Result<Done> Cluster::keepChanged(const QString &file, FileChange change)
 {
     if (m_changeNotes.contains(file))
         return Done{};
-    const auto kept = RunDirectory::keepChanged(file, change);
+    const auto kept = RunDirectory::preserveChangedFile(file, change);
     if (!kept)
         return kept.error();
     m_changeNotes[file] = rewrittenWords(QFileInfo(file).fileName(), *kept);

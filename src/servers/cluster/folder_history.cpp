@@ -109,7 +109,7 @@ Result<Done> FolderHistory::checkUnlocked() const
 
 Result<Done> FolderHistory::backUpStoredRun()
 {
-    const auto copy = directory().copyAside();
+    const auto copy = directory().copyToEarlierFolder();
     if (!copy)
         return copy.error();
     noteOtherHistory(*copy);
@@ -141,7 +141,7 @@ Result<Done> FolderHistory::recoverBranchSwitch()
             return fileError(tr("%1 cannot be written (%2)").arg(journal, whyUnsaved(saved)));
         m_stateToWrite = std::move(next);
     }
-    directory().keepLeftBranch();
+    directory().preserveOutgoingBranch();
     if (!m_stateToWrite) {
         m_notesForUser << tr(
             "The databases may lack the end of the last run, and its record cannot be played.");
@@ -154,7 +154,7 @@ Result<Done> FolderHistory::recoverBranchSwitch()
 /// directory itself. After a kill, all steps can be repeated.
 Result<Done> FolderHistory::migrateBranchFolders()
 {
-    const RunDirectory live(directory().liveFolder());
+    const RunDirectory live(directory().latestServerFolder());
     const bool hasFiles = !live.serverFiles().isEmpty(); // simulated servers have none
     if (QDir(live.path()) == QDir(directory().path())
         || (!hasFiles && directory().serverFiles().isEmpty()))
@@ -165,7 +165,7 @@ Result<Done> FolderHistory::migrateBranchFolders()
                 .arg(QDir::toNativeSeparators(live.path())));
     if (auto unlocked = checkUnlocked(); !unlocked)
         return unlocked;
-    const auto earlier = directory().copyAside();
+    const auto earlier = directory().copyToEarlierFolder();
     if (!earlier)
         return earlier.error();
 
@@ -192,7 +192,7 @@ Result<Done> FolderHistory::migrateBranchFolders()
 
 Result<Done> FolderHistory::adoptDatabasesOf(const RunDirectory &branch)
 {
-    if (auto done = directory().takeServerFiles(branch); !done)
+    if (auto done = directory().copyServerFilesFrom(branch); !done)
         return done;
     const QString file = directory().ledgerFile();
     const auto owner = Database::ownerOf(branch.ledgerFile());

@@ -31,31 +31,31 @@ constexpr QLatin1StringView kMemberList("servers.txt");
 constexpr QLatin1StringView kDisks("disks.txt");
 constexpr QLatin1StringView kLedger("leader_logs.db");
 constexpr QLatin1StringView kServer("node-%1.db");
-constexpr QLatin1StringView kLostDatabase("%1.lost-%2");
+constexpr QLatin1StringView kSetAsideDatabase("%1.lost-%2");
 constexpr QLatin1StringView kBranchFolder("branch-%1");
 constexpr QLatin1StringView kEarlierFolder("earlier-%1");
-constexpr QLatin1StringView kBranchFolders("branches");
+constexpr QLatin1StringView kArchivedBranches("branches");
 /// The endings of a database and of its companion files.
-constexpr std::array kDatabaseParts{"", "-wal", "-shm", "-mark", "-journal"};
+constexpr std::array kDatabaseSuffixes{"", "-wal", "-shm", "-mark", "-journal"};
 } // namespace stored_name
 
 namespace run_ini {
 constexpr QLatin1StringView kSetup("setup");
 constexpr QLatin1StringView kTitle("title");
-constexpr QLatin1StringView kLiveFolder("branch");
+constexpr QLatin1StringView kBranchFolderKey("branch");
 } // namespace run_ini
 
 /// Returns the part of a name that replaces the pattern's %1; empty if the name does not match.
-QString variablePart(const QString &name, QLatin1StringView pattern)
+QString placeholderValueIn(const QString &name, QLatin1StringView pattern)
 {
     const QString part = name.mid(pattern.indexOf(u'%'), name.size() - pattern.size() + 2);
     return pattern.arg(part) == name ? part : QString();
 }
 
 /// Returns the number that replaces the pattern's %1, if it is written as Flotilla does; else 0.
-int numberIn(const QString &name, QLatin1StringView pattern)
+int placeholderNumberIn(const QString &name, QLatin1StringView pattern)
 {
-    const int number = variablePart(name, pattern).toInt();
+    const int number = placeholderValueIn(name, pattern).toInt();
     return number > 0 && pattern.arg(QString::number(number)) == name ? number : 0;
 }
 
@@ -76,14 +76,14 @@ bool isDatabaseOf(const std::string &server, const QString &file,
 
 int numberOfBranchFolder(const QString &name)
 {
-    return numberIn(name, stored_name::kBranchFolder);
+    return placeholderNumberIn(name, stored_name::kBranchFolder);
 }
 
-QString unusedLostName(const QString &database)
+QString unusedSetAsideName(const QString &database)
 {
     for (int number = 1;; ++number) {
-        QString name = stored_name::kLostDatabase.arg(database, QString::number(number));
-        if (std::ranges::none_of(stored_name::kDatabaseParts, [&](const char *part) {
+        QString name = stored_name::kSetAsideDatabase.arg(database, QString::number(number));
+        if (std::ranges::none_of(stored_name::kDatabaseSuffixes, [&](const char *part) {
                 return QFileInfo::exists(name + QLatin1StringView(part));
             }))
             return name;
@@ -94,7 +94,7 @@ QString unusedLostName(const QString &database)
 QFileInfoList filesToCopy(const RunDirectory &folder, const QStringList &databases)
 {
     QFileInfoList files{QFileInfo(QDir(folder.path()), stored_name::kMemberList),
-                        QFileInfo(folder.disksFile())};
+                        QFileInfo(folder.diskOptionsFile())};
     for (const QString &database : databases)
         for (const char *companion : {"", "-mark", "-wal", "-journal"})
             files << QFileInfo(database + QLatin1StringView(companion));
@@ -121,12 +121,12 @@ QString RunDirectory::ledgerName()
     return stored_name::kLedger;
 }
 
-QString RunDirectory::memberListName()
+QString RunDirectory::memberListFileName()
 {
     return stored_name::kMemberList;
 }
 
-QString RunDirectory::disksFile() const
+QString RunDirectory::diskOptionsFile() const
 {
     return filePath(stored_name::kDisks);
 }
@@ -165,7 +165,7 @@ std::map<int, QString> RunDirectory::branchJournals() const
 {
     std::map<int, QString> files;
     for (const QString &name : QDir(m_path).entryList(QDir::Files))
-        if (const int id = numberIn(name, stored_name::kBranchJournal); id > 0)
+        if (const int id = placeholderNumberIn(name, stored_name::kBranchJournal); id > 0)
             files[id] = filePath(name);
     return files;
 }
@@ -199,7 +199,7 @@ std::vector<std::string> RunDirectory::serversWithFiles() const
         if (file.endsWith(u"-mark") || file.endsWith(u"-wal"))
             file.truncate(file.lastIndexOf(u'-'));
         std::string name =
-            variablePart(file, stored_name::kServer).section(u'~', 0, 0).toStdString();
+            placeholderValueIn(file, stored_name::kServer).section(u'~', 0, 0).toStdString();
         if (!name.empty() && std::find(servers.begin(), servers.end(), name) == servers.end()
             && isDatabaseOf(name, filePath(file), list))
             servers.push_back(std::move(name));
@@ -235,7 +235,7 @@ QStringList RunDirectory::branchFolders() const
         const RunDirectory branch(filePath(name));
         return numberOfBranchFolder(name) > 0 && !branch.lastPlayed().isValid()
                && (!branch.serversWithFiles().empty() || branch.memberList()
-                   || branch.otherEntries().isEmpty());
+                   || branch.extraDirEntryNames().isEmpty());
     };
     QStringList names = QDir(m_path).entryList(QDir::Dirs | QDir::NoDotAndDotDot);
     names.removeIf(std::not_fn(isBranchFolder));
@@ -245,7 +245,7 @@ QStringList RunDirectory::branchFolders() const
 
 Result<QString> RunDirectory::moveBranchFolders(const QString &earlier) const
 {
-    const QDir to(QDir(earlier).filePath(stored_name::kBranchFolders));
+    const QDir to(QDir(earlier).filePath(stored_name::kArchivedBranches));
     QDir().mkpath(to.path());
     for (const QString &name : branchFolders()) // after a kill, the live one is still the newest
         if (!renamePath(filePath(name), to.filePath(name)))
@@ -258,10 +258,10 @@ Result<QString> RunDirectory::moveBranchFolders(const QString &earlier) const
 
 /// That is the newest one in which all servers were started. The one that run.ini names may be
 /// outdated, deleted or another run's.
-QString RunDirectory::liveFolder() const
+QString RunDirectory::latestServerFolder() const
 {
     const QString noted = QSettings(filePath(stored_name::kRunIni), QSettings::IniFormat)
-                              .value(run_ini::kLiveFolder)
+                              .value(run_ini::kBranchFolderKey)
                               .toString();
     // Both files are written after the start. Folders of earlier versions have no list of members.
     const auto wasStarted = [](const RunDirectory &branch) {
@@ -277,7 +277,7 @@ QString RunDirectory::liveFolder() const
 std::optional<PastRun> RunDirectory::describe() const
 {
     QSettings ini(filePath(stored_name::kRunIni), QSettings::IniFormat);
-    const RunDirectory live(liveFolder());
+    const RunDirectory live(latestServerFolder());
     auto stored = findSetup(live, ini.value(run_ini::kSetup).toString());
     if (!stored)
         return std::nullopt;
@@ -288,7 +288,7 @@ std::optional<PastRun> RunDirectory::describe() const
                    live.path(),
                    std::move(stored->setup),
                    stored->isGuess && !played.isValid(),
-                   std::max({progress(), endOfJournalFile(journalFile()).value_or(Instant{}),
+                   std::max({storedEndTime(), endOfJournalFile(journalFile()).value_or(Instant{}),
                              Instant{hasCommitted ? 1 : 0}}),
                    ini.value(run_ini::kTitle).toString(),
                    played,
@@ -356,7 +356,7 @@ Result<JournalledRun> RunDirectory::readJournal() const
 }
 
 /// Returns the names of the files in which the run, its branches and its bookmarks are recorded.
-QStringList RunDirectory::recordFiles() const
+QStringList RunDirectory::recordFileNames() const
 {
     QStringList names = QDir(m_path).entryList({stored_name::kJournal,
                                                 WrittenMark(stored_name::kJournal).fileName(),
@@ -369,14 +369,14 @@ QStringList RunDirectory::recordFiles() const
 }
 
 /// Returns the names of all but the files of the current branch, and what the system has added.
-QStringList RunDirectory::otherEntries() const
+QStringList RunDirectory::extraDirEntryNames() const
 {
     QStringList own{stored_name::kLock,        stored_name::kRunIni,
                     stored_name::kBranchesIni, stored_name::kJournal,
                     stored_name::kMemberList,  stored_name::kPending,
                     stored_name::kDisks,       WrittenMark(stored_name::kJournal).fileName()};
     for (const QString &database : QStringList{ledgerFile()} + serverFiles())
-        for (const char *part : stored_name::kDatabaseParts)
+        for (const char *part : stored_name::kDatabaseSuffixes)
             own << QFileInfo(database).fileName() + QLatin1StringView(part);
     QStringList names = QDir(m_path).entryList(QDir::AllEntries | QDir::Hidden | QDir::System
                                                | QDir::NoDotAndDotDot);
@@ -387,7 +387,7 @@ QStringList RunDirectory::otherEntries() const
 
 bool RunDirectory::hasAdditions() const
 {
-    return QFileInfo(m_path).isSymLink() || !otherEntries().isEmpty()
+    return QFileInfo(m_path).isSymLink() || !extraDirEntryNames().isEmpty()
            || LedgerFile::hasAdditions(ledgerFile())
            || std::ranges::any_of(serverFiles(), NodeStore::hasAdditions);
 }
@@ -401,7 +401,7 @@ QDir RunDirectory::makeEarlierFolder() const
     return {folder};
 }
 
-std::optional<RunSetup> RunDirectory::setupOfEmptyRecord() const
+std::optional<RunSetup> RunDirectory::setupIfNothingHappened() const
 {
     if (endOfJournalFile(journalFile()) != Instant{} || !branchJournals().empty()
         || !bookmarks().empty())
@@ -423,19 +423,19 @@ bool RunDirectory::isUnplayed() const
     const auto isEmpty = [](const ServerSetup &server) {
         return server.state == PersistentState{} && !server.isLost;
     };
-    const auto setup = setupOfEmptyRecord();
+    const auto setup = setupIfNothingHappened();
     const auto run = setup ? describe() : std::nullopt;
     return setup && run && run->end == Instant{} && branchFolders().isEmpty()
            && std::ranges::all_of(setup->servers, isEmpty);
 }
 
-Result<QString> RunDirectory::moveRecordsAside() const
+Result<QString> RunDirectory::moveRecordToEarlierFolder() const
 {
-    if (!wasRecorded() || setupOfEmptyRecord())
+    if (!wasRecorded() || setupIfNothingHappened())
         return QString();
     const QDir earlier = makeEarlierFolder();
     QStringList moved;
-    for (const QString &name : recordFiles()) {
+    for (const QString &name : recordFileNames()) {
         if (renamePath(filePath(name), earlier.filePath(name))) {
             moved << name;
             continue;
@@ -453,10 +453,10 @@ Result<QString> RunDirectory::moveRecordsAside() const
     return earlier.path();
 }
 
-Result<QString> RunDirectory::copyAside() const
+Result<QString> RunDirectory::copyToEarlierFolder() const
 {
     QFileInfoList sources = filesToCopy(*this, serverFiles() << ledgerFile());
-    for (const QString &name : recordFiles())
+    for (const QString &name : recordFileNames())
         sources << QFileInfo(filePath(name));
     const QDir earlier = makeEarlierFolder();
     if (const auto copied = copyFilesInto(earlier, sources); !copied) {
@@ -467,9 +467,9 @@ Result<QString> RunDirectory::copyAside() const
     return earlier.path();
 }
 
-Result<Done> RunDirectory::takeServerFiles(const RunDirectory &from) const
+Result<Done> RunDirectory::copyServerFilesFrom(const RunDirectory &from) const
 {
-    const QStringList lists{filePath(stored_name::kMemberList), disksFile()};
+    const QStringList lists{filePath(stored_name::kMemberList), diskOptionsFile()};
     for (const QString &file : serverFiles() + lists)
         if (!removeDatabase(file))
             return fileError(
@@ -483,19 +483,19 @@ Result<Done> RunDirectory::takeServerFiles(const RunDirectory &from) const
 
 bool RunDirectory::removeDatabase(const QString &file)
 {
-    return std::ranges::all_of(stored_name::kDatabaseParts, [&](const char *part) {
+    return std::ranges::all_of(stored_name::kDatabaseSuffixes, [&](const char *part) {
         return removeFile(file + QLatin1StringView(part));
     });
 }
 
-Result<QString> RunDirectory::keepChanged(const QString &file, FileChange change)
+Result<QString> RunDirectory::preserveChangedFile(const QString &file, FileChange change)
 {
     if (change == FileChange::Deleted && QFileInfo(file).size() == 0 && removeDatabase(file))
         return QString();
     if (change != FileChange::Edited || Database::isBeyondRepair(file))
         return moveDatabaseAside(file);
     // The program that has edited it may still have it open.
-    QString copy = unusedLostName(file);
+    QString copy = unusedSetAsideName(file);
     if (const auto copied = Database::copy(file, copy); !copied)
         return copied.error();
     syncPath(copy);
@@ -508,10 +508,10 @@ Result<QString> RunDirectory::moveDatabaseAside(const QString &file)
     const auto exists = [](const QString &path) {
         return QFileInfo::exists(path) || QFileInfo(path).isSymLink();
     };
-    const QString aside = unusedLostName(file);
+    const QString aside = unusedSetAsideName(file);
     const bool hadDatabase = exists(file);
     // A companion that stayed would be taken for the new database's.
-    for (const char *companion : stored_name::kDatabaseParts)
+    for (const char *companion : stored_name::kDatabaseSuffixes)
         if (const QString from = file + QLatin1StringView(companion);
             exists(from) && !renamePath(from, aside + QLatin1StringView(companion)))
             return fileError(

@@ -79,7 +79,7 @@ public:
     [[nodiscard]] std::vector<RunBookmark> bookmarks() const;
     [[nodiscard]] StoredView view() const;
     /// True if a run was recorded here, even if only a part of its record is left.
-    [[nodiscard]] bool wasRecorded() const { return !recordFiles().isEmpty(); }
+    [[nodiscard]] bool wasRecorded() const { return !recordFileNames().isEmpty(); }
     /// True if the directory has a recorded run of empty servers in which nothing has happened.
     [[nodiscard]] bool isUnplayed() const;
 
@@ -102,27 +102,28 @@ public:
     /// Returns why it cannot be written; then all files stay.
     [[nodiscard]] std::optional<Error> setBranches(const Branches &branches) const;
     /// After a kill during a change of branch: keeps the branch that was being left as another one.
-    void keepLeftBranch() const;
+    void preserveOutgoingBranch() const;
     /// Returns the names of the branch folders, oldest first.
     [[nodiscard]] QStringList branchFolders() const;
     /// Returns the branch folder that an earlier version has used last, or else this directory.
-    [[nodiscard]] QString liveFolder() const;
+    [[nodiscard]] QString latestServerFolder() const;
     /// Moves the branch folders to a new folder in `earlier`. Returns its path.
     [[nodiscard]] Result<QString> moveBranchFolders(const QString &earlier) const;
     /// Replaces the servers' files, but not the ledger, by copies of those in another directory.
-    [[nodiscard]] Result<Done> takeServerFiles(const RunDirectory &from) const;
+    [[nodiscard]] Result<Done> copyServerFilesFrom(const RunDirectory &from) const;
 
     /// Moves the record, with its branches and bookmarks, to a new folder earlier-N. Returns its
     /// path; empty if the record has only a setup. After an error, all files are where they were.
-    [[nodiscard]] Result<QString> moveRecordsAside() const;
+    [[nodiscard]] Result<QString> moveRecordToEarlierFolder() const;
     /// Copies them, and the databases, to a new folder earlier-N. Returns its path.
-    [[nodiscard]] Result<QString> copyAside() const;
+    [[nodiscard]] Result<QString> copyToEarlierFolder() const;
     /// Renames a database and its companion files, so that a new one can be created. Returns the
     /// new path; empty if there was no database.
     [[nodiscard]] static Result<QString> moveDatabaseAside(const QString &file);
     /// Keeps what another program has made of a database, so that it can be written again. Returns
     /// the path of what was kept; empty if nothing was there.
-    [[nodiscard]] static Result<QString> keepChanged(const QString &file, FileChange change);
+    [[nodiscard]] static Result<QString> preserveChangedFile(const QString &file,
+                                                             FileChange change);
     /// Deletes a database and its companion files. Returns false if one stays.
     static bool removeDatabase(const QString &file);
     /// Returns the paths of the servers' databases, also of those of which only companions are left.
@@ -134,10 +135,10 @@ public:
     [[nodiscard]] QString lockedDatabase() const;
 
     [[nodiscard]] static QString ledgerName();
-    [[nodiscard]] static QString memberListName();
+    [[nodiscard]] static QString memberListFileName();
     [[nodiscard]] static QString lockName();
     [[nodiscard]] QString ledgerFile() const { return filePath(ledgerName()); }
-    [[nodiscard]] QString disksFile() const;
+    [[nodiscard]] QString diskOptionsFile() const;
     [[nodiscard]] QString lockFile() const { return filePath(lockName()); }
     /// Returns the path of the current branch's journal.
     [[nodiscard]] QString journalFile() const;
@@ -155,17 +156,17 @@ public:
 
 private:
     [[nodiscard]] QString filePath(const QString &name) const;
-    [[nodiscard]] Instant progress() const;
+    [[nodiscard]] Instant storedEndTime() const;
     [[nodiscard]] QString runIniFile() const;
     [[nodiscard]] QString branchesFile() const;
     [[nodiscard]] static std::optional<Error> editIni(const QString &file,
                                                       const std::function<void(QSettings &)> &edit);
     [[nodiscard]] std::map<int, QString> branchJournals() const;
-    [[nodiscard]] QStringList recordFiles() const;
+    [[nodiscard]] QStringList recordFileNames() const;
     /// Returns the setup of a record that has no time, action, branch or bookmark; else nothing.
-    [[nodiscard]] std::optional<RunSetup> setupOfEmptyRecord() const;
+    [[nodiscard]] std::optional<RunSetup> setupIfNothingHappened() const;
     [[nodiscard]] QDir makeEarlierFolder() const;
-    [[nodiscard]] QStringList otherEntries() const;
+    [[nodiscard]] QStringList extraDirEntryNames() const;
     [[nodiscard]] std::optional<StoredSetup> findSetup(const RunDirectory &files,
                                                        const QString &setupLines) const;
 

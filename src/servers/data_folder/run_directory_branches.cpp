@@ -24,7 +24,7 @@ constexpr QLatin1StringView kParting("parting");
 } // namespace branches_ini
 
 /// Returns the time of a branch's first action that the current branch does not share; else 0.
-Instant firstOwnAction(const Recording &branch, const Recording &current)
+Instant firstDivergingActionTime(const Recording &branch, const Recording &current)
 {
     std::size_t same = 0;
     while (same < branch.size() && same < current.size() && branch[same].at == current[same].at
@@ -57,7 +57,7 @@ void addUnlistedBranches(const RunDirectory &directory, const std::map<int, QStr
         BranchFacts &branch = past.facts.all.emplace_back();
         branch.id = id;
         branch.parent = past.facts.current;
-        branch.parting = firstOwnAction(journal->run.actions, *currentActions);
+        branch.parting = firstDivergingActionTime(journal->run.actions, *currentActions);
         past.left[id] = {std::move(journal->run.actions), journal->run.end};
     }
 }
@@ -75,7 +75,7 @@ std::set<int> branchesListedIn(QSettings &ini)
 }
 
 /// Frees the name of a branch's journal. A file that Flotilla has not written like this is kept.
-void dropJournal(const QString &file, bool isListed)
+void discardBranchJournal(const QString &file, bool isListed)
 {
     if (!QFile::exists(file))
         return;
@@ -90,7 +90,7 @@ void dropJournal(const QString &file, bool isListed)
 std::optional<Error> RunDirectory::setBranches(const Branches &branches) const
 {
     if (branches.all.size() == 1 && !QFile::exists(branchesFile())) { // most runs need no such file
-        dropJournal(journalFile(branches.current), true);
+        discardBranchJournal(journalFile(branches.current), true);
         return std::nullopt;
     }
     std::set<int> listed; // until now
@@ -112,11 +112,11 @@ std::optional<Error> RunDirectory::setBranches(const Branches &branches) const
     });
     for (const auto &[id, file] : branchJournals())
         if (!failure && (id == branches.current || (listed.contains(id) && !branches.find(id))))
-            dropJournal(file, listed.contains(id));
+            discardBranchJournal(file, listed.contains(id));
     return failure;
 }
 
-void RunDirectory::keepLeftBranch() const
+void RunDirectory::preserveOutgoingBranch() const
 {
     const int current =
         QSettings(branchesFile(), QSettings::IniFormat).value(branches_ini::kCurrent, 1).toInt();

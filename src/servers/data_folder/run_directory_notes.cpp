@@ -54,7 +54,7 @@ void writeStoredBookmark(QSettings &ini, const RunBookmark &bookmark)
 
 } // namespace
 
-Instant RunDirectory::progress() const
+Instant RunDirectory::storedEndTime() const
 {
     return {QSettings(runIniFile(), QSettings::IniFormat).value(run_notes::kEnd).toLongLong()};
 }

@@ -34,7 +34,7 @@ const Server *serverNamed(const std::vector<Server> &servers, const std::string 
     return found == servers.end() ? nullptr : &*found;
 }
 
-bool namesAllMembers(const RunSetup &setup, const StoredMembers &members)
+bool setupHasAllMembers(const RunSetup &setup, const StoredMembers &members)
 {
     return std::all_of(members.begin(), members.end(), [&](const MemberList::Member &member) {
         return serverNamed(setup.servers, member.name) != nullptr;
@@ -94,7 +94,7 @@ std::optional<StoredSetup> RunDirectory::findSetup(const RunDirectory &files,
     std::optional<RunSetup> setup;
     if (auto script = parseScript(m_path, setupLines.toUtf8()); script && !setupLines.isEmpty())
         setup = std::move(script->setup);
-    if (!setup || setup->servers.size() != members.size() || !namesAllMembers(*setup, members))
+    if (!setup || setup->servers.size() != members.size() || !setupHasAllMembers(*setup, members))
         if (auto recorded = setupInJournal(*this))
             setup = std::move(recorded);
 
@@ -108,7 +108,7 @@ std::optional<StoredSetup> RunDirectory::findSetup(const RunDirectory &files,
 
     if (!setup)
         setup.emplace().clients.push_back(usualClient("C1"));
-    return StoredSetup{setupWithMembers(*setup, members), !namesAllMembers(*setup, withFiles)};
+    return StoredSetup{setupWithMembers(*setup, members), !setupHasAllMembers(*setup, withFiles)};
 }
 
 } // namespace flotilla

@@ -10,7 +10,7 @@
 
 namespace flotilla {
 
-std::vector<act::Disk> diskActionsOf(const Engine &run)
+std::vector<act::Disk> diskOptionActionsOf(const Engine &run)
 {
     std::vector<act::Disk> actions;
     if (run.diskOptions() != DiskOptions{})
@@ -25,9 +25,9 @@ std::vector<act::Disk> diskActionsOf(const Engine &run)
 Result<Done> storeDisks(const RunDirectory &folder, const Engine &run)
 {
     QByteArray lines;
-    for (const act::Disk &action : diskActionsOf(run))
+    for (const act::Disk &action : diskOptionActionsOf(run))
         lines += QByteArray::fromStdString(actionText(action, run.names())) + '\n';
-    const QString name = folder.disksFile();
+    const QString name = folder.diskOptionsFile();
     if (lines.isEmpty() && removeFile(name))
         return Done{};
     const auto saved = saveFile(name, [&](QSaveFile &file) {
@@ -46,7 +46,7 @@ Result<std::vector<act::Disk>> storedDisks(const RunDirectory &folder, const Nam
 {
     constexpr qint64 kMostBytes = 65'536; // more than the lines of all servers have
     std::vector<act::Disk> actions;
-    QFile file(folder.disksFile());
+    QFile file(folder.diskOptionsFile());
     if (!file.exists())
         return actions;
     const Error unusable{QStringLiteral("%1 is damaged or cannot be read; the disks have their "

@@ -11,7 +11,7 @@ namespace flotilla {
 class Engine;
 
 /// Returns the actions that give the disks of a new run the options that they have in this one.
-[[nodiscard]] std::vector<act::Disk> diskActionsOf(const Engine &run);
+[[nodiscard]] std::vector<act::Disk> diskOptionActionsOf(const Engine &run);
 
 /// Replaces disks.txt, which has these actions as scenario lines. Without any, it is deleted.
 [[nodiscard]] Result<Done> storeDisks(const RunDirectory &folder, const Engine &run);

@@ -19,7 +19,7 @@ namespace flotilla {
 
 namespace {
 
-QString joined(const std::vector<std::string> &names)
+QString commaSeparatedNames(const std::vector<std::string> &names)
 {
     QStringList list;
     for (const std::string &name : names)
@@ -27,15 +27,15 @@ QString joined(const std::vector<std::string> &names)
     return list.join(QStringLiteral(", "));
 }
 
-bool holds(const std::vector<std::string> &names, const std::string &name)
+bool containsName(const std::vector<std::string> &names, const std::string &name)
 {
     return std::find(names.begin(), names.end(), name) != names.end();
 }
 
-using Stores = std::vector<Result<std::unique_ptr<NodeStore>>>;
+using OpenedStores = std::vector<Result<std::unique_ptr<NodeStore>>>;
 
 /// Returns the cluster that is named most often; of those that are named equally often, the first.
-QString mostFrequent(const QStringList &clusters)
+QString mostFrequentCluster(const QStringList &clusters)
 {
     const auto most = std::ranges::max_element(
         clusters, {}, [&](const QString &one) { return clusters.count(one); });
@@ -43,8 +43,8 @@ QString mostFrequent(const QStringList &clusters)
 }
 
 /// A list only grows, so the longest one of a cluster is the latest.
-std::optional<MemberList> longestList(std::optional<MemberList> list, const Stores &stores,
-                                      const QString &cluster)
+std::optional<MemberList> longestMemberList(std::optional<MemberList> list,
+                                            const OpenedStores &stores, const QString &cluster)
 {
     if (list && list->cluster != cluster)
         list.reset(); // another run's
@@ -57,7 +57,7 @@ std::optional<MemberList> longestList(std::optional<MemberList> list, const Stor
 }
 
 /// A run's beginning can be written down with what follows on a snapshot, and no more.
-PersistentState behindSnapshot(PersistentState state)
+PersistentState trimmedToSnapshot(PersistentState state)
 {
     if (Log &log = state.log; log.snapshot())
         log.beginAt(std::clamp(log.snapshot()->lastIncludedIndex.next(), log.firstIndex(),
@@ -65,11 +65,11 @@ PersistentState behindSnapshot(PersistentState state)
     return state;
 }
 
-class FolderReader {
+class StoredRunReader {
 public:
-    FolderReader(const RunDirectory &folder, RunSetup setup, Durability durability, bool isGuess)
-        : m_folder(folder), m_durability(durability), m_isGuess(isGuess), m_names(setup.names()),
-          m_members(folder.memberList())
+    StoredRunReader(const RunDirectory &folder, RunSetup setup, Durability durability, bool isGuess)
+        : m_folder(folder), m_durability(durability), m_areServersGuessed(isGuess),
+          m_names(setup.names()), m_memberList(folder.memberList())
     {
         m_run.setup = std::move(setup);
         for (const NodeId id : m_names.serverIds())
@@ -78,25 +78,25 @@ public:
 
     Result<StoredRun> read()
     {
-        m_run.cluster = findCluster();
-        m_members = longestList(std::move(m_members), m_stores, m_run.cluster);
-        if (auto done = checkServers(); !done)
+        m_run.cluster = findClusterId();
+        m_memberList = longestMemberList(std::move(m_memberList), m_stores, m_run.cluster);
+        if (auto done = checkServerNames(); !done)
             return done.error();
         const NodeSet named = m_run.setup.voters;
-        readVotes();
+        readInitialVoters();
         for (ServerSetup &server : m_run.setup.servers)
             if (auto done = readServer(server); !done)
                 return done.error();
-        if (auto done = checkOrder(); !done)
+        if (auto done = checkServerOrder(); !done)
             return done.error();
         if (auto done = readLedger(); !done)
             return done.error();
-        if (auto done = checkMajority(); !done)
+        if (auto done = checkLeaderIsElectable(); !done)
             return done.error();
-        noteVoters(named);
+        noteUnexpectedVoters(named);
         addMissingVotes();
-        setTermsOfLost();
-        salvageLost();
+        setTermsOfLostServers();
+        salvageLostFiles();
         return std::move(m_run);
     }
 
@@ -111,32 +111,34 @@ private:
 
     /// Returns the cluster to which most files belong. If two have as many, the list of servers decides,
     /// then the ledger.
-    [[nodiscard]] QString findCluster() const
+    [[nodiscard]] QString findClusterId() const
     {
         QStringList clusters; // by file
-        if (m_members)
-            clusters << m_members->cluster;
+        if (m_memberList)
+            clusters << m_memberList->cluster;
         if (const auto owner = Database::ownerOf(m_folder.ledgerFile()))
             clusters << owner->cluster;
         for (const auto &store : m_stores)
             if (store)
                 clusters << (*store)->owner().cluster;
-        return mostFrequent(clusters);
+        return mostFrequentCluster(clusters);
     }
 
     /// Folders of earlier versions have no list: there every server with a file takes part, and one
     /// without may have lost it.
-    [[nodiscard]] Result<Done> checkServers() const
+    [[nodiscard]] Result<Done> checkServerNames() const
     {
         std::vector<std::string> known = m_folder.serversWithFiles();
-        if (m_members)
-            for (const MemberList::Member &member : m_members->servers)
-                if (!holds(known, member.name))
+        if (m_memberList)
+            for (const MemberList::Member &member : m_memberList->servers)
+                if (!containsName(known, member.name))
                     known.push_back(member.name);
-        const auto isNamed = [&](const std::string &name) { return holds(m_names.servers, name); };
-        const auto isKnown = [&](const std::string &name) { return holds(known, name); };
+        const auto isNamed = [&](const std::string &name) {
+            return containsName(m_names.servers, name);
+        };
+        const auto isKnown = [&](const std::string &name) { return containsName(known, name); };
         const bool fits = !known.empty() && std::all_of(known.begin(), known.end(), isNamed)
-                          && (!m_members || std::ranges::all_of(m_names.servers, isKnown));
+                          && (!m_memberList || std::ranges::all_of(m_names.servers, isKnown));
         if (fits)
             return Done{};
         std::sort(known.begin(), known.end());
@@ -145,16 +147,16 @@ private:
                            "has %3; resume with the same servers, or name an empty folder")
                 .arg(QDir::toNativeSeparators(m_folder.path()),
                      known.empty() ? QStringLiteral("no server's file")
-                                   : QStringLiteral("the servers ") + joined(known),
-                     joined(m_names.servers)));
+                                   : QStringLiteral("the servers ") + commaSeparatedNames(known),
+                     commaSeparatedNames(m_names.servers)));
     }
 
-    void readVotes()
+    void readInitialVoters()
     {
-        if (!m_members)
+        if (!m_memberList)
             return;
         m_run.setup.voters = {};
-        for (const MemberList::Member &member : m_members->servers)
+        for (const MemberList::Member &member : m_memberList->servers)
             if (member.votes)
                 m_run.setup.voters.insert(*m_names.find(member.name));
     }
@@ -165,18 +167,18 @@ private:
         return QString::fromStdString(m_names.of(servers, ", "));
     }
     /// Returns the configuration that a server acts on.
-    [[nodiscard]] Configuration membersOf(const ServerSetup &server) const
+    [[nodiscard]] Configuration activeConfigurationOf(const ServerSetup &server) const
     {
         const auto members = server.state.log.members();
         return members ? members->configuration : Configuration{m_run.setup.voters};
     }
-    [[nodiscard]] const ServerSetup &withNewestLog() const
+    [[nodiscard]] const ServerSetup &serverWithNewestLog() const
     {
         return *std::ranges::max_element(
             m_run.setup.servers, {}, [](const ServerSetup &one) { return endOf(one.state.log); });
     }
     /// Returns all servers that a configuration in one of the logs names.
-    [[nodiscard]] NodeSet namedInLogs() const
+    [[nodiscard]] NodeSet serversNamedInLogs() const
     {
         NodeSet named;
         for (const ServerSetup &server : m_run.setup.servers) {
@@ -190,13 +192,13 @@ private:
     }
 
     /// Says who votes if that is unexpected or uncertain. named: the voters that the setup had.
-    void noteVoters(NodeSet named)
+    void noteUnexpectedVoters(NodeSet named)
     {
-        const NodeSet voters = membersOf(withNewestLog()).allVoters();
-        if (!m_members && (m_isGuess || !namedInLogs().empty()))
+        const NodeSet voters = activeConfigurationOf(serverWithNewestLog()).allVoters();
+        if (!m_memberList && (m_areServersGuessed || !serversNamedInLogs().empty()))
             m_run.notes << QStringLiteral("%1 is missing or damaged, so it is not certain which "
                                           "servers vote; the run continues with the voters %2")
-                               .arg(RunDirectory::memberListName(), namesOf(voters));
+                               .arg(RunDirectory::memberListFileName(), namesOf(voters));
         else if (named != voters && named != m_run.setup.voters)
             m_run.notes
                 << QStringLiteral("the run continues with its own voters: %1").arg(namesOf(voters));
@@ -207,7 +209,7 @@ private:
     void addMissingVotes()
     {
         std::vector<ServerSetup> &servers = m_run.setup.servers;
-        const NodeSet created = namedInLogs() - m_run.setup.voters;
+        const NodeSet created = serversNamedInLogs() - m_run.setup.voters;
         for (const NodeId id : m_names.serverIds()) {
             PersistentState &state = servers[id.value].state;
             if (state.votedFor || state.currentTerm == Term{} || (*m_stores[id.value])->members())
@@ -238,18 +240,18 @@ private:
                       "of the two out",
                 Fault::BadInput};
         const NodeId id = *m_names.find(server.name);
-        auto state = stateOf(id);
+        auto state = loadStateOf(id);
         if (!state && Database::isObstructed(fileOf(id)))
             return state.error();
         server.isLost = !state;
         if (state)
-            server.state = behindSnapshot(*std::move(state));
+            server.state = trimmedToSnapshot(*std::move(state));
         else
             m_run.lost.push_back({id, state.error()});
         return Done{};
     }
 
-    [[nodiscard]] Result<PersistentState> stateOf(NodeId id)
+    [[nodiscard]] Result<PersistentState> loadStateOf(NodeId id)
     {
         auto &store = m_stores[id.value];
         if (store && (*store)->owner().cluster != m_run.cluster)
@@ -260,31 +262,31 @@ private:
     }
 
     /// A log names members by their place in the list of servers.
-    [[nodiscard]] Result<Done> checkOrder() const
+    [[nodiscard]] Result<Done> checkServerOrder() const
     {
-        const NodeSet named = namedInLogs();
+        const NodeSet named = serversNamedInLogs();
         if (named.empty())
             return Done{};
         const bool namesOthers = named.bits() >> m_names.servers.size() != 0;
-        if (namesOthers || (!m_members && m_isGuess))
+        if (namesOthers || (!m_memberList && m_areServersGuessed))
             return inputError(
                 QStringLiteral("the folder %1 cannot be resumed: its members were changed, and %2, "
                                "which lists its servers, is missing or damaged. Restore that file, "
                                "or use flotilla-cli run --resume with a scenario that names all "
                                "servers in the order in which they were added")
                     .arg(QDir::toNativeSeparators(m_folder.path()),
-                         RunDirectory::memberListName()));
-        if (!m_members)
+                         RunDirectory::memberListFileName()));
+        if (!m_memberList)
             return Done{};
         std::vector<std::string> first;
-        for (const MemberList::Member &member : m_members->servers)
+        for (const MemberList::Member &member : m_memberList->servers)
             first.push_back(member.name);
         if (first == m_names.servers)
             return Done{};
         return inputError(
             QStringLiteral("the folder %1 cannot be resumed: its members were changed, so "
                            "its servers have to be named in the same order: %2")
-                .arg(QDir::toNativeSeparators(m_folder.path()), joined(first)));
+                .arg(QDir::toNativeSeparators(m_folder.path()), commaSeparatedNames(first)));
     }
 
     /// The ledger tells what was committed; the servers' logs have it as well, so it may be lost.
@@ -304,7 +306,7 @@ private:
     /// the newest log, only those count that the log confirms.
     void dropForeignRows()
     {
-        const Log &log = withNewestLog().state.log;
+        const Log &log = serverWithNewestLog().state.log;
         const auto isConfirmed = [&](const LedgerRow &row) {
             return log.has(row.index) && log.at(row.index) == row.entry;
         };
@@ -316,18 +318,18 @@ private:
     }
 
     /// Returns the voters of a server's configuration of which too few would vote for it; none if it can win.
-    [[nodiscard]] NodeSet withoutMajority(const ServerSetup &candidate) const
+    [[nodiscard]] NodeSet votersLackingMajority(const ServerSetup &candidate) const
     {
         NodeSet votes;
         for (const NodeId id : m_names.serverIds())
             if (const ServerSetup &server = m_run.setup.servers[id.value];
                 !server.isLost && endOf(server.state.log) <= endOf(candidate.state.log))
                 votes.insert(id);
-        return votersWithoutMajority(membersOf(candidate), votes);
+        return votersWithoutMajority(activeConfigurationOf(candidate), votes);
     }
 
     /// Some server has to be able to win an election, by the members in its own log.
-    [[nodiscard]] Result<Done> checkMajority() const
+    [[nodiscard]] Result<Done> checkLeaderIsElectable() const
     {
         for (const ServerSetup &server : m_run.setup.servers)
             if (server.isLost && server.options.isOff(Rule::RefuseDamaged))
@@ -335,9 +337,9 @@ private:
         for (const NodeId id : m_names.serverIds())
             if (const ServerSetup &server = m_run.setup.servers[id.value];
                 !server.isLost && mayStartElections({id, m_run.setup.voters}, server.state.log, {})
-                && withoutMajority(server).empty())
+                && votersLackingMajority(server).empty())
                 return Done{};
-        const NodeSet voters = withoutMajority(withNewestLog());
+        const NodeSet voters = votersLackingMajority(serverWithNewestLog());
         std::vector<std::string> lost;
         QStringList files;
         std::string why; // of the first one
@@ -354,13 +356,14 @@ private:
                                           "leader can be elected; restore a good copy of %4. %5")
                                .arg(lost.size())
                                .arg(voters.size())
-                               .arg(joined(lost), files.join(QStringLiteral(" or ")), whatIsKnown())
+                               .arg(commaSeparatedNames(lost), files.join(QStringLiteral(" or ")),
+                                    knownCommitsWords())
                                .toStdString(),
                      Fault::Environment};
     }
 
     /// Without a majority's files.
-    [[nodiscard]] QString whatIsKnown() const
+    [[nodiscard]] QString knownCommitsWords() const
     {
         const auto longest =
             std::ranges::max_element(m_run.setup.servers, {}, [](const ServerSetup &one) {
@@ -384,7 +387,7 @@ private:
 
     /// Whoever stands for election votes for itself first. So a server can't have voted for another one
     /// in a later term than any of the others has been in.
-    void setTermsOfLost()
+    void setTermsOfLostServers()
     {
         Term highest;
         for (const ServerSetup &server : m_run.setup.servers)
@@ -395,7 +398,7 @@ private:
     }
 
     /// With rule.refuseDamaged=off, a server starts with what is left of its file.
-    void salvageLost()
+    void salvageLostFiles()
     {
         for (const StoredRun::Lost &lost : m_run.lost) {
             ServerSetup &server = m_run.setup.servers[lost.server.value];
@@ -405,16 +408,16 @@ private:
                 m_durability, [&](std::string_view name) { return m_names.find(name); });
             server.isDamaged = left.has_value();
             if (left)
-                server.state = behindSnapshot(*std::move(left));
+                server.state = trimmedToSnapshot(*std::move(left));
         }
     }
 
     const RunDirectory m_folder;
     const Durability m_durability;
-    const bool m_isGuess;
+    const bool m_areServersGuessed;
     const Names m_names;
-    std::optional<MemberList> m_members;
-    Stores m_stores; ///< by server
+    std::optional<MemberList> m_memberList;
+    OpenedStores m_stores; ///< by server
     StoredRun m_run;
 };
 
@@ -423,7 +426,7 @@ private:
 Result<StoredRun> readStoredRun(const RunDirectory &folder, RunSetup setup, Durability durability,
                                 bool isGuess)
 {
-    return FolderReader(folder, std::move(setup), durability, isGuess).read();
+    return StoredRunReader(folder, std::move(setup), durability, isGuess).read();
 }
 
 std::optional<MemberList> storedMembers(const RunDirectory &folder)
@@ -434,7 +437,7 @@ std::optional<MemberList> storedMembers(const RunDirectory &folder)
     names.servers = folder.serversWithFiles();
     if (names.servers.size() > kMaxServers)
         return std::nullopt;
-    Stores stores;
+    OpenedStores stores;
     QStringList clusters;
     for (const NodeId id : names.serverIds()) {
         stores.push_back(NodeStore::open(folder.serverFile(names, id),
@@ -443,7 +446,7 @@ std::optional<MemberList> storedMembers(const RunDirectory &folder)
         if (stores.back())
             clusters << (*stores.back())->owner().cluster;
     }
-    return longestList(std::nullopt, stores, mostFrequent(clusters));
+    return longestMemberList(std::nullopt, stores, mostFrequentCluster(clusters));
 }
 
 } // namespace flotilla

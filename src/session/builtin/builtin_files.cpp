@@ -151,7 +151,8 @@ void BuiltInBackend::checkJournal()
         return tellOfFolder(tr("%1 was changed or deleted, so the run is no longer recorded. The "
                                "databases are still written.")
                                 .arg(name));
-    const auto kept = RunDirectory::keepChanged(directory.journalFile(), FileChange::Deleted);
+    const auto kept =
+        RunDirectory::preserveChangedFile(directory.journalFile(), FileChange::Deleted);
     m_isStored = m_journal.rewrite(*engine());
     if (m_isStored)
         tellOfFolder(kept ? Cluster::rewrittenWords(name, *kept)

@@ -205,7 +205,7 @@ Result<Done> BuiltInBackend::keepDeviating(const Deviation &deviation, bool isOf
         tr("An earlier version recorded this run. From %1 s on it may take another course, because "
            "of a correction: %2.")
             .arg(seconds, deviation.why);
-    const auto copy = m_folder->directory().copyAside();
+    const auto copy = m_folder->directory().copyToEarlierFolder();
     if (copy) {
         Q_EMIT warned(tr("%1 The old files, with the entries that were committed, are kept in %2.")
                           .arg(differs, QDir::toNativeSeparators(*copy)));

@@ -72,7 +72,8 @@ Result<Done> BuiltInBackend::startNew(RunSetup setup)
         return servers.error();
     m_begun = (*servers)->cluster->engine().setup(); // with what a resumed folder held
     const RunDirectory directory(m_source.journalFolder);
-    const auto moved = directory.path().isEmpty() ? QString() : directory.moveRecordsAside();
+    const auto moved =
+        directory.path().isEmpty() ? QString() : directory.moveRecordToEarlierFolder();
     if (!moved)
         return moved.error();
     if (!moved->isEmpty())
