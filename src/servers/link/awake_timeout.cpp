@@ -5,13 +5,13 @@ namespace flotilla {
 namespace {
 
 /// The first tick may come at any time after start(), so it does not count.
-constexpr int kTicks = 4;
+constexpr int kTicksPerTimeout = 4;
 
 } // namespace
 
 AwakeTimeout::AwakeTimeout(std::chrono::milliseconds timeout, QObject *parent) : QObject(parent)
 {
-    m_timer.setInterval(timeout / kTicks);
+    m_timer.setInterval(timeout / kTicksPerTimeout);
     connect(&m_timer, &QTimer::timeout, this, &AwakeTimeout::tick);
 }
 
@@ -29,7 +29,7 @@ void AwakeTimeout::tick()
         m_timer.stop();
         return;
     }
-    if (++m_ticks <= kTicks)
+    if (++m_ticks <= kTicksPerTimeout)
         return;
     stop();
     Q_EMIT expired();
