@@ -65,7 +65,7 @@ RunSetup setupWithMembers(const RunSetup &setup, const StoredMembers &members)
     result.servers.clear();
     result.voters = {};
     for (const MemberList::Member &member : members) {
-        if (member.votes)
+        if (member.isInitialVoter)
             result.voters.insert(Names::serverId(result.servers.size()));
         const ServerSetup *known = serverNamed(setup.servers, member.name);
         result.servers.push_back(known ? *known

@@ -157,7 +157,7 @@ private:
             return;
         m_run.setup.voters = {};
         for (const MemberList::Member &member : m_memberList->servers)
-            if (member.votes)
+            if (member.isInitialVoter)
                 m_run.setup.voters.insert(*m_names.find(member.name));
     }
 

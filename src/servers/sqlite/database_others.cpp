@@ -9,7 +9,7 @@ namespace flotilla {
 namespace {
 
 /// Returns the tables of a kind of file as an SQL list.
-QString tableListOf(const FileKind &kind)
+QString sqlTableListOf(const FileKind &kind)
 {
     return QStringLiteral("('owner', '%1')").arg(kind.tables.join(QStringLiteral("', '")));
 }
@@ -50,8 +50,8 @@ std::optional<FileOwner> Database::ownerOf(const QString &file)
 
 bool Database::hasAdditions(const QString &file, const FileKind &kind)
 {
-    const QString count =
-        QStringLiteral("SELECT count(*) FROM sqlite_master WHERE name NOT IN ") + tableListOf(kind);
+    const QString count = QStringLiteral("SELECT count(*) FROM sqlite_master WHERE name NOT IN ")
+                          + sqlTableListOf(kind);
     return QFileInfo(file).size() > 0 && peek(file, count).value(0, 1).toInt() > 0;
 }
 
@@ -100,7 +100,7 @@ QStringList Database::addedIndexes(const FileKind &kind) const
 {
     return texts(QStringLiteral("SELECT sql FROM sqlite_master WHERE type = 'index' AND sql IS NOT "
                                 "NULL AND tbl_name IN ")
-                 + tableListOf(kind));
+                 + sqlTableListOf(kind));
 }
 
 /// SQLite names the columns of such an index, and the index itself only if it has an expression.

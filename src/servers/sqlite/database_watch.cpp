@@ -4,7 +4,7 @@ namespace flotilla {
 
 namespace {
 
-FileStamp stampOfLog(const QString &database)
+FileStamp stampOfWalFile(const QString &database)
 {
     return FileStamp::of(database + QStringLiteral("-wal"));
 }
@@ -16,7 +16,7 @@ void Database::beginWatch()
     m_askVersion = prepared(QStringLiteral("PRAGMA data_version"));
     m_dataVersion = dataVersion();
     m_stamp = FileStamp::of(m_file);
-    m_logStamp = stampOfLog(m_file);
+    m_logStamp = stampOfWalFile(m_file);
 }
 
 /// Returns -1 if the file cannot be read.
@@ -63,7 +63,7 @@ Result<FileChange> Database::outsideChange(const std::function<bool()> &isAsWrit
         flush(); // the write-ahead log belongs to the file that has gone
         return now.exists ? FileChange::Replaced : FileChange::Deleted;
     }
-    if (m_logStamp.exists && !stampOfLog(m_file).isSameFile(m_logStamp))
+    if (m_logStamp.exists && !stampOfWalFile(m_file).isSameFile(m_logStamp))
         return FileChange::Edited;
     const qint64 version = dataVersion();
     if (version != m_dataVersion || (!m_hasWritten && now != m_stamp)) {

@@ -13,14 +13,14 @@ enum class FileChange { None, Deleted, Replaced, Edited };
 /// SQLite's locks on it.
 struct FileStamp {
     bool exists = false;
-    std::uint64_t identity = 0; ///< 0 on Windows, where an open file keeps its name
+    std::uint64_t inode = 0; ///< 0 on Windows, where an open file keeps its name
     std::int64_t size = 0;
-    std::int64_t modified = 0;
+    std::int64_t changeTime = 0;
 
     [[nodiscard]] static FileStamp of(const QString &file);
     [[nodiscard]] bool isSameFile(const FileStamp &other) const
     {
-        return exists == other.exists && identity == other.identity;
+        return exists == other.exists && inode == other.inode;
     }
     bool operator==(const FileStamp &) const = default;
 };

@@ -7,14 +7,14 @@
 namespace flotilla {
 namespace {
 
-constexpr std::string_view kVoter = "voter ";
-constexpr std::string_view kServer = "server "; // without a vote
-constexpr std::string_view kCluster = "cluster ";
-constexpr std::string_view kChecksum = "# checksum ";
+constexpr std::string_view kVoterPrefix = "voter ";
+constexpr std::string_view kNonVoterPrefix = "server "; // without a vote
+constexpr std::string_view kClusterPrefix = "cluster ";
+constexpr std::string_view kChecksumPrefix = "# checksum ";
 
 std::string checksumLine(std::string_view lines)
 {
-    return std::string(kChecksum) + std::to_string(hashOf(lines)) + '\n';
+    return std::string(kChecksumPrefix) + std::to_string(hashOf(lines)) + '\n';
 }
 
 } // namespace
@@ -29,7 +29,7 @@ MemberList MemberList::of(const QString &cluster, const Names &names, NodeSet vo
 
 std::optional<MemberList> MemberList::parse(std::string_view bytes)
 {
-    const std::size_t end = bytes.rfind(kChecksum);
+    const std::size_t end = bytes.rfind(kChecksumPrefix);
     if (end == std::string::npos || bytes.substr(end) != checksumLine(bytes.substr(0, end)))
         return std::nullopt;
     MemberList list;
@@ -37,12 +37,12 @@ std::optional<MemberList> MemberList::parse(std::string_view bytes)
     while (!rest.empty()) {
         const std::string_view line = rest.substr(0, rest.find('\n'));
         rest.remove_prefix(std::min(line.size() + 1, rest.size()));
-        if (line.starts_with(kCluster))
-            list.cluster = QString::fromStdString(std::string(line.substr(kCluster.size())));
-        else if (line.starts_with(kVoter))
-            list.servers.push_back({std::string(line.substr(kVoter.size())), true});
-        else if (line.starts_with(kServer))
-            list.servers.push_back({std::string(line.substr(kServer.size())), false});
+        if (line.starts_with(kClusterPrefix))
+            list.cluster = QString::fromStdString(std::string(line.substr(kClusterPrefix.size())));
+        else if (line.starts_with(kVoterPrefix))
+            list.servers.push_back({std::string(line.substr(kVoterPrefix.size())), true});
+        else if (line.starts_with(kNonVoterPrefix))
+            list.servers.push_back({std::string(line.substr(kNonVoterPrefix.size())), false});
     }
     return list;
 }
@@ -50,9 +50,9 @@ std::optional<MemberList> MemberList::parse(std::string_view bytes)
 std::string MemberList::text() const
 {
     std::string lines = "# The servers of this run. Flotilla reads this file to resume the run.\n";
-    ((lines += kCluster) += cluster.toStdString()) += '\n';
+    ((lines += kClusterPrefix) += cluster.toStdString()) += '\n';
     for (const Member &server : servers)
-        ((lines += server.votes ? kVoter : kServer) += server.name) += '\n';
+        ((lines += server.isInitialVoter ? kVoterPrefix : kNonVoterPrefix) += server.name) += '\n';
     return lines + checksumLine(lines);
 }
 

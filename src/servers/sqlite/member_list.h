@@ -18,7 +18,7 @@ namespace flotilla {
 struct MemberList {
     struct Member {
         std::string name;
-        bool votes = true;
+        bool isInitialVoter = true;
         bool operator==(const Member &) const = default;
     };
 
