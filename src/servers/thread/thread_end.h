@@ -14,25 +14,25 @@ namespace flotilla {
 ///
 /// If the thread ends before QThread::wait() is called, that takes only a lock of Qt's, which the
 /// sanitizer cannot see.
-class SeenThreadEnd {
+class TsanThreadEndSync {
 public:
 #if defined(__SANITIZE_THREAD__)
     /// To be called in the thread.
-    void announce()
+    void registerThread()
     {
         // Its destructor makes the future ready, after Qt has deleted the thread's objects.
-        thread_local const std::promise<void> life = std::move(m_life);
+        thread_local const std::promise<void> life = std::move(m_endPromise);
     }
     void wait()
     {
-        m_end.wait();
+        m_endFuture.wait();
     }
 
 private:
-    std::promise<void> m_life;
-    std::future<void> m_end = m_life.get_future();
+    std::promise<void> m_endPromise;
+    std::future<void> m_endFuture = m_endPromise.get_future();
 #else
-    void announce() {}
+    void registerThread() {}
     void wait() {}
 #endif
 };
@@ -46,12 +46,12 @@ template <typename Post>
 void endThread(QThread &thread, const Post &post)
 {
     std::mutex posting;
-    SeenThreadEnd end;
+    TsanThreadEndSync end;
     {
         const std::scoped_lock lock(posting);
         post([&posting, &end, &thread] {
             const std::scoped_lock posted(posting);
-            end.announce();
+            end.registerThread();
             thread.quit();
         });
     }
