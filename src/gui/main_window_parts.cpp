@@ -126,7 +126,7 @@ void MainWindow::makeTime()
 
     connect(m_session, &SessionLink::instantRequested, m_cursor, &TimeCursor::lookAt);
     connect(m_session, &SessionLink::pointRequested, m_cursor, &TimeCursor::showPoint);
-    connect(m_session, &SessionLink::glideRequested, m_cursor, &TimeCursor::glideTo);
+    connect(m_session, &SessionLink::glideToMomentRequested, m_cursor, &TimeCursor::glideTo);
     connect(m_session, &SessionLink::lookRequested, m_cursor, &TimeCursor::lookAtEvent);
     connect(m_side->eventsPanel(), &FeedPanel::stepRequested, m_cursor, &TimeCursor::lookAtStep);
     connect(m_cursor, &TimeCursor::moved, this, [this] {

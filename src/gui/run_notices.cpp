@@ -37,7 +37,7 @@ RunNotices::RunNotices(SessionLink *session, Acts *acts, MessageBar *bar)
             [this](const BranchPoint &, const Action &action) { showSpellingAdvice(action); });
     connect(session, &SessionLink::refused, this, &RunNotices::showRefusal);
     connect(session, &SessionLink::inputRefused, this, &RunNotices::showInputRefusal);
-    connect(session, &SessionLink::waitsForTask, this, [this] {
+    connect(session, &SessionLink::taskNeedsAction, this, [this] {
         m_bar->tell(MessageBar::Tone::Note,
                     tr("The lesson waits for you. Time continues when you do its task."));
         const Snapshot &live = m_session->live();

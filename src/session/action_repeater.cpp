@@ -4,7 +4,7 @@
 #include "explain/action_words.h"
 #include "model/text/phrases.h"
 #include "session/backend/engine_backend.h"
-#include "session/branch_gap.h"
+#include "session/branch_diff.h"
 #include "session/click_actions.h"
 #include "session/overwriting.h"
 #include "sim/random/reruns.h"
@@ -16,7 +16,7 @@ namespace flotilla {
 namespace {
 
 /// In another course of events, the id of a message belongs to another message.
-bool isOnSingleMessages(const Action &action)
+bool targetsSingleMessages(const Action &action)
 {
     if (const auto *inject = std::get_if<act::Inject>(&action))
         return !inject->message.from.isClient(); // that is the command of an external client
@@ -48,11 +48,12 @@ bool alignsAllTimers(const Action &action)
 
 /// A client that the branch has added shifts the ids of later ones. Returns nothing if the action
 /// would meet an endpoint of another name.
-std::optional<Action> withClientsOf(const Names &here, const Action &action, const Names &there)
+std::optional<Action> withClientIdsMapped(const Names &inBranch, const Action &action,
+                                          const Names &inParent)
 {
     const auto translate = [&](NodeId &id) {
         if (id.isClient())
-            id = here.find(there.of(id)).value_or(id);
+            id = inBranch.find(inParent.of(id)).value_or(id);
     };
     Action moved = action;
     std::visit(
@@ -71,13 +72,13 @@ std::optional<Action> withClientsOf(const Names &here, const Action &action, con
         },
         static_cast<AnyAct &>(moved));
     const auto isSame = [&](NodeId ours, NodeId theirs) {
-        return here.of(ours) == there.of(theirs);
+        return inBranch.of(ours) == inParent.of(theirs);
     };
     return std::ranges::equal(namedIn(moved), namedIn(action), isSame) ? std::optional(moved)
                                                                        : std::nullopt;
 }
 
-RepeatReport::Named namedChange(const MemberOutcome &outcome, const Engine &engine)
+RepeatReport::DescribedAction describedChange(const MemberOutcome &outcome, const Engine &engine)
 {
     return {outcome.requestedAt, outcome.change.words(engine.names())};
 }
@@ -88,62 +89,65 @@ Role plainRoleOf(const ServerView &server)
 }
 
 /// Of several servers, the parent's leader matters most.
-std::optional<RepeatReport::OtherRole> otherRoleIn(const Action &action, const Engine &engine,
-                                                   const ClusterView &parent)
+std::optional<RepeatReport::RoleMismatch> roleMismatchIn(const Action &action, const Engine &engine,
+                                                         const ClusterView &parent)
 {
-    std::optional<RepeatReport::OtherRole> found;
+    std::optional<RepeatReport::RoleMismatch> found;
     for (const NodeId id : namedIn(action)) {
-        const ServerView *there = id.isServer() ? parent.server(id) : nullptr;
-        if (there == nullptr || !there->up || !engine.server(id).up)
+        const ServerView *inParent = id.isServer() ? parent.server(id) : nullptr;
+        if (inParent == nullptr || !inParent->up || !engine.server(id).up)
             continue;
-        const Role here = plainRoleOf(engine.server(id));
-        if (plainRoleOf(*there) != here && (!found || there->leads()))
-            found = {engine.now(), actionText(action, engine.names()), there->name,
-                     plainRoleOf(*there), here};
+        const Role inBranch = plainRoleOf(engine.server(id));
+        if (plainRoleOf(*inParent) != inBranch && (!found || inParent->leads()))
+            found = {engine.now(), actionText(action, engine.names()), inParent->name,
+                     plainRoleOf(*inParent), inBranch};
     }
     return found;
 }
 
 } // namespace
 
-std::uint64_t ActionRepeater::EventCount::before(const RunPlace &place, const Recording &actions)
+std::uint64_t ActionRepeater::SameTimeEventCounter::countBefore(const RunPlace &place,
+                                                                const Recording &actions)
 {
-    if (std::exchange(m_read.at, place.at) != place.at)
-        m_read.turnsFirst = 0;
-    for (; m_read.actions < place.actions; ++m_read.actions)
-        if (const RecordedAction &done = actions[m_read.actions]; done.at == place.at)
-            m_read.turnsFirst += done.turnsFirst;
-    return m_read.turnsFirst + place.turnsFirst;
+    if (std::exchange(m_countedUpTo.at, place.at) != place.at)
+        m_countedUpTo.turnsFirst = 0;
+    for (; m_countedUpTo.actions < place.actions; ++m_countedUpTo.actions)
+        if (const RecordedAction &done = actions[m_countedUpTo.actions]; done.at == place.at)
+            m_countedUpTo.turnsFirst += done.turnsFirst;
+    return m_countedUpTo.turnsFirst + place.turnsFirst;
 }
 
-ActionRepeater::ActionRepeater(BackendCheckpointPtr parent, const BranchGap &gap,
+ActionRepeater::ActionRepeater(BackendCheckpointPtr parent, const BranchDiff &diff,
                                const BranchFacts &branch, const Engine &live, Driver driver)
-    : m_parent(std::move(parent)), m_there(m_parent->engine->state), m_driver(std::move(driver)),
-      m_end(std::max(m_there.now, live.now()))
+    : m_parentCheckpoint(std::move(parent)), m_parentEndState(m_parentCheckpoint->engine->state),
+      m_driver(std::move(driver)), m_endTime(std::max(m_parentEndState.now, live.now()))
 {
-    for (const std::size_t number : gap.ownActions())
-        m_changes.push_back(live.recording()[number].action);
-    for (const std::size_t number : gap.missingActions()) {
-        const RecordedAction &done = m_there.recording[number];
+    for (const std::size_t number : diff.liveOnlyActionIndexes())
+        m_branchOnlyActions.push_back(live.recording()[number].action);
+    for (const std::size_t number : diff.missingActionIndexes()) {
+        const RecordedAction &done = m_parentEndState.recording[number];
         if (branch.isUndo && done.at == branch.parting
-            && actionText(done.action, m_there.names) == branch.cause.toStdString()) {
-            skip(number, Reason::Overwriting); // the change is to do without it
+            && actionText(done.action, m_parentEndState.names) == branch.cause.toStdString()) {
+            skip(number, SkipReason::OverwritesBranchSetting); // the change is to do without it
             continue;
         }
-        m_actions.push_back(done);
-        m_numbers.push_back(number);
+        m_actionsToRepeat.push_back(done);
+        m_actionIndexesInParent.push_back(number);
     }
-    m_pending = m_actions;
-    const Timeline &past = m_parent->timeline;
-    past.forEachMarked(past.first() + 1, past.end(), Mark::Act,
-                       [this](const Moment &moment) { m_moments.push_back(moment.number); });
+    m_pendingActions = m_actionsToRepeat;
+    const Timeline &past = m_parentCheckpoint->timeline;
+    past.forEachMarked(past.first() + 1, past.end(), Mark::Act, [this](const Moment &moment) {
+        m_parentActionMoments.push_back(moment.number);
+    });
 }
 
 bool ActionRepeater::playNext(Engine &engine)
 {
-    tendMembers(engine);
-    if (rerunNext(engine, m_pending, m_end, [&](const RecordedAction &done) {
-            repeat(engine, m_numbers[static_cast<std::size_t>(&done - m_actions.data())]);
+    advanceMemberChanges(engine);
+    if (rerunNext(engine, m_pendingActions, m_endTime, [&](const RecordedAction &done) {
+            repeat(engine, m_actionIndexesInParent[static_cast<std::size_t>(
+                               &done - m_actionsToRepeat.data())]);
         }))
         return true;
     finish(engine);
@@ -152,67 +156,71 @@ bool ActionRepeater::playNext(Engine &engine)
 
 void ActionRepeater::repeat(Engine &engine, std::size_t number)
 {
-    const RecordedAction &done = m_there.recording[number];
+    const RecordedAction &done = m_parentEndState.recording[number];
     if (done.at < engine.now())
-        return skip(number, Reason::Past);
-    if (std::ranges::any_of(m_changes,
+        return skip(number, SkipReason::TimeAlreadyPassed);
+    if (std::ranges::any_of(m_branchOnlyActions,
                             [&](const Action &own) { return overwritesSetting(done.action, own); }))
-        return skip(number, Reason::Overwriting);
-    const auto action = withClientsOf(engine.names(), done.action, m_there.names);
+        return skip(number, SkipReason::OverwritesBranchSetting);
+    const auto action = withClientIdsMapped(engine.names(), done.action, m_parentEndState.names);
     if (!action)
-        return skip(number, Reason::Inapplicable);
-    catchUp(engine, {number, done.at, done.turnsFirst});
+        return skip(number, SkipReason::Inapplicable);
+    catchUpOnEvents(engine, {number, done.at, done.turnsFirst});
     // Commands come by the thousand, and need no state unless they name a server.
     const auto *submit = std::get_if<act::Submit>(&done.action);
-    const auto there = submit != nullptr && !submit->at ? std::nullopt : stateBefore(number);
-    if (there
-        && (repeatSplitVote(engine, number, *there) || repeatUnsent(engine, number, *there)
-            || repeatMemberChange(engine, number, *there) || repeatStop(engine, number, *there)))
+    const auto inParent =
+        submit != nullptr && !submit->at ? std::nullopt : parentStateBefore(number);
+    if (inParent
+        && (repeatSplitVote(engine, number, *inParent)
+            || repeatDropAfterCrash(engine, number, *inParent)
+            || repeatMemberChange(engine, number, *inParent)
+            || repeatStopOfRemovedServer(engine, number, *inParent)))
         return;
-    if (isOnSingleMessages(*action))
-        return skip(number, Reason::OnMessage);
-    repeatPlainly(engine, number, *action, there);
+    if (targetsSingleMessages(*action))
+        return skip(number, SkipReason::TargetsMessage);
+    repeatOrdinaryAction(engine, number, *action, inParent);
 }
 
-void ActionRepeater::repeatPlainly(Engine &engine, std::size_t number, Action action,
-                                   const std::optional<ClusterView> &there)
+void ActionRepeater::repeatOrdinaryAction(Engine &engine, std::size_t number, Action action,
+                                          const std::optional<ClusterView> &inParent)
 {
-    std::optional<RepeatReport::OtherRole> role;
+    std::optional<RepeatReport::RoleMismatch> role;
     if (const Command *command = externalCommandOf(action)) {
         if (const auto call = callIn(command->text); !call || call->kind != Call::Kind::Get)
-            m_external.emplace(command->client, command->op);
+            m_externalWrites.emplace(command->client, command->op);
         // The client had found the leader, and would find this branch's leader too.
         NodeId &asked = std::get<act::Inject>(action).message.to;
-        const ServerView *found = there ? leaderAmong(there->servers) : nullptr;
+        const ServerView *found = inParent ? leaderAmong(inParent->servers) : nullptr;
         if (const ServerView *leader = leaderAmong(engine.servers());
             leader != nullptr && found != nullptr && found->id == asked)
             asked = leader->id;
-    } else if (there) {
-        role = otherRoleIn(action, engine, *there);
+    } else if (inParent) {
+        role = roleMismatchIn(action, engine, *inParent);
     }
     if (const auto *restart = std::get_if<act::Restart>(&action))
-        for (const auto &[server, stop] : m_openStops)
+        for (const auto &[server, stop] : m_deferredServerStops)
             if (restart->servers.empty() || NodeSet::of(restart->servers).contains(server))
                 m_driver.members().keepRunning(only(server));
     if (!apply(engine, action))
-        skip(number, Reason::Inapplicable);
+        skip(number, SkipReason::Inapplicable);
     else if (role)
-        m_report.otherRoles.push_back(*role);
+        m_report.roleMismatches.push_back(*role);
 }
 
 /// The delivery of the parent's heartbeats is left out, and the alignment brings those of this branch.
-bool ActionRepeater::repeatSplitVote(Engine &engine, std::size_t number, const ClusterView &there)
+bool ActionRepeater::repeatSplitVote(Engine &engine, std::size_t number,
+                                     const ClusterView &inParent)
 {
-    const Recording &all = m_there.recording;
+    const Recording &all = m_parentEndState.recording;
     const auto *deliver = std::get_if<act::Deliver>(&all[number].action);
     const std::size_t last = deliver != nullptr ? number + 1 : number;
     if (last == all.size() || all[last].at != all[number].at || !alignsAllTimers(all[last].action))
         return false;
-    const Timeline &past = m_parent->timeline;
-    const auto theirs = splitVoteActions(there, past.options(past.lastUpTo(all[number].at)));
+    const Timeline &past = m_parentCheckpoint->timeline;
+    const auto theirs = splitVoteActions(inParent, past.options(past.lastUpTo(all[number].at)));
     if (!theirs
-        || actionText(theirs->front(), m_there.names)
-               != actionText(all[number].action, m_there.names))
+        || actionText(theirs->front(), m_parentEndState.names)
+               != actionText(all[number].action, m_parentEndState.names))
         return false;
     if (deliver != nullptr)
         return true;
@@ -220,19 +228,20 @@ bool ActionRepeater::repeatSplitVote(Engine &engine, std::size_t number, const C
         for (const Action &action : *ours)
             apply(engine, action);
     else
-        m_report.skipped[Reason::Inapplicable].push_back(
+        m_report.skipped[SkipReason::Inapplicable].push_back(
             {engine.now(), phrase("Action", "cause a split vote").arg()});
     return true;
 }
 
 /// A click that crashes a leader right after it got a command also drops the entry's messages.
-bool ActionRepeater::repeatUnsent(Engine &engine, std::size_t number, const ClusterView &there)
+bool ActionRepeater::repeatDropAfterCrash(Engine &engine, std::size_t number,
+                                          const ClusterView &inParent)
 {
-    const Recording &all = m_there.recording;
+    const Recording &all = m_parentEndState.recording;
     const auto *drop = std::get_if<act::Drop>(&all[number].action);
     const auto *crash = number > 0 ? std::get_if<act::Crash>(&all[number - 1].action) : nullptr;
     if (drop == nullptr || crash == nullptr || drop->match.ids.empty()
-        || drop->match.ids != appendsSentAt(there, crash->server, engine.now()).ids)
+        || drop->match.ids != appendsSentAt(inParent, crash->server, engine.now()).ids)
         return false;
     if (const Match unsent = appendsSentAt(engine.view(), crash->server, engine.now());
         !unsent.ids.empty())
@@ -241,37 +250,39 @@ bool ActionRepeater::repeatUnsent(Engine &engine, std::size_t number, const Clus
 }
 
 bool ActionRepeater::repeatMemberChange(Engine &engine, std::size_t number,
-                                        const ClusterView &there)
+                                        const ClusterView &inParent)
 {
-    const Action &action = m_there.recording[number].action;
-    const auto change = MemberChange::of(action, there.servers);
+    const Action &action = m_parentEndState.recording[number].action;
+    const auto change = MemberChange::of(action, inParent.servers);
     const auto *reconfig = std::get_if<act::Reconfig>(&action);
     if (!change && reconfig == nullptr)
         return false;
     // A scenario may ask a deposed leader on purpose, or take a waiting change back.
-    if (!change || (reconfig != nullptr && reconfig->server != leaderAmong(there.servers)->id)) {
-        if (engine.server(reconfig->server).members != there.server(reconfig->server)->members
+    if (!change || (reconfig != nullptr && reconfig->server != leaderAmong(inParent.servers)->id)) {
+        if (engine.server(reconfig->server).members != inParent.server(reconfig->server)->members
             || !apply(engine, action))
-            skip(number, Reason::Inapplicable);
+            skip(number, SkipReason::Inapplicable);
         return true;
     }
-    m_driver.members().request(*change, change->leaving - leftRunning(number, change->leaving),
-                               MemberChanges::Origin::Repeat, EngineBackend(engine));
+    m_driver.members().request(
+        *change, change->leaving - removedServersRunningInParent(number, change->leaving),
+        MemberChanges::Origin::Repeat, EngineBackend(engine));
     return true;
 }
 
-bool ActionRepeater::repeatStop(Engine &engine, std::size_t number, const ClusterView &there)
+bool ActionRepeater::repeatStopOfRemovedServer(Engine &engine, std::size_t number,
+                                               const ClusterView &inParent)
 {
-    const auto *crash = std::get_if<act::Crash>(&m_there.recording[number].action);
-    if (crash == nullptr || !removedAmong(there.servers).contains(crash->server))
+    const auto *crash = std::get_if<act::Crash>(&m_parentEndState.recording[number].action);
+    if (crash == nullptr || !removedAmong(inParent.servers).contains(crash->server))
         return false;
     const NodeId server = crash->server;
-    if (const ServerView *leader = leaderAmong(there.servers);
+    if (const ServerView *leader = leaderAmong(inParent.servers);
         leader != nullptr && leader->members.members().contains(server))
         return false; // it is joining
-    if (m_stopped.contains(server) && !engine.server(server).up) {
-        m_stopped.erase(server);
-        ++m_report.repeated;
+    if (m_serversStoppedEarly.contains(server) && !engine.server(server).up) {
+        m_serversStoppedEarly.erase(server);
+        ++m_report.repeatedCount;
         return true;
     }
     const ServerView *leader = leaderAmong(engine.servers());
@@ -279,14 +290,14 @@ bool ActionRepeater::repeatStop(Engine &engine, std::size_t number, const Cluste
                        && (leader == nullptr || !leader->members.members().contains(server));
     if (isOut || !engine.server(server).up)
         return false;
-    if (!m_openStops.emplace(server, number).second)
-        skip(number, Reason::StillMember);
+    if (!m_deferredServerStops.emplace(server, number).second)
+        skip(number, SkipReason::StillMember);
     if (leader != nullptr)
         m_driver.members().expectRemoval(server, *leader, EngineBackend(engine));
     return true;
 }
 
-void ActionRepeater::tendMembers(Engine &engine)
+void ActionRepeater::advanceMemberChanges(Engine &engine)
 {
     MemberChanges &members = m_driver.members();
     if (members.isIdle())
@@ -296,36 +307,37 @@ void ActionRepeater::tendMembers(Engine &engine)
     for (const MemberOutcome &outcome : members.takeOutcomes()) {
         using Kind = MemberOutcome::Kind;
         const bool isRepeated = outcome.origin == MemberChanges::Origin::Repeat;
-        if (outcome.kind == Kind::Stopped && m_openStops.erase(outcome.server) == 0)
-            m_stopped.insert(outcome.server);
+        if (outcome.kind == Kind::Stopped && m_deferredServerStops.erase(outcome.server) == 0)
+            m_serversStoppedEarly.insert(outcome.server);
         else if (outcome.kind == Kind::Stopped || (outcome.kind == Kind::Sent && isRepeated))
-            ++m_report.repeated;
+            ++m_report.repeatedCount;
         else if (outcome.kind == Kind::Unneeded && isRepeated)
-            m_report.skipped[Reason::Inapplicable].push_back(namedChange(outcome, engine));
+            m_report.skipped[SkipReason::Inapplicable].push_back(describedChange(outcome, engine));
         else if (outcome.kind == Kind::Lost)
-            m_report.lostChanges.push_back(namedChange(outcome, engine));
+            m_report.lostMemberChanges.push_back(describedChange(outcome, engine));
         if (outcome.kind == Kind::Sent && isRepeated && outcome.requestedAt < engine.now())
-            m_report.postponed.push_back({engine.now(), namedChange(outcome, engine).words});
+            m_report.postponedMemberChanges.push_back(
+                {engine.now(), describedChange(outcome, engine).words});
     }
 }
 
 void ActionRepeater::finish(Engine &engine)
 {
-    catchUp(engine, m_there.place());
+    catchUpOnEvents(engine, m_parentEndState.place());
     for (const MemberOutcome &waiting :
          m_driver.members().dropWaiting(MemberChanges::Origin::Repeat))
-        m_report.skipped[Reason::NoLeader].push_back(namedChange(waiting, engine));
+        m_report.skipped[SkipReason::NoLeader].push_back(describedChange(waiting, engine));
     for (const MemberOutcome &sent : m_driver.members().uncommitted())
-        m_report.openChanges.push_back(namedChange(sent, engine));
-    for (const auto &[server, number] : m_openStops)
-        skip(number, Reason::StillMember);
+        m_report.uncommittedMemberChanges.push_back(describedChange(sent, engine));
+    for (const auto &[server, number] : m_deferredServerStops)
+        skip(number, SkipReason::StillMember);
     for (auto &[reason, actions] : m_report.skipped)
-        std::ranges::stable_sort(actions, {}, &RepeatReport::Named::at);
-    if (!m_external.empty())
+        std::ranges::stable_sort(actions, {}, &RepeatReport::DescribedAction::at);
+    if (!m_externalWrites.empty())
         for (const LedgerRow &row : engine.ledger().rows())
             if (row.entry.fromClient())
-                m_external.erase({row.entry.command->client, row.entry.command->op});
-    m_report.uncommitted = m_external.size();
+                m_externalWrites.erase({row.entry.command->client, row.entry.command->op});
+    m_report.uncommittedExternalWriteCount = m_externalWrites.size();
 }
 
 bool ActionRepeater::apply(Engine &engine, const Action &action)
@@ -333,42 +345,43 @@ bool ActionRepeater::apply(Engine &engine, const Action &action)
     const std::size_t before = engine.recording().size();
     if (!engine.whyIgnored(action))
         (void)engine.act(action, Author::User);
-    m_report.repeated += engine.recording().size() - before;
+    m_report.repeatedCount += engine.recording().size() - before;
     return engine.recording().size() > before;
 }
 
-void ActionRepeater::skip(std::size_t number, Reason reason)
+void ActionRepeater::skip(std::size_t number, SkipReason reason)
 {
-    const RecordedAction &done = m_there.recording[number];
+    const RecordedAction &done = m_parentEndState.recording[number];
     m_report.skipped[reason].push_back(
-        {done.at, briefActionWords(actionText(done.action, m_there.names))});
+        {done.at, briefActionWords(actionText(done.action, m_parentEndState.names))});
 }
 
-void ActionRepeater::catchUp(Engine &engine, const RunPlace &place)
+void ActionRepeater::catchUpOnEvents(Engine &engine, const RunPlace &place)
 {
     if (engine.now() != place.at)
         return;
-    const std::uint64_t due = m_eventsThere.before(place, m_there.recording);
-    for (auto done = m_eventsHere.before(engine.place(), engine.recording()); done < due; ++done)
+    const std::uint64_t due = m_parentEventCounter.countBefore(place, m_parentEndState.recording);
+    for (auto done = m_branchEventCounter.countBefore(engine.place(), engine.recording());
+         done < due; ++done)
         (void)engine.step(place.at + Duration{1});
 }
 
-std::optional<ClusterView> ActionRepeater::stateBefore(std::size_t number) const
+std::optional<ClusterView> ActionRepeater::parentStateBefore(std::size_t number) const
 {
-    const Timeline &past = m_parent->timeline;
-    const std::size_t fromEnd = m_there.recording.size() - number;
-    if (fromEnd > m_moments.size())
+    const Timeline &past = m_parentCheckpoint->timeline;
+    const std::size_t fromEnd = m_parentEndState.recording.size() - number;
+    if (fromEnd > m_parentActionMoments.size())
         return std::nullopt;
-    return past.at(m_moments[m_moments.size() - fromEnd] - 1);
+    return past.at(m_parentActionMoments[m_parentActionMoments.size() - fromEnd] - 1);
 }
 
-NodeSet ActionRepeater::leftRunning(std::size_t number, NodeSet leaving) const
+NodeSet ActionRepeater::removedServersRunningInParent(std::size_t number, NodeSet leaving) const
 {
-    const Recording &all = m_there.recording;
-    const Timeline &past = m_parent->timeline;
+    const Recording &all = m_parentEndState.recording;
+    const Timeline &past = m_parentCheckpoint->timeline;
     NodeSet running;
     for (std::size_t next = number + 1; next <= all.size() && !leaving.empty(); ++next) {
-        const Instant at = next < all.size() ? all[next].at : m_there.now;
+        const Instant at = next < all.size() ? all[next].at : m_parentEndState.now;
         if (at == all[next - 1].at)
             continue;
         const ClusterView view = past.at(past.lastUpTo(at - Duration{1}));

@@ -12,14 +12,14 @@
 
 namespace flotilla {
 
-class BranchGap;
+class BranchDiff;
 
 /// Repeats the later actions of a branch's parent, at their times and on the same servers. A record
 /// does not say which actions were one click, so the parent's state before each action has to tell.
 class ActionRepeater {
 public:
     /// `live` is the branch, and `driver` its driver right after the branch's last action.
-    ActionRepeater(BackendCheckpointPtr parent, const BranchGap &gap, const BranchFacts &branch,
+    ActionRepeater(BackendCheckpointPtr parent, const BranchDiff &diff, const BranchFacts &branch,
                    const Engine &live, Driver driver);
     ActionRepeater(const ActionRepeater &) = delete;
     ActionRepeater &operator=(const ActionRepeater &) = delete;
@@ -32,56 +32,58 @@ public:
     [[nodiscard]] const Driver &driver() const { return m_driver; }
 
 private:
-    using Reason = RepeatReport::Reason;
+    using SkipReason = RepeatReport::SkipReason;
 
     /// Counts the events of a place's time that come before it, for places in ascending order.
-    class EventCount {
+    class SameTimeEventCounter {
     public:
-        [[nodiscard]] std::uint64_t before(const RunPlace &place, const Recording &actions);
+        [[nodiscard]] std::uint64_t countBefore(const RunPlace &place, const Recording &actions);
 
     private:
-        RunPlace m_read; ///< its turnsFirst is the sum for that time
+        RunPlace m_countedUpTo; ///< its turnsFirst is the sum for that time
     };
 
     // A number is that of an action in the parent, and `there` the parent's state before it.
 
     void repeat(Engine &engine, std::size_t number);
     // These return false if the action is not of their kind.
-    bool repeatSplitVote(Engine &engine, std::size_t number, const ClusterView &there);
-    bool repeatUnsent(Engine &engine, std::size_t number, const ClusterView &there);
-    bool repeatMemberChange(Engine &engine, std::size_t number, const ClusterView &there);
-    bool repeatStop(Engine &engine, std::size_t number, const ClusterView &there);
-    void repeatPlainly(Engine &engine, std::size_t number, Action action,
-                       const std::optional<ClusterView> &there);
+    bool repeatSplitVote(Engine &engine, std::size_t number, const ClusterView &inParent);
+    bool repeatDropAfterCrash(Engine &engine, std::size_t number, const ClusterView &inParent);
+    bool repeatMemberChange(Engine &engine, std::size_t number, const ClusterView &inParent);
+    bool repeatStopOfRemovedServer(Engine &engine, std::size_t number, const ClusterView &inParent);
+    void repeatOrdinaryAction(Engine &engine, std::size_t number, Action action,
+                              const std::optional<ClusterView> &inParent);
 
     /// Tends the changes of members, and adds their outcomes to the report.
-    void tendMembers(Engine &engine);
+    void advanceMemberChanges(Engine &engine);
     void finish(Engine &engine);
     /// Applies and counts an action. Returns false if it is refused.
     bool apply(Engine &engine, const Action &action);
-    void skip(std::size_t number, Reason reason);
+    void skip(std::size_t number, SkipReason reason);
     /// Handles as many events of the current time as the parent had before one of its places.
-    void catchUp(Engine &engine, const RunPlace &place);
+    void catchUpOnEvents(Engine &engine, const RunPlace &place);
 
     /// Returns nothing if the parent's timeline does not reach back so far.
-    [[nodiscard]] std::optional<ClusterView> stateBefore(std::size_t number) const;
+    [[nodiscard]] std::optional<ClusterView> parentStateBefore(std::size_t number) const;
     /// Returns those of the servers that ran on after this action had removed them, as in a scenario.
-    [[nodiscard]] NodeSet leftRunning(std::size_t number, NodeSet leaving) const;
+    [[nodiscard]] NodeSet removedServersRunningInParent(std::size_t number, NodeSet leaving) const;
 
-    BackendCheckpointPtr m_parent;
-    const EngineState &m_there; ///< at the parent's end
+    BackendCheckpointPtr m_parentCheckpoint;
+    const EngineState &m_parentEndState; ///< at the parent's end
     Driver m_driver;
-    Instant m_end;
-    std::vector<Action> m_changes; ///< the branch's own actions
-    std::vector<RecordedAction> m_actions;
-    std::vector<std::size_t> m_numbers;   ///< of these, in the parent
-    std::vector<std::uint64_t> m_moments; ///< of the parent's last actions
-    std::span<const RecordedAction> m_pending;
-    EventCount m_eventsThere;
-    EventCount m_eventsHere;
-    std::map<NodeId, std::size_t> m_openStops; ///< the parent's, of servers that are members here
-    NodeSet m_stopped;                         ///< by the driver, before the parent's stop was due
-    std::set<std::pair<std::string, std::uint64_t>> m_external; ///< client and op of each write
+    Instant m_endTime;
+    std::vector<Action> m_branchOnlyActions; ///< the branch's own actions
+    std::vector<RecordedAction> m_actionsToRepeat;
+    std::vector<std::size_t> m_actionIndexesInParent; ///< of these, in the parent
+    std::vector<std::uint64_t> m_parentActionMoments; ///< of the parent's last actions
+    std::span<const RecordedAction> m_pendingActions;
+    SameTimeEventCounter m_parentEventCounter;
+    SameTimeEventCounter m_branchEventCounter;
+    std::map<NodeId, std::size_t>
+        m_deferredServerStops;     ///< the parent's, of servers that are members here
+    NodeSet m_serversStoppedEarly; ///< by the driver, before the parent's stop was due
+    std::set<std::pair<std::string, std::uint64_t>>
+        m_externalWrites; ///< client and op of each write
     RepeatReport m_report;
 };
 

@@ -23,7 +23,7 @@ static Result<std::unique_ptr<Backend>> makeNoEtcd(const RunSource &)
 }
 #endif
 
-QMap<QString, BackendFactory> &backends()
+QMap<QString, BackendFactory> &backendFactories()
 {
     static QMap<QString, BackendFactory> all{
         {kBuiltInEngine, &BuiltInBackend::make},
@@ -41,7 +41,7 @@ QMap<QString, BackendFactory> &backends()
 
 Result<std::unique_ptr<Backend>> makeBackend(const RunSource &source)
 {
-    if (const BackendFactory make = backends().value(source.engine))
+    if (const BackendFactory make = backendFactories().value(source.engine))
         return make(source);
     const Script *script = source.script();
     return Error{QStringLiteral("%1: there is no engine \"%2\"; write builtin, etcd or file")

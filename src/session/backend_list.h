@@ -13,7 +13,7 @@ class Backend;
 using BackendFactory = Result<std::unique_ptr<Backend>> (*)(const RunSource &source);
 
 /// Returns all back ends, by their name in RunSource::engine. Tests may add theirs before the first session opens.
-[[nodiscard]] QMap<QString, BackendFactory> &backends();
+[[nodiscard]] QMap<QString, BackendFactory> &backendFactories();
 
 /// Makes the back end that a source names; it starts nothing. An error says why the source cannot be played.
 [[nodiscard]] Result<std::unique_ptr<Backend>> makeBackend(const RunSource &source);

@@ -6,35 +6,36 @@ namespace flotilla {
 
 void ClickQueue::add(const Item &item)
 {
-    const bool isJoined = std::exchange(m_joinsNext, false);
-    m_isRefused = m_isRefused && isJoined;
-    if (!m_isRefused)
-        m_waiting.push_back({item, isJoined});
+    const bool isInPreviousClick = std::exchange(m_nextJoinsLastClick, false);
+    m_isClickRefused = m_isClickRefused && isInPreviousClick;
+    if (!m_isClickRefused)
+        m_waitingActions.push_back({item, isInPreviousClick});
 }
 
 void ClickQueue::dropLastClick()
 {
-    for (bool isJoined = true; isJoined && !m_waiting.empty(); m_waiting.pop_back())
-        isJoined = m_waiting.back().isJoined;
+    for (bool isInPreviousClick = true; isInPreviousClick && !m_waitingActions.empty();
+         m_waitingActions.pop_back())
+        isInPreviousClick = m_waitingActions.back().isInPreviousClick;
 }
 
 void ClickQueue::clear(bool resumesClick)
 {
-    m_waiting.clear();
-    m_hasUndo = resumesClick;
+    m_waitingActions.clear();
+    m_hasUndoPoint = resumesClick;
 }
 
 ClickQueue::Item ClickQueue::take()
 {
-    Waiting oldest = std::move(m_waiting.front());
-    m_waiting.pop_front();
-    m_hasUndo = m_hasUndo && oldest.isJoined;
+    QueuedItem oldest = std::move(m_waitingActions.front());
+    m_waitingActions.pop_front();
+    m_hasUndoPoint = m_hasUndoPoint && oldest.isInPreviousClick;
     return std::move(oldest.item);
 }
 
-bool ClickQueue::claimUndo()
+bool ClickQueue::claimUndoPoint()
 {
-    return !std::exchange(m_hasUndo, true);
+    return !std::exchange(m_hasUndoPoint, true);
 }
 
 } // namespace flotilla

@@ -14,42 +14,44 @@ class ClickQueue {
 public:
     /// The wish that the server of this name becomes a voter. An earlier action may still have to
     /// create the server, so it has no id yet.
-    struct NewVoter {
+    struct AddVoterRequest {
         std::string name;
     };
-    using Item = std::variant<Action, NewVoter>;
+    using Item = std::variant<Action, AddVoterRequest>;
 
     /// Makes the next action that is added a part of the last click.
-    void joinNext() { m_joinsNext = true; }
+    void joinNextToLastClick() { m_nextJoinsLastClick = true; }
     /// Appends an action, unless it is a part of a click that was refused.
     void add(const Item &item);
     /// Drops the further actions of the current click when they arrive.
-    void refuseClick() { m_isRefused = true; }
+    void refuseClick() { m_isClickRefused = true; }
     /// Removes the waiting actions of the last click.
     void dropLastClick();
     /// Removes all actions, because they were meant for the state before a switch. With
     /// `resumesClick`, further actions of the last click still share its Undo.
     void clear(bool resumesClick);
 
-    [[nodiscard]] bool isEmpty() const { return m_waiting.empty(); }
+    [[nodiscard]] bool isEmpty() const { return m_waitingActions.empty(); }
     /// Removes and returns the oldest action.
     [[nodiscard]] Item take();
     /// To be called when a taken action has been recorded. Returns true for the first such action
     /// of a click, which is the one that Undo goes back to.
-    [[nodiscard]] bool claimUndo();
+    [[nodiscard]] bool claimUndoPoint();
     /// True if an action of the current click has been recorded.
-    [[nodiscard]] bool hasUndo() const { return m_hasUndo; }
+    [[nodiscard]] bool hasUndoPoint() const { return m_hasUndoPoint; }
 
 private:
-    struct Waiting {
+    struct QueuedItem {
         Item item;
-        bool isJoined = false; ///< True if it belongs to the same click as the action before it.
+        bool isInPreviousClick =
+            false; ///< True if it belongs to the same click as the action before it.
     };
 
-    std::deque<Waiting> m_waiting;
-    bool m_joinsNext = false;
-    bool m_isRefused = false; ///< True if the last click could not start its branch.
-    bool m_hasUndo = false;   ///< True if claimUndo() has been called for the current click.
+    std::deque<QueuedItem> m_waitingActions;
+    bool m_nextJoinsLastClick = false;
+    bool m_isClickRefused = false; ///< True if the last click could not start its branch.
+    bool m_hasUndoPoint =
+        false; ///< True if claimUndoPoint() has been called for the current click.
 };
 
 } // namespace flotilla

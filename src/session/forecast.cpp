@@ -8,7 +8,7 @@ namespace {
 
 constexpr std::uint64_t kEventsAtOnce = 48;
 /// The length of a step in which nothing happens.
-constexpr Duration kEmptyStep = Duration::millis(50);
+constexpr Duration kEmptyStepLength = Duration::millis(50);
 
 } // namespace
 
@@ -17,35 +17,36 @@ Forecast::Forecast(const BackendCheckpoint &from, Driver driver)
       m_timeline(from.timeline)
 {
     m_engine.keepTimeline(from.timeline);
-    m_isOver = !m_engine.start();
+    m_hasSimulationEnded = !m_engine.start();
 }
 
-void Forecast::playOn()
+void Forecast::simulateFurther()
 {
     const bool hadScript = m_driver.script() != nullptr;
     std::uint64_t events = kEventsAtOnce;
     const auto done = m_driver.advance(m_backend, m_engine.now() + Duration::seconds(60), events);
-    m_isAtPage = m_driver.lesson() != nullptr && m_driver.lesson()->takeWish().stops;
+    m_isAtLessonPage = m_driver.lesson() != nullptr && m_driver.lesson()->takeWish().stops;
     const bool hasScriptEnded = hadScript && m_driver.script() == nullptr;
-    m_isOver = !done || m_isAtPage || (events > 0 && !hasScriptEnded);
+    m_hasSimulationEnded = !done || m_isAtLessonPage || (events > 0 && !hasScriptEnded);
     m_timeline = m_engine.timeline();
 }
 
-StepEnd Forecast::endAfter(StoryPlace from, Gait gait, IdleHeartbeatPacing rounds, bool showsStep)
+StepEnd Forecast::stepEndAfter(StoryPlace from, Gait gait, IdleHeartbeatPacing rounds,
+                               bool showsStep)
 {
     auto end = nextStepEnd(m_timeline, from, gait, rounds, showsStep);
     const Lesson *lesson = m_driver.lesson();
-    while ((!(end && end->isFinal) || (lesson != nullptr && lesson->isInFastForward())) && !m_isOver
-           && m_timeline.end() <= from.moment + kMostIdleMomentsSearched) {
-        playOn();
+    while ((!(end && end->isFinal) || (lesson != nullptr && lesson->isInFastForward()))
+           && !m_hasSimulationEnded && m_timeline.end() <= from.moment + kMostIdleMomentsSearched) {
+        simulateFurther();
         end = nextStepEnd(m_timeline, from, gait, rounds, showsStep);
     }
     const Instant frontier = m_timeline.frontier();
-    if (m_isAtPage && !(end && (end->isFinal || end->text == StepEnd::Text::TellsStep)))
+    if (m_isAtLessonPage && !(end && (end->isFinal || end->text == StepEnd::Text::TellsStep)))
         return stepEndAtLessonPage(m_timeline, {m_timeline.end() - 1, frontier});
     if (end)
         return *end;
-    const Instant soon = from.at + kEmptyStep;
+    const Instant soon = from.at + kEmptyStepLength;
     return endWithoutStep(m_timeline, from,
                           rounds == IdleHeartbeatPacing::PassAsOne && frontier > soon ? frontier
                                                                                       : soon);
@@ -58,7 +59,7 @@ std::span<const FastForward> Forecast::fastForwards()
                              : std::span<const FastForward>();
 }
 
-std::optional<BranchPoint> Forecast::stopAfter(const BranchPoint &from)
+std::optional<BranchPoint> Forecast::bookmarkStopAfter(const BranchPoint &from)
 {
     if (m_driver.lesson() == nullptr)
         return std::nullopt;
@@ -74,7 +75,7 @@ std::optional<BranchPoint> Forecast::stopAfter(const BranchPoint &from)
     return std::nullopt;
 }
 
-bool Forecast::continues(const Timeline &run) const
+bool Forecast::isAheadOf(const Timeline &run) const
 {
     const std::uint64_t last = run.end() - 1;
     return last + 1 < m_timeline.end() && m_timeline.moment(last) == run.moment(last);

@@ -18,26 +18,26 @@ public:
     Forecast(const BackendCheckpoint &from, Driver driver);
 
     /// Returns the next end after a place of the run, as nextStepEnd().
-    [[nodiscard]] StepEnd endAfter(StoryPlace from, Gait gait, IdleHeartbeatPacing rounds,
-                                   bool showsStep);
+    [[nodiscard]] StepEnd stepEndAfter(StoryPlace from, Gait gait, IdleHeartbeatPacing rounds,
+                                       bool showsStep);
     /// Returns those of the lesson, as far as it has looked.
     [[nodiscard]] std::span<const FastForward> fastForwards();
     /// Returns the first bookmark of the script after a point at which Step stops, as far as it has looked.
-    [[nodiscard]] std::optional<BranchPoint> stopAfter(const BranchPoint &from);
+    [[nodiscard]] std::optional<BranchPoint> bookmarkStopAfter(const BranchPoint &from);
     /// Returns the run as far as it has looked.
     [[nodiscard]] const Timeline &timeline() const { return m_timeline; }
     /// True if it can tell more about a run that has come so far.
-    [[nodiscard]] bool continues(const Timeline &run) const;
+    [[nodiscard]] bool isAheadOf(const Timeline &run) const;
 
 private:
-    void playOn();
+    void simulateFurther();
 
     PureEngine m_engine;
     EngineBackend m_backend;
     Driver m_driver;
     Timeline m_timeline;
-    bool m_isOver = false;
-    bool m_isAtPage = false;
+    bool m_hasSimulationEnded = false;
+    bool m_isAtLessonPage = false;
 };
 
 } // namespace flotilla

@@ -13,30 +13,32 @@ bool shareServers(const std::vector<NodeId> &one, const std::vector<NodeId> &oth
 }
 
 template <typename Value>
-bool areSetApart(const std::optional<Value> &one, const std::optional<Value> &other)
+bool setDifferentValues(const std::optional<Value> &one, const std::optional<Value> &other)
 {
     return one && other && *one != *other;
 }
 
-bool areSetApart(const TraitsChange &one, const TraitsChange &other)
+bool setDifferentValues(const TraitsChange &one, const TraitsChange &other)
 {
-    return areSetApart(one.delay, other.delay) || areSetApart(one.loss, other.loss)
-           || areSetApart(one.dup, other.dup) || areSetApart(one.reorder, other.reorder)
-           || areSetApart(one.longReorder, other.longReorder);
+    return setDifferentValues(one.delay, other.delay) || setDifferentValues(one.loss, other.loss)
+           || setDifferentValues(one.dup, other.dup)
+           || setDifferentValues(one.reorder, other.reorder)
+           || setDifferentValues(one.longReorder, other.longReorder);
 }
 
-bool areSetApart(const DiskOptionsChange &one, const DiskOptionsChange &other)
+bool setDifferentValues(const DiskOptionsChange &one, const DiskOptionsChange &other)
 {
-    return areSetApart(one.delay, other.delay) || areSetApart(one.blocking, other.blocking)
-           || areSetApart(one.flush, other.flush);
+    return setDifferentValues(one.delay, other.delay)
+           || setDifferentValues(one.blocking, other.blocking)
+           || setDifferentValues(one.flush, other.flush);
 }
 
-bool areSetApart(const OptionsChange &one, const OptionsChange &other)
+bool setDifferentValues(const OptionsChange &one, const OptionsChange &other)
 {
-    bool differ = areSetApart(one.electionTimeout, other.electionTimeout)
-                  || areSetApart(one.invariants, other.invariants);
+    bool differ = setDifferentValues(one.electionTimeout, other.electionTimeout)
+                  || setDifferentValues(one.invariants, other.invariants);
     forEachOption([&](const char *, auto option, auto) {
-        differ = differ || areSetApart(one.*option, other.*option);
+        differ = differ || setDifferentValues(one.*option, other.*option);
     });
     one.rulesOff.forEach([&](Rule rule) { differ = differ || other.rulesOn.contains(rule); });
     one.rulesOn.forEach([&](Rule rule) { differ = differ || other.rulesOff.contains(rule); });
@@ -49,7 +51,7 @@ bool overwritesOnServers(const Action &later, const Action &change)
     const auto *one = std::get_if<Setting>(&later);
     const auto *other = std::get_if<Setting>(&change);
     return one != nullptr && other != nullptr && shareServers(one->servers, other->servers)
-           && areSetApart(one->change, other->change);
+           && setDifferentValues(one->change, other->change);
 }
 
 bool overwritesOnLinks(const Action &later, const Action &change)
@@ -58,8 +60,8 @@ bool overwritesOnLinks(const Action &later, const Action &change)
     const auto *link = std::get_if<act::NetLink>(&later);
     if (const auto *own = std::get_if<act::Net>(&change)) {
         if (all != nullptr)
-            return areSetApart(all->change, own->change) || (own->manual && !all->manual);
-        return link != nullptr && areSetApart(link->change, own->change);
+            return setDifferentValues(all->change, own->change) || (own->manual && !all->manual);
+        return link != nullptr && setDifferentValues(link->change, own->change);
     }
     const auto *own = std::get_if<act::NetLink>(&change);
     if (own == nullptr || link == nullptr) // `net` with options resets every link
@@ -67,7 +69,7 @@ bool overwritesOnLinks(const Action &later, const Action &change)
     const bool isSame = link->from == own->from && link->to == own->to;
     const bool isBack = link->from == own->to && link->to == own->from;
     return (isSame || (isBack && !(link->oneWay && own->oneWay)))
-           && areSetApart(link->change, own->change);
+           && setDifferentValues(link->change, own->change);
 }
 
 } // namespace

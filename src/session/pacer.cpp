@@ -12,55 +12,57 @@ constexpr double kSliceMicros = 5'000;
 /// After a pause of the wall clock (a laptop's lid) time does not jump.
 constexpr double kMostWallMicros = 100'000;
 /// More virtual time than can pass in one frame: as fast as it can.
-constexpr double kMostOwedMicros = 1e12;
+constexpr double kMostBudgetMicros = 1e12;
 
 } // namespace
 
 void Pacer::setSpeed(double speed, bool isSuggested)
 {
     if (!isSuggested)
-        m_chosen = speed;
+        m_userSpeed = speed;
     m_speed = speed;
     if (playsSteps())
-        m_speed = m_chosen < 1 ? m_chosen : kNormalSpeed;
-    m_owedMicros = 0; // it was earned at another speed
+        m_speed = m_userSpeed < 1 ? m_userSpeed : kNormalSpeed;
+    m_dueVirtualMicros = 0; // it was earned at another speed
 }
 
 void Pacer::setFollowing(bool follows)
 {
-    m_follows = follows;
+    m_isFollowingStory = follows;
     setSpeed(m_speed, true);
 }
 
-void Pacer::forgetSuggestion()
+void Pacer::restoreUserSpeed()
 {
-    if (m_follows)
-        m_speed = m_chosen;
+    if (m_isFollowingStory)
+        m_speed = m_userSpeed;
 }
 
 double Pacer::restart()
 {
-    const double seconds = m_wall.isValid() ? static_cast<double>(m_wall.nsecsElapsed()) / 1e9 : 0;
-    m_owedMicros = 0;
-    m_wall.start();
+    const double seconds =
+        m_wallTimer.isValid() ? static_cast<double>(m_wallTimer.nsecsElapsed()) / 1e9 : 0;
+    m_dueVirtualMicros = 0;
+    m_wallTimer.start();
     return seconds;
 }
 
 double Pacer::beginFrame()
 {
     const double wallMicros =
-        std::min(static_cast<double>(m_wall.nsecsElapsed()) / 1000, kMostWallMicros);
-    m_wall.start();
-    if (m_owedMicros >= kSliceMicros) // what could not be done in one frame is not owed
-        m_owedMicros = 0;
-    m_owedMicros = std::isinf(m_speed) ? kMostOwedMicros : m_owedMicros + wallMicros * m_speed;
+        std::min(static_cast<double>(m_wallTimer.nsecsElapsed()) / 1000, kMostWallMicros);
+    m_wallTimer.start();
+    if (m_dueVirtualMicros >= kSliceMicros) // what could not be done in one frame is not owed
+        m_dueVirtualMicros = 0;
+    m_dueVirtualMicros =
+        std::isinf(m_speed) ? kMostBudgetMicros : m_dueVirtualMicros + wallMicros * m_speed;
     return wallMicros / 1e6;
 }
 
-Duration Pacer::takeSlice()
+Duration Pacer::takeVirtualTimeSlice()
 {
-    const Duration slice{static_cast<std::int64_t>(std::min(m_owedMicros, kSliceMicros))};
-    m_owedMicros -= static_cast<double>(slice.micros);
+    const Duration slice{static_cast<std::int64_t>(std::min(m_dueVirtualMicros, kSliceMicros))};
+    m_dueVirtualMicros -= static_cast<double>(slice.micros);
     return slice;
 }
 

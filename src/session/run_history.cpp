@@ -8,16 +8,16 @@ namespace flotilla {
 namespace {
 
 /// Returns the first `count` actions of a recording, each as a click of its own.
-std::vector<UserAction> undoable(std::size_t count)
+std::vector<UserAction> asUndoableActions(std::size_t count)
 {
     std::vector<UserAction> actions(count);
     for (std::size_t i = 0; i < count; ++i)
-        actions[i].place = i;
+        actions[i].recordingIndex = i;
     return actions;
 }
 
 /// True if the branch has started with the action at this place of its recording.
-bool isCauseOf(const BranchFacts &branch, const Engine &engine, std::size_t place)
+bool isFirstActionOfBranch(const BranchFacts &branch, const Engine &engine, std::size_t place)
 {
     const auto fits = [&](std::size_t at) {
         const RecordedAction &recorded = engine.recording()[at];
@@ -28,7 +28,7 @@ bool isCauseOf(const BranchFacts &branch, const Engine &engine, std::size_t plac
 }
 
 /// Returns the action that names the click at a place. Its first action may only prepare that one.
-const Action &purposeOfClick(const Recording &done, std::size_t place)
+const Action &mainActionOfClick(const Recording &done, std::size_t place)
 {
     const Action &first = done[place].action;
     if (place + 1 == done.size() || done[place + 1].at != done[place].at)
@@ -54,11 +54,11 @@ std::size_t furtherCommandsAt(const Recording &done, std::size_t place)
 
 } // namespace
 
-RunHistory::RunHistory(OpenedPast past) : m_actions(undoable(past.actions))
+RunHistory::RunHistory(OpenedPast past) : m_undoableActions(asUndoableActions(past.actions))
 {
     std::map<int, SessionCheckpoint> ends;
     for (const auto &[id, end] : past.ends)
-        ends[id] = {end, {}, undoable(end->engine->state.place().actions)};
+        ends[id] = {end, {}, asUndoableActions(end->engine->state.place().actions)};
     if (!ends.empty())
         m_branches = BranchTree(std::move(past.facts), std::move(ends));
 }
@@ -68,9 +68,9 @@ const BranchFacts &RunHistory::currentBranch() const
     return *branches()->find(m_branches.current());
 }
 
-bool RunHistory::beginsLastClick(std::size_t place) const
+bool RunHistory::isFirstActionOfLastClick(std::size_t place) const
 {
-    return canUndo() && m_actions.back().place == place;
+    return canUndo() && m_undoableActions.back().recordingIndex == place;
 }
 
 Result<SessionCheckpoint> RunHistory::currentState(Backend &backend, const Driver &driver) const
@@ -83,7 +83,7 @@ Result<SessionCheckpoint> RunHistory::currentState(Backend &backend, const Drive
     auto state = backend.checkpoint({});
     if (!state)
         return state.error();
-    return SessionCheckpoint{*std::move(state), driver, m_actions};
+    return SessionCheckpoint{*std::move(state), driver, m_undoableActions};
 }
 
 Result<SessionCheckpoint> RunHistory::stateAt(const RunPlace &place, Backend &backend,
@@ -93,15 +93,16 @@ Result<SessionCheckpoint> RunHistory::stateAt(const RunPlace &place, Backend &ba
     if (!state)
         return state.error();
     SessionCheckpoint checkpoint{*std::move(state), driver.rewoundTo(place)};
-    std::ranges::copy_if(m_actions, std::back_inserter(checkpoint.userActions),
-                         [&](const UserAction &action) { return action.place < place.actions; });
+    std::ranges::copy_if(
+        m_undoableActions, std::back_inserter(checkpoint.userActions),
+        [&](const UserAction &action) { return action.recordingIndex < place.actions; });
     return checkpoint;
 }
 
 void RunHistory::addAction(UserAction action)
 {
-    m_actions.push_back(std::move(action));
-    m_undone.clear();
+    m_undoableActions.push_back(std::move(action));
+    m_redoStack.clear();
 }
 
 void RunHistory::addMark(BackendCheckpointPtr checkpoint)
@@ -139,74 +140,78 @@ std::optional<Result<RunSwitch>> RunHistory::planBranchAtMark(int mark) const
     return planBranch({kept.checkpoint}, std::move(facts));
 }
 
-RunSwitch RunHistory::planVisit(int id, bool showsParting) const
+RunSwitch RunHistory::planGoToBranch(int id, bool showsForkPoint) const
 {
-    return {*m_branches.left(id), RunSwitch::OtherBranch{id, showsParting}};
+    return {*m_branches.left(id), RunSwitch::OtherBranch{id, showsForkPoint}};
 }
 
-QString RunHistory::lastAction(const Engine &engine) const
+QString RunHistory::lastActionText(const Engine &engine) const
 {
-    const UserAction &last = m_actions.back();
-    if (last.beforeRepeat)
+    const UserAction &last = m_undoableActions.back();
+    if (last.checkpointBeforeRepeat)
         return tr("repeat your later actions");
     return QString::fromStdString(
-        actionText(purposeOfClick(engine.recording(), last.place), engine.names()));
+        actionText(mainActionOfClick(engine.recording(), last.recordingIndex), engine.names()));
 }
 
 Result<RunSwitch> RunHistory::planUndo(Backend &backend, const Driver &driver) const
 {
     const Engine &engine = *backend.engine();
     const Recording &done = engine.recording();
-    const UserAction &last = m_actions.back();
-    const RunPlace place = lastPlaceWith(last.place, done, engine.place());
+    const UserAction &last = m_undoableActions.back();
+    const RunPlace place = lastPlaceWith(last.recordingIndex, done, engine.place());
     const BranchFacts &here = currentBranch();
-    const bool isCause = !last.beforeRepeat && isCauseOf(here, engine, last.place);
-    RunSwitch::Undo undo{here, lastAction(engine), place.at,
-                         pointBefore(backend.timeline(), done.size() - last.place),
-                         last.beforeRepeat ? 0 : furtherCommandsAt(done, last.place)};
-    undo.endsBranch =
+    const bool isCause =
+        !last.checkpointBeforeRepeat && isFirstActionOfBranch(here, engine, last.recordingIndex);
+    RunSwitch::Undo undo{
+        here, lastActionText(engine), place.at,
+        pointBefore(backend.timeline(), done.size() - last.recordingIndex),
+        last.checkpointBeforeRepeat ? 0 : furtherCommandsAt(done, last.recordingIndex)};
+    undo.removesBranch =
         isCause && here.name.isEmpty() && branches()->withChildren(here.id).size() == 1;
-    if (undo.endsBranch)
+    if (undo.removesBranch)
         return RunSwitch{*m_branches.left(here.parent), std::move(undo)};
     undo.renamesBranch = isCause || (here.parent != 0 && place.at < here.parting);
-    auto before = last.beforeRepeat ? *last.beforeRepeat : stateAt(place, backend, driver);
+    auto before = last.checkpointBeforeRepeat ? *last.checkpointBeforeRepeat
+                                              : stateAt(place, backend, driver);
     if (!before)
         return before.error();
-    if (last.driver)
-        before->driver = *last.driver;
+    if (last.driverBefore)
+        before->driver = *last.driverBefore;
     return RunSwitch{*std::move(before), std::move(undo)};
 }
 
 RunSwitch RunHistory::planRedo() const
 {
-    return {m_undone.back().state, RunSwitch::Redo{}};
+    return {m_redoStack.back().state, RunSwitch::Redo{}};
 }
 
 void RunHistory::commit(const RunSwitch &done, SessionCheckpoint left, const Backend &backend)
 {
-    m_actions = done.to.userActions;
-    m_gap.reset();
+    m_undoableActions = done.target.userActions;
+    m_parentDiff.reset();
     std::visit(Overload{
                    [&](const RunSwitch::NewBranch &branch) {
                        m_branches.begin(std::move(left), branch.facts);
-                       m_undone.clear();
+                       m_redoStack.clear();
                    },
                    [&](const RunSwitch::OtherBranch &branch) {
                        const int leftId = m_branches.current();
                        m_branches.goTo(branch.id, std::move(left));
-                       m_undone.clear();
-                       if (branch.showsParting)
-                           m_arrival = arrivalFrom(leftId, *backend.engine());
+                       m_redoStack.clear();
+                       if (branch.showsForkPoint)
+                           m_pendingBranchArrival =
+                               arrivalFromChildBranch(leftId, *backend.engine());
                    },
                    [&](const RunSwitch::Undo &undo) {
                        commitUndo(undo, std::move(left), backend.state().now);
                    },
                    [&](const RunSwitch::Redo &) { commitRedo(std::move(left)); },
                    [&](const RunSwitch::Repeat &repeat) {
-                       addAction({repeat.firstAction,
+                       addAction({repeat.firstActionIndex,
                                   {},
                                   std::make_shared<const SessionCheckpoint>(std::move(left))});
-                       m_arrival = repeat.arrival;
+                       m_pendingBranchArrival = repeat.arrival;
                    },
                },
                done.kind);
@@ -214,7 +219,7 @@ void RunHistory::commit(const RunSwitch &done, SessionCheckpoint left, const Bac
 
 void RunHistory::commitUndo(const RunSwitch::Undo &undo, SessionCheckpoint left, Instant now)
 {
-    if (undo.endsBranch) {
+    if (undo.removesBranch) {
         m_branches.goTo(undo.branch.parent, left);
         m_branches.remove(undo.branch.id);
     } else if (undo.renamesBranch) { // its title would name an action that it has lost
@@ -224,15 +229,15 @@ void RunHistory::commitUndo(const RunSwitch::Undo &undo, SessionCheckpoint left,
         without.parting = std::min(undo.at, now);
         m_branches.change(without);
     }
-    m_undone.push_back({std::move(left), undo});
+    m_redoStack.push_back({std::move(left), undo});
     m_lastUndo = undo;
 }
 
 void RunHistory::commitRedo(SessionCheckpoint left)
 {
     const BranchFacts here = currentBranch();
-    BranchFacts branch = m_undone.back().undo.branch;
-    if (m_undone.back().undo.endsBranch) {
+    BranchFacts branch = m_redoStack.back().undo.branch;
+    if (m_redoStack.back().undo.removesBranch) {
         branch.parent = here.id;
         m_branches.begin(std::move(left), std::move(branch));
     } else {
@@ -241,27 +246,27 @@ void RunHistory::commitRedo(SessionCheckpoint left)
         branch.name = here.name;
         m_branches.change(branch);
     }
-    m_undone.pop_back();
+    m_redoStack.pop_back();
 }
 
-std::optional<RunSwitch::Undo> RunHistory::takeUndo()
+std::optional<RunSwitch::Undo> RunHistory::takeLastUndo()
 {
     return std::exchange(m_lastUndo, std::nullopt);
 }
 
-std::optional<BranchArrival> RunHistory::takeArrival()
+std::optional<BranchArrival> RunHistory::takeBranchArrival()
 {
-    return std::exchange(m_arrival, std::nullopt);
+    return std::exchange(m_pendingBranchArrival, std::nullopt);
 }
 
-void RunHistory::report(const Backend &backend, Snapshot &now)
+void RunHistory::addToSnapshot(const Backend &backend, Snapshot &now)
 {
-    if (endOfParent())
-        reportGap(*backend.engine(), now);
+    if (parentEndCheckpoint())
+        addParentDiffToSnapshot(*backend.engine(), now);
     if (canUndo())
-        now.lastAct = lastAction(*backend.engine());
+        now.lastAct = lastActionText(*backend.engine());
     if (canRedo())
-        now.undoneAct = m_undone.back().undo.action;
+        now.undoneAct = m_redoStack.back().undo.action;
     now.branches = branches();
     for (const Mark &mark : m_marks)
         now.marks.push_back(mark.checkpoint->timeline.frontier());

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "session/branch_gap.h"
+#include "session/branch_diff.h"
 #include "session/branch_tree.h"
 #include "session/run_switch.h"
 
@@ -26,13 +26,13 @@ public:
     [[nodiscard]] const BranchesPtr &branches() const { return m_branches.facts(); }
     [[nodiscard]] const BranchFacts &currentBranch() const;
     /// True if the run has a branch with this id, other than the current one.
-    [[nodiscard]] bool hasLeft(int id) const { return m_branches.left(id) != nullptr; }
+    [[nodiscard]] bool hasOtherBranch(int id) const { return m_branches.left(id) != nullptr; }
     /// Returns nullptr in the original run, and for a back end without Capabilities::repeats.
-    [[nodiscard]] BackendCheckpointPtr endOfParent() const;
-    [[nodiscard]] bool canUndo() const { return !m_actions.empty(); }
-    [[nodiscard]] bool canRedo() const { return !m_undone.empty(); }
+    [[nodiscard]] BackendCheckpointPtr parentEndCheckpoint() const;
+    [[nodiscard]] bool canUndo() const { return !m_undoableActions.empty(); }
+    [[nodiscard]] bool canRedo() const { return !m_redoStack.empty(); }
     /// True if the last click has begun with the action at this place of the recording.
-    [[nodiscard]] bool beginsLastClick(std::size_t place) const;
+    [[nodiscard]] bool isFirstActionOfLastClick(std::size_t place) const;
 
     /// Returns the current state of the run, from which its branch can continue later.
     [[nodiscard]] Result<SessionCheckpoint> currentState(Backend &backend,
@@ -53,7 +53,7 @@ public:
     /// Returns nothing if the run has no mark with this number, from 0.
     [[nodiscard]] std::optional<Result<RunSwitch>> planBranchAtMark(int mark) const;
     /// Requires hasLeft(id).
-    [[nodiscard]] RunSwitch planVisit(int id, bool showsParting) const;
+    [[nodiscard]] RunSwitch planGoToBranch(int id, bool showsForkPoint) const;
     /// Requires canUndo().
     [[nodiscard]] Result<RunSwitch> planUndo(Backend &backend, const Driver &driver) const;
     /// Requires canRedo().
@@ -66,40 +66,42 @@ public:
     void commit(const RunSwitch &done, SessionCheckpoint left, const Backend &backend);
 
     /// Returns the last switch once, if it was an Undo.
-    [[nodiscard]] std::optional<RunSwitch::Undo> takeUndo();
+    [[nodiscard]] std::optional<RunSwitch::Undo> takeLastUndo();
     /// Returns the arrival of the last switch once, if it has one.
-    [[nodiscard]] std::optional<BranchArrival> takeArrival();
+    [[nodiscard]] std::optional<BranchArrival> takeBranchArrival();
     /// Adds the offers of Undo, Redo and Repeat, the branches and the marks to a snapshot.
-    void report(const Backend &backend, Snapshot &now);
+    void addToSnapshot(const Backend &backend, Snapshot &now);
 
 private:
     struct Mark {
         BackendCheckpointPtr checkpoint;
         int branch = 0;
     };
-    struct Undone {
+    struct RedoEntry {
         SessionCheckpoint state; ///< The run before the Undo.
         RunSwitch::Undo undo;
     };
 
     // run_history.cpp
     /// Returns the line of the action that Undo takes back, or words for several actions.
-    [[nodiscard]] QString lastAction(const Engine &engine) const;
+    [[nodiscard]] QString lastActionText(const Engine &engine) const;
     void commitUndo(const RunSwitch::Undo &undo, SessionCheckpoint left, Instant now);
     void commitRedo(SessionCheckpoint left);
 
     // run_history_parent.cpp
     /// Returns the point at which a branch that was just left has parted from the live one.
-    [[nodiscard]] BranchArrival arrivalFrom(int child, const Engine &live) const;
-    void reportGap(const Engine &engine, Snapshot &now);
+    [[nodiscard]] BranchArrival arrivalFromChildBranch(int child, const Engine &live) const;
+    void addParentDiffToSnapshot(const Engine &engine, Snapshot &now);
 
-    std::vector<UserAction> m_actions;
-    std::vector<Undone> m_undone; ///< The latest is last. An action or another branch empties it.
+    std::vector<UserAction> m_undoableActions;
+    std::vector<RedoEntry>
+        m_redoStack; ///< The latest is last. An action or another branch empties it.
     BranchTree m_branches;
     std::vector<Mark> m_marks;
-    std::optional<BranchGap> m_gap; ///< The gap to the parent; empty until a snapshot needs it.
+    std::optional<BranchDiff>
+        m_parentDiff; ///< The gap to the parent; empty until a snapshot needs it.
     std::optional<RunSwitch::Undo> m_lastUndo;
-    std::optional<BranchArrival> m_arrival;
+    std::optional<BranchArrival> m_pendingBranchArrival;
 };
 
 } // namespace flotilla

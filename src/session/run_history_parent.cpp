@@ -14,48 +14,48 @@ RunPlace placeAfterLastAction(const Engine &engine)
 }
 
 /// A child may have begun with the very action that its parent has there.
-RunPlace beginningOfChild(const BranchFacts &child, const BranchGap &gap, const Engine &live)
+RunPlace beginningOfChild(const BranchFacts &child, const BranchDiff &diff, const Engine &live)
 {
-    return gap.parting().at > child.parting ? firstPlaceAt(child.parting, live.recording())
-                                            : gap.parting();
+    return diff.parting().at > child.parting ? firstPlaceAt(child.parting, live.recording())
+                                             : diff.parting();
 }
 
 } // namespace
 
-BackendCheckpointPtr RunHistory::endOfParent() const
+BackendCheckpointPtr RunHistory::parentEndCheckpoint() const
 {
     const SessionCheckpoint *end = m_branches.left(currentBranch().parent);
     return end != nullptr && end->backend->engine ? end->backend : nullptr;
 }
 
-void RunHistory::reportGap(const Engine &engine, Snapshot &now)
+void RunHistory::addParentDiffToSnapshot(const Engine &engine, Snapshot &now)
 {
-    if (!m_gap)
-        m_gap.emplace(*endOfParent(), engine);
-    m_gap->follow(engine, now.timeline);
-    now.behind = m_gap->behind();
-    now.parting = beginningOfChild(currentBranch(), *m_gap, engine);
-    now.hasLaterActions =
-        !now.hasUnplayedScript && m_gap->hasActionFrom(placeAfterLastAction(engine).at);
+    if (!m_parentDiff)
+        m_parentDiff.emplace(*parentEndCheckpoint(), engine);
+    m_parentDiff->update(engine, now.timeline);
+    now.behind = m_parentDiff->leftBehind();
+    now.parting = beginningOfChild(currentBranch(), *m_parentDiff, engine);
+    now.hasLaterActions = !now.hasUnplayedScript
+                          && m_parentDiff->hasMissingActionFrom(placeAfterLastAction(engine).at);
 }
 
-BranchArrival RunHistory::arrivalFrom(int child, const Engine &live) const
+BranchArrival RunHistory::arrivalFromChildBranch(int child, const Engine &live) const
 {
-    const BranchGap gap(*m_branches.left(child)->backend, live);
-    const RunPlace began = beginningOfChild(*branches()->find(child), gap, live);
-    return {pointOf(live.timeline(), live.recording().size(), began), gap.behind()};
+    const BranchDiff diff(*m_branches.left(child)->backend, live);
+    const RunPlace began = beginningOfChild(*branches()->find(child), diff, live);
+    return {pointOf(live.timeline(), live.recording().size(), began), diff.leftBehind()};
 }
 
 Result<RunSwitch> RunHistory::planRepeat(Backend &backend, const Driver &driver,
                                          const BranchPoint &shown) const
 {
-    const BackendCheckpointPtr parent = endOfParent();
+    const BackendCheckpointPtr parent = parentEndCheckpoint();
     const Engine &engine = *backend.engine();
     const RunPlace start = placeAfterLastAction(engine);
     const auto from = stateAt(start, backend, driver);
     if (!from)
         return from.error();
-    ActionRepeater repeater(parent, BranchGap(*parent, engine), currentBranch(), engine,
+    ActionRepeater repeater(parent, BranchDiff(*parent, engine), currentBranch(), engine,
                             from->driver);
     const auto end = backend.simulate(
         *from->backend, [&](Engine &simulation) { return repeater.playNext(simulation); });
@@ -67,7 +67,7 @@ Result<RunSwitch> RunHistory::planRepeat(Backend &backend, const Driver &driver,
     const bool isUnchanged = first && !(*first < shown);
     BranchArrival arrival{isUnchanged ? shown : BranchPoint{timeline.lastUpTo(shown.at), shown.at},
                           repeater.report()};
-    return RunSwitch{{*end, repeater.driver(), m_actions},
+    return RunSwitch{{*end, repeater.driver(), m_undoableActions},
                      RunSwitch::Repeat{start.actions, std::move(arrival)}};
 }
 

@@ -17,7 +17,7 @@ struct RunSwitch {
     };
     struct OtherBranch {
         int id = 0;
-        bool showsParting = false; ///< True if the window is to show where the left branch began.
+        bool showsForkPoint = false; ///< True if the window is to show where the left branch began.
     };
     struct Undo {
         BranchFacts branch; ///< The current branch before the Undo.
@@ -26,16 +26,17 @@ struct RunSwitch {
         /// The point before the action; empty if the timeline no longer reaches back so far.
         std::optional<BranchPoint> point;
         std::size_t furtherCommands = 0; ///< The commands that were sent together with the action.
-        bool endsBranch = false;    ///< True if the branch began with the action, and goes with it.
+        bool removesBranch = false; ///< True if the branch began with the action, and goes with it.
         bool renamesBranch = false; ///< True if the branch stays, but its title must change.
     };
     struct Redo {};
     struct Repeat {
-        std::size_t firstAction = 0; ///< The place of the first repeated action in the recording.
+        std::size_t firstActionIndex =
+            0; ///< The place of the first repeated action in the recording.
         BranchArrival arrival;
     };
 
-    SessionCheckpoint to;
+    SessionCheckpoint target;
     std::variant<NewBranch, OtherBranch, Undo, Redo, Repeat> kind;
 };
 

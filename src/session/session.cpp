@@ -13,24 +13,24 @@ namespace flotilla {
 
 namespace {
 
-constexpr std::chrono::milliseconds kWindowFrame{16};
+constexpr std::chrono::milliseconds kWindowFrameInterval{16};
 /// Without a window, frames serve clients. The network's least latency is of this order.
-constexpr std::chrono::milliseconds kServiceFrame{5};
+constexpr std::chrono::milliseconds kHeadlessFrameInterval{5};
 /// How often a script looks at a back end in real time.
-constexpr std::chrono::milliseconds kScriptPoll{2};
+constexpr std::chrono::milliseconds kScriptPollInterval{2};
 /// So much virtual time passes between two looks for an interruption.
 constexpr Duration kInterruptibleSlice = Duration::millis(100);
 
 } // namespace
 
-Session::Session(QObject *parent) : QObject(parent), m_frames(new QTimer(this))
+Session::Session(QObject *parent) : QObject(parent), m_frameTimer(new QTimer(this))
 {
-    m_frames->setTimerType(Qt::PreciseTimer);
-    connect(m_frames, &QTimer::timeout, this, [this] {
+    m_frameTimer->setTimerType(Qt::PreciseTimer);
+    connect(m_frameTimer, &QTimer::timeout, this, [this] {
         if (!backend())
-            m_frames->stop();
-        else if (!m_isBusy)
-            withRun([this](SessionRun &run) { frame(run); });
+            m_frameTimer->stop();
+        else if (!m_isInPostedCall)
+            postForCurrentRun([this](SessionRun &run) { runFrame(run); });
     });
 }
 
@@ -38,15 +38,15 @@ Session::~Session() = default;
 
 void Session::post(std::function<void()> call)
 {
-    m_waiting.push_back(std::move(call));
-    if (std::exchange(m_isBusy, true))
+    m_postedCalls.push_back(std::move(call));
+    if (std::exchange(m_isInPostedCall, true))
         return;
-    while (!m_waiting.empty()) {
-        const auto next = std::move(m_waiting.front());
-        m_waiting.pop_front();
+    while (!m_postedCalls.empty()) {
+        const auto next = std::move(m_postedCalls.front());
+        m_postedCalls.pop_front();
         next();
     }
-    m_isBusy = false;
+    m_isInPostedCall = false;
 }
 
 Backend *Session::backend() const
@@ -55,7 +55,7 @@ Backend *Session::backend() const
     return isThere ? m_run->backend.get() : nullptr;
 }
 
-void Session::withRun(Request request)
+void Session::postForCurrentRun(CallOnRun request)
 {
     post([this, request = std::move(request)] {
         if (backend())
@@ -74,14 +74,14 @@ void Session::open(const RunSource &source)
 
 Result<Done> Session::start(const RunSource &source)
 {
-    leaveRun(); // its folder is free for the next one
+    suspendOrEndRun(); // its folder is free for the next one
     auto run = makeRun(source);
     if (!run)
         return run.error();
     m_run = *std::move(run);
-    m_frames->setInterval(m_run->isInteractive ? kWindowFrame : kServiceFrame);
-    m_pacer.forgetSuggestion();
-    m_next = Next::Opened;
+    m_frameTimer->setInterval(m_run->isInteractive ? kWindowFrameInterval : kHeadlessFrameInterval);
+    m_pacer.restoreUserSpeed();
+    m_nextSnapshotSignal = SnapshotSignal::Opened;
     if (auto started = m_run->backend->start(); !started) {
         m_run.reset();
         return started;
@@ -92,27 +92,27 @@ Result<Done> Session::start(const RunSource &source)
     return Done{};
 }
 
-void Session::leaveRun()
+void Session::suspendOrEndRun()
 {
     setPlaying(false);
-    m_frames->stop();
+    m_frameTimer->stop();
     if (m_run && !m_run->token.expired()) {
         m_run->backend->suspend();
-        m_kept.push_back(std::move(m_run));
+        m_suspendedRuns.push_back(std::move(m_run));
     }
     m_run.reset();
-    std::erase_if(m_kept, [](const auto &run) { return run->token.expired(); });
+    std::erase_if(m_suspendedRuns, [](const auto &run) { return run->token.expired(); });
 }
 
 Result<std::unique_ptr<SessionRun>> Session::makeRun(const RunSource &source)
 {
     if (std::holds_alternative<KeptRun>(source.run)) {
         const auto kept = std::ranges::find_if(
-            m_kept, [&](const auto &run) { return run->token.lock() == source.token; });
-        if (kept == m_kept.end())
+            m_suspendedRuns, [&](const auto &run) { return run->token.lock() == source.token; });
+        if (kept == m_suspendedRuns.end())
             return Error{tr("That run was not on the disk, and its state is lost.").toStdString()};
         auto run = std::move(*kept);
-        m_kept.erase(kept);
+        m_suspendedRuns.erase(kept);
         return run;
     }
     auto made = makeBackend(source);
@@ -123,16 +123,16 @@ Result<std::unique_ptr<SessionRun>> Session::makeRun(const RunSource &source)
     run->token = source.token;
     run->isInteractive = source.isInteractive;
     if (const auto *plan = std::get_if<NewRun>(&source.run))
-        run->plan = *plan;
+        run->pendingNewRun = *plan;
     for (TraceSink *sink : m_sinks)
         run->backend->addSink(sink);
     if (source.isInteractive)
-        run->backend->addSink(&run->counter);
-    connectTo(run->backend.get());
+        run->backend->addSink(&run->eventCounter);
+    connectBackend(run->backend.get());
     return run;
 }
 
-void Session::connectTo(Backend *backend)
+void Session::connectBackend(Backend *backend)
 {
     const auto isCurrent = [this, known = QPointer(backend)] {
         return m_run && m_run->backend.get() == known;
@@ -161,14 +161,14 @@ void Session::connectTo(Backend *backend)
         if (!session->m_run->backend->checkFiles())
             return;
         session->m_pacer.restart();
-        session->applyActions(*session->m_run);
+        session->applyQueuedActions(*session->m_run);
         session->update();
     });
     connect(backend, &Backend::logged, this, &Session::logged);
     connect(backend, &Backend::openingProgressed, this, &Session::openingProgressed);
     connect(backend, &Backend::changed, this, [this, isCurrent] {
         if (isCurrent() && this->backend())
-            observe(*m_run);
+            observeRealTimeEvent(*m_run);
     });
 }
 
@@ -179,35 +179,36 @@ void Session::beginRun(SessionRun &run)
     if (auto past = backend.takeOpenedPast())
         run.history = RunHistory(*std::move(past));
     storeBranches(run);
-    run.recorded.reset();
+    run.recordedActions.reset();
     run.aheadFrom.reset();
-    run.violationsSeen = backend.state().violations.size();
+    run.seenViolationCount = backend.state().violations.size();
     setPlaying(run.can().clock == Capabilities::Clock::Wall);
-    auto plan = std::exchange(run.plan, std::nullopt);
+    auto plan = std::exchange(run.pendingNewRun, std::nullopt);
     const Timeline past = backend.timeline();
-    const bool isNew = m_pacer.follows() && past.end() == 1 && !(plan && plan->script)
+    const bool isNew = m_pacer.isFollowingStory() && past.end() == 1 && !(plan && plan->script)
                        && !leaderAmong(backend.state().servers) && run.can().repeats;
     run.setNotice(isNew ? introductoryNews() : News());
     if (!plan || !plan->script)
         return;
-    run.driver = Driver(Runner(*std::move(plan->script), backend, plan->firstPage, m_listener));
+    run.driver =
+        Driver(Runner(*std::move(plan->script), backend, plan->firstPage, m_scriptListener));
     const Lesson *lesson = run.driver.lesson();
     const bool showsAll = lesson && run.can().clock == Capabilities::Clock::Finished;
-    playTo(run, showsAll ? Instant::never() : plan->playTo);
+    playScriptTo(run, showsAll ? Instant::never() : plan->playTo);
     if (lesson && lesson->state()->pageCount > 0 && lesson->state()->pages.empty())
         playToFirstPage(run);
     else if (Runner *script = run.driver.script();
-             script && lesson && run.can().repeats && !run.hasPages())
-        check(run, script->reachBookmarks(backend, run.now()));
+             script && lesson && run.can().repeats && !run.hasLessonPages())
+        handleAdvanceResult(run, script->reachBookmarks(backend, run.now()));
 }
 
 void Session::close()
 {
     post([this] {
         setPlaying(false);
-        m_frames->stop();
+        m_frameTimer->stop();
         m_run.reset();
-        m_kept.clear();
+        m_suspendedRuns.clear();
         Q_EMIT closed();
     });
 }
@@ -226,7 +227,7 @@ ScriptResult Session::finishScript()
             if (const auto ending = m_run->driver.ending())
                 return {*ending, done};
         }
-        QTimer::singleShot(kScriptPoll, Qt::PreciseTimer, &loop, &QEventLoop::quit);
+        QTimer::singleShot(kScriptPollInterval, Qt::PreciseTimer, &loop, &QEventLoop::quit);
         loop.exec();
     }
     return {Ending::Broken, done};
@@ -256,7 +257,7 @@ Result<ActionResult> Session::execute(const Statement &statement,
     }
 }
 
-void Session::refuse(const Error &error)
+void Session::reportRefusal(const Error &error)
 {
     Q_EMIT refused(QString::fromStdString(error.message));
 }
@@ -269,7 +270,7 @@ void Session::request(const BackendRequest &request)
         if (!backend())
             return Q_EMIT refused(tr("The members are starting. Try again in a moment."));
         if (const auto done = m_run->backend->handle(request); !done)
-            refuse(done.error());
+            reportRefusal(done.error());
         if (!m_isPlaying) // else the next frame follows soon
             update();
     });
@@ -281,33 +282,33 @@ void Session::update()
         return;
     SessionRun &run = *m_run;
     const bool isPolled = run.can().clock == Capabilities::Clock::Wall; // frames follow its changes
-    if (!(m_isPlaying && !isPolled) && !m_isStepping
+    if (!(m_isPlaying && !isPolled) && !m_isPlayingOneStoryStep
         && run.backend->phase() != Backend::Phase::Busy)
-        m_frames->stop();
-    else if (!m_frames->isActive())
-        m_frames->start();
+        m_frameTimer->stop();
+    else if (!m_frameTimer->isActive())
+        m_frameTimer->start();
     if (!run.isInteractive)
         return;
     run.backend->setSpeed(currentSpeed(run));
-    run.checkPlan();
-    const auto undo = run.history.takeUndo();
-    if (m_next == Next::Branched)
+    run.resyncStepClock();
+    const auto undo = run.history.takeLastUndo();
+    if (m_nextSnapshotSignal == SnapshotSignal::Branched)
         run.setNotice(undo ? newsOfUndo(undo->action.toStdString(), undo->furtherCommands)
                            : News());
-    const Next next = std::exchange(m_next, Next::Update);
-    if (next == Next::Update)
-        return offerSnapshot();
-    m_isShown = m_isStale = false;
-    Snapshot first = snapshot();
-    first.arrival = run.history.takeArrival();
-    if (undo && undo->endsBranch)
+    const SnapshotSignal next = std::exchange(m_nextSnapshotSignal, SnapshotSignal::Update);
+    if (next == SnapshotSignal::Update)
+        return sendSnapshotIfWindowReady();
+    m_isSnapshotShown = m_isSnapshotStale = false;
+    Snapshot first = makeSnapshot();
+    first.arrival = run.history.takeBranchArrival();
+    if (undo && undo->removesBranch)
         first.undoneAt = undo->point;
     if (const auto &point = first.undoneAt;
         point && (point->at < run.now() || point->moment + 1 < first.timeline.end())) {
         run.setNotice({}); // it is about that point of the history, and not about the live end
-        m_isStale = true;
+        m_isSnapshotStale = true;
     }
-    if (next == Next::Opened)
+    if (next == SnapshotSignal::Opened)
         Q_EMIT opened(first);
     else
         Q_EMIT branched(first);
@@ -316,30 +317,30 @@ void Session::update()
 void Session::shown()
 {
     post([this] {
-        m_isShown = true;
-        if (std::exchange(m_isStale, false) && backend())
-            offerSnapshot();
+        m_isSnapshotShown = true;
+        if (std::exchange(m_isSnapshotStale, false) && backend())
+            sendSnapshotIfWindowReady();
     });
 }
 
-void Session::answer()
+void Session::answerSyncRequest()
 {
     post([this] {
-        if (std::exchange(m_isStale, false) && backend())
-            Q_EMIT snapshotTaken(snapshot());
-        Q_EMIT answered();
+        if (std::exchange(m_isSnapshotStale, false) && backend())
+            Q_EMIT snapshotTaken(makeSnapshot());
+        Q_EMIT syncAnswered();
     });
 }
 
-void Session::offerSnapshot()
+void Session::sendSnapshotIfWindowReady()
 {
-    if (std::exchange(m_isShown, false))
-        Q_EMIT snapshotTaken(snapshot());
+    if (std::exchange(m_isSnapshotShown, false))
+        Q_EMIT snapshotTaken(makeSnapshot());
     else
-        m_isStale = true;
+        m_isSnapshotStale = true;
 }
 
-Snapshot Session::snapshot()
+Snapshot Session::makeSnapshot()
 {
     SessionRun &run = *m_run;
     const bool isRealTime = run.can().isRealTime();
@@ -351,27 +352,27 @@ Snapshot Session::snapshot()
     if (const Lesson *lesson = run.driver.lesson())
         now.lesson = lesson->state();
     now.speed = isRealTime ? run.realTimeSpeed : m_pacer.speed();
-    now.isStepping = m_isStepping;
-    now.isChoosing = m_isChoosing;
-    now.hurries = isTelling(run) && run.clock.hurries();
+    now.isStepping = m_isPlayingOneStoryStep;
+    now.isChoosing = m_isUserChoosing;
+    now.hurries = isPlayingInStorySteps(run) && run.stepClock.hurries();
     now.aheadFrom = run.aheadFrom;
-    now.following = !isRealTime && m_pacer.follows();
+    now.following = !isRealTime && m_pacer.isFollowingStory();
     now.news = newsFor(now);
-    if (m_stop) {
-        now.stop = m_stop->condition;
-        now.stopSince = m_stop->since;
+    if (m_activeStopCondition) {
+        now.stop = m_activeStopCondition->condition;
+        now.stopSince = m_activeStopCondition->since;
     }
     now.autopilot = run.driver.autopilot();
     now.hasUnplayedScript = run.driver.script() && run.driver.script()->hasUnplayedLines();
     if (now.hasUnplayedScript && !now.upNext.empty())
         now.scriptActsAt = run.driver.script()->earliestAction(*run.backend, now.upNext.front().at);
     if (const Engine *engine = run.backend->engine()) {
-        if (!run.recorded || run.recorded->size() != engine->recording().size())
-            run.recorded = std::make_shared<const Recording>(engine->recording());
-        now.actions = run.recorded;
+        if (!run.recordedActions || run.recordedActions->size() != engine->recording().size())
+            run.recordedActions = std::make_shared<const Recording>(engine->recording());
+        now.actions = run.recordedActions;
         now.livePlace = engine->place();
     }
-    run.history.report(*run.backend, now);
+    run.history.addToSnapshot(*run.backend, now);
     return now;
 }
 

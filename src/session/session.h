@@ -39,7 +39,7 @@ public:
     /// Adds a receiver of the events of all runs that are opened later. It must outlive the session.
     void addSink(TraceSink *sink) { m_sinks.push_back(sink); }
     /// Sets the function that is called with each line of a script as it begins.
-    void setScriptListener(Runner::Listener listener) { m_listener = std::move(listener); }
+    void setScriptListener(Runner::Listener listener) { m_scriptListener = std::move(listener); }
 
     // These return when their work is done. Call them while the back end is idle, or through post().
 
@@ -63,14 +63,14 @@ public:
     void play();
     void pause();
     /// While the user chooses, Play and Step let no virtual time pass.
-    void setChoosing(bool isChoosing);
+    void setUserChoosing(bool isChoosing);
     /// Handles one event.
     void step();
     /// Plays one step of the story, and pauses. A call meanwhile finishes it at once.
     /// Without Capabilities::repeats, it runs until the cluster is quiet: see Snapshot::aheadFrom.
-    void playStep();
+    void playStoryStep();
     /// Finishes the step that is playing, if there is one.
-    void finishStep();
+    void finishStoryStep();
     /// Sets the run's time per wall-clock time, from 1/1000 to infinity. Real time is at most 1.
     void setSpeed(double speed);
     /// As setSpeed(), for a speed that the user has not chosen. It does not change the pace of steps.
@@ -80,12 +80,12 @@ public:
     /// Plays as fast as possible until the condition is met. Emits reached() or refused().
     void runTo(const StopCondition &stop);
     /// Plays a lesson as fast as possible up to its next page. Does nothing if time has stopped there.
-    void skipToPage();
+    void skipToNextPage();
     /// Pauses a run to a stop condition.
     void cancel();
     void setAutopilot(const Autopilot &autopilot);
     /// Solves the current task of a lesson. isStep: plays only its first step.
-    void help(bool isStep = false);
+    void solveTask(bool isStep = false);
     void act(const Action &action);
     /// Makes the server of this name a voter, as soon as a leader can do that.
     void addVoter(const QString &name);
@@ -95,7 +95,7 @@ public:
     /// Confirms that the window has shown the last snapshot.
     void shown();
     /// Emits answered(), after a snapshot with the effects of all earlier requests.
-    void answer();
+    void answerSyncRequest();
 
     /// Goes back to the time before the user's last action. A branch that it has started is removed; the
     /// branch before is live again, and Snapshot::undoneAt has that time.
@@ -135,14 +135,14 @@ Q_SIGNALS:
     /// Emitted if a request cannot be carried out, and for warnings of the back end.
     void refused(const QString &message);
     /// Emitted instead of playing while a lesson needs an action of its reader.
-    void waitsForTask();
+    void taskNeedsAction();
     /// Emitted if repeatLaterActions() has to skip every action, and so changes nothing.
     void nothingRepeated(const flotilla::RepeatReport &report);
     /// Emitted if a change of members is lost, or cannot begin without a further action.
     void memberChangeFailed(const flotilla::MemberOutcome &outcome, const flotilla::Names &names);
     /// Emitted if the run cannot start or continue.
     void failed(const QString &message);
-    void answered();
+    void syncAnswered();
     void closed();
     // As in Backend:
     void openingProgressed(int percent);
@@ -154,69 +154,70 @@ Q_SIGNALS:
 
 private:
     /// The signal that brings the next snapshot.
-    enum class Next { Update, Branched, Opened };
-    struct ActiveStop {
+    enum class SnapshotSignal { Update, Branched, Opened };
+    struct ActiveStopCondition {
         StopCondition condition;
         Instant since;
-        std::uint64_t countBefore = 0;
+        std::uint64_t eventCountBefore = 0;
         bool isMet = false;
     };
-    using Request = std::function<void(SessionRun &)>;
+    using CallOnRun = std::function<void(SessionRun &)>;
     /// How much of a frame the back end may work; the rest is for requests.
-    static constexpr qint64 kFrameWorkNanos = 12'000'000;
+    static constexpr qint64 kFrameWorkBudgetNanos = 12'000'000;
 
     // session.cpp
     /// Posts a request for the current run, and update() after it. Without a run, nothing is called.
-    void withRun(Request request);
-    void leaveRun();
+    void postForCurrentRun(CallOnRun request);
+    void suspendOrEndRun();
     [[nodiscard]] Result<std::unique_ptr<SessionRun>> makeRun(const RunSource &source);
-    void connectTo(Backend *backend);
+    void connectBackend(Backend *backend);
     void beginRun(SessionRun &run);
-    void refuse(const Error &error);
+    void reportRefusal(const Error &error);
     /// Gives the back end its speed, starts or stops the frames, and sends a snapshot.
     void update();
-    void offerSnapshot();
-    [[nodiscard]] Snapshot snapshot();
+    void sendSnapshotIfWindowReady();
+    [[nodiscard]] Snapshot makeSnapshot();
 
     // session_actions.cpp
     void queueClick(const ClickQueue::Item &item);
     /// Carries out the waiting clicks, until the back end is busy.
-    void applyActions(SessionRun &run);
+    void applyQueuedActions(SessionRun &run);
     void requestVoter(SessionRun &run, const std::string &name);
     /// `driverForUndo` is the driver as it was before the action's click.
     void applyAction(SessionRun &run, const Action &action, const Driver &driverForUndo);
     void refuseAction(SessionRun &run, const Action &action, const Error &error);
-    void takeMemberOutcomes(SessionRun &run);
+    void handleMemberChangeOutcomes(SessionRun &run);
 
     // session_time.cpp
     /// Returns false, and says why, if the run's time cannot pass.
-    [[nodiscard]] bool canPlay(const SessionRun &run);
+    [[nodiscard]] bool checkCanPlay(const SessionRun &run);
     void setPlaying(bool playing);
     void changeSpeed(SessionRun &run, double speed, bool isSuggested);
     [[nodiscard]] double currentSpeed(SessionRun &run) const;
-    void frame(SessionRun &run);
-    void advancePaced(SessionRun &run);
-    void advanceToStop(SessionRun &run);
+    void runFrame(SessionRun &run);
+    void advanceAtConstantSpeed(SessionRun &run);
+    void advanceToStopCondition(SessionRun &run);
     void advanceInRealTime(SessionRun &run);
-    void playTo(SessionRun &run, Instant until);
+    void playScriptTo(SessionRun &run, Instant until);
     void playToFirstPage(SessionRun &run);
-    void hurryToPage(const SessionRun &run);
-    void observe(SessionRun &run);
-    [[nodiscard]] static bool isMet(const SessionRun &run, const ActiveStop &stop);
-    void finishStop(SessionRun &run, Instant since, StopCondition::Kind kind);
+    void runFastToNextPage(const SessionRun &run);
+    void observeRealTimeEvent(SessionRun &run);
+    [[nodiscard]] static bool isStopConditionMet(const SessionRun &run,
+                                                 const ActiveStopCondition &stop);
+    void pauseAtStopCondition(SessionRun &run, Instant since, StopCondition::Kind kind);
     /// Reacts to the result of letting time pass: errors, violations, and what a lesson asks for.
-    void check(SessionRun &run, const Result<Done> &result);
+    void handleAdvanceResult(SessionRun &run, const Result<Done> &result);
     void pauseForViolation(SessionRun &run);
-    [[nodiscard]] bool holdsOn(SessionRun &run, const Result<Done> &result);
+    [[nodiscard]] bool stallOnDiskError(SessionRun &run, const Result<Done> &result);
 
     // session_steps.cpp
-    void beginStep(SessionRun &run);
-    [[nodiscard]] bool playsSteps(SessionRun &run) const;
-    [[nodiscard]] bool isTelling(SessionRun &run) const;
-    void planStep(SessionRun &run);
-    void advanceInSteps(SessionRun &run, double seconds);
-    void reachEnd(SessionRun &run, StepEnd end, bool owedViolation);
-    void tellAction(SessionRun &run, const Action &action, std::size_t stepsBefore);
+    void beginStoryStep(SessionRun &run);
+    [[nodiscard]] bool isInStoryStepMode(SessionRun &run) const;
+    [[nodiscard]] bool isPlayingInStorySteps(SessionRun &run) const;
+    void planStoryStep(SessionRun &run);
+    void advanceInStorySteps(SessionRun &run, double seconds);
+    void advanceToStoryStepEnd(SessionRun &run, StepEnd end, bool hadPendingViolation);
+    void showActionCaption(SessionRun &run, const Action &action, std::size_t stepsBefore);
     [[nodiscard]] News newsFor(const Snapshot &now) const;
 
     // session_ahead.cpp
@@ -227,24 +228,24 @@ private:
     /// Pauses, and continues the run from the state that RunHistory has planned. Returns false, and
     /// says why, if the plan is an error or the back end refuses. The run is unchanged then.
     bool switchTo(SessionRun &run, const Result<RunSwitch> &plan);
-    void refuseHistory(const SessionRun &run);
+    void refuseBranching(const SessionRun &run);
     static void storeBranches(SessionRun &run);
 
     std::vector<TraceSink *> m_sinks;
-    Runner::Listener m_listener;
+    Runner::Listener m_scriptListener;
     std::unique_ptr<SessionRun> m_run; ///< null if there is none
-    std::vector<std::unique_ptr<SessionRun>> m_kept;
-    std::deque<std::function<void()>> m_waiting;
-    bool m_isBusy = false;
-    QTimer *m_frames; ///< runs only while there is something to do
+    std::vector<std::unique_ptr<SessionRun>> m_suspendedRuns;
+    std::deque<std::function<void()>> m_postedCalls;
+    bool m_isInPostedCall = false;
+    QTimer *m_frameTimer; ///< runs only while there is something to do
     Pacer m_pacer;
     bool m_isPlaying = false;
-    bool m_isChoosing = false;
-    bool m_isStepping = false;        ///< until the end of one step
-    std::optional<ActiveStop> m_stop; ///< only while it is playing
-    Next m_next = Next::Update;
-    bool m_isShown = true;  ///< the window has shown all snapshots
-    bool m_isStale = false; ///< the run has changed since the last one
+    bool m_isUserChoosing = false;
+    bool m_isPlayingOneStoryStep = false;                     ///< until the end of one step
+    std::optional<ActiveStopCondition> m_activeStopCondition; ///< only while it is playing
+    SnapshotSignal m_nextSnapshotSignal = SnapshotSignal::Update;
+    bool m_isSnapshotShown = true;  ///< the window has shown all snapshots
+    bool m_isSnapshotStale = false; ///< the run has changed since the last one
 };
 
 } // namespace flotilla

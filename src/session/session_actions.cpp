@@ -26,14 +26,14 @@ void Session::act(const Action &action)
 
 void Session::addVoter(const QString &name)
 {
-    queueClick(ClickQueue::NewVoter{name.toStdString()});
+    queueClick(ClickQueue::AddVoterRequest{name.toStdString()});
 }
 
 void Session::joinNextAction()
 {
     post([this] {
         if (m_run)
-            m_run->clicks.joinNext();
+            m_run->clicks.joinNextToLastClick();
     });
 }
 
@@ -43,19 +43,19 @@ void Session::queueClick(const ClickQueue::Item &item)
         if (m_run)
             m_run->clicks.add(item);
         if (backend() != nullptr)
-            applyActions(*m_run);
+            applyQueuedActions(*m_run);
         update();
     });
 }
 
-void Session::applyActions(SessionRun &run)
+void Session::applyQueuedActions(SessionRun &run)
 {
     while (!run.clicks.isEmpty() && run.backend->phase() != Backend::Phase::Busy) {
         const ClickQueue::Item item = run.clicks.take();
         if (const auto *action = std::get_if<Action>(&item))
             applyAction(run, *action, run.driver);
         else
-            requestVoter(run, std::get<ClickQueue::NewVoter>(item).name);
+            requestVoter(run, std::get<ClickQueue::AddVoterRequest>(item).name);
     }
 }
 
@@ -70,10 +70,10 @@ void Session::requestVoter(SessionRun &run, const std::string &name)
     MemberChanges &members = run.driver.members();
     members.keepRunning(only(server->id));
     members.request(MemberChange::adding(server->id), {},
-                    run.clicks.hasUndo() ? MemberChanges::Origin::PartOfClick
-                                         : MemberChanges::Origin::WholeClick,
+                    run.clicks.hasUndoPoint() ? MemberChanges::Origin::PartOfClick
+                                              : MemberChanges::Origin::WholeClick,
                     *run.backend);
-    run.dropPlan();
+    run.dropForecast();
     if (const auto action = members.dueAction(*run.backend))
         applyAction(run, *action, before);
 }
@@ -92,11 +92,11 @@ void Session::applyAction(SessionRun &run, const Action &action, const Driver &d
     const auto leader =
         asked != nullptr ? std::optional(*asked) : std::nullopt; // before the action
     if (run.isInteractive)
-        run.checkPlan();
+        run.resyncStepClock();
     const std::size_t stepsBefore = run.backend->timeline().story().stepCount();
     const auto done = run.backend->applyAs(Author::User, action);
     // A refused action is not recorded.
-    if (recorded() > undo.place && run.clicks.claimUndo())
+    if (recorded() > undo.recordingIndex && run.clicks.claimUndoPoint())
         run.history.addAction(undo);
     if (done && change && leader) // a script stops its servers itself
         run.driver.members().follow(*change,
@@ -106,14 +106,14 @@ void Session::applyAction(SessionRun &run, const Action &action, const Driver &d
     if (!done && !isFatal)
         refuseAction(run, action, done.error());
     // A reader who has done a task wants to see the effect.
-    if ((done || recorded() > undo.place) && run.driver.takeAction(*run.backend))
+    if ((done || recorded() > undo.recordingIndex) && run.driver.takeAction(*run.backend))
         setPlaying(true);
-    check(run, isFatal ? Result<Done>(done.error()) : Done{});
-    if (m_isStepping) // the action is a step of its own
+    handleAdvanceResult(run, isFatal ? Result<Done>(done.error()) : Done{});
+    if (m_isPlayingOneStoryStep) // the action is a step of its own
         setPlaying(false);
     if (!m_isPlaying)
         m_pacer.restart();
-    tellAction(run, action, stepsBefore);
+    showActionCaption(run, action, stepsBefore);
 }
 
 void Session::refuseAction(SessionRun &run, const Action &action, const Error &error)
@@ -142,7 +142,7 @@ void Session::refuseAction(SessionRun &run, const Action &action, const Error &e
         Q_EMIT refused(why);
 }
 
-void Session::takeMemberOutcomes(SessionRun &run)
+void Session::handleMemberChangeOutcomes(SessionRun &run)
 {
     using Kind = MemberOutcome::Kind;
     for (const MemberOutcome &outcome : run.driver.members().takeOutcomes()) {

@@ -15,7 +15,7 @@ namespace {
 /// A cluster is quiet after so many heartbeat intervals without a step of the story.
 constexpr int kQuietHeartbeats = 3;
 /// A cluster that does not become quiet is stopped after so many of its longest election timeouts.
-constexpr int kMostTimeouts = 2;
+constexpr int kMostAheadElectionTimeouts = 2;
 /// Of virtual time, in one frame.
 constexpr Duration kAheadSlice = Duration::millis(50);
 
@@ -33,11 +33,11 @@ bool isSettled(const ClusterView &view, ServerOptions options)
     return (reachableSupportersOf(*leader, view.servers, view.links) & members).where(lags).empty();
 }
 
-bool hasRunEnough(const Timeline &past, Instant since, Instant now)
+bool isQuietOrTimedOut(const Timeline &past, Instant since, Instant now)
 {
     const std::uint64_t last = past.end() - 1;
     const RaftOptions options = past.options(last).front();
-    if (now - since >= options.electionTimeoutMax * kMostTimeouts)
+    if (now - since >= options.electionTimeoutMax * kMostAheadElectionTimeouts)
         return true;
     const std::size_t steps = past.story().stepCount();
     const Instant quietSince =
@@ -50,21 +50,21 @@ bool hasRunEnough(const Timeline &past, Instant since, Instant now)
 
 void Session::beginRunAhead(SessionRun &run)
 {
-    if (m_isStepping)
+    if (m_isPlayingOneStoryStep)
         return;
     setPlaying(false);
     run.aheadFrom = BranchPoint{run.backend->timeline().end() - 1, run.now()};
-    m_isStepping = true;
+    m_isPlayingOneStoryStep = true;
 }
 
 /// Real servers time their requests by the wall clock, so a pause in the middle of one would fail it.
 void Session::runAhead(SessionRun &run)
 {
     if (!run.can().isRealTime())
-        check(run, run.driver.advance(*run.backend, run.now() + kAheadSlice));
+        handleAdvanceResult(run, run.driver.advance(*run.backend, run.now() + kAheadSlice));
     if (run.backend->phase() == Backend::Phase::Busy || run.backend->hasOpenAction())
         return;
-    if (!run.aheadFrom || hasRunEnough(run.backend->timeline(), run.aheadFrom->at, run.now()))
+    if (!run.aheadFrom || isQuietOrTimedOut(run.backend->timeline(), run.aheadFrom->at, run.now()))
         setPlaying(false);
 }
 

@@ -11,7 +11,7 @@ namespace flotilla {
 namespace {
 
 /// Applies an action in the reference simulation, so that no branch is made for one that is refused.
-Result<Done> tryOut(const Action &action, const EngineCheckpoint &checkpoint)
+Result<Done> tryInSimulation(const Action &action, const EngineCheckpoint &checkpoint)
 {
     PureEngine there(checkpoint);
     auto done = there.start();
@@ -22,7 +22,7 @@ Result<Done> tryOut(const Action &action, const EngineCheckpoint &checkpoint)
     return done;
 }
 
-BranchFacts branchFor(const Action &action, const Engine &engine, Instant at)
+BranchFacts branchFactsFor(const Action &action, const Engine &engine, Instant at)
 {
     BranchFacts facts;
     facts.cause = QString::fromStdString(actionText(action, engine.names()));
@@ -42,21 +42,21 @@ bool Session::switchTo(SessionRun &run, const Result<RunSwitch> &plan)
 {
     setPlaying(false);
     auto left = plan ? run.history.currentState(*run.backend, run.driver) : plan.error();
-    const auto restored = left ? run.backend->restore(*plan->to.backend) : left.error();
+    const auto restored = left ? run.backend->restore(*plan->target.backend) : left.error();
     if (!restored) {
-        refuse(restored.error());
+        reportRefusal(restored.error());
         return false;
     }
-    run.driver = plan->to.driver;
+    run.driver = plan->target.driver;
     run.clicks.clear(std::holds_alternative<RunSwitch::Redo>(plan->kind));
     run.history.commit(*plan, *std::move(left), *run.backend);
-    m_next = Next::Branched;
+    m_nextSnapshotSignal = SnapshotSignal::Branched;
     if (backend() != nullptr) // etcd is still starting, and calls back
         beginRun(run);
     return true;
 }
 
-void Session::refuseHistory(const SessionRun &run)
+void Session::refuseBranching(const SessionRun &run)
 {
     Q_EMIT refused(run.can().marks
                        ? tr("This cluster cannot continue from the history. Press “Live” to act on "
@@ -67,8 +67,9 @@ void Session::refuseHistory(const SessionRun &run)
 
 void Session::undo()
 {
-    withRun([this](SessionRun &run) {
-        if (run.waitsForFiles() && !run.clicks.isEmpty()) // the last click has not happened yet
+    postForCurrentRun([this](SessionRun &run) {
+        if (run.waitsForLockedFile()
+            && !run.clicks.isEmpty()) // the last click has not happened yet
             run.clicks.dropLastClick();
         else if (run.history.canUndo())
             switchTo(run, run.history.planUndo(*run.backend, run.driver));
@@ -77,7 +78,7 @@ void Session::undo()
 
 void Session::redo()
 {
-    withRun([this](SessionRun &run) {
+    postForCurrentRun([this](SessionRun &run) {
         if (run.history.canRedo())
             switchTo(run, run.history.planRedo());
     });
@@ -85,12 +86,12 @@ void Session::redo()
 
 void Session::branchAt(const BranchPoint &point, const Action &action, bool plays)
 {
-    withRun([this, point, action, plays](SessionRun &run) {
+    postForCurrentRun([this, point, action, plays](SessionRun &run) {
         if (!run.can().takes(act::Crash{})) // the back end says why
             return act(action);
         run.clicks.refuseClick(); // until the branch has begun
         if (!run.can().repeats)
-            return refuseHistory(run);
+            return refuseBranching(run);
         setPlaying(false);
         const Engine &engine = *run.backend->engine();
         const Timeline timeline = run.backend->timeline();
@@ -98,33 +99,35 @@ void Session::branchAt(const BranchPoint &point, const Action &action, bool play
             return; // of an earlier run
         const RunPlace place = placeOf(timeline, engine.recording().size(), point);
         const auto there = run.history.stateAt(place, *run.backend, run.driver);
-        if (const auto tried = there ? tryOut(action, *there->backend->engine) : there.error();
+        if (const auto tried =
+                there ? tryInSimulation(action, *there->backend->engine) : there.error();
             !tried)
-            return refuse(tried.error());
-        if (!switchTo(run, run.history.planBranch(*there, branchFor(action, engine, place.at))))
+            return reportRefusal(tried.error());
+        if (!switchTo(run,
+                      run.history.planBranch(*there, branchFactsFor(action, engine, place.at))))
             return;
         run.clicks.add(action);
         setPlaying(plays);
-        applyActions(run);
+        applyQueuedActions(run);
     });
 }
 
 void Session::takeCheckpoint()
 {
-    withRun([this](SessionRun &run) {
+    postForCurrentRun([this](SessionRun &run) {
         if (!run.can().repeats)
-            return refuseHistory(run);
+            return refuseBranching(run);
         auto checkpoint =
             run.history.stateAt(run.backend->engine()->place(), *run.backend, run.driver);
         if (!checkpoint)
-            return refuse(checkpoint.error());
+            return reportRefusal(checkpoint.error());
         Q_EMIT checkpointTaken(std::make_shared<const SessionCheckpoint>(*std::move(checkpoint)));
     });
 }
 
 void Session::prepareReruns(const Wait &wait)
 {
-    withRun([this, wait](SessionRun &run) {
+    postForCurrentRun([this, wait](SessionRun &run) {
         const Timeline timeline = run.backend->timeline();
         const std::uint64_t last = wait.end.value_or(timeline.end() - 1);
         if (!run.can().repeats || wait.cause < timeline.first()
@@ -140,7 +143,7 @@ void Session::prepareReruns(const Wait &wait)
             start.turnsFirst = done[--start.actions].turnsFirst;
         auto from = run.history.stateAt(start, *run.backend, run.driver);
         if (!from)
-            return refuse(from.error());
+            return reportRefusal(from.error());
         const EngineState &state = from->backend->engine->state;
         Reruns reruns{
             wait, from->backend->engine, {state.options, state.links.commonTraits()}, isSent, true,
@@ -169,9 +172,9 @@ ScriptedBranch SessionReruns::branch(const RerunSettings &with, std::size_t run,
 
 void Session::playBranch(const ScriptedBranch &branch)
 {
-    withRun([this, branch](SessionRun &run) {
+    postForCurrentRun([this, branch](SessionRun &run) {
         if (!run.can().repeats)
-            return refuseHistory(run);
+            return refuseBranching(run);
         BranchFacts facts;
         facts.name = branch.name;
         const BranchFacts &here = run.history.currentBranch();
@@ -180,39 +183,39 @@ void Session::playBranch(const ScriptedBranch &branch)
         if (!switchTo(run, run.history.planBranch(*branch.from, std::move(facts))))
             return;
         run.driver = Driver(Runner(branch.script, *run.backend));
-        playTo(run, branch.playTo);
+        playScriptTo(run, branch.playTo);
     });
 }
 
 void Session::goToBranch(int id)
 {
-    withRun([this, id](SessionRun &run) {
-        if (!run.history.hasLeft(id))
+    postForCurrentRun([this, id](SessionRun &run) {
+        if (!run.history.hasOtherBranch(id))
             return;
         if (!run.can().repeats)
-            return refuseHistory(run);
-        switchTo(run, run.history.planVisit(id, false));
+            return refuseBranching(run);
+        switchTo(run, run.history.planGoToBranch(id, false));
     });
 }
 
 void Session::returnToParent()
 {
-    withRun([this](SessionRun &run) {
-        if (run.history.endOfParent())
-            switchTo(run, run.history.planVisit(run.history.currentBranch().parent, true));
+    postForCurrentRun([this](SessionRun &run) {
+        if (run.history.parentEndCheckpoint())
+            switchTo(run, run.history.planGoToBranch(run.history.currentBranch().parent, true));
     });
 }
 
 void Session::repeatLaterActions(const BranchPoint &shown)
 {
-    withRun([this, shown](SessionRun &run) {
-        if (!run.history.endOfParent())
+    postForCurrentRun([this, shown](SessionRun &run) {
+        if (!run.history.parentEndCheckpoint())
             return;
         const auto plan = run.history.planRepeat(*run.backend, run.driver, shown);
         if (plan) {
             const auto &report =
                 std::get<RepeatReport>(std::get<RunSwitch::Repeat>(plan->kind).arrival.how);
-            if (report.repeated == 0)
+            if (report.repeatedCount == 0)
                 return Q_EMIT nothingRepeated(report);
         }
         switchTo(run, plan);
@@ -221,7 +224,7 @@ void Session::repeatLaterActions(const BranchPoint &shown)
 
 void Session::removeBranch(int id)
 {
-    withRun([this, id](SessionRun &run) {
+    postForCurrentRun([this, id](SessionRun &run) {
         if (!run.history.removeBranch(id))
             Q_EMIT refused(tr("The current branch and the branches it started from cannot be "
                               "deleted. Switch to another branch first."));
@@ -231,7 +234,7 @@ void Session::removeBranch(int id)
 
 void Session::nameBranch(int id, const QString &name)
 {
-    withRun([id, name](SessionRun &run) {
+    postForCurrentRun([id, name](SessionRun &run) {
         run.history.nameBranch(id, name);
         storeBranches(run);
     });
@@ -239,18 +242,18 @@ void Session::nameBranch(int id, const QString &name)
 
 void Session::keepMark()
 {
-    withRun([this](SessionRun &run) {
+    postForCurrentRun([this](SessionRun &run) {
         run.backend->setSpeed(0); // copying takes none of the run's time
         const auto checkpoint = run.backend->checkpoint({});
         if (!checkpoint)
-            return refuse(checkpoint.error());
+            return reportRefusal(checkpoint.error());
         run.history.addMark(*checkpoint);
     });
 }
 
 void Session::goBackToMark(int mark)
 {
-    withRun([this, mark](SessionRun &run) {
+    postForCurrentRun([this, mark](SessionRun &run) {
         if (const auto plan = run.history.planBranchAtMark(mark))
             switchTo(run, *plan);
     });

@@ -14,10 +14,10 @@ namespace flotilla {
 
 /// An action that the user can undo.
 struct UserAction {
-    std::size_t place = 0;                ///< in the engine's recording
-    std::shared_ptr<const Driver> driver; ///< as it was before; null if there was none
+    std::size_t recordingIndex = 0;             ///< in the engine's recording
+    std::shared_ptr<const Driver> driverBefore; ///< as it was before; null if there was none
     /// Set if it has repeated the actions of the parent: the branch as it was before.
-    SessionCheckpointPtr beforeRepeat = {};
+    SessionCheckpointPtr checkpointBeforeRepeat = {};
 };
 
 /// A state that a session can continue from.

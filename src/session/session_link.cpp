@@ -4,8 +4,8 @@ namespace flotilla {
 
 SessionLink::SessionLink(QObject *parent) : QObject(parent)
 {
-    m_patience.setInterval(std::chrono::seconds{5});
-    connect(&m_patience, &QTimer::timeout, this, &SessionLink::catchUp);
+    m_syncTimeout.setInterval(std::chrono::seconds{5});
+    connect(&m_syncTimeout, &QTimer::timeout, this, &SessionLink::finishSync);
 }
 
 void SessionLink::act(const Action &action)
@@ -15,10 +15,10 @@ void SessionLink::act(const Action &action)
 
 void SessionLink::addVoter(const QString &name, const std::optional<Action> &preparation)
 {
-    afterSwitch([this, name, preparation] {
+    callAfterHistorySwitch([this, name, preparation] {
         if (preparation) {
             requestClick({*preparation});
-            Q_EMIT joinRequested();
+            Q_EMIT joinNextActionRequested();
         }
         Q_EMIT voterRequested(name);
     });
@@ -27,66 +27,68 @@ void SessionLink::addVoter(const QString &name, const std::optional<Action> &pre
 void SessionLink::actAll(const std::vector<Action> &actions)
 {
     if (!actions.empty())
-        afterSwitch([this, actions] { requestClick(actions); });
+        callAfterHistorySwitch([this, actions] { requestClick(actions); });
 }
 
 void SessionLink::undo()
 {
-    afterSwitch([this] { Q_EMIT undoRequested(); });
+    callAfterHistorySwitch([this] { Q_EMIT undoRequested(); });
 }
 
 void SessionLink::redo()
 {
-    afterSwitch([this] { Q_EMIT redoRequested(); });
+    callAfterHistorySwitch([this] { Q_EMIT redoRequested(); });
 }
 
 void SessionLink::repeatLaterActions()
 {
-    afterSwitch([this] {
-        if (m_shown.view && m_shown.hasLaterActions)
-            Q_EMIT repeatRequested({m_shown.moment(), m_shown.view->now});
+    callAfterHistorySwitch([this] {
+        if (m_shownSnapshot.view && m_shownSnapshot.hasLaterActions)
+            Q_EMIT repeatLaterActionsRequested(
+                {m_shownSnapshot.moment(), m_shownSnapshot.view->now});
     });
 }
 
-void SessionLink::afterSwitch(std::function<void()> request)
+void SessionLink::callAfterHistorySwitch(std::function<void()> request)
 {
-    if (m_isSwitching)
-        m_afterSwitch.push_back(std::move(request));
-    else if (!m_isOpening)
+    if (m_isHistorySwitchPending)
+        m_deferredRequests.push_back(std::move(request));
+    else if (!m_isOpeningRun)
         request();
 }
 
 void SessionLink::requestClick(const std::vector<Action> &actions)
 {
-    const bool followsStep =
-        m_shown.past && m_live.aheadFrom && m_shown.past->number >= m_live.aheadFrom->moment;
-    if (m_shown.past && !followsStep)
-        Q_EMIT branchRequested({m_shown.past->number, m_shown.view->now}, actions.front(),
-                               m_shown.playing && !m_shown.isStepping);
+    const bool followsStep = m_shownSnapshot.past && m_liveSnapshot.aheadFrom
+                             && m_shownSnapshot.past->number >= m_liveSnapshot.aheadFrom->moment;
+    if (m_shownSnapshot.past && !followsStep)
+        Q_EMIT branchRequested({m_shownSnapshot.past->number, m_shownSnapshot.view->now},
+                               actions.front(),
+                               m_shownSnapshot.playing && !m_shownSnapshot.isStepping);
     else
         Q_EMIT actionRequested(actions.front());
     for (std::size_t i = 1; i < actions.size(); ++i) {
-        Q_EMIT joinRequested();
+        Q_EMIT joinNextActionRequested();
         Q_EMIT actionRequested(actions[i]);
     }
 }
 
 void SessionLink::setOpening(bool isOpening)
 {
-    m_isOpening = isOpening;
+    m_isOpeningRun = isOpening;
     if (!isOpening)
         return;
-    m_afterSwitch.clear();
-    catchUp();
+    m_deferredRequests.clear();
+    finishSync();
 }
 
-void SessionLink::expectAnswers()
+void SessionLink::enableSyncRequests()
 {
-    m_expectsAnswers = true;
+    m_isSyncEnabled = true;
     const auto awaits = [this](auto request, bool switches) {
         connect(this, request, this, [this, switches] {
             awaitAnswer();
-            m_isSwitching = m_isSwitching || (switches && isBehind());
+            m_isHistorySwitchPending = m_isHistorySwitchPending || (switches && isBehind());
         });
     };
     awaits(&SessionLink::actionRequested, false);
@@ -102,66 +104,67 @@ void SessionLink::expectAnswers()
     awaits(&SessionLink::playBranchRequested, true);
     awaits(&SessionLink::goToBranchRequested, true);
     awaits(&SessionLink::parentRequested, true);
-    awaits(&SessionLink::repeatRequested, true);
+    awaits(&SessionLink::repeatLaterActionsRequested, true);
     awaits(&SessionLink::goBackToMarkRequested, true);
 }
 
 /// One question is on its way at a time, so a thousand pasted commands cost two snapshots.
 void SessionLink::awaitAnswer()
 {
-    if (!m_expectsAnswers || m_isOpening)
+    if (!m_isSyncEnabled || m_isOpeningRun)
         return;
-    m_asksAgain = std::exchange(m_isAsking, true);
-    if (m_asksAgain)
+    m_needsAnotherSync = std::exchange(m_isSyncPending, true);
+    if (m_needsAnotherSync)
         return;
-    m_patience.start();
-    Q_EMIT answerRequested();
+    m_syncTimeout.start();
+    Q_EMIT syncRequested();
 }
 
-void SessionLink::takeAnswer()
+void SessionLink::handleSyncAnswer()
 {
-    m_isAsking = false;
-    if (std::exchange(m_asksAgain, false))
+    m_isSyncPending = false;
+    if (std::exchange(m_needsAnotherSync, false))
         awaitAnswer();
     else
-        catchUp();
+        finishSync();
 }
 
-void SessionLink::catchUp()
+void SessionLink::finishSync()
 {
-    m_patience.stop();
-    m_isSwitching = false;
-    for (auto &request : std::exchange(m_afterSwitch, {}))
-        afterSwitch(std::move(request));
+    m_syncTimeout.stop();
+    m_isHistorySwitchPending = false;
+    for (auto &request : std::exchange(m_deferredRequests, {}))
+        callAfterHistorySwitch(std::move(request));
     if (!isBehind())
         Q_EMIT caughtUp();
 }
 
 void SessionLink::setLive(const Snapshot &snapshot)
 {
-    const Snapshot before = std::exchange(m_live, snapshot);
-    m_live.feed.clear();
+    const Snapshot before = std::exchange(m_liveSnapshot, snapshot);
+    m_liveSnapshot.feed.clear();
     Q_EMIT liveChanged(snapshot, before);
 }
 
 void SessionLink::show(Snapshot snapshot)
 {
-    constexpr qint64 kReadMillis = 50;
-    const bool areTextsDue = !snapshot.playing || !m_shown.playing || !m_sinceTexts.isValid()
-                             || m_sinceTexts.hasExpired(kReadMillis);
+    constexpr qint64 kTextUpdateMillis = 50;
+    const bool areTextsDue = !snapshot.playing || !m_shownSnapshot.playing
+                             || !m_sinceTextsChanged.isValid()
+                             || m_sinceTextsChanged.hasExpired(kTextUpdateMillis);
     std::vector<FeedLine> feed = std::exchange(snapshot.feed, {});
-    m_shown = snapshot;
+    m_shownSnapshot = snapshot;
     snapshot.feed = std::move(feed);
     Q_EMIT frameChanged(snapshot);
     if (!areTextsDue)
         return;
-    m_sinceTexts.start();
+    m_sinceTextsChanged.start();
     Q_EMIT textsChanged(snapshot);
 }
 
 void SessionLink::beginSwitch(const Snapshot &next, bool isOtherRun)
 {
-    m_shown = {};
+    m_shownSnapshot = {};
     Q_EMIT aboutToSwitch(next, isOtherRun);
 }
 

@@ -47,20 +47,20 @@ public:
     void setOpening(bool isOpening);
 
     /// To be called when the requests have been connected to a session.
-    void expectAnswers();
+    void enableSyncRequests();
     /// True from a request that changes the run until shown() has its effect. Input should wait then.
-    [[nodiscard]] bool isBehind() const { return m_patience.isActive(); }
+    [[nodiscard]] bool isBehind() const { return m_syncTimeout.isActive(); }
     /// Makes isBehind() true until the session has carried out all requests so far.
     void awaitAnswer();
-    void takeAnswer();
+    void handleSyncAnswer();
     /// Sets how long isBehind() stays true without an answer.
-    void setPatience(std::chrono::milliseconds patience) { m_patience.setInterval(patience); }
+    void setSyncTimeout(std::chrono::milliseconds timeout) { m_syncTimeout.setInterval(timeout); }
 
     /// Returns the last snapshot of the session, without its feed.
-    [[nodiscard]] const Snapshot &live() const { return m_live; }
+    [[nodiscard]] const Snapshot &live() const { return m_liveSnapshot; }
     /// Returns what the window shows, without its feed: the live run, or a time of its history. Its view is null
     /// if there is no run.
-    [[nodiscard]] const Snapshot &shown() const { return m_shown; }
+    [[nodiscard]] const Snapshot &shown() const { return m_shownSnapshot; }
     /// Sets live(), and emits liveChanged().
     void setLive(const Snapshot &snapshot);
     /// Sets shown(), and emits frameChanged() and, if it is due, textsChanged().
@@ -77,18 +77,18 @@ Q_SIGNALS:
     void stepRequested();
     void storyStepRequested();
     void stepEndRequested();
-    void answerRequested();
+    void syncRequested();
     void speedRequested(double speed);
     void speedSuggested(double speed);
     void followRequested(bool follows);
     void runToRequested(const flotilla::StopCondition &stop);
-    void skipRequested();
+    void skipToNextPageRequested();
     void cancelRequested();
     void autopilotRequested(const flotilla::Autopilot &autopilot);
     void helpRequested(bool isStep);
     void actionRequested(const flotilla::Action &action);
     void voterRequested(const QString &name);
-    void joinRequested();
+    void joinNextActionRequested();
     void backendRequested(const flotilla::BackendRequest &request);
     void snapshotShown();
     void undoRequested();
@@ -100,7 +100,7 @@ Q_SIGNALS:
     void playBranchRequested(const flotilla::ScriptedBranch &branch);
     void goToBranchRequested(int id);
     void parentRequested();
-    void repeatRequested(const flotilla::BranchPoint &shown);
+    void repeatLaterActionsRequested(const flotilla::BranchPoint &shown);
     void removeBranchRequested(int id);
     void nameBranchRequested(int id, const QString &name);
     void keepMarkRequested();
@@ -110,7 +110,7 @@ Q_SIGNALS:
     void instantRequested(flotilla::Instant at);
     void pointRequested(const flotilla::BranchPoint &point);
     /// Asks for a short animation that ends at a moment, or later than that at a time.
-    void glideRequested(quint64 moment, flotilla::Instant at);
+    void glideToMomentRequested(quint64 moment, flotilla::Instant at);
     /// Asks for the step that an event of the trace belongs to.
     void lookRequested(flotilla::Instant at, quint64 seq);
     /// Asks the panel "Why?" whether the length of a wait was luck.
@@ -118,7 +118,7 @@ Q_SIGNALS:
 
     /// Emitted by a widget that refuses the user's input. The message ends with the next action, or
     /// as soon as isObeyed, which may be empty, returns true.
-    void inputRefused(const QString &message, const std::function<bool()> &isObeyed = {});
+    void inputRefused(const QString &message, const std::function<bool()> &isResolved = {});
 
     // Results, as in Session.
     void opened(const flotilla::Snapshot &snapshot);
@@ -128,7 +128,7 @@ Q_SIGNALS:
     void checkpointTaken(const flotilla::SessionCheckpointPtr &checkpoint);
     void rerunsPrepared(const flotilla::SessionReruns &reruns);
     void refused(const QString &message);
-    void waitsForTask();
+    void taskNeedsAction();
     void nothingRepeated(const flotilla::RepeatReport &report);
     void memberChangeFailed(const flotilla::MemberOutcome &outcome, const flotilla::Names &names);
     void failed(const QString &message);
@@ -155,20 +155,20 @@ Q_SIGNALS:
 private:
     /// A switch replaces the history that an action refers to. Screen readers and native menus act
     /// without the input that the window holds back, so their requests wait here.
-    void afterSwitch(std::function<void()> request);
+    void callAfterHistorySwitch(std::function<void()> request);
     void requestClick(const std::vector<Action> &actions);
-    void catchUp();
+    void finishSync();
 
-    Snapshot m_live;
-    Snapshot m_shown;
-    QElapsedTimer m_sinceTexts;
-    bool m_isOpening = false;
-    bool m_expectsAnswers = false;
-    bool m_isAsking = false;    ///< answerRequested() has no answer yet
-    bool m_asksAgain = false;   ///< a request has followed it
-    bool m_isSwitching = false; ///< one of these requests replaces the history
-    QTimer m_patience;
-    std::deque<std::function<void()>> m_afterSwitch;
+    Snapshot m_liveSnapshot;
+    Snapshot m_shownSnapshot;
+    QElapsedTimer m_sinceTextsChanged;
+    bool m_isOpeningRun = false;
+    bool m_isSyncEnabled = false;
+    bool m_isSyncPending = false;          ///< syncRequested() has no answer yet
+    bool m_needsAnotherSync = false;       ///< a request has followed it
+    bool m_isHistorySwitchPending = false; ///< one of these requests replaces the history
+    QTimer m_syncTimeout;
+    std::deque<std::function<void()>> m_deferredRequests;
 };
 
 } // namespace flotilla

@@ -41,20 +41,20 @@ void SessionThread::serve(SessionLink &link)
     pass(&SessionLink::openRequested, &Session::open);
     pass(&SessionLink::playRequested, &Session::play);
     pass(&SessionLink::pauseRequested, &Session::pause);
-    pass(&SessionLink::choosingChanged, &Session::setChoosing);
+    pass(&SessionLink::choosingChanged, &Session::setUserChoosing);
     pass(&SessionLink::stepRequested, &Session::step);
-    pass(&SessionLink::storyStepRequested, &Session::playStep);
-    pass(&SessionLink::stepEndRequested, &Session::finishStep);
-    pass(&SessionLink::answerRequested, &Session::answer);
+    pass(&SessionLink::storyStepRequested, &Session::playStoryStep);
+    pass(&SessionLink::stepEndRequested, &Session::finishStoryStep);
+    pass(&SessionLink::syncRequested, &Session::answerSyncRequest);
     pass(&SessionLink::speedRequested, &Session::setSpeed);
     pass(&SessionLink::speedSuggested, &Session::suggestSpeed);
-    pass(&SessionLink::joinRequested, &Session::joinNextAction);
+    pass(&SessionLink::joinNextActionRequested, &Session::joinNextAction);
     pass(&SessionLink::followRequested, &Session::setFollowing);
     pass(&SessionLink::runToRequested, &Session::runTo);
-    pass(&SessionLink::skipRequested, &Session::skipToPage);
+    pass(&SessionLink::skipToNextPageRequested, &Session::skipToNextPage);
     pass(&SessionLink::cancelRequested, &Session::cancel);
     pass(&SessionLink::autopilotRequested, &Session::setAutopilot);
-    pass(&SessionLink::helpRequested, &Session::help);
+    pass(&SessionLink::helpRequested, &Session::solveTask);
     pass(&SessionLink::actionRequested, &Session::act);
     pass(&SessionLink::voterRequested, &Session::addVoter);
     pass(&SessionLink::backendRequested, &Session::request);
@@ -67,7 +67,7 @@ void SessionThread::serve(SessionLink &link)
     pass(&SessionLink::playBranchRequested, &Session::playBranch);
     pass(&SessionLink::goToBranchRequested, &Session::goToBranch);
     pass(&SessionLink::parentRequested, &Session::returnToParent);
-    pass(&SessionLink::repeatRequested, &Session::repeatLaterActions);
+    pass(&SessionLink::repeatLaterActionsRequested, &Session::repeatLaterActions);
     pass(&SessionLink::removeBranchRequested, &Session::removeBranch);
     pass(&SessionLink::nameBranchRequested, &Session::nameBranch);
     pass(&SessionLink::keepMarkRequested, &Session::keepMark);
@@ -81,7 +81,7 @@ void SessionThread::serve(SessionLink &link)
     show(&Session::snapshotTaken, &SessionLink::snapshotTaken);
     show(&Session::reached, &SessionLink::reached);
     show(&Session::refused, &SessionLink::refused);
-    show(&Session::waitsForTask, &SessionLink::waitsForTask);
+    show(&Session::taskNeedsAction, &SessionLink::taskNeedsAction);
     show(&Session::nothingRepeated, &SessionLink::nothingRepeated);
     show(&Session::memberChangeFailed, &SessionLink::memberChangeFailed);
     show(&Session::failed, &SessionLink::failed);
@@ -92,8 +92,8 @@ void SessionThread::serve(SessionLink &link)
     show(&Session::checkpointTaken, &SessionLink::checkpointTaken);
     show(&Session::rerunsPrepared, &SessionLink::rerunsPrepared);
     show(&Session::openingProgressed, &SessionLink::openingProgressed);
-    show(&Session::answered, &SessionLink::takeAnswer);
-    link.expectAnswers();
+    show(&Session::syncAnswered, &SessionLink::handleSyncAnswer);
+    link.enableSyncRequests();
 }
 
 } // namespace flotilla

@@ -15,7 +15,7 @@ constexpr std::uint64_t kMostEventsBeforeOpening = 1000;
 
 } // namespace
 
-bool Session::canPlay(const SessionRun &run)
+bool Session::checkCanPlay(const SessionRun &run)
 {
     const bool isFinished = run.can().clock == Capabilities::Clock::Finished;
     if (isFinished)
@@ -26,75 +26,77 @@ bool Session::canPlay(const SessionRun &run)
 void Session::setPlaying(bool playing)
 {
     if (!playing)
-        m_stop.reset();
+        m_activeStopCondition.reset();
     else if (m_run)
         m_run->aheadFrom.reset();
-    m_isStepping = false;
+    m_isPlayingOneStoryStep = false;
     if (std::exchange(m_isPlaying, playing) == playing)
         return;
     const double seconds = m_pacer.restart();
     if (m_run)
-        m_run->clock.read(seconds * m_pacer.pace());
+        m_run->stepClock.read(seconds * m_pacer.stepSpeedFactor());
 }
 
 void Session::play()
 {
-    withRun([this](SessionRun &run) {
-        m_stop.reset();
+    postForCurrentRun([this](SessionRun &run) {
+        m_activeStopCondition.reset();
         if (const Runner *script = run.driver.script(); script && script->needsAction(*run.backend))
-            Q_EMIT waitsForTask();
+            Q_EMIT taskNeedsAction();
         else
-            setPlaying(canPlay(run));
+            setPlaying(checkCanPlay(run));
     });
 }
 
 void Session::pause()
 {
-    withRun([this](const SessionRun &) { setPlaying(false); });
+    postForCurrentRun([this](const SessionRun &) { setPlaying(false); });
 }
 
-void Session::setChoosing(bool isChoosing)
+void Session::setUserChoosing(bool isChoosing)
 {
     post([this, isChoosing] {
-        m_isChoosing = isChoosing;
+        m_isUserChoosing = isChoosing;
         update();
     });
 }
 
 void Session::cancel()
 {
-    withRun([this](const SessionRun &) { setPlaying(m_isPlaying && !m_stop); });
+    postForCurrentRun(
+        [this](const SessionRun &) { setPlaying(m_isPlaying && !m_activeStopCondition); });
 }
 
 void Session::step()
 {
-    withRun([this](SessionRun &run) {
-        if (!canPlay(run) || run.can().clock == Capabilities::Clock::Wall || run.waitsForFiles())
+    postForCurrentRun([this](SessionRun &run) {
+        if (!checkCanPlay(run) || run.can().clock == Capabilities::Clock::Wall
+            || run.waitsForLockedFile())
             return;
         setPlaying(false);
         run.aheadFrom.reset();
         std::uint64_t events = 1;
         if (!run.can().isRealTime())
-            check(run, run.driver.advance(*run.backend, Instant::never(), events));
+            handleAdvanceResult(run, run.driver.advance(*run.backend, Instant::never(), events));
         else if (run.backend->phase() == Backend::Phase::Ready)
             if (const auto stepped = run.backend->step(Instant::never()); !stepped)
-                check(run, stepped.error());
+                handleAdvanceResult(run, stepped.error());
         if (const Timeline past = run.backend->timeline(); run.can().repeats)
             run.setNotice(newsOfRoutine(past, past.end() - 1));
     });
 }
 
-void Session::help(bool isStep)
+void Session::solveTask(bool isStep)
 {
-    withRun([this, isStep](SessionRun &run) {
+    postForCurrentRun([this, isStep](SessionRun &run) {
         const Lesson *lesson = run.driver.lesson();
         if (lesson != nullptr && lesson->state()->waits == LessonState::Waits::Task)
             run.driver.script()->help();
-        run.dropPlan();
+        run.dropForecast();
         if (isStep && run.can().repeats)
-            beginStep(run);
+            beginStoryStep(run);
         else
-            setPlaying(canPlay(run));
+            setPlaying(checkCanPlay(run));
     });
 }
 
@@ -111,7 +113,7 @@ void Session::setSpeed(double speed)
 
 void Session::suggestSpeed(double speed)
 {
-    withRun([this, speed](SessionRun &run) { changeSpeed(run, speed, true); });
+    postForCurrentRun([this, speed](SessionRun &run) { changeSpeed(run, speed, true); });
 }
 
 void Session::changeSpeed(SessionRun &run, double speed, bool isSuggested)
@@ -124,16 +126,16 @@ void Session::changeSpeed(SessionRun &run, double speed, bool isSuggested)
 
 double Session::currentSpeed(SessionRun &run) const
 {
-    if (m_isStepping && run.can().isRealTime())
+    if (m_isPlayingOneStoryStep && run.can().isRealTime())
         return 1;
-    if (!m_isPlaying || (m_stop && m_stop->isMet))
+    if (!m_isPlaying || (m_activeStopCondition && m_activeStopCondition->isMet))
         return 0;
     if (!run.can().isRealTime())
         return m_pacer.speed();
     const Lesson *lesson = run.driver.lesson();
     const bool skipsPages =
         lesson && run.driver.script() && !lesson->isRead() && lesson->state()->pageCount > 0;
-    return m_stop || skipsPages ? 1 : run.realTimeSpeed;
+    return m_activeStopCondition || skipsPages ? 1 : run.realTimeSpeed;
 }
 
 void Session::setFollowing(bool follows)
@@ -146,45 +148,45 @@ void Session::setFollowing(bool follows)
 
 void Session::setAutopilot(const Autopilot &autopilot)
 {
-    withRun([autopilot](SessionRun &run) {
+    postForCurrentRun([autopilot](SessionRun &run) {
         if (run.can().repeats)
             run.driver.setAutopilot(autopilot, run.now());
-        run.dropPlan();
+        run.dropForecast();
     });
 }
 
 void Session::runTo(const StopCondition &stop)
 {
-    withRun([this, stop](SessionRun &run) {
+    postForCurrentRun([this, stop](SessionRun &run) {
         // A back end that is only polled has no events to count.
-        if (!canPlay(run) || (!stop.isMet && run.can().clock == Capabilities::Clock::Wall))
+        if (!checkCanPlay(run) || (!stop.isMet && run.can().clock == Capabilities::Clock::Wall))
             return;
-        m_stop = {stop, run.now(), run.counter.countOf(stop)};
+        m_activeStopCondition = {stop, run.now(), run.eventCounter.countOf(stop)};
         if (stop.at)
-            m_stop->condition.within = *stop.at - run.now();
-        if (isMet(run, *m_stop))
-            finishStop(run, m_stop->since, stop.kind);
+            m_activeStopCondition->condition.within = *stop.at - run.now();
+        if (isStopConditionMet(run, *m_activeStopCondition))
+            pauseAtStopCondition(run, m_activeStopCondition->since, stop.kind);
         else
             setPlaying(true);
     });
 }
 
-void Session::skipToPage()
+void Session::skipToNextPage()
 {
-    withRun([this](const SessionRun &run) {
+    postForCurrentRun([this](const SessionRun &run) {
         if (m_isPlaying)
-            hurryToPage(run);
+            runFastToNextPage(run);
     });
 }
 
 /// The page stops the time, so the condition is never met.
-void Session::hurryToPage(const SessionRun &run)
+void Session::runFastToNextPage(const SessionRun &run)
 {
     const StopCondition stop{.kind = StopCondition::Kind::Condition,
                              .within = Instant::never() - run.now(),
                              .text = tr("the next page"),
                              .isMet = [](const ClusterState &) { return false; }};
-    m_stop = {stop, run.now(), 0};
+    m_activeStopCondition = {stop, run.now(), 0};
 }
 
 /// The first page of a lesson is there from the beginning. If the way to it is long, the window
@@ -194,90 +196,92 @@ void Session::playToFirstPage(SessionRun &run)
     const bool isRealTime = run.can().isRealTime();
     std::uint64_t events = run.isInteractive && !isRealTime ? kMostEventsBeforeOpening : kAllEvents;
     setPlaying(m_isPlaying || isRealTime); // in case earlier pages take time
-    check(run, run.driver.advance(*run.backend, Instant::never(), events));
+    handleAdvanceResult(run, run.driver.advance(*run.backend, Instant::never(), events));
     setPlaying((m_isPlaying || events == 0) && run.driver.script());
     if (m_isPlaying && events == 0)
-        hurryToPage(run);
+        runFastToNextPage(run);
 }
 
-bool Session::isMet(const SessionRun &run, const ActiveStop &stop)
+bool Session::isStopConditionMet(const SessionRun &run, const ActiveStopCondition &stop)
 {
     const StopCondition &condition = stop.condition;
     return stop.isMet
            || (condition.isMet ? condition.isMet(run.backend->state())
-                               : run.counter.countOf(condition) > stop.countBefore);
+                               : run.eventCounter.countOf(condition) > stop.eventCountBefore);
 }
 
-void Session::finishStop(SessionRun &run, Instant since, StopCondition::Kind kind)
+void Session::pauseAtStopCondition(SessionRun &run, Instant since, StopCondition::Kind kind)
 {
     setPlaying(false);
     if (kind == StopCondition::Kind::Condition)
         Q_EMIT reached(run.now(), run.now() - since);
 }
 
-void Session::frame(SessionRun &run)
+void Session::runFrame(SessionRun &run)
 {
-    applyActions(run);
-    if (m_isStepping && !run.can().repeats)
+    applyQueuedActions(run);
+    if (m_isPlayingOneStoryStep && !run.can().repeats)
         runAhead(run);
     if (run.can().isRealTime())
         return advanceInRealTime(run);
-    if (!m_isPlaying || run.waitsForFiles()
-        || (run.sinceHeld.isValid() && !run.sinceHeld.hasExpired(kDiskRetryMillis)))
+    if (!m_isPlaying || run.waitsForLockedFile()
+        || (run.sinceDiskError.isValid() && !run.sinceDiskError.hasExpired(kDiskRetryMillis)))
         return;
-    if (!run.sinceHeld.isValid())
+    if (!run.sinceDiskError.isValid())
         run.backend->maintain();
-    if (m_isChoosing)
+    if (m_isUserChoosing)
         m_pacer.restart();
-    else if (!isTelling(run) && run.owesViolation())
+    else if (!isPlayingInStorySteps(run) && run.hasUncaptionedViolation())
         pauseForViolation(run);
-    else if (m_stop)
-        advanceToStop(run);
-    else if (isTelling(run))
-        advanceInSteps(run, m_pacer.beginFrame());
+    else if (m_activeStopCondition)
+        advanceToStopCondition(run);
+    else if (isPlayingInStorySteps(run))
+        advanceInStorySteps(run, m_pacer.beginFrame());
     else
-        advancePaced(run);
+        advanceAtConstantSpeed(run);
 }
 
-void Session::advancePaced(SessionRun &run)
+void Session::advanceAtConstantSpeed(SessionRun &run)
 {
     m_pacer.beginFrame();
     QElapsedTimer work;
     work.start();
-    while (m_isPlaying && work.nsecsElapsed() < kFrameWorkNanos) {
-        const Duration slice = m_pacer.takeSlice();
+    while (m_isPlaying && work.nsecsElapsed() < kFrameWorkBudgetNanos) {
+        const Duration slice = m_pacer.takeVirtualTimeSlice();
         if (slice.micros == 0)
             return;
         const auto done = run.driver.advance(*run.backend, run.now() + slice);
-        if (holdsOn(run, done))
+        if (stallOnDiskError(run, done))
             return;
-        check(run, done);
+        handleAdvanceResult(run, done);
     }
 }
 
 /// Handles one event after the other, so that the run stops right after the awaited one.
-void Session::advanceToStop(SessionRun &run)
+void Session::advanceToStopCondition(SessionRun &run)
 {
-    const ActiveStop stop = *m_stop; // a violation pauses the run, and may be what is awaited
+    const ActiveStopCondition stop =
+        *m_activeStopCondition; // a violation pauses the run, and may be what is awaited
     const Instant deadline = stop.since + stop.condition.within;
     QElapsedTimer work;
     work.start();
-    while (m_stop && work.nsecsElapsed() < kFrameWorkNanos) {
+    while (m_activeStopCondition && work.nsecsElapsed() < kFrameWorkBudgetNanos) {
         const bool hadScript = run.driver.script() != nullptr;
         std::uint64_t events = 1;
         const auto done = run.driver.advance(*run.backend, deadline, events);
-        bool isThere = done && isMet(run, stop);
-        check(run, done);
-        if (!isThere && m_stop && stop.condition.at && events > 0) { // no event moves the clock
+        bool isThere = done && isStopConditionMet(run, stop);
+        handleAdvanceResult(run, done);
+        if (!isThere && m_activeStopCondition && stop.condition.at
+            && events > 0) { // no event moves the clock
             const Instant next = std::min(deadline, run.now() + Duration::millis(50));
-            check(run, run.driver.advance(*run.backend, next));
-            isThere = isMet(run, stop);
+            handleAdvanceResult(run, run.driver.advance(*run.backend, next));
+            isThere = isStopConditionMet(run, stop);
             events = 0;
         }
         if (isThere)
-            return finishStop(run, stop.since, stop.condition.kind);
+            return pauseAtStopCondition(run, stop.since, stop.condition.kind);
         const bool mayContinue = hadScript && (!run.driver.script() || run.now() < deadline);
-        if (!m_stop || events == 0 || mayContinue)
+        if (!m_activeStopCondition || events == 0 || mayContinue)
             continue;
         setPlaying(false);
         const Engine *engine = run.backend->engine();
@@ -290,37 +294,41 @@ void Session::advanceToStop(SessionRun &run)
 /// Events happen between the frames. A script also follows the user's steps.
 void Session::advanceInRealTime(SessionRun &run)
 {
-    const std::optional<ActiveStop> stop = m_stop;
-    const bool isThere = stop && isMet(run, *stop);
+    const std::optional<ActiveStopCondition> stop = m_activeStopCondition;
+    const bool isThere = stop && isStopConditionMet(run, *stop);
     const Lesson *lesson = run.driver.lesson();
     const bool isReading = lesson && lesson->state()->waits == LessonState::Waits::Reader;
-    check(run,
-          m_isPlaying || !isReading ? run.driver.advance(*run.backend, Instant::never()) : Done{});
+    handleAdvanceResult(run, m_isPlaying || !isReading
+                                 ? run.driver.advance(*run.backend, Instant::never())
+                                 : Done{});
     if (isThere) {
-        finishStop(run, stop->since, stop->condition.kind);
-    } else if (m_stop && run.now() - m_stop->since > m_stop->condition.within) {
-        const std::string within = durationText(m_stop->condition.within);
+        pauseAtStopCondition(run, stop->since, stop->condition.kind);
+    } else if (m_activeStopCondition
+               && run.now() - m_activeStopCondition->since
+                      > m_activeStopCondition->condition.within) {
+        const std::string within = durationText(m_activeStopCondition->condition.within);
         setPlaying(false);
         Q_EMIT refused(tr("It did not happen within %1.").arg(QString::fromStdString(within)));
     }
 }
 
 /// Called after each event in real time, since a condition may be met only between two frames.
-void Session::observe(SessionRun &run)
+void Session::observeRealTimeEvent(SessionRun &run)
 {
     if (Runner *script = run.driver.script())
         script->observe(run.backend->state());
-    if (m_stop && run.can().isRealTime() && isMet(run, *m_stop)) {
-        m_stop->isMet = true;
+    if (m_activeStopCondition && run.can().isRealTime()
+        && isStopConditionMet(run, *m_activeStopCondition)) {
+        m_activeStopCondition->isMet = true;
         run.backend->setSpeed(0);
     }
-    if (run.isInteractive && !m_frames->isActive())
-        m_frames->start();
+    if (run.isInteractive && !m_frameTimer->isActive())
+        m_frameTimer->start();
 }
 
 /// Turns the pages of a lesson, but does not solve its tasks. A script that fails on the way is no news, since the
 /// user is about to look at the result.
-void Session::playTo(SessionRun &run, Instant until)
+void Session::playScriptTo(SessionRun &run, Instant until)
 {
     const auto place = [&run] {
         const Lesson *lesson = run.driver.lesson();
@@ -330,26 +338,27 @@ void Session::playTo(SessionRun &run, Instant until)
         const auto before = place();
         const auto done = run.driver.advance(*run.backend, until);
         const bool isFatal = !done && done.error().fault == Fault::Environment;
-        check(run, isFatal ? done : Done{});
+        handleAdvanceResult(run, isFatal ? done : Done{});
         if (isFatal || place() == before)
             return;
     }
 }
 
-void Session::check(SessionRun &run, const Result<Done> &result)
+void Session::handleAdvanceResult(SessionRun &run, const Result<Done> &result)
 {
-    takeMemberOutcomes(run);
+    handleMemberChangeOutcomes(run);
     const std::size_t violations = run.backend->state().violations.size();
     const bool isViolated =
-        std::exchange(run.violationsSeen, violations) < violations && run.isInteractive;
+        std::exchange(run.seenViolationCount, violations) < violations && run.isInteractive;
     const bool isBroken = !result && result.error().fault == Fault::Environment;
-    const bool pausesNow = isViolated && (isBroken || !isTelling(run) || !run.owesViolation());
+    const bool pausesNow =
+        isViolated && (isBroken || !isPlayingInStorySteps(run) || !run.hasUncaptionedViolation());
     if (isViolated ? pausesNow : !result)
         setPlaying(false);
     if (isBroken)
         Q_EMIT failed(QString::fromStdString(result.error().message));
     else if (!result)
-        refuse(result.error());
+        reportRefusal(result.error());
     else if (pausesNow)
         pauseForViolation(run);
     run.driver.watchPage(*run.backend);
@@ -359,35 +368,35 @@ void Session::check(SessionRun &run, const Result<Done> &result)
     if (!wish.stops)
         return;
     setPlaying(false);
-    run.tellLatest();
-    run.clock.showNotice({}); // the page's text is about the state
+    run.showLatestStep();
+    run.stepClock.showNotice({}); // the page's text is about the state
 }
 
 /// A lesson that awaits the violation turns to its page, for which no time has to pass.
 void Session::pauseForViolation(SessionRun &run)
 {
-    run.tellLatest();
+    run.showLatestStep();
     setPlaying(false);
-    if (run.hasPages() && !run.can().isRealTime()
+    if (run.hasLessonPages() && !run.can().isRealTime()
         && run.driver.lesson()->state()->waits != LessonState::Waits::Reader)
-        check(run, run.driver.advance(*run.backend, run.now()));
+        handleAdvanceResult(run, run.driver.advance(*run.backend, run.now()));
 }
 
 /// Without a window, time stops after a disk error until the disk works again. Returns true while it is stopped.
-bool Session::holdsOn(SessionRun &run, const Result<Done> &result)
+bool Session::stallOnDiskError(SessionRun &run, const Result<Done> &result)
 {
     const bool isHeld = !run.isInteractive && !result && result.error().fault == Fault::Environment
                         && run.backend->phase() != Backend::Phase::Broken;
-    if (isHeld && !run.sinceHeld.isValid())
+    if (isHeld && !run.sinceDiskError.isValid())
         Q_EMIT logged(QString::fromStdString("time is stopped until this is solved: "
                                              + result.error().message),
                       false);
-    else if (!isHeld && run.sinceHeld.isValid())
+    else if (!isHeld && run.sinceDiskError.isValid())
         Q_EMIT logged(QStringLiteral("all data is written, and time continues"), false);
     if (isHeld)
-        run.sinceHeld.start();
+        run.sinceDiskError.start();
     else
-        run.sinceHeld.invalidate();
+        run.sinceDiskError.invalidate();
     return isHeld;
 }
 

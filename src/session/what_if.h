@@ -23,29 +23,38 @@ struct LeftBehind {
 /// The result of repeating the later actions of a branch's parent.
 struct RepeatReport {
     /// A repeated action that has met a server in another role than in the parent.
-    struct OtherRole {
+    struct RoleMismatch {
         Instant at;
         std::string action; ///< in the scenario language
         std::string server;
-        Role there = Role::Follower;
-        Role here = Role::Follower;
+        Role parentRole = Role::Follower;
+        Role branchRole = Role::Follower;
     };
 
-    enum class Reason { Past, OnMessage, Overwriting, Inapplicable, StillMember, NoLeader };
+    enum class SkipReason {
+        TimeAlreadyPassed,
+        TargetsMessage,
+        OverwritesBranchSetting,
+        Inapplicable,
+        StillMember,
+        NoLeader
+    };
     /// An action, in the user's words.
-    struct Named {
+    struct DescribedAction {
         Instant at;
         std::string words;
     };
 
-    std::size_t repeated = 0;
-    std::map<Reason, std::vector<Named>> skipped;
+    std::size_t repeatedCount = 0;
+    std::map<SkipReason, std::vector<DescribedAction>> skipped;
     /// The changes of members that had to wait, with the times at which a leader took them.
-    std::vector<Named> postponed;
-    std::vector<Named> lostChanges; ///< The changes of members that will not be committed.
-    std::vector<Named> openChanges; ///< The changes that a leader is still pursuing at the end.
-    std::size_t uncommitted = 0;    ///< commands of external clients
-    std::vector<OtherRole> otherRoles;
+    std::vector<DescribedAction> postponedMemberChanges;
+    std::vector<DescribedAction>
+        lostMemberChanges; ///< The changes of members that will not be committed.
+    std::vector<DescribedAction>
+        uncommittedMemberChanges; ///< The changes that a leader is still pursuing at the end.
+    std::size_t uncommittedExternalWriteCount = 0; ///< commands of external clients
+    std::vector<RoleMismatch> roleMismatches;
 };
 
 } // namespace flotilla

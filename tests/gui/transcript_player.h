@@ -265,7 +265,7 @@ private:
         if (link.live().isStepping)
             Q_EMIT link.stepEndRequested();
         else if (link.live().playing && link.live().lesson)
-            Q_EMIT link.skipRequested();
+            Q_EMIT link.skipToNextPageRequested();
         const bool rests = LiteralUser::awaits([&] {
             return !link.live().playing && !cursor.isPlaying() && !window().shown().glidesTo;
         });

@@ -23,7 +23,10 @@ class TestEngineLine : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { backends().insert(QStringLiteral("toy"), &test::ToyBackend::make); }
+    void initTestCase()
+    {
+        backendFactories().insert(QStringLiteral("toy"), &test::ToyBackend::make);
+    }
 
     void init()
     {

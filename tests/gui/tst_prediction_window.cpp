@@ -64,7 +64,7 @@ private Q_SLOTS:
         open("#lesson=4&page=1", "1 of 6");
         QTRY_VERIFY(!m_window->shown().playing && !isDimmed());
         const Instant before = canvas()->view()->now;
-        QSignalSpy waits(&m_window->session(), &SessionLink::waitsForTask);
+        QSignalSpy waits(&m_window->session(), &SessionLink::taskNeedsAction);
         m_window->commands()[CommandId::PlayPause]->trigger();
         QTRY_COMPARE(waits.size(), 1);
         QVERIFY(!m_window->shown().playing && canvas()->view()->now == before);

@@ -233,7 +233,7 @@ private Q_SLOTS:
     void aTaskIsDoneOnlyIfItWasDone()
     {
         QVERIFY(open(9, 2) && m_user->pressButton(QStringLiteral("Skip question")));
-        QSignalSpy waits(&m_user->window().session(), &SessionLink::waitsForTask);
+        QSignalSpy waits(&m_user->window().session(), &SessionLink::taskNeedsAction);
         command(CommandId::NextStep).trigger();
         QTRY_COMPARE(waits.size(), 1);
         command(CommandId::PlayPause).trigger();

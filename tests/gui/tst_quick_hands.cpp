@@ -268,7 +268,7 @@ private Q_SLOTS:
     static void aMissingAnswerDoesNotLockTheWindow()
     {
         Desk desk;
-        desk.link().setPatience(std::chrono::milliseconds{50});
+        desk.link().setSyncTimeout(std::chrono::milliseconds{50});
         desk.stall();
         desk.click(0);
         desk.press(CommandId::PreviousStep);

@@ -48,7 +48,7 @@ private Q_SLOTS:
 
         repeatAfter(CommandId::AddClient);
         if (m_drops > 0) {
-            QCOMPARE(m_report.skipped[RepeatReport::Reason::OnMessage].size(), m_drops);
+            QCOMPARE(m_report.skipped[RepeatReport::SkipReason::TargetsMessage].size(), m_drops);
         } else {
             QVERIFY2(m_report.skipped.empty(), qPrintable(m_user->notice()));
             QCOMPARE(historyOf(m_user->live()), historyOf(parent));
@@ -147,7 +147,7 @@ private:
         m_user->window().cursor().lookAt(kChange);
         m_user->command(change);
         m_user->command(CommandId::RepeatActions);
-        QVERIFY(m_report.repeated > 0);
+        QVERIFY(m_report.repeatedCount > 0);
     }
 
     /// The ledger decides, since a view may have the members of a paused leader of an older term.

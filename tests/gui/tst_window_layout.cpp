@@ -69,7 +69,7 @@ public:
                && !QTest::currentTestFailed()) {
             const LessonStatePtr before = m_last.lesson;
             if (before->waits == LessonState::Waits::Task)
-                m_session.help();
+                m_session.solveTask();
             m_session.runTo({.kind = StopCondition::Kind::Condition,
                              .isMet = [](const ClusterState &) { return false; }});
             await([&] { return m_last.lesson != before && !m_last.playing; });

@@ -88,7 +88,8 @@ private:
         SessionLink *link = &m_window.session();
         QObject::connect(link, &SessionLink::openRequested, &m_session, &Session::open);
         QObject::connect(link, &SessionLink::actionRequested, &m_session, &Session::act);
-        QObject::connect(link, &SessionLink::joinRequested, &m_session, &Session::joinNextAction);
+        QObject::connect(link, &SessionLink::joinNextActionRequested, &m_session,
+                         &Session::joinNextAction);
         QObject::connect(&m_session, &Session::opened, link, &SessionLink::opened);
         QObject::connect(&m_session, &Session::branched, link, &SessionLink::branched);
         QObject::connect(&m_session, &Session::snapshotTaken, link, &SessionLink::snapshotTaken);

@@ -30,8 +30,9 @@ private Q_SLOTS:
     void initTestCase_data()
     {
         QTest::addColumn<QString>("engine");
-        backends().insert(QStringLiteral("toy"), &ToyBackend::make);
-        for (const QString &engine : backends().keys() + QStringList(QStringLiteral("simulated")))
+        backendFactories().insert(QStringLiteral("toy"), &ToyBackend::make);
+        for (const QString &engine :
+             backendFactories().keys() + QStringList(QStringLiteral("simulated")))
             QTest::newRow(qPrintable(engine)) << engine;
     }
 
@@ -149,7 +150,7 @@ private Q_SLOTS:
         m_run->session.open(sourceOf(kLesson, 1));
         SOON(pages() > 0);
         const std::size_t told = pages();
-        m_run->session.skipToPage();
+        m_run->session.skipToNextPage();
         m_run->session.setSpeed(0.5);
         SOON(m_run->last.speed == 0.5 || can().isRealTime());
         QVERIFY(!m_run->last.playing && pages() == told);
@@ -170,7 +171,7 @@ private Q_SLOTS:
         if (!can().takes(act::Crash{}))
             QSKIP("It takes no actions");
         QCOMPARE(m_run->last.lesson->waits, LessonState::Waits::Task);
-        m_run->session.help();
+        m_run->session.solveTask();
         SOON(pages() == 2 && !m_run->last.view->server(S2)->up);
         QVERIFY(m_run->last.lesson->pages[0].isDone);
     }

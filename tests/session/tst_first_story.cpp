@@ -124,8 +124,8 @@ private:
 /// Presses Step twice, which finishes the step at once. Returns its title.
 std::string press(Watched &watched)
 {
-    watched.session.playStep();
-    watched.session.playStep();
+    watched.session.playStoryStep();
+    watched.session.playStoryStep();
     watched.session.shown();
     return watched.last.news.title;
 }

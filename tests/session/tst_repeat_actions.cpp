@@ -8,7 +8,7 @@
 #include <random>
 
 using namespace flotilla;
-using Reason = RepeatReport::Reason;
+using SkipReason = RepeatReport::SkipReason;
 
 namespace {
 
@@ -106,8 +106,8 @@ private Q_SLOTS:
             const RunPlace before = run.engine().place();
             run.repeat();
             QVERIFY2(run.commits() == parent, QByteArray::number(qulonglong{seed}).constData());
-            QCOMPARE(run.report.repeated, record.actions.size());
-            QVERIFY(run.report.otherRoles.empty());
+            QCOMPARE(run.report.repeatedCount, record.actions.size());
+            QVERIFY(run.report.roleMismatches.empty());
             QVERIFY(run.last.behind == LeftBehind{} && !run.last.hasLaterActions);
             QCOMPARE(run.look.at, before.at);
             run.session.undo();
@@ -123,9 +123,10 @@ private Q_SLOTS:
         run.changeAt(Instant{500'000}, actionOf("transfer S3 S1"));
         run.repeat();
         QVERIFY(!run.engine().servers()[2].up && run.engine().servers()[0].leads());
-        QCOMPARE(run.report.otherRoles.size(), std::size_t(1));
-        const RepeatReport::OtherRole &role = run.report.otherRoles.front();
-        QVERIFY(role.server == "S3" && role.there == Role::Leader && role.here == Role::Follower);
+        QCOMPARE(run.report.roleMismatches.size(), std::size_t(1));
+        const RepeatReport::RoleMismatch &role = run.report.roleMismatches.front();
+        QVERIFY(role.server == "S3" && role.parentRole == Role::Leader
+                && role.branchRole == Role::Follower);
         QCOMPARE(role.at, Instant{1'000'000});
     }
 
@@ -163,14 +164,16 @@ private Q_SLOTS:
         Repeating run(recordWith("at 1s\n" + later + "\nat 2s\n"));
         run.changeAt(Instant{500'000}, actionOf(change));
         run.repeat();
-        QCOMPARE(run.report.repeated, std::size_t(result == "repeated"));
-        QCOMPARE(run.report.skipped[Reason::Past].size(), std::size_t(result == "past"));
-        QCOMPARE(run.report.skipped[Reason::OnMessage].size(), std::size_t(result == "onMessages"));
-        QCOMPARE(run.report.skipped[Reason::Overwriting].size(),
+        QCOMPARE(run.report.repeatedCount, std::size_t(result == "repeated"));
+        QCOMPARE(run.report.skipped[SkipReason::TimeAlreadyPassed].size(),
+                 std::size_t(result == "past"));
+        QCOMPARE(run.report.skipped[SkipReason::TargetsMessage].size(),
+                 std::size_t(result == "onMessages"));
+        QCOMPARE(run.report.skipped[SkipReason::OverwritesBranchSetting].size(),
                  std::size_t(result == "overwriting"));
-        QCOMPARE(run.report.skipped[Reason::Inapplicable].size(),
+        QCOMPARE(run.report.skipped[SkipReason::Inapplicable].size(),
                  std::size_t(result == "inapplicable"));
-        QCOMPARE(run.engine().recording().size(), 1 + run.report.repeated);
+        QCOMPARE(run.engine().recording().size(), 1 + run.report.repeatedCount);
     }
 
     void beginsAtTheLastActionOfABranchThatHasPlayedOn()
@@ -195,7 +198,7 @@ private Q_SLOTS:
         QVERIFY(run.engine().voters() == NodeSet::first(3) && run.report.skipped.empty());
         QVERIFY(!run.engine().servers()[3].up && !run.engine().servers()[4].up);
         QVERIFY(run.commits().find("pay rent") != std::string::npos);
-        QCOMPARE(run.report.repeated, std::size_t(5));
+        QCOMPARE(run.report.repeatedCount, std::size_t(5));
     }
 
     void aServerThatCannotBeRemovedKeepsRunning()
@@ -204,8 +207,8 @@ private Q_SLOTS:
         run.changeAt(kSecond, actionOf("powerfail S1 S2 S3"));
         run.repeat();
         QVERIFY(run.engine().servers()[3].up && run.engine().servers()[4].up);
-        QCOMPARE(run.report.skipped[Reason::NoLeader].at(0).words, "remove S5");
-        QCOMPARE(run.report.skipped[Reason::StillMember].at(1).words, "crash S4");
+        QCOMPARE(run.report.skipped[SkipReason::NoLeader].at(0).words, "remove S5");
+        QCOMPARE(run.report.skipped[SkipReason::StillMember].at(1).words, "crash S4");
     }
 
     void aRemovedServerRunsAsLongAsInAScenario()
@@ -226,7 +229,7 @@ private Q_SLOTS:
         run.changeAt(kSecond, actionOf("crash S3"));
         run.repeat();
         QVERIFY(run.engine().voters() == NodeSet::first(6));
-        QCOMPARE(run.report.postponed.at(0).words, "add S6");
+        QCOMPARE(run.report.postponedMemberChanges.at(0).words, "add S6");
     }
 
     void aChangeAtACutOffLeaderIsReported()
@@ -236,9 +239,14 @@ private Q_SLOTS:
                                      + QByteArray(isSettled ? "at 3s\n" : "at 1050ms\n")));
             run.changeAt(kSecond, actionOf("isolate S3"));
             run.repeat();
-            QCOMPARE(run.report.lostChanges.size() + run.report.openChanges.size(), std::size_t(1));
-            QCOMPARE((isSettled ? run.report.lostChanges : run.report.openChanges).at(0).words,
-                     "add S6");
+            QCOMPARE(run.report.lostMemberChanges.size()
+                         + run.report.uncommittedMemberChanges.size(),
+                     std::size_t(1));
+            QCOMPARE(
+                (isSettled ? run.report.lostMemberChanges : run.report.uncommittedMemberChanges)
+                    .at(0)
+                    .words,
+                "add S6");
         }
     }
 
@@ -261,7 +269,7 @@ private Q_SLOTS:
             run.changeAt(kSecond, actionOf(hasLeader ? "transfer S3 S1" : "powerfail S1 S2 S4"));
             run.repeat();
             QCOMPARE(run.commits().find("Buy milk") != std::string::npos, hasLeader);
-            QCOMPARE(run.report.uncommitted, std::size_t(!hasLeader));
+            QCOMPARE(run.report.uncommittedExternalWriteCount, std::size_t(!hasLeader));
         }
     }
 

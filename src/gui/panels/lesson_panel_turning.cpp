@@ -126,7 +126,7 @@ void LessonPanel::goNext()
         return Q_EMIT session().playRequested();
     case Next::Skip:
         if (!shown().past)
-            return Q_EMIT session().skipRequested();
+            return Q_EMIT session().skipToNextPageRequested();
         return shown().headsFor ? turnTo(*shown().headsFor)
                                 : Q_EMIT session().instantRequested(Instant::never());
     case Next::Return:
@@ -153,9 +153,9 @@ void LessonPanel::turnTo(std::size_t page)
     noteTurn(page);
     const LessonState::Page &to = m_telling->pages[page];
     if (LessonCourse(session().live()).isLiveAt(page))
-        Q_EMIT session().glideRequested(shown().timeline.end() - 1, Instant::never());
+        Q_EMIT session().glideToMomentRequested(shown().timeline.end() - 1, Instant::never());
     else
-        Q_EMIT session().glideRequested(to.moment, to.at);
+        Q_EMIT session().glideToMomentRequested(to.moment, to.at);
     showPage();
 }
 

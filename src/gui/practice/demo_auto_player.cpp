@@ -32,7 +32,7 @@ DemoAutoPlayer::DemoAutoPlayer(SessionLink *session, const RunOpener *opener, QO
            &SessionLink::storyStepRequested, &SessionLink::runToRequested,
            &SessionLink::actionRequested, &SessionLink::branchRequested,
            &SessionLink::undoRequested, &SessionLink::instantRequested,
-           &SessionLink::glideRequested, &SessionLink::lookRequested);
+           &SessionLink::glideToMomentRequested, &SessionLink::lookRequested);
 }
 
 void DemoAutoPlayer::start()

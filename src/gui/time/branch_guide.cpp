@@ -17,7 +17,7 @@ BranchGuide::BranchGuide(SessionLink *session, Commands *commands, Bookmarks *bo
     commands->when(CommandId::BackToParent, session, &SessionLink::parentRequested);
     connect((*commands)[CommandId::Present], &QAction::toggled, bar, &QWidget::hide);
     connect(session, &SessionLink::aboutToSwitch, this, &BranchGuide::handleAboutToSwitch);
-    connect(session, &SessionLink::repeatRequested, this,
+    connect(session, &SessionLink::repeatLaterActionsRequested, this,
             [this] { m_bookmarkCountBeforeRepeat = m_session->shown().bookmarks.size(); });
     connect(session, &SessionLink::switched, this, &BranchGuide::showRepeatedActionsNotice);
     connect(session, &SessionLink::textsChanged, this, &BranchGuide::updateCommandsAndNotice);

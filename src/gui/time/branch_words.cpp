@@ -47,7 +47,7 @@ QString roleNounOf(Role role)
 }
 
 /// Names the first actions with their times, and counts the others.
-QString namedActionsWords(const std::vector<RepeatReport::Named> &actions)
+QString namedActionsWords(const std::vector<RepeatReport::DescribedAction> &actions)
 {
     constexpr std::size_t kMostNamed = 3;
     QStringList words;
@@ -59,15 +59,15 @@ QString namedActionsWords(const std::vector<RepeatReport::Named> &actions)
     return words.join(u", ");
 }
 
-QString skipReasonTemplate(RepeatReport::Reason reason)
+QString skipReasonTemplate(RepeatReport::SkipReason reason)
 {
-    using enum RepeatReport::Reason;
+    using enum RepeatReport::SkipReason;
     switch (reason) {
-    case Past:
+    case TimeAlreadyPassed:
         return BranchWords::tr("Skipped, since your last action is later: %1.");
-    case OnMessage:
+    case TargetsMessage:
         return BranchWords::tr("Skipped, since this branch has other messages: %1.");
-    case Overwriting:
+    case OverwritesBranchSetting:
         return BranchWords::tr("Skipped, to keep your change: %1.");
     case StillMember:
         return BranchWords::tr("Skipped, since the server is still a member here: %1.");
@@ -136,38 +136,38 @@ QString repeatReportWords(const RepeatReport &report)
 {
     constexpr std::size_t kMostNamed = 2;
     QStringList lines{
-        report.repeated == 0
+        report.repeatedCount == 0
             ? BranchWords::tr("No action could be repeated.")
             : singularOrPluralWords(
-                report.repeated,
+                report.repeatedCount,
                 BranchWords::tr("1 later action is repeated, and is on the timeline."),
                 BranchWords::tr("%1 later actions are repeated, and are on the timeline."))};
     lines << singularOrPluralWords(
-        report.uncommitted,
+        report.uncommittedExternalWriteCount,
         BranchWords::tr("1 command of an external client is not committed here. "
                         "Repeat cannot make that client try again."),
         BranchWords::tr("%1 commands of external clients are not committed here. "
                         "Repeat cannot make those clients try again."));
     for (const auto &[reason, actions] : report.skipped)
         lines << skipReasonTemplate(reason).arg(namedActionsWords(actions));
-    if (!report.postponed.empty())
+    if (!report.postponedMemberChanges.empty())
         lines << BranchWords::tr("Postponed until a leader was ready: %1.")
-                     .arg(namedActionsWords(report.postponed));
-    if (!report.lostChanges.empty())
+                     .arg(namedActionsWords(report.postponedMemberChanges));
+    if (!report.lostMemberChanges.empty())
         lines << BranchWords::tr("Lost before a leader had committed it: %1.")
-                     .arg(namedActionsWords(report.lostChanges));
-    if (!report.openChanges.empty())
+                     .arg(namedActionsWords(report.lostMemberChanges));
+    if (!report.uncommittedMemberChanges.empty())
         lines << BranchWords::tr("Not committed by the end of this branch: %1.")
-                     .arg(namedActionsWords(report.openChanges));
-    const std::size_t named = std::min(report.otherRoles.size(), kMostNamed);
+                     .arg(namedActionsWords(report.uncommittedMemberChanges));
+    const std::size_t named = std::min(report.roleMismatches.size(), kMostNamed);
     for (std::size_t i = 0; i < named; ++i) {
-        const RepeatReport::OtherRole &one = report.otherRoles[i];
+        const RepeatReport::RoleMismatch &one = report.roleMismatches[i];
         lines << BranchWords::tr("At %1 s, “%2” meets %3 as %4, not as %5.")
                      .arg(clockWords(one.at), QString::fromStdString(briefActionWords(one.action)),
-                          QString::fromStdString(one.server), roleNounOf(one.here),
-                          roleNounOf(one.there));
+                          QString::fromStdString(one.server), roleNounOf(one.branchRole),
+                          roleNounOf(one.parentRole));
     }
-    lines << singularOrPluralWords(report.otherRoles.size() - named,
+    lines << singularOrPluralWords(report.roleMismatches.size() - named,
                                    BranchWords::tr("A role differs in 1 further action."),
                                    BranchWords::tr("A role differs in %1 further actions."));
     lines.removeAll(QString());

@@ -1,0 +1,107 @@
+#include "session/branch_diff.h"
+
+#include "session/backend/backend.h"
+
+#include <algorithm>
+
+namespace flotilla {
+
+namespace {
+
+/// True for a command that is not among those seen so far.
+template <typename Seen>
+bool isUnseenCommand(const Entry &entry, Seen &seen)
+{
+    if (!entry.command || entry.configuration())
+        return false;
+    return !entry.fromClient() || seen.emplace(entry.command->client, entry.command->op).second;
+}
+
+std::uint64_t commandHashOf(const Entry &entry)
+{
+    return entry.command ? entry.command->hash : 0;
+}
+
+/// Returns false if the key is not there.
+template <typename Container>
+bool eraseFirstOf(Container &all, const typename Container::key_type &key)
+{
+    const auto [first, end] = all.equal_range(key);
+    if (first == end)
+        return false;
+    all.erase(first);
+    return true;
+}
+
+} // namespace
+
+BranchDiff::BranchDiff(const BackendCheckpoint &left, const Engine &live)
+{
+    const EngineState &state = left.engine->state;
+    const Recording &theirs = state.recording;
+    const Recording &ours = live.recording();
+    const auto isShared = [&](std::size_t i) {
+        return theirs[i].at == ours[i].at && theirs[i].turnsFirst == ours[i].turnsFirst
+               && actionText(theirs[i].action, state.names)
+                      == actionText(ours[i].action, live.names());
+    };
+    while (m_liveActionsRead < std::min(theirs.size(), ours.size()) && isShared(m_liveActionsRead))
+        ++m_liveActionsRead;
+    m_lastCommonPlace = std::min(lastPlaceWith(m_liveActionsRead, theirs, state.place()),
+                                 lastPlaceWith(m_liveActionsRead, ours, live.place()));
+    for (std::size_t i = m_liveActionsRead; i < theirs.size(); ++i)
+        m_missingActions.emplace(std::pair(theirs[i].at, actionText(theirs[i].action, state.names)),
+                                 i);
+
+    const Timeline timeline = live.timeline();
+    const std::uint64_t shared = timeline.lastUpTo(m_lastCommonPlace.at - Duration{1});
+    if (const Moment moment = timeline.moment(shared); moment.at < m_lastCommonPlace.at)
+        m_ledgerRowsRead = moment.ledgerRows;
+    SeenCommands seen;
+    for (std::uint32_t place = m_ledgerRowsRead; place < state.ledger.size(); ++place) {
+        if (const Entry entry = left.timeline.ledgerRow(place).entry; isUnseenCommand(entry, seen))
+            m_missingCommands.emplace(entry.value());
+        else
+            m_missingNonCommandRows.insert(commandHashOf(entry));
+    }
+    update(live, timeline);
+}
+
+void BranchDiff::update(const Engine &live, const Timeline &timeline)
+{
+    for (; m_liveActionsRead < live.recording().size(); ++m_liveActionsRead) {
+        const RecordedAction &done = live.recording()[m_liveActionsRead];
+        if (!eraseFirstOf(m_missingActions, {done.at, actionText(done.action, live.names())}))
+            m_liveOnlyActionIndexes.push_back(m_liveActionsRead);
+    }
+    for (; m_ledgerRowsRead < live.ledger().size() && leftBehind().rows > 0; ++m_ledgerRowsRead) {
+        if (const Entry entry = timeline.ledgerRow(m_ledgerRowsRead).entry;
+            isUnseenCommand(entry, m_seenCommands))
+            eraseFirstOf(m_missingCommands, std::string(entry.value()));
+        else
+            eraseFirstOf(m_missingNonCommandRows, commandHashOf(entry));
+    }
+}
+
+LeftBehind BranchDiff::leftBehind() const
+{
+    return {m_missingCommands.size(), m_missingCommands.size() + m_missingNonCommandRows.size(),
+            m_missingActions.size()};
+}
+
+std::vector<std::size_t> BranchDiff::missingActionIndexes() const
+{
+    std::vector<std::size_t> numbers;
+    numbers.reserve(m_missingActions.size());
+    for (const auto &[action, number] : m_missingActions)
+        numbers.push_back(number);
+    std::ranges::sort(numbers);
+    return numbers;
+}
+
+bool BranchDiff::hasMissingActionFrom(Instant at) const
+{
+    return !m_missingActions.empty() && m_missingActions.rbegin()->first.first >= at;
+}
+
+} // namespace flotilla
