@@ -28,8 +28,8 @@ std::string recordedTestHeadline(const RecordedTest &test)
         test.name.toStdString() + ": " + (diagnosis.result == TestResult::Failed ? "FAILED; " : "");
     if (!diagnosis.hasCertainProgramBug())
         return name + "no broken rules in "
-               + QLocale::c().toString(qulonglong{test.lines}).toStdString() + " lines, "
-               + recordedTimeWords(test.micros);
+               + QLocale::c().toString(qulonglong{test.lineCount}).toStdString() + " lines, "
+               + recordedTimeWords(test.durationMicros);
     const RecordedFinding &first =
         *std::ranges::find_if(diagnosis.findings, &RecordedFinding::isCertainProgramBug);
     return name + "breaks a rule after " + recordedTimeWords(first.at.micros) + " (" + first.file
@@ -175,7 +175,8 @@ Result<QStringList> expandRecordingPaths(const QStringList &names)
 {
     QStringList all;
     for (const QString &name : names) {
-        const QStringList files = QFileInfo(name).isDir() ? recordingsIn(name) : QStringList{name};
+        const QStringList files =
+            QFileInfo(name).isDir() ? recordingFilesIn(name) : QStringList{name};
         if (files.isEmpty())
             return Error{name.toStdString()
                              + ": there are no recordings (*.raft) in this folder. To make some: "

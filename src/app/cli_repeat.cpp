@@ -89,7 +89,7 @@ void appendResult(const QString &recording, bool hasFailed, const QString &outpu
 /// Checks the recordings of a run, with the result of its command. Returns the worst test first.
 QList<RecordedTest> checkRun(const QDir &folder, bool hasFailed)
 {
-    const QStringList files = recordingsIn(folder.path());
+    const QStringList files = recordingFilesIn(folder.path());
     const auto checkAll = [&files] {
         QList<RecordedTest> tests;
         for (const QString &file : files)

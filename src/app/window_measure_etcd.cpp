@@ -51,7 +51,7 @@ void measureWithEtcd(MainWindow &window)
             return prepare();
         while (counts->sentWrites < counts->wallTimer.elapsed() * kWritesPerMinute / kMinuteMillis)
             Q_EMIT window.session().backendRequested(
-                request::Type{QStringLiteral("put x %1").arg(++counts->sentWrites)});
+                request::ExecuteTerminalLine{QStringLiteral("put x %1").arg(++counts->sentWrites)});
         if (!counts->wallTimer.hasExpired(kMinuteMillis))
             return;
         timer->stop();

@@ -87,8 +87,8 @@ Result<std::unique_ptr<Backend>> EtcdBackend::make(const RunSource &source)
 EtcdBackend::EtcdBackend(EtcdOptions options, const RunSetup &setup, bool isInteractive)
     : Backend({.clock = Capabilities::Clock::Slowed,
                .safety = Capabilities::Safety::Servers,
-               .holds = true,
-               .terminal = true,
+               .canHoldMessages = true,
+               .hasTerminal = true,
                .marks = true,
                .takes = [](const Action &action) { return !EtcdCluster::whyUnsupported(action); }}),
       m_options(std::move(options)), m_isInteractive(isInteractive)
@@ -258,7 +258,7 @@ Result<Done> EtcdBackend::handle(const BackendRequest &request)
         m_cluster->hold(message->id);
     } else if (const auto *link = std::get_if<request::HoldLink>(&request)) {
         m_cluster->hold({link->from, link->to}, link->isHeld);
-    } else if (const auto *typed = std::get_if<request::Type>(&request)) {
+    } else if (const auto *typed = std::get_if<request::ExecuteTerminalLine>(&request)) {
         if (m_speed == 0)
             Q_EMIT printed(tr("(The members are paused. Press Play or Step to get a reply.)"));
         m_terminal.runCommand(typed->line, m_cluster->clientPort(m_cluster->memberToAsk()));

@@ -27,7 +27,10 @@ public:
     [[nodiscard]] Timeline timeline() override;
     void report(BackendReport &report) override;
     [[nodiscard]] Phase phase() const override;
-    [[nodiscard]] bool hasOpenAction() const override { return m_cluster->isChangingMembers(); }
+    [[nodiscard]] bool hasActionInProgress() const override
+    {
+        return m_cluster->isChangingMembers();
+    }
     void setSpeed(double speed) override;
     void suspend() override { setSpeed(0); }
     Result<Done> handle(const BackendRequest &request) override;

@@ -186,8 +186,9 @@ void MainWindow::makeFiles()
     m_files = new FileCommands(
         m_session, m_commands, m_opener, [this] { return picture(); }, this);
     connect(m_acts, &Acts::resizeRequested, m_files, &FileCommands::changeServerCount);
-    connect(m_files, &FileCommands::recordingRequested, this,
-            [this] { Q_EMIT m_session->backendRequested(request::Record{m_bookmarks->all()}); });
+    connect(m_files, &FileCommands::recordingRequested, this, [this] {
+        Q_EMIT m_session->backendRequested(request::MakeRunRecord{m_bookmarks->all()});
+    });
     connect(m_files, &FileCommands::told, this,
             [this](MessageBar::Tone tone, const QString &text) { m_messages->tell(tone, text); });
     m_commands->when(CommandId::CopyMermaid, this,

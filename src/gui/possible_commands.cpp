@@ -35,9 +35,9 @@ void showPossibleCommands(const Commands &commands, const Capabilities &can)
     show(!can.isRealTime(), {Follow, ShowDisk});
     show(!can.isRealTime() && can.takes(act::Set{}), {ShowTiming});
     show(can.ports, {TakeClients});
-    show(can.holds, {Hold});
+    show(can.canHoldMessages, {Hold});
     show(can.marks, {KeepMark, BackToMark});
-    show(can.terminal, {ShowTerminal, ShowOutput});
+    show(can.hasTerminal, {ShowTerminal, ShowOutput});
 }
 
 } // namespace flotilla

@@ -205,7 +205,7 @@ void SidePanel::handleRunOpened(const Snapshot &live)
     const bool isLessonOver = m_shownPanel == CommandId::ShowLessons && !lessons()->isOpen();
     const bool stays = m_shownPanel && !isLessonOver && (*m_commands)[*m_shownPanel]->isVisible();
     showPanel(stays ? m_shownPanel : m_chosenPanel);
-    if (live.can.terminal && !live.isLesson())
+    if (live.can.hasTerminal && !live.isLesson())
         showPanelUnlessTyping(CommandId::ShowTerminal);
 }
 

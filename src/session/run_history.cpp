@@ -54,13 +54,13 @@ std::size_t furtherCommandsAt(const Recording &done, std::size_t place)
 
 } // namespace
 
-RunHistory::RunHistory(OpenedPast past) : m_undoableActions(asUndoableActions(past.actions))
+RunHistory::RunHistory(LoadedHistory past) : m_undoableActions(asUndoableActions(past.actionCount))
 {
     std::map<int, SessionCheckpoint> ends;
-    for (const auto &[id, end] : past.ends)
+    for (const auto &[id, end] : past.branchEndCheckpoints)
         ends[id] = {end, {}, asUndoableActions(end->engine->state.place().actions)};
     if (!ends.empty())
-        m_branches = BranchTree(std::move(past.facts), std::move(ends));
+        m_branches = BranchTree(std::move(past.branches), std::move(ends));
 }
 
 const BranchFacts &RunHistory::currentBranch() const

@@ -21,7 +21,7 @@ class RunHistory {
 public:
     RunHistory() = default;
     /// Begins with the actions and branches of an opened run. Undo takes them back one by one.
-    explicit RunHistory(OpenedPast past);
+    explicit RunHistory(LoadedHistory past);
 
     [[nodiscard]] const BranchesPtr &branches() const { return m_branches.facts(); }
     [[nodiscard]] const BranchFacts &currentBranch() const;

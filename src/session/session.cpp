@@ -157,7 +157,7 @@ void Session::connectBackend(Backend *backend)
         session->beginRun(*session->m_run);
         session->update();
     });
-    later(&Backend::checkDue, [](Session *session) {
+    later(&Backend::fileCheckDue, [](Session *session) {
         if (!session->m_run->backend->checkFiles())
             return;
         session->m_pacer.restart();
@@ -176,7 +176,7 @@ void Session::connectBackend(Backend *backend)
 void Session::beginRun(SessionRun &run)
 {
     Backend &backend = *run.backend;
-    if (auto past = backend.takeOpenedPast())
+    if (auto past = backend.takeLoadedHistory())
         run.history = RunHistory(*std::move(past));
     storeBranches(run);
     run.recordedActions.reset();

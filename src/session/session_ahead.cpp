@@ -62,7 +62,7 @@ void Session::runAhead(SessionRun &run)
 {
     if (!run.can().isRealTime())
         handleAdvanceResult(run, run.driver.advance(*run.backend, run.now() + kAheadSlice));
-    if (run.backend->phase() == Backend::Phase::Busy || run.backend->hasOpenAction())
+    if (run.backend->phase() == Backend::Phase::Busy || run.backend->hasActionInProgress())
         return;
     if (!run.aheadFrom || isQuietOrTimedOut(run.backend->timeline(), run.aheadFrom->at, run.now()))
         setPlaying(false);

@@ -19,7 +19,7 @@ private Q_SLOTS:
             files << folder.filePath(QString::fromLatin1(name) + QStringLiteral(".raft"));
             QVERIFY(QFile(files.last()).open(QIODevice::WriteOnly));
         }
-        QCOMPARE(recordingsIn(folder.path()), files);
+        QCOMPARE(recordingFilesIn(folder.path()), files);
     }
 };
 

@@ -228,7 +228,7 @@ private Q_SLOTS:
     void opensASavedRunWhereItWasLeft()
     {
         const auto before = playAWhile();
-        Q_EMIT m_window->session().backendRequested(request::Record{});
+        Q_EMIT m_window->session().backendRequested(request::MakeRunRecord{});
         QTRY_VERIFY(!m_saved.isEmpty());
         const QString name = m_folder->filePath(QStringLiteral("yesterday.flotilla"));
         QFile file(name);

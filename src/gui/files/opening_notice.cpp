@@ -17,11 +17,11 @@ struct OpeningWords {
 };
 
 /// Returns the sentence for the lines with these `numbers`, which have failed in the same way.
-QString lineFailureWords(const PlayedLines::Failure &failure, const QString &numbers,
+QString lineFailureWords(const ScriptPlayOutcome::Failure &failure, const QString &numbers,
                          bool areSeveral)
 {
-    using enum PlayedLines::Failure::Kind;
-    if (failure.kind == Waited)
+    using enum ScriptPlayOutcome::Failure::Kind;
+    if (failure.kind == TimedOut)
         return OpeningWords::tr("Line %1, “%2”, has waited %3 s in vain.")
             .arg(numbers, failure.text,
                  QString::fromStdString(withoutZeros(inSeconds(failure.waited, 6))));
@@ -35,7 +35,7 @@ QString lineFailureWords(const PlayedLines::Failure &failure, const QString &num
 }
 
 /// Names the lines of a saved run that have failed; "" if there are none.
-QString failedLinesWords(const PlayedLines &lines)
+QString failedLinesWords(const ScriptPlayOutcome &lines)
 {
     constexpr qsizetype kMostReasons = 4;
     constexpr qsizetype kMostNamed = 12;
@@ -43,11 +43,11 @@ QString failedLinesWords(const PlayedLines &lines)
         return numbers.mid(0, kMostNamed).join(u", ")
                + (numbers.size() > kMostNamed ? QStringLiteral(", …") : QString());
     };
-    QList<const PlayedLines::Failure *> reasons;  // the first failure with each reason
-    QList<QStringList> numbers(kMostReasons + 1); // by reason, and then all others
-    for (const PlayedLines::Failure &failure : lines.failures) {
+    QList<const ScriptPlayOutcome::Failure *> reasons; // the first failure with each reason
+    QList<QStringList> numbers(kMostReasons + 1);      // by reason, and then all others
+    for (const ScriptPlayOutcome::Failure &failure : lines.failures) {
         const auto same = std::ranges::find_if(reasons, [&](const auto *earlier) {
-            return failure.kind != PlayedLines::Failure::Kind::Waited
+            return failure.kind != ScriptPlayOutcome::Failure::Kind::TimedOut
                    && earlier->kind == failure.kind && earlier->why == failure.why;
         });
         const qsizetype place = same - reasons.begin();
@@ -61,14 +61,14 @@ QString failedLinesWords(const PlayedLines &lines)
     if (!numbers.last().isEmpty())
         words << OpeningWords::tr("Further lines that have failed or are left out: %1.")
                      .arg(listed(numbers.last()));
-    if (lines.isFinding)
+    if (lines.isExploreFinding)
         words << OpeningWords::tr("That is what “flotilla-cli explore” has found.");
     return words.join(u' ');
 }
 
-RunNotice noticeOfFailures(const PlayedLines &lines)
+RunNotice noticeOfFailures(const ScriptPlayOutcome &lines)
 {
-    const bool isProblem = !lines.failures.empty() && !lines.isFinding;
+    const bool isProblem = !lines.failures.empty() && !lines.isExploreFinding;
     return {isProblem ? MessageBar::Tone::Problem : MessageBar::Tone::Note,
             failedLinesWords(lines)};
 }

@@ -57,7 +57,7 @@ QString lastTitleLineText(const Script &script)
 /// Lets the session play all lines of a run's scenario before it shows the run.
 LoadedRun asSavedRun(LoadedRun run)
 {
-    run.source.run = SavedRun{std::make_shared<const Script>(*run.source.script())};
+    run.source.run = PrePlayedScenario{std::make_shared<const Script>(*run.source.script())};
     if (!run.titleOfFile.isEmpty())
         run.title = run.titleOfFile;
     return run;

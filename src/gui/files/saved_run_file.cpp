@@ -26,7 +26,7 @@ QByteArray bytesToSave(const SavedRunFile &saved)
 }
 
 /// True if the run lacks this line because the line has failed when the run was opened.
-bool hasFailedAtOpening(const Statement &statement, const PlayedLines *played)
+bool hasFailedAtOpening(const Statement &statement, const ScriptPlayOutcome *played)
 {
     return played != nullptr && std::ranges::any_of(played->failures, [&](const auto &failure) {
                return failure.line == statement.number && failure.text == statement.text;

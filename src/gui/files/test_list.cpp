@@ -57,7 +57,7 @@ void TestList::openFolder(const QString &folder)
     runErrand(
         m_window, tr("Checking the recordings in %1").arg(QDir::toNativeSeparators(folder)),
         [folder, tests](const ErrandGoesOn &goOn) -> Result<Done> {
-            const QStringList files = recordingsIn(folder);
+            const QStringList files = recordingFilesIn(folder);
             for (const QString &file : files) {
                 if (!goOn(static_cast<double>(tests->size()) / static_cast<double>(files.size())))
                     return Error{};

@@ -90,7 +90,7 @@ void TerminalPanel::showSnapshot(const Snapshot &snapshot)
         m_output->clear();
         m_backendDescription = m_clientCommand = QString();
     }
-    if (snapshot.can.terminal
+    if (snapshot.can.hasTerminal
         && std::exchange(m_backendDescription, snapshot.engineWords) != snapshot.engineWords)
         print(m_backendDescription + u'\n');
     if (std::exchange(m_clientCommand, snapshot.clientCommand) != snapshot.clientCommand)
@@ -126,7 +126,7 @@ void TerminalPanel::sendCommand()
     const QString line = m_input->text();
     m_input->clear();
     print(QStringLiteral("> ") + line);
-    Q_EMIT session().backendRequested(request::Type{line});
+    Q_EMIT session().backendRequested(request::ExecuteTerminalLine{line});
 }
 
 } // namespace flotilla

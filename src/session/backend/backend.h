@@ -32,10 +32,11 @@ struct BackendCheckpoint {
 using BackendCheckpointPtr = std::shared_ptr<const BackendCheckpoint>;
 
 /// The past that a run has brought from its file or folder.
-struct OpenedPast {
-    std::size_t actions = 0;                       ///< The number of actions in the current branch.
-    Branches facts = {};                           ///< Counts only if `ends` is not empty.
-    std::map<int, BackendCheckpointPtr> ends = {}; ///< The ends of the other branches, by id.
+struct LoadedHistory {
+    std::size_t actionCount = 0; ///< The number of actions in the current branch.
+    Branches branches = {};      ///< Counts only if `ends` is not empty.
+    std::map<int, BackendCheckpointPtr> branchEndCheckpoints =
+        {}; ///< The ends of the other branches, by id.
 };
 
 /// A source of a run: it applies actions, lets events happen, and reports the state. Session does everything else.
@@ -78,7 +79,7 @@ public:
 
     [[nodiscard]] virtual Phase phase() const { return Phase::Ready; }
     /// True while an action needs the run's time to pass, although the cluster may look idle.
-    [[nodiscard]] virtual bool hasOpenAction() const { return false; }
+    [[nodiscard]] virtual bool hasActionInProgress() const { return false; }
     /// Returns nullptr without Capabilities::repeats.
     [[nodiscard]] virtual const Engine *engine() const { return nullptr; }
     /// Called after each request and frame with the run's time per wall-clock time; 0 while the run is paused.
@@ -102,7 +103,7 @@ public:
     [[nodiscard]] virtual Result<BackendCheckpointPtr>
     simulate(const BackendCheckpoint &from, const std::function<bool(Engine &)> &playNext);
     /// Returns the past of a SavedRun or a RecordedRun once, after start(); otherwise nothing.
-    [[nodiscard]] virtual std::optional<OpenedPast> takeOpenedPast() { return std::nullopt; }
+    [[nodiscard]] virtual std::optional<LoadedHistory> takeLoadedHistory() { return std::nullopt; }
 
 Q_SIGNALS:
     void started();
@@ -113,7 +114,7 @@ Q_SIGNALS:
     /// Emitted after each event that happens in real time. The back end must not be changed in it, but for its speed.
     void changed();
     /// Emitted when checkFiles() should be called, also while the run is paused.
-    void checkDue();
+    void fileCheckDue();
     /// Emitted with a problem for the window.
     void warned(const QString &message);
     /// Emitted with a problem for standard error. isError: the command ends with the exit code for disk errors.

@@ -24,25 +24,25 @@ namespace flotilla {
 struct Diagnosis;
 
 /// What has become of the lines of a SavedRun.
-struct PlayedLines {
+struct ScriptPlayOutcome {
     struct Failure {
         enum class Kind {
-            LeftOut, ///< The line has changed nothing.
-            Failed,  ///< The line is an unmet `expect`, or has failed after it had begun.
-            Waited,  ///< The line has let time pass for a condition that was not met.
+            Skipped,  ///< The line has changed nothing.
+            Failed,   ///< The line is an unmet `expect`, or has failed after it had begun.
+            TimedOut, ///< The line has let time pass for a condition that was not met.
         };
 
         int line = 0;
         QString text; ///< The line without its comment.
         QString why;
-        Kind kind = Kind::LeftOut;
+        Kind kind = Kind::Skipped;
         Duration waited = {};
     };
 
     QList<RunBookmark> bookmarks;
     std::vector<Failure> failures;
     /// True if `explore` has written the failing lines to show what the cluster does not achieve.
-    bool isFinding = false;
+    bool isExploreFinding = false;
 };
 
 /// What a back end can do. The session and the window ask this, and never which back end it is.
@@ -64,9 +64,9 @@ struct Capabilities {
     bool files = true;      ///< the run has a folder or a file
     bool ports = false;     ///< external clients can connect: request::TakeClients
     bool reference = false; ///< the reference simulation repeats each event and compares the state
-    bool holds = false;     ///< request::HoldMessage and request::HoldLink
-    bool terminal = false;  ///< request::Type
-    bool marks = false;     ///< the user keeps checkpoints to go back to
+    bool canHoldMessages = false; ///< request::HoldMessage and request::HoldLink
+    bool hasTerminal = false;     ///< request::Type
+    bool marks = false;           ///< the user keeps checkpoints to go back to
     /// Returns false for a kind of action that the back end always refuses.
     bool (*takes)(const Action &) = [](const Action &) { return true; };
 
@@ -82,7 +82,8 @@ struct BackendReport {
     Capabilities can = kBuiltInCapabilities;
     std::shared_ptr<const ClusterView> view; ///< null if there is no run
     Timeline timeline;
-    std::shared_ptr<const PlayedLines> playedLines; ///< null unless it has begun as a SavedRun
+    std::shared_ptr<const ScriptPlayOutcome>
+        playedLines;            ///< null unless it has begun as a SavedRun
     std::vector<FeedLine> feed; ///< the lines for the event list since the last report
     /// What the servers' processes have written in this branch, in order; null without Capabilities::terminal.
     std::shared_ptr<const std::vector<std::shared_ptr<const OutputLine>>> output;
@@ -106,7 +107,7 @@ struct BackendReport {
     QString clientCommand;        ///< a command line that connects to the cluster
     std::uint16_t clientPort = 0; ///< of the first server, for external clients; 0 if it is closed
     std::vector<std::pair<NodeId, NodeId>> heldLinks; ///< from, to
-    std::vector<NodeId> outsideClients;               ///< they send only their own commands
+    std::vector<NodeId> externalClientIds;            ///< they send only their own commands
     RealParts real;
     Observations observations;
     QString filesProblem; ///< why the files lack a part of the run, and what to do; else ""

@@ -25,7 +25,7 @@ struct HoldLink {
     bool isHeld = true;
 };
 /// Carries out a line of the terminal. Backend::printed() brings the reply.
-struct Type {
+struct ExecuteTerminalLine {
     QString line;
 };
 /// Writes the trace of the current branch. Backend::saved() confirms it.
@@ -33,7 +33,7 @@ struct SaveTrace {
     QString file;
 };
 /// Asks for the run as a scenario. Backend::recorded() brings it.
-struct Record {
+struct MakeRunRecord {
     std::vector<RunBookmark> bookmarks;
 };
 /// Opens or closes the ports for external clients.
@@ -49,7 +49,8 @@ struct StoreBranches {
 } // namespace request
 
 using BackendRequest =
-    std::variant<request::HoldMessage, request::HoldLink, request::Type, request::SaveTrace,
-                 request::Record, request::TakeClients, request::StoreBranches>;
+    std::variant<request::HoldMessage, request::HoldLink, request::ExecuteTerminalLine,
+                 request::SaveTrace, request::MakeRunRecord, request::TakeClients,
+                 request::StoreBranches>;
 
 } // namespace flotilla

@@ -45,10 +45,10 @@ ClusterState stateOf(const TraceFold &trace, Instant now)
 
 ClusterState stateOf(const Timeline &timeline, const Moment &moment, const ClusterView &view)
 {
-    static const std::vector<Violation> kUnnamed(1);
+    static const std::vector<Violation> kUnnamedViolation(1);
     ClusterState state{view.now, timeline.names(), view.servers, view.clients};
     if (timeline.previous(moment.number + 1, Mark::Violation))
-        state.violations = kUnnamed;
+        state.violations = kUnnamedViolation;
     state.firstVoters = timeline.firstVoters();
     state.links = &view.links;
     state.inFlightCount = view.inFlightCount();

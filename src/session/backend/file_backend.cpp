@@ -24,7 +24,7 @@ public:
         : Backend({.clock = Capabilities::Clock::Finished,
                    .safety = Capabilities::Safety::None,
                    .takes = [](const Action &) { return false; }}),
-          m_run(std::move(run)), m_servers(std::move(servers))
+          m_run(std::move(run)), m_scriptServerNames(std::move(servers))
     {
     }
 
@@ -37,7 +37,7 @@ public:
             m_run.trace = std::make_shared<const ImportedTrace>(*std::move(trace));
         }
         const auto &names = history().names().servers;
-        if (std::ranges::mismatch(m_servers, names).in1 != m_servers.end())
+        if (std::ranges::mismatch(m_scriptServerNames, names).in1 != m_scriptServerNames.end())
             return inputError(tr("%1 has other servers than the scenario. Change the cluster line.")
                                   .arg(m_run.file));
         m_isFeedReported = false;
@@ -104,7 +104,7 @@ private:
     }
 
     TraceRun m_run;
-    std::vector<std::string> m_servers;
+    std::vector<std::string> m_scriptServerNames;
     Moment m_moment;
     ClusterView m_view;
     bool m_isFeedReported = false;

@@ -12,7 +12,7 @@
 
 namespace flotilla {
 
-QStringList recordingsIn(const QString &folder)
+QStringList recordingFilesIn(const QString &folder)
 {
     QStringList files;
     QDirIterator found(folder, {QStringLiteral("*.raft")}, QDir::Files,
@@ -45,9 +45,9 @@ QList<RecordedTest> checkRecording(const QStringList &files)
         if (tests.size() > 1 && test.name == tests.front().name)
             test.name += QStringLiteral("#%1").arg(tests.size());
         test.diagnosis = diagnose(recording);
-        test.lines = recording.lines;
+        test.lineCount = recording.lines;
         test.isCutOff = recording.isCutOff;
-        test.micros = recording.endMicros;
+        test.durationMicros = recording.endMicros;
     }
     return tests;
 }

@@ -17,13 +17,13 @@ struct RecordedTest {
     QString name;    ///< of the test; of a recording without one, of the file
     QString problem; ///< why the file cannot be read; "": it could
     Diagnosis diagnosis;
-    std::uint64_t lines = 0;
-    std::int64_t micros = 0; ///< how long it took
+    std::uint64_t lineCount = 0;
+    std::int64_t durationMicros = 0; ///< how long it took
     bool isCutOff = false;
 };
 
 /// Returns the recordings (*.raft) in a folder and the folders in it, in the order of their names.
-[[nodiscard]] QStringList recordingsIn(const QString &folder);
+[[nodiscard]] QStringList recordingFilesIn(const QString &folder);
 
 /// Reads and checks a file, or the files of the machines of one cluster. A file may have several tests.
 [[nodiscard]] QList<RecordedTest> checkRecording(const QStringList &files);

@@ -28,7 +28,7 @@ struct NewRun {
 };
 
 /// A scenario that is played whole before it is shown. It continues after a line that fails.
-struct SavedRun {
+struct PrePlayedScenario {
     std::shared_ptr<const Script> script;
 };
 
@@ -57,7 +57,7 @@ inline constexpr QLatin1StringView kFileEngine("file");
 
 /// Describes the run that a session is to open.
 struct RunSource {
-    std::variant<NewRun, SavedRun, RecordedRun, TraceRun, KeptRun> run;
+    std::variant<NewRun, PrePlayedScenario, RecordedRun, TraceRun, KeptRun> run;
     QString engine = kBuiltInEngine;
     QVariantMap settings = {}; ///< for one back end; its header lists the keys
     ClusterOptions options = {};

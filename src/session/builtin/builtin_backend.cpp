@@ -56,7 +56,7 @@ Result<Done> BuiltInBackend::start()
                           : suspended->error();
     if (const auto *recorded = std::get_if<RecordedRun>(&m_source.run))
         return startRecorded(*recorded);
-    if (const auto *saved = std::get_if<SavedRun>(&m_source.run))
+    if (const auto *saved = std::get_if<PrePlayedScenario>(&m_source.run))
         return startSaved(*saved->script);
     return startPlanned(std::get<NewRun>(m_source.run));
 }
@@ -163,7 +163,7 @@ Result<Done> BuiltInBackend::handle(const BackendRequest &request)
 {
     if (const auto *clients = std::get_if<request::TakeClients>(&request))
         return takeClients(*clients);
-    if (const auto *record = std::get_if<request::Record>(&request))
+    if (const auto *record = std::get_if<request::MakeRunRecord>(&request))
         Q_EMIT recorded(recordOf(m_begun, *engine(), record->bookmarks));
     if (const auto *stored = std::get_if<request::StoreBranches>(&request)) {
         m_branch = stored->branches->current;
@@ -242,7 +242,7 @@ void BuiltInBackend::report(BackendReport &report)
         report.options.push_back(servers.optionsOf(server.id));
     for (const ClientView &client : servers.clients())
         if (servers.isOutside(client.id))
-            report.outsideClients.push_back(client.id);
+            report.externalClientIds.push_back(client.id);
     report.violations = servers.violations();
     report.unchecked = servers.unchecked();
     report.determinism = cluster.determinism();

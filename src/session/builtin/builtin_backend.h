@@ -51,7 +51,7 @@ public:
     Result<Done> restore(const BackendCheckpoint &checkpoint) override;
     [[nodiscard]] Result<BackendCheckpointPtr>
     simulate(const BackendCheckpoint &from, const std::function<bool(Engine &)> &playNext) override;
-    [[nodiscard]] std::optional<OpenedPast> takeOpenedPast() override
+    [[nodiscard]] std::optional<LoadedHistory> takeLoadedHistory() override
     {
         return std::exchange(m_openedPast, std::nullopt);
     }
@@ -125,8 +125,8 @@ private:
     Journal m_journal;
     bool m_isStored = true; ///< false after a write error of the journal was logged
     int m_branch = 1;
-    std::optional<OpenedPast> m_openedPast;
-    std::shared_ptr<const PlayedLines> m_playedLines;
+    std::optional<LoadedHistory> m_openedPast;
+    std::shared_ptr<const ScriptPlayOutcome> m_playedLines;
     std::optional<FilesProblem> m_problem;
     QTimer m_checks;
     std::size_t m_checkedStamp = 0; ///< of the folder, before the last check

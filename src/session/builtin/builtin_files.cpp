@@ -106,7 +106,7 @@ void BuiltInBackend::considerCheck()
     }
     m_checks.setInterval(m_problem || !isDue ? kCheckTick : kBetweenFileChecks);
     if (isDue && !isAtRest)
-        Q_EMIT checkDue();
+        Q_EMIT fileCheckDue();
 }
 
 bool BuiltInBackend::checkFiles()

@@ -78,8 +78,8 @@ Result<Done> BuiltInBackend::startSaved(const Script &script)
     if (!played)
         return played.error();
     m_begun = script.setup;
-    m_playedLines = std::make_shared<const PlayedLines>(std::move(played->lines));
-    m_openedPast = OpenedPast{played->state.engine->state.place().actions};
+    m_playedLines = std::make_shared<const ScriptPlayOutcome>(std::move(played->lines));
+    m_openedPast = LoadedHistory{played->state.engine->state.place().actions};
     return continueFrom(played->state);
 }
 
@@ -162,18 +162,19 @@ Result<Done> BuiltInBackend::playRecorded(FolderHistory &history, const Recorded
     if (!current)
         return current.error();
 
-    m_openedPast = OpenedPast{current->engine->state.place().actions, run.branches.facts};
+    m_openedPast = LoadedHistory{current->engine->state.place().actions, run.branches.facts};
     for (const auto &[id, branch] : run.branches.left) {
         ++replaysDone;
         auto state = replayed(branch.actions, branch.end);
         if (!state && isQuitting())
             return state.error();
         if (!state) {
-            m_openedPast->ends.clear();
+            m_openedPast->branchEndCheckpoints.clear();
             Q_EMIT warned(QString::fromStdString(state.error().message));
             break;
         }
-        m_openedPast->ends[id] = std::make_shared<const BuiltInCheckpoint>(*std::move(state));
+        m_openedPast->branchEndCheckpoints[id] =
+            std::make_shared<const BuiltInCheckpoint>(*std::move(state));
     }
     if (auto kept = deviation ? keepDeviating(*deviation, run.isOfEarlierRaft) : Done{}; !kept)
         return kept;

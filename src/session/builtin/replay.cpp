@@ -148,13 +148,13 @@ public:
             else if (!playLine(statement))
                 return Error{"the replay was interrupted", Fault::Refused};
         }
-        m_played.lines.isFinding = isFinding();
+        m_played.lines.isExploreFinding = isExploreFinding();
         keepEnd(m_engine, m_feed, m_played.state);
         return std::move(m_played);
     }
 
 private:
-    using Failure = PlayedLines::Failure;
+    using Failure = ScriptPlayOutcome::Failure;
 
     /// Returns false if it is interrupted.
     bool playLine(const Statement &statement)
@@ -189,7 +189,7 @@ private:
         if (const auto *at = statement.as<line::At>(); at && at->instant < m_engine.now())
             failure.why = tr("earlier lines have already taken the run past that time");
         if (statement.is<line::RunUntil>() && m_engine.now() > before.at) {
-            failure.kind = Failure::Kind::Waited;
+            failure.kind = Failure::Kind::TimedOut;
             failure.waited = m_engine.now() - before.at;
         } else if (statement.is<line::RunUntil, line::Expect>() || m_engine.place() != before) {
             failure.kind = Failure::Kind::Failed;
@@ -198,14 +198,14 @@ private:
     }
 
     /// `explore` ends a file with the waits and expectations that its run fails.
-    [[nodiscard]] bool isFinding() const
+    [[nodiscard]] bool isExploreFinding() const
     {
         const std::vector<Failure> &failures = m_played.lines.failures;
         const auto isLaterAction = [&](const Statement &statement) {
             return statement.is<line::Do>() && statement.number >= failures.front().line;
         };
         return m_script.isOfExplore && !failures.empty()
-               && std::ranges::count(failures, Failure::Kind::LeftOut, &Failure::kind) == 0
+               && std::ranges::count(failures, Failure::Kind::Skipped, &Failure::kind) == 0
                && std::ranges::none_of(m_script.statements, isLaterAction);
     }
 

@@ -29,7 +29,7 @@ using ReplayGoesOn = std::function<bool(double share)>;
 /// The result of playing a scenario whole.
 struct PlayedWhole {
     BuiltInCheckpoint state;
-    PlayedLines lines;
+    ScriptPlayOutcome lines;
 };
 
 /// Plays a scenario in one thread as `flotilla-cli run` does, but continues after a violation and
