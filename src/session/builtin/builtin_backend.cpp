@@ -34,9 +34,9 @@ BuiltInBackend::BuiltInBackend(RunSource source)
     m_source.options.isWatched = m_source.isInteractive;
     m_source.options.timeline =
         m_source.isInteractive || m_source.settings.value(QStringLiteral("story")).toBool();
-    connect(&m_checks, &QTimer::timeout, this, &BuiltInBackend::considerCheck);
+    connect(&m_fileCheckTimer, &QTimer::timeout, this, &BuiltInBackend::requestFileCheckIfDue);
     m_journal.onFailure = [this](const Error &error) {
-        if (!m_problem) // else the user knows
+        if (!m_filesProblem) // else the user knows
             Q_EMIT warned(tr("%1. The run continues, but it is not stored: if the program crashes, "
                              "the run is lost. Save the run before you close the window.")
                               .arg(QString::fromStdString(error.message)));
@@ -46,45 +46,45 @@ BuiltInBackend::BuiltInBackend(RunSource source)
 BuiltInBackend::~BuiltInBackend()
 {
     if (m_servers)
-        store();
+        appendToJournal();
 }
 
 Result<Done> BuiltInBackend::start()
 {
-    if (const auto suspended = std::exchange(m_suspended, std::nullopt))
-        return *suspended ? startSuspended(static_cast<const BuiltInCheckpoint &>(***suspended))
+    if (const auto suspended = std::exchange(m_suspendedState, std::nullopt))
+        return *suspended ? resumeSuspendedRun(static_cast<const BuiltInCheckpoint &>(***suspended))
                           : suspended->error();
     if (const auto *recorded = std::get_if<RecordedRun>(&m_source.run))
-        return startRecorded(*recorded);
+        return startRecordedRun(*recorded);
     if (const auto *saved = std::get_if<PrePlayedScenario>(&m_source.run))
-        return startSaved(*saved->script);
-    return startPlanned(std::get<NewRun>(m_source.run));
+        return startPrePlayedScenario(*saved->script);
+    return startNewRun(std::get<NewRun>(m_source.run));
 }
 
 void BuiltInBackend::suspend()
 {
-    store();
-    m_suspended = checkpoint({});
-    if (!*m_suspended) // the reference simulation has been given up
-        if (auto again = replay(m_begun, engine()->recording(), engine()->place()))
-            m_suspended = {std::make_shared<const BuiltInCheckpoint>(std::move(again->state))};
+    appendToJournal();
+    m_suspendedState = checkpoint({});
+    if (!*m_suspendedState) // the reference simulation has been given up
+        if (auto again = replay(m_initialSetup, engine()->recording(), engine()->place()))
+            m_suspendedState = {std::make_shared<const BuiltInCheckpoint>(std::move(again->state))};
     m_journal.open(RunDirectory(), {});
     setEngine(nullptr);
-    m_checks.stop();
+    m_fileCheckTimer.stop();
     m_servers.reset();
     m_folder.reset();
-    m_ports.reset();
-    m_takesClients = false;
+    m_clientPorts.reset();
+    m_acceptsExternalClients = false;
 }
 
 Backend::Phase BuiltInBackend::phase() const
 {
     if (m_servers && m_servers->cluster->isBroken())
         return Phase::Broken;
-    return m_problem && !m_problem->lockedFile.isEmpty() ? Phase::Busy : Phase::Ready;
+    return m_filesProblem && !m_filesProblem->lockedFile.isEmpty() ? Phase::Busy : Phase::Ready;
 }
 
-std::optional<Error> BuiltInBackend::interrupted() const
+std::optional<Error> BuiltInBackend::interruptionError() const
 {
     if (!m_source.options.interruption || m_source.options.interruption() == 0)
         return std::nullopt;
@@ -93,7 +93,7 @@ std::optional<Error> BuiltInBackend::interrupted() const
 
 Result<ActionResult> BuiltInBackend::apply(const Action &action)
 {
-    if (const auto error = interrupted())
+    if (const auto error = interruptionError())
         return *error;
     if (m_folder && startsServer(action) && !QFileInfo::exists(m_folder->directory().path()))
         checkFiles();
@@ -102,23 +102,23 @@ Result<ActionResult> BuiltInBackend::apply(const Action &action)
 
 Result<Done> BuiltInBackend::run(Instant until)
 {
-    constexpr Duration kBetweenLooks = Duration::seconds(2);
-    while (m_source.options.interruption && engine()->now() + kBetweenLooks < until) {
+    constexpr Duration kInterruptCheckInterval = Duration::seconds(2);
+    while (m_source.options.interruption && engine()->now() + kInterruptCheckInterval < until) {
         const auto next = engine()->upcoming();
         const Instant end =
-            next ? std::max(engine()->now(), next->key.instant) + kBetweenLooks : until;
-        if (end >= until || interrupted())
+            next ? std::max(engine()->now(), next->key.instant) + kInterruptCheckInterval : until;
+        if (end >= until || interruptionError())
             break;
         if (auto done = EngineBackend::run(end); !done)
             return done;
     }
-    const auto error = interrupted();
+    const auto error = interruptionError();
     return error ? *error : EngineBackend::run(until);
 }
 
 Result<bool> BuiltInBackend::step(Instant before)
 {
-    const auto error = interrupted();
+    const auto error = interruptionError();
     return error ? *error : EngineBackend::step(before);
 }
 
@@ -126,12 +126,12 @@ void BuiltInBackend::setSpeed(double speed)
 {
     if (speed != 0)
         return;
-    store();
+    appendToJournal();
     if (Cluster *cluster = realCluster())
         cluster->flushLedgerFile();
 }
 
-bool BuiltInBackend::isEndless() const
+bool BuiltInBackend::discardsJournaledPast() const
 {
     return m_source.settings.value(QStringLiteral("endless")).toBool();
 }
@@ -139,59 +139,60 @@ bool BuiltInBackend::isEndless() const
 void BuiltInBackend::maintain()
 {
     m_servers->cluster->restartWhoCanSave();
-    if (m_takesClients)
-        m_ports->handOver(m_servers->cluster->engine());
-    const bool isCheckDue = m_nextCheck.hasExpired();
+    if (m_acceptsExternalClients)
+        m_clientPorts->handOver(m_servers->cluster->engine());
+    const bool isCheckDue = m_nextFileCheck.hasExpired();
     if (isCheckDue)
         checkFiles();
     // Each action is stored at once, so under a steady load the journal is never due.
-    if (!m_journal.isDue() && !(isCheckDue && isEndless()))
+    if (!m_journal.isDue() && !(isCheckDue && discardsJournaledPast()))
         return;
-    store();
-    if (m_isStored && isEndless())
+    appendToJournal();
+    if (m_didJournalWriteSucceed && discardsJournaledPast())
         m_servers->cluster->engine().letGoOfPast();
 }
 
-void BuiltInBackend::store()
+void BuiltInBackend::appendToJournal()
 {
     const bool isStored = m_journal.append(*engine());
-    if (std::exchange(m_isStored, isStored) && !isStored)
+    if (std::exchange(m_didJournalWriteSucceed, isStored) && !isStored)
         Q_EMIT logged(QString::fromStdString(m_journal.error().message + "; the run goes on"));
 }
 
 Result<Done> BuiltInBackend::handle(const BackendRequest &request)
 {
     if (const auto *clients = std::get_if<request::TakeClients>(&request))
-        return takeClients(*clients);
+        return setClientPortsOpen(*clients);
     if (const auto *record = std::get_if<request::MakeRunRecord>(&request))
-        Q_EMIT recorded(recordOf(m_begun, *engine(), record->bookmarks));
+        Q_EMIT recorded(recordOf(m_initialSetup, *engine(), record->bookmarks));
     if (const auto *stored = std::get_if<request::StoreBranches>(&request)) {
-        m_branch = stored->branches->current;
+        m_branchId = stored->branches->current;
         m_journal.setBranches(*stored->branches);
-        notePending(); // a change of branch ends here
+        updatePendingMarkerFile(); // a change of branch ends here
     }
     return Done{};
 }
 
-Result<Done> BuiltInBackend::takeClients(const request::TakeClients &request)
+Result<Done> BuiltInBackend::setClientPortsOpen(const request::TakeClients &request)
 {
     if (!can().ports)
         return Error{tr("External clients cannot connect to a simulated cluster, because its "
                         "servers have no sockets.")
                          .toStdString()};
     Engine &servers = m_servers->cluster->engine();
-    if (request.isOpen && !m_ports) {
+    if (request.isOpen && !m_clientPorts) {
         auto ports = ClientPorts::open(request.firstPort, servers.names());
         if (!ports)
             return ports.error();
-        m_ports = *std::move(ports);
-        servers.addSink(m_ports.get());
-        connect(m_ports.get(), &ClientPorts::failed, this, [this](const QString &why) {
+        m_clientPorts = *std::move(ports);
+        servers.addSink(m_clientPorts.get());
+        connect(m_clientPorts.get(), &ClientPorts::failed, this, [this](const QString &why) {
             Q_EMIT warned(why);
             Q_EMIT logged(why);
         });
-        connect(m_ports.get(), &ClientPorts::strangerMet, this, &BuiltInBackend::reportStranger);
-        connect(m_ports.get(), &ClientPorts::strangerMet, this,
+        connect(m_clientPorts.get(), &ClientPorts::strangerMet, this,
+                &BuiltInBackend::reportRejectedConnection);
+        connect(m_clientPorts.get(), &ClientPorts::strangerMet, this,
                 [this](NodeId server, const QString &why) {
                     if (!m_source.isInteractive && m_servers) // the window has it among its events
                         Q_EMIT logged(
@@ -200,15 +201,15 @@ Result<Done> BuiltInBackend::takeClients(const request::TakeClients &request)
                                 .arg(QString::fromStdString(engine()->names().of(server)), why));
                 });
     }
-    m_takesClients = request.isOpen;
-    if (m_takesClients)
-        m_ports->handOver(servers);
-    else if (m_ports)
-        m_ports->close();
+    m_acceptsExternalClients = request.isOpen;
+    if (m_acceptsExternalClients)
+        m_clientPorts->handOver(servers);
+    else if (m_clientPorts)
+        m_clientPorts->close();
     return Done{};
 }
 
-void BuiltInBackend::reportStranger(NodeId server, const QString &why)
+void BuiltInBackend::reportRejectedConnection(NodeId server, const QString &why)
 {
     if (!m_servers)
         return;
@@ -223,7 +224,7 @@ void BuiltInBackend::report(BackendReport &report)
     const Engine &servers = *engine();
     const LiveCluster &cluster = *m_servers->cluster;
     const Timeline &timeline = report.timeline;
-    report.playedLines = m_playedLines;
+    report.playedLines = m_scriptPlayOutcome;
     ClusterView last = timeline.isEmpty() ? servers.view() : timeline.at(timeline.end() - 1);
     ClusterView view = servers.viewWith(std::move(last.inFlight));
     view.buried = std::move(last.buried);
@@ -246,9 +247,10 @@ void BuiltInBackend::report(BackendReport &report)
     report.violations = servers.violations();
     report.unchecked = servers.unchecked();
     report.determinism = cluster.determinism();
-    reportFiles(report);
+    addFileStateToReport(report);
     report.pressure = cluster.pressure();
-    report.clientPort = m_takesClients ? m_ports->portOf(Names::serverId(0)) : quint16{0};
+    report.clientPort =
+        m_acceptsExternalClients ? m_clientPorts->portOf(Names::serverId(0)) : quint16{0};
 }
 
 } // namespace flotilla

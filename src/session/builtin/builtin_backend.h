@@ -53,7 +53,7 @@ public:
     simulate(const BackendCheckpoint &from, const std::function<bool(Engine &)> &playNext) override;
     [[nodiscard]] std::optional<LoadedHistory> takeLoadedHistory() override
     {
-        return std::exchange(m_openedPast, std::nullopt);
+        return std::exchange(m_loadedHistory, std::nullopt);
     }
 
 private:
@@ -61,7 +61,7 @@ private:
         Feed feed;
         std::unique_ptr<LiveCluster> cluster;
     };
-    using NewServers = Result<std::unique_ptr<Servers>>;
+    using ServersResult = Result<std::unique_ptr<Servers>>;
     /// Why the servers are without their files.
     struct FilesProblem {
         QString why;
@@ -70,73 +70,73 @@ private:
     };
 
     // builtin_backend.cpp
-    void store();
-    [[nodiscard]] bool isEndless() const;
-    [[nodiscard]] std::optional<Error> interrupted() const;
-    Result<Done> takeClients(const request::TakeClients &request);
-    void reportStranger(NodeId server, const QString &why);
+    void appendToJournal();
+    [[nodiscard]] bool discardsJournaledPast() const;
+    [[nodiscard]] std::optional<Error> interruptionError() const;
+    Result<Done> setClientPortsOpen(const request::TakeClients &request);
+    void reportRejectedConnection(NodeId server, const QString &why);
 
     // builtin_servers.cpp
     /// Returns nullptr if the servers are simulated.
     [[nodiscard]] Cluster *realCluster() const;
-    Result<Done> startPlanned(const NewRun &plan);
+    Result<Done> startNewRun(const NewRun &plan);
     /// Starts servers with new files, or with those that are resumed. An earlier record is moved.
-    Result<Done> startNew(RunSetup setup);
+    Result<Done> startFromSetup(RunSetup setup);
     /// Starts servers that take over the files of an unplayed run.
-    Result<Done> startInPlace(RunSetup setup);
+    Result<Done> startInPlaceOfUnplayedRun(RunSetup setup);
     Result<Done> setNetwork(const std::optional<act::Net> &network);
     /// Starts servers at a checkpoint, and gives them the journal and the files of the open folder.
     Result<Done> continueFrom(const BuiltInCheckpoint &checkpoint);
-    [[nodiscard]] NewServers startFrom(const BuiltInCheckpoint &checkpoint);
-    [[nodiscard]] NewServers launch(std::unique_ptr<LiveCluster> cluster,
-                                    std::vector<FeedLine> feed);
-    void connectTo(LiveCluster *cluster);
-    void adopt(std::unique_ptr<Servers> servers);
+    [[nodiscard]] ServersResult startServersFrom(const BuiltInCheckpoint &checkpoint);
+    [[nodiscard]] ServersResult launchServers(std::unique_ptr<LiveCluster> cluster,
+                                              std::vector<FeedLine> feed);
+    void connectCluster(LiveCluster *cluster);
+    void adoptServers(std::unique_ptr<Servers> servers);
 
     // builtin_files.cpp
     Result<Done> openFolder(bool mayHaveRun);
     /// Writes the run to the databases, or notes why that is not possible.
-    void useFiles();
-    void noteFilesProblem(const QString &why);
+    void attachFiles();
+    void recordFilesProblem(const QString &why);
     /// Lets the folder say whether its databases have the recorded run.
-    void notePending();
-    void considerCheck();
-    void checkJournal();
-    void tellOfFolder(const QString &note);
-    void reportFiles(BackendReport &report) const;
+    void updatePendingMarkerFile();
+    void requestFileCheckIfDue();
+    void repairJournalIfChanged();
+    void reportFolderNote(const QString &note);
+    void addFileStateToReport(BackendReport &report) const;
 
     // builtin_record.cpp
-    Result<Done> startSuspended(const BuiltInCheckpoint &checkpoint);
-    Result<Done> startSaved(const Script &script);
+    Result<Done> resumeSuspendedRun(const BuiltInCheckpoint &checkpoint);
+    Result<Done> startPrePlayedScenario(const Script &script);
     /// Returns a function that reports the progress of opening, and is false when the program quits.
-    [[nodiscard]] ReplayGoesOn openingWatch();
+    [[nodiscard]] ReplayProgressCallback makeProgressCallback();
     /// Moves another run out of the way of one that is not yet stored in the folder.
-    Result<Done> clearFolder(FolderHistory &history);
-    Result<Done> startRecorded(RecordedRun run);
+    Result<Done> backUpOtherRun(FolderHistory &history);
+    Result<Done> startRecordedRun(RecordedRun run);
     Result<Done> prepareFolder(FolderHistory &history, RecordedRun &run);
-    Result<Done> playRecorded(FolderHistory &history, const RecordedRun &run);
+    Result<Done> replayRecordedRun(FolderHistory &history, const RecordedRun &run);
     Result<Done> startWithServerFiles();
-    Result<Done> keepDeviating(const Deviation &deviation, bool isOfEarlierRaft);
+    Result<Done> handleDeviation(const ReplayDeviation &deviation, bool isOfEarlierRaft);
 
     RunSource m_source;
-    RunSetup m_begun;
+    RunSetup m_initialSetup;
     std::shared_ptr<DataFolder>
         m_folder; ///< null while suspended, and if simulated servers have none
     Journal m_journal;
-    bool m_isStored = true; ///< false after a write error of the journal was logged
-    int m_branch = 1;
-    std::optional<LoadedHistory> m_openedPast;
-    std::shared_ptr<const ScriptPlayOutcome> m_playedLines;
-    std::optional<FilesProblem> m_problem;
-    QTimer m_checks;
-    std::size_t m_checkedStamp = 0; ///< of the folder, before the last check
-    QDeadlineTimer m_nextCheck;
-    std::chrono::seconds m_retryPause{1}; ///< grows while the disk fails
-    bool m_isStarting = false;            ///< new servers are running the event loop
-    bool m_isCheckFailing = false;
-    std::optional<Result<BackendCheckpointPtr>> m_suspended;
-    std::unique_ptr<ClientPorts> m_ports; ///< null until they are first opened
-    bool m_takesClients = false;
+    bool m_didJournalWriteSucceed = true; ///< false after a write error of the journal was logged
+    int m_branchId = 1;
+    std::optional<LoadedHistory> m_loadedHistory;
+    std::shared_ptr<const ScriptPlayOutcome> m_scriptPlayOutcome;
+    std::optional<FilesProblem> m_filesProblem;
+    QTimer m_fileCheckTimer;
+    std::size_t m_lastFolderStamp = 0; ///< of the folder, before the last check
+    QDeadlineTimer m_nextFileCheck;
+    std::chrono::seconds m_fileRetryDelay{1}; ///< grows while the disk fails
+    bool m_isStarting = false;                ///< new servers are running the event loop
+    bool m_isFileCheckFailing = false;
+    std::optional<Result<BackendCheckpointPtr>> m_suspendedState;
+    std::unique_ptr<ClientPorts> m_clientPorts; ///< null until they are first opened
+    bool m_acceptsExternalClients = false;
     std::unique_ptr<Servers> m_servers; ///< uses all of the above; null while suspended
 };
 

@@ -11,11 +11,14 @@ namespace flotilla {
 
 /// Everything that new built-in servers need to continue a run.
 struct BuiltInCheckpoint : BackendCheckpoint {
-    Checkpoints earlier;
+    Checkpoints earlierCheckpoints;
     std::vector<FeedLine> feed;
     Observations observations;
 
-    [[nodiscard]] LiveCluster::Past past() const { return {timeline, earlier, observations}; }
+    [[nodiscard]] LiveCluster::Past past() const
+    {
+        return {timeline, earlierCheckpoints, observations};
+    }
 };
 
 } // namespace flotilla

@@ -14,14 +14,14 @@ namespace flotilla {
 
 namespace {
 
-constexpr std::chrono::milliseconds kCheckTick{250};
-constexpr std::chrono::seconds kBetweenFileChecks{1};
-constexpr std::chrono::seconds kBetweenChecksAtRest{10};
+constexpr std::chrono::milliseconds kFastFileCheckInterval{250};
+constexpr std::chrono::seconds kFileCheckInterval{1};
+constexpr std::chrono::seconds kIdleFileCheckInterval{10};
 constexpr std::chrono::seconds kLongestRetryPause{8};
 
 /// Returns a number that changes when the run moves, when leader_logs.db is written, and when a
 /// file of the folder is added or deleted.
-std::size_t stampOf(const DataFolder &folder, const Engine &run)
+std::size_t folderStampOf(const DataFolder &folder, const Engine &run)
 {
     const QString ledger = folder.directory().ledgerFile();
     std::size_t stamp = qHashMulti(0, run.turns(), run.recording().size());
@@ -49,7 +49,7 @@ Result<Done> BuiltInBackend::openFolder(bool mayHaveRun)
 {
     const ClusterOptions &options = m_source.options;
     m_folder.reset();
-    m_checks.setInterval(kBetweenFileChecks);
+    m_fileCheckTimer.setInterval(kFileCheckInterval);
     if (options.simulated ? options.dataFolder.isEmpty() : !options.stores)
         return Done{};
     auto folder = DataFolder::open(options.dataFolder, mayHaveRun);
@@ -59,107 +59,111 @@ Result<Done> BuiltInBackend::openFolder(bool mayHaveRun)
     return Done{};
 }
 
-void BuiltInBackend::useFiles()
+void BuiltInBackend::attachFiles()
 {
     if (!realCluster() || !m_folder)
         return;
     if (!m_folder->directory().lockedDatabase().isEmpty())
-        return noteFilesProblem(tr("a file is locked"));
+        return recordFilesProblem(tr("a file is locked"));
     const bool wasLocked = phase() == Phase::Busy;
     if (const auto done = realCluster()->useFiles(m_folder, wasLocked); !done)
-        return noteFilesProblem(QString::fromStdString(done.error().message));
-    if (std::exchange(m_problem, std::nullopt))
+        return recordFilesProblem(QString::fromStdString(done.error().message));
+    if (std::exchange(m_filesProblem, std::nullopt))
         m_servers->feed.tellAside(engine()->now(), {}, RunDirectory::ledgerName().toStdString(),
                                   tr("has all committed entries again").toStdString());
 }
 
-void BuiltInBackend::noteFilesProblem(const QString &why)
+void BuiltInBackend::recordFilesProblem(const QString &why)
 {
     if (!realCluster() || !m_folder)
         return;
-    m_problem = {why, m_folder->directory().lockedDatabase(), lastRowInFile(*m_folder, *engine())};
-    m_nextCheck = {};
-    m_checks.setInterval(kCheckTick);
-    if (m_problem->lockedFile.isEmpty())
-        m_nextCheck.setRemainingTime(
-            std::exchange(m_retryPause, std::min(2 * m_retryPause, kLongestRetryPause)));
+    m_filesProblem = {why, m_folder->directory().lockedDatabase(),
+                      lastRowInFile(*m_folder, *engine())};
+    m_nextFileCheck = {};
+    m_fileCheckTimer.setInterval(kFastFileCheckInterval);
+    if (m_filesProblem->lockedFile.isEmpty())
+        m_nextFileCheck.setRemainingTime(
+            std::exchange(m_fileRetryDelay, std::min(2 * m_fileRetryDelay, kLongestRetryPause)));
 }
 
 /// If the record cannot be written, the last note stays: the databases may have more than it has.
-void BuiltInBackend::notePending()
+void BuiltInBackend::updatePendingMarkerFile()
 {
-    if (!m_folder || !m_isStored || (m_problem && !m_folder->reclaim()))
+    if (!m_folder || !m_didJournalWriteSucceed || (m_filesProblem && !m_folder->reclaim()))
         return;
-    m_journal.setPending(realCluster() ? m_problem.has_value()
+    m_journal.setPending(realCluster() ? m_filesProblem.has_value()
                                        : QFileInfo::exists(m_folder->directory().ledgerFile()));
 }
 
 /// A check wakes every server's thread, so it is rare while nothing changes.
-void BuiltInBackend::considerCheck()
+void BuiltInBackend::requestFileCheckIfDue()
 {
-    const bool isDue =
-        !m_isStarting && !realCluster()->isWaiting() && (!m_problem || m_nextCheck.hasExpired());
+    const bool isDue = !m_isStarting && !realCluster()->isWaiting()
+                       && (!m_filesProblem || m_nextFileCheck.hasExpired());
     bool isAtRest = false;
-    if (isDue && m_folder && !m_problem && !m_isCheckFailing) {
-        const std::size_t stamp = stampOf(*m_folder, *engine());
-        isAtRest = std::exchange(m_checkedStamp, stamp) == stamp && !m_nextCheck.hasExpired();
+    if (isDue && m_folder && !m_filesProblem && !m_isFileCheckFailing) {
+        const std::size_t stamp = folderStampOf(*m_folder, *engine());
+        isAtRest =
+            std::exchange(m_lastFolderStamp, stamp) == stamp && !m_nextFileCheck.hasExpired();
     }
-    m_checks.setInterval(m_problem || !isDue ? kCheckTick : kBetweenFileChecks);
+    m_fileCheckTimer.setInterval(m_filesProblem || !isDue ? kFastFileCheckInterval
+                                                          : kFileCheckInterval);
     if (isDue && !isAtRest)
         Q_EMIT fileCheckDue();
 }
 
 bool BuiltInBackend::checkFiles()
 {
-    if (phase() == Phase::Busy && Database::isLocked(m_problem->lockedFile))
+    if (phase() == Phase::Busy && Database::isLocked(m_filesProblem->lockedFile))
         return false;
-    // The window also checks as soon as something changes: considerCheck().
-    m_nextCheck.setRemainingTime(m_source.isInteractive ? kBetweenChecksAtRest
-                                                        : kBetweenFileChecks);
+    // The window also checks as soon as something changes: requestFileCheckIfDue().
+    m_nextFileCheck.setRemainingTime(m_source.isInteractive ? kIdleFileCheckInterval
+                                                            : kFileCheckInterval);
     if (!realCluster() || !m_folder || phase() == Phase::Broken)
         return false;
-    if (m_problem) {
+    if (m_filesProblem) {
         const auto reclaimed = m_folder->reclaim();
         if (reclaimed) {
-            checkJournal();
-            store();
+            repairJournalIfChanged();
+            appendToJournal();
         }
-        if (reclaimed && m_isStored && m_journal.setPending(true))
-            useFiles();
+        if (reclaimed && m_didJournalWriteSucceed && m_journal.setPending(true))
+            attachFiles();
         else
-            noteFilesProblem(QString::fromStdString(
+            recordFilesProblem(QString::fromStdString(
                 (reclaimed ? m_journal.error() : reclaimed.error()).message));
-        notePending();
+        updatePendingMarkerFile();
         return true;
     }
     const auto checked = realCluster()->checkFiles();
-    if (!std::exchange(m_isCheckFailing, !checked) && !checked)
-        tellOfFolder(QString::fromStdString(checked.error().message));
-    if (checked && !m_problem)
-        checkJournal();
-    return m_problem.has_value();
+    if (!std::exchange(m_isFileCheckFailing, !checked) && !checked)
+        reportFolderNote(QString::fromStdString(checked.error().message));
+    if (checked && !m_filesProblem)
+        repairJournalIfChanged();
+    return m_filesProblem.has_value();
 }
 
-void BuiltInBackend::checkJournal()
+void BuiltInBackend::repairJournalIfChanged()
 {
     if (!m_journal.isChanged())
         return;
     const RunDirectory directory(m_source.journalFolder);
     const QString name = QFileInfo(directory.journalFile()).fileName();
-    m_journal.open(isEndless() ? RunDirectory() : directory, m_begun);
-    if (isEndless()) // it has forgotten its actions
-        return tellOfFolder(tr("%1 was changed or deleted, so the run is no longer recorded. The "
-                               "databases are still written.")
-                                .arg(name));
+    m_journal.open(discardsJournaledPast() ? RunDirectory() : directory, m_initialSetup);
+    if (discardsJournaledPast()) // it has forgotten its actions
+        return reportFolderNote(
+            tr("%1 was changed or deleted, so the run is no longer recorded. The "
+               "databases are still written.")
+                .arg(name));
     const auto kept =
         RunDirectory::preserveChangedFile(directory.journalFile(), FileChange::Deleted);
-    m_isStored = m_journal.rewrite(*engine());
-    if (m_isStored)
-        tellOfFolder(kept ? Cluster::rewrittenWords(name, *kept)
-                          : QString::fromStdString(kept.error().message));
+    m_didJournalWriteSucceed = m_journal.rewrite(*engine());
+    if (m_didJournalWriteSucceed)
+        reportFolderNote(kept ? Cluster::rewrittenWords(name, *kept)
+                              : QString::fromStdString(kept.error().message));
 }
 
-void BuiltInBackend::tellOfFolder(const QString &note)
+void BuiltInBackend::reportFolderNote(const QString &note)
 {
     if (note.isEmpty())
         return;
@@ -176,9 +180,9 @@ RealParts BuiltInBackend::realParts() const
         return real;
     for (const ServerView &server : cluster->servers())
         real.ports.push_back(cluster->portOf(server.id));
-    if (m_problem) {
-        real.files = m_problem->lockedFile.isEmpty() ? Files::Unwritable : Files::Locked;
-        real.lastIndexInLedgerFile = m_problem->lastInLedger;
+    if (m_filesProblem) {
+        real.files = m_filesProblem->lockedFile.isEmpty() ? Files::Unwritable : Files::Locked;
+        real.lastIndexInLedgerFile = m_filesProblem->lastInLedger;
     } else if (cluster->hasUnwrittenRows()) { // without a window
         real.files = Files::Unwritable;
         real.lastIndexInLedgerFile = lastRowInFile(*m_folder, *cluster);
@@ -188,7 +192,7 @@ RealParts BuiltInBackend::realParts() const
     return real;
 }
 
-void BuiltInBackend::reportFiles(BackendReport &report) const
+void BuiltInBackend::addFileStateToReport(BackendReport &report) const
 {
     report.real = realParts();
     if (m_folder)
@@ -199,19 +203,19 @@ void BuiltInBackend::reportFiles(BackendReport &report) const
         report.observations = realCluster()->observations();
     for (FeedLine &line : report.feed)
         if (line.ledgerRow > Index{} && !report.isInLedgerFile(line.ledgerRow))
-            line.text = (m_problem ? tr("cannot write entry %1 to leader_logs.db yet")
-                                   : tr("adds entry %1 to the simulated leader_logs.db"))
+            line.text = (m_filesProblem ? tr("cannot write entry %1 to leader_logs.db yet")
+                                        : tr("adds entry %1 to the simulated leader_logs.db"))
                             .arg(line.ledgerRow.value)
                             .toStdString();
     if (report.real.files == RealParts::Files::Locked)
         report.filesProblem =
             tr("Time waits, because another program has locked %1. Write or revert the changes "
                "there, or close that program. The run then continues.")
-                .arg(QFileInfo(m_problem->lockedFile).fileName());
-    else if (m_problem)
+                .arg(QFileInfo(m_filesProblem->lockedFile).fileName());
+    else if (m_filesProblem)
         report.filesProblem = tr("The files of the run cannot be written (%1). The run continues "
                                  "in memory, and returns to its files as soon as they work again.")
-                                  .arg(m_problem->why);
+                                  .arg(m_filesProblem->why);
 }
 
 } // namespace flotilla

@@ -14,8 +14,8 @@ namespace flotilla {
 namespace {
 
 /// A run that opens within this time needs no word about it.
-constexpr qint64 kQuietOpeningMillis = 300;
-constexpr qint64 kProgressMillis = 100;
+constexpr qint64 kOpeningProgressDelayMillis = 300;
+constexpr qint64 kOpeningProgressIntervalMillis = 100;
 
 bool isQuitting()
 {
@@ -25,7 +25,7 @@ bool isQuitting()
 } // namespace
 
 /// Another program may have continued the folder meanwhile.
-Result<Done> BuiltInBackend::startSuspended(const BuiltInCheckpoint &checkpoint)
+Result<Done> BuiltInBackend::resumeSuspendedRun(const BuiltInCheckpoint &checkpoint)
 {
     if (auto opened = openFolder(true); !opened)
         return opened;
@@ -40,23 +40,23 @@ Result<Done> BuiltInBackend::startSuspended(const BuiltInCheckpoint &checkpoint)
                             : history.backUpStoredRun();
             !kept)
             return kept;
-        tellOfFolder(history.notes().join(u' '));
+        reportFolderNote(history.notes().join(u' '));
     }
     return continueFrom(checkpoint);
 }
 
-ReplayGoesOn BuiltInBackend::openingWatch()
+ReplayProgressCallback BuiltInBackend::makeProgressCallback()
 {
-    return [this, nextReport = QDeadlineTimer(kQuietOpeningMillis)](double share) mutable {
+    return [this, nextReport = QDeadlineTimer(kOpeningProgressDelayMillis)](double share) mutable {
         if (!nextReport.hasExpired())
             return true;
-        nextReport.setRemainingTime(kProgressMillis);
+        nextReport.setRemainingTime(kOpeningProgressIntervalMillis);
         Q_EMIT openingProgressed(static_cast<int>(share * 100));
         return !isQuitting();
     };
 }
 
-Result<Done> BuiltInBackend::clearFolder(FolderHistory &history)
+Result<Done> BuiltInBackend::backUpOtherRun(FolderHistory &history)
 {
     if (auto settled = history.prepareForReplay(); !settled)
         return settled;
@@ -65,33 +65,33 @@ Result<Done> BuiltInBackend::clearFolder(FolderHistory &history)
                : Done{};
 }
 
-Result<Done> BuiltInBackend::startSaved(const Script &script)
+Result<Done> BuiltInBackend::startPrePlayedScenario(const Script &script)
 {
     auto done = openFolder(true);
     FolderHistory history(m_folder);
     if (done && m_folder)
-        done = clearFolder(history);
-    tellOfFolder(history.notes().join(u' '));
+        done = backUpOtherRun(history);
+    reportFolderNote(history.notes().join(u' '));
     if (!done)
         return done;
-    auto played = playWhole(script, openingWatch());
+    auto played = playWhole(script, makeProgressCallback());
     if (!played)
         return played.error();
-    m_begun = script.setup;
-    m_playedLines = std::make_shared<const ScriptPlayOutcome>(std::move(played->lines));
-    m_openedPast = LoadedHistory{played->state.engine->state.place().actions};
+    m_initialSetup = script.setup;
+    m_scriptPlayOutcome = std::make_shared<const ScriptPlayOutcome>(std::move(played->lines));
+    m_loadedHistory = LoadedHistory{played->state.engine->state.place().actions};
     return continueFrom(played->state);
 }
 
-Result<Done> BuiltInBackend::startRecorded(RecordedRun run)
+Result<Done> BuiltInBackend::startRecordedRun(RecordedRun run)
 {
     auto done = openFolder(true);
     FolderHistory history(m_folder);
     if (done && m_folder)
-        done = run.isStored ? prepareFolder(history, run) : clearFolder(history);
+        done = run.isStored ? prepareFolder(history, run) : backUpOtherRun(history);
     if (done)
-        done = playRecorded(history, run);
-    tellOfFolder(history.notes().join(u' '));
+        done = replayRecordedRun(history, run);
+    reportFolderNote(history.notes().join(u' '));
     return done;
 }
 
@@ -119,19 +119,19 @@ Result<Done> BuiltInBackend::startWithServerFiles()
                      Fault::BadInput};
     m_source.options.resume = true;
     m_source.options.guessesServers = past->guessesServers;
-    return startNew(past->setup);
+    return startFromSetup(past->setup);
 }
 
-Result<Done> BuiltInBackend::playRecorded(FolderHistory &history, const RecordedRun &run)
+Result<Done> BuiltInBackend::replayRecordedRun(FolderHistory &history, const RecordedRun &run)
 {
-    std::optional<Deviation> deviation; // of the run, or else of one of its branches
+    std::optional<ReplayDeviation> deviation; // of the run, or else of one of its branches
     const auto replays = static_cast<double>(run.branches.left.size() + 1);
     double replaysDone = 0;
-    const ReplayGoesOn watch = openingWatch();
-    const auto goesOn = [&](double share) { return watch((replaysDone + share) / replays); };
+    const ReplayProgressCallback watch = makeProgressCallback();
+    const auto onProgress = [&](double share) { return watch((replaysDone + share) / replays); };
     const auto replayed = [&](const Recording &actions,
                               const RunPlace &end) -> Result<BuiltInCheckpoint> {
-        auto played = replay(run.record.begun, actions, end, run.record.revision, goesOn);
+        auto played = replay(run.record.begun, actions, end, run.record.revision, onProgress);
         if (!played)
             return played.error();
         // A correction is the cause of an omission that follows it.
@@ -142,14 +142,14 @@ Result<Done> BuiltInBackend::playRecorded(FolderHistory &history, const Recorded
             deviation = isCorrected ? correction : omission;
         return std::move(state);
     };
-    m_begun = run.record.begun;
+    m_initialSetup = run.record.begun;
     auto current = replayed(run.record.actions, run.record.end);
     if (current && run.isStored && !(deviation && run.isOfEarlierRaft)
         && !QFile::exists(m_folder->directory().pendingFile())) {
         const auto later =
             FolderHistory::advanceToIncludeRows(*current->engine, history.intactLedgerRows());
         if (!later && startWithServerFiles()) {
-            tellOfFolder(
+            reportFolderNote(
                 tr("leader_logs.db has commits that the record of this run lacks, so a new "
                    "run starts with the data that the servers had saved."));
             return Done{};
@@ -162,21 +162,21 @@ Result<Done> BuiltInBackend::playRecorded(FolderHistory &history, const Recorded
     if (!current)
         return current.error();
 
-    m_openedPast = LoadedHistory{current->engine->state.place().actions, run.branches.facts};
+    m_loadedHistory = LoadedHistory{current->engine->state.place().actions, run.branches.facts};
     for (const auto &[id, branch] : run.branches.left) {
         ++replaysDone;
         auto state = replayed(branch.actions, branch.end);
         if (!state && isQuitting())
             return state.error();
         if (!state) {
-            m_openedPast->branchEndCheckpoints.clear();
+            m_loadedHistory->branchEndCheckpoints.clear();
             Q_EMIT warned(QString::fromStdString(state.error().message));
             break;
         }
-        m_openedPast->branchEndCheckpoints[id] =
+        m_loadedHistory->branchEndCheckpoints[id] =
             std::make_shared<const BuiltInCheckpoint>(*std::move(state));
     }
-    if (auto kept = deviation ? keepDeviating(*deviation, run.isOfEarlierRaft) : Done{}; !kept)
+    if (auto kept = deviation ? handleDeviation(*deviation, run.isOfEarlierRaft) : Done{}; !kept)
         return kept;
     return continueFrom(*current);
 }
@@ -184,8 +184,10 @@ Result<Done> BuiltInBackend::playRecorded(FolderHistory &history, const Recorded
 Result<BackendCheckpointPtr> BuiltInBackend::simulate(const BackendCheckpoint &from,
                                                       const std::function<bool(Engine &)> &playNext)
 {
-    auto state = playOn(static_cast<const BuiltInCheckpoint &>(from),
-                        [&](Engine &simulation) { return !isQuitting() && playNext(simulation); });
+    auto state =
+        continueSimulation(static_cast<const BuiltInCheckpoint &>(from), [&](Engine &simulation) {
+            return !isQuitting() && playNext(simulation);
+        });
     if (!state)
         return state.error();
     if (isQuitting())
@@ -194,7 +196,7 @@ Result<BackendCheckpointPtr> BuiltInBackend::simulate(const BackendCheckpoint &f
 }
 
 /// Says that a run may take another course than its record, and keeps the files of a stored one.
-Result<Done> BuiltInBackend::keepDeviating(const Deviation &deviation, bool isOfEarlierRaft)
+Result<Done> BuiltInBackend::handleDeviation(const ReplayDeviation &deviation, bool isOfEarlierRaft)
 {
     const QString seconds = QString::fromStdString(inSeconds(deviation.at));
     if (!isOfEarlierRaft) {

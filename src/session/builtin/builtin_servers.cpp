@@ -14,7 +14,7 @@ namespace flotilla {
 namespace {
 
 template <typename Made>
-Result<std::unique_ptr<LiveCluster>> asLive(Result<std::unique_ptr<Made>> made)
+Result<std::unique_ptr<LiveCluster>> asLiveCluster(Result<std::unique_ptr<Made>> made)
 {
     if (!made)
         return made.error();
@@ -22,7 +22,7 @@ Result<std::unique_ptr<LiveCluster>> asLive(Result<std::unique_ptr<Made>> made)
 }
 
 /// Moves the latency of the network from a setup to an action, since a record has it only as one.
-std::optional<act::Net> takeNetwork(RunSetup &setup)
+std::optional<act::Net> extractNetworkAction(RunSetup &setup)
 {
     const LinkTraits network = setup.links.commonTraits();
     if (network == LinkTraits())
@@ -38,7 +38,7 @@ Cluster *BuiltInBackend::realCluster() const
     return m_servers ? qobject_cast<Cluster *>(m_servers->cluster.get()) : nullptr;
 }
 
-Result<Done> BuiltInBackend::startPlanned(const NewRun &plan)
+Result<Done> BuiltInBackend::startNewRun(const NewRun &plan)
 {
     const bool replaces =
         m_source.replacesUnplayed
@@ -46,56 +46,58 @@ Result<Done> BuiltInBackend::startPlanned(const NewRun &plan)
     if (auto opened = openFolder(m_source.options.resume || replaces); !opened)
         return opened;
     if (replaces)
-        return startInPlace(plan.setup);
+        return startInPlaceOfUnplayedRun(plan.setup);
     if (!m_folder || !m_source.options.resume)
-        return startNew(plan.setup);
+        return startFromSetup(plan.setup);
     const RunDirectory &directory = m_folder->directory();
     const bool mayGetOtherServers = FolderHistory::isUnsettled(directory);
     FolderHistory history(m_folder);
     if (auto settled = kHasRealServers ? history.settleFiles() : Done{}; !settled)
         return settled;
-    tellOfFolder(history.notes().join(u' '));
+    reportFolderNote(history.notes().join(u' '));
     if (m_source.journalFolder.isEmpty() && QFileInfo::exists(directory.journalFile()))
         m_source.journalFolder = directory.path(); // the window continues the record
-    return mayGetOtherServers && !plan.script ? startWithServerFiles() : startNew(plan.setup);
+    return mayGetOtherServers && !plan.script ? startWithServerFiles() : startFromSetup(plan.setup);
 }
 
-Result<Done> BuiltInBackend::startNew(RunSetup setup)
+Result<Done> BuiltInBackend::startFromSetup(RunSetup setup)
 {
-    const auto network = m_source.journalFolder.isEmpty() ? std::nullopt : takeNetwork(setup);
+    const auto network =
+        m_source.journalFolder.isEmpty() ? std::nullopt : extractNetworkAction(setup);
     ClusterOptions options = m_source.options;
     options.openFolder = m_folder;
-    auto cluster = options.simulated ? asLive(SimulatedCluster::make(setup, options))
-                                     : asLive(Cluster::make(setup, options));
-    auto servers = cluster ? launch(*std::move(cluster), {}) : cluster.error();
+    auto cluster = options.simulated ? asLiveCluster(SimulatedCluster::make(setup, options))
+                                     : asLiveCluster(Cluster::make(setup, options));
+    auto servers = cluster ? launchServers(*std::move(cluster), {}) : cluster.error();
     if (!servers)
         return servers.error();
-    m_begun = (*servers)->cluster->engine().setup(); // with what a resumed folder held
+    m_initialSetup = (*servers)->cluster->engine().setup(); // with what a resumed folder held
     const RunDirectory directory(m_source.journalFolder);
     const auto moved =
         directory.path().isEmpty() ? QString() : directory.moveRecordToEarlierFolder();
     if (!moved)
         return moved.error();
     if (!moved->isEmpty())
-        tellOfFolder(tr("A new record begins. The earlier one, with any branches and bookmarks, "
-                        "is moved to %1.")
-                         .arg(QDir::toNativeSeparators(*moved)));
-    m_journal.open(directory, m_begun);
-    adopt(*std::move(servers));
+        reportFolderNote(
+            tr("A new record begins. The earlier one, with any branches and bookmarks, "
+               "is moved to %1.")
+                .arg(QDir::toNativeSeparators(*moved)));
+    m_journal.open(directory, m_initialSetup);
+    adoptServers(*std::move(servers));
     m_journal.rewrite(*engine());
     QCoreApplication::sendPostedEvents(m_servers->cluster.get()); // its notes on the folder
     return setNetwork(network);
 }
 
 /// The databases are rewritten as for another branch, so a program that has one open follows.
-Result<Done> BuiltInBackend::startInPlace(RunSetup setup)
+Result<Done> BuiltInBackend::startInPlaceOfUnplayedRun(RunSetup setup)
 {
-    const auto network = takeNetwork(setup);
+    const auto network = extractNetworkAction(setup);
     const auto start = replay(setup, {}, {});
     if (!start)
         return start.error();
     m_folder->adoptCluster();
-    m_begun = std::move(setup);
+    m_initialSetup = std::move(setup);
     const auto started = continueFrom(start->state);
     return started ? setNetwork(network) : started;
 }
@@ -110,20 +112,20 @@ Result<Done> BuiltInBackend::setNetwork(const std::optional<act::Net> &network)
 
 Result<Done> BuiltInBackend::continueFrom(const BuiltInCheckpoint &checkpoint)
 {
-    auto servers = startFrom(checkpoint);
+    auto servers = startServersFrom(checkpoint);
     if (!servers)
         return servers.error();
-    m_journal.open(RunDirectory(m_source.journalFolder), m_begun);
-    adopt(*std::move(servers));
+    m_journal.open(RunDirectory(m_source.journalFolder), m_initialSetup);
+    adoptServers(*std::move(servers));
     if (m_journal.rewrite(*engine()) && (!realCluster() || m_journal.setPending(true)))
-        useFiles();
+        attachFiles();
     else
-        noteFilesProblem(QString::fromStdString(m_journal.error().message));
-    notePending();
+        recordFilesProblem(QString::fromStdString(m_journal.error().message));
+    updatePendingMarkerFile();
     return Done{};
 }
 
-BuiltInBackend::NewServers BuiltInBackend::startFrom(const BuiltInCheckpoint &checkpoint)
+BuiltInBackend::ServersResult BuiltInBackend::startServersFrom(const BuiltInCheckpoint &checkpoint)
 {
     const QScopedValueRollback starting(m_isStarting, true);
     ++m_source.options.epoch;
@@ -131,13 +133,13 @@ BuiltInBackend::NewServers BuiltInBackend::startFrom(const BuiltInCheckpoint &ch
     options.stores = false;
     const EngineCheckpoint &from = *checkpoint.engine;
     auto cluster = options.simulated
-                       ? asLive(SimulatedCluster::branch(from, options, checkpoint.past()))
-                       : asLive(Cluster::branch(from, options, checkpoint.past()));
-    return cluster ? launch(*std::move(cluster), checkpoint.feed) : cluster.error();
+                       ? asLiveCluster(SimulatedCluster::branch(from, options, checkpoint.past()))
+                       : asLiveCluster(Cluster::branch(from, options, checkpoint.past()));
+    return cluster ? launchServers(*std::move(cluster), checkpoint.feed) : cluster.error();
 }
 
-BuiltInBackend::NewServers BuiltInBackend::launch(std::unique_ptr<LiveCluster> cluster,
-                                                  std::vector<FeedLine> feed)
+BuiltInBackend::ServersResult BuiltInBackend::launchServers(std::unique_ptr<LiveCluster> cluster,
+                                                            std::vector<FeedLine> feed)
 {
     auto servers = std::make_unique<Servers>();
     servers->cluster = std::move(cluster);
@@ -148,13 +150,13 @@ BuiltInBackend::NewServers BuiltInBackend::launch(std::unique_ptr<LiveCluster> c
         started.addSink(&servers->feed);
     for (TraceSink *sink : sinks())
         started.addSink(sink);
-    connectTo(servers->cluster.get());
+    connectCluster(servers->cluster.get());
     if (const auto done = started.start(); !done)
         return done.error();
     return servers;
 }
 
-void BuiltInBackend::connectTo(LiveCluster *cluster)
+void BuiltInBackend::connectCluster(LiveCluster *cluster)
 {
     const auto isCurrent = [this, cluster] {
         return m_servers && m_servers->cluster.get() == cluster;
@@ -180,28 +182,29 @@ void BuiltInBackend::connectTo(LiveCluster *cluster)
                 Q_EMIT staysDown(server, name, why + before);
                 before += u'\n' + why;
             });
-    connect(cluster, &LiveCluster::folderNoteRaised, this, &BuiltInBackend::tellOfFolder);
-    connect(cluster, &LiveCluster::strangerMet, this, &BuiltInBackend::reportStranger);
+    connect(cluster, &LiveCluster::folderNoteRaised, this, &BuiltInBackend::reportFolderNote);
+    connect(cluster, &LiveCluster::strangerMet, this, &BuiltInBackend::reportRejectedConnection);
 }
 
-void BuiltInBackend::adopt(std::unique_ptr<Servers> servers)
+void BuiltInBackend::adoptServers(std::unique_ptr<Servers> servers)
 {
     m_servers = std::move(servers);
     Engine &current = m_servers->cluster->engine();
     setEngine(&current);
-    if (m_ports) {
-        current.addSink(m_ports.get());
-        m_ports->follow(current);
+    if (m_clientPorts) {
+        current.addSink(m_clientPorts.get());
+        m_clientPorts->follow(current);
     }
-    connect(m_servers->cluster.get(), &LiveCluster::actionRecorded, this, &BuiltInBackend::store);
+    connect(m_servers->cluster.get(), &LiveCluster::actionRecorded, this,
+            &BuiltInBackend::appendToJournal);
     if (!realCluster() || !m_source.isInteractive)
         return;
     connect(realCluster(), &Cluster::filesFailed, this, [this](const QString &why) {
-        noteFilesProblem(why);
-        store();
-        notePending();
+        recordFilesProblem(why);
+        appendToJournal();
+        updatePendingMarkerFile();
     });
-    m_checks.start();
+    m_fileCheckTimer.start();
 }
 
 Result<BackendCheckpointPtr> BuiltInBackend::checkpoint(std::optional<RunPlace> earlier)
@@ -211,7 +214,7 @@ Result<BackendCheckpointPtr> BuiltInBackend::checkpoint(std::optional<RunPlace> 
         return state.error();
     auto made = std::make_shared<BuiltInCheckpoint>();
     made->timeline = timeline();
-    made->earlier = m_servers->cluster->checkpoints();
+    made->earlierCheckpoints = m_servers->cluster->checkpoints();
     if (const Cluster *cluster = realCluster())
         made->observations = cluster->observations();
     made->feed = m_servers->feed.linesUpTo(state->state.seq);
@@ -221,22 +224,22 @@ Result<BackendCheckpointPtr> BuiltInBackend::checkpoint(std::optional<RunPlace> 
 
 Result<Done> BuiltInBackend::restore(const BackendCheckpoint &checkpoint)
 {
-    if (!m_problem)
+    if (!m_filesProblem)
         checkFiles();
-    if (m_problem && QFileInfo::exists(m_folder->directory().journalFile()))
+    if (m_filesProblem && QFileInfo::exists(m_folder->directory().journalFile()))
         if (const auto own = m_folder->reclaim(); !own) // that may be another run's record
             return own.error();
-    auto servers = startFrom(static_cast<const BuiltInCheckpoint &>(checkpoint));
+    auto servers = startServersFrom(static_cast<const BuiltInCheckpoint &>(checkpoint));
     if (!servers)
         return servers.error();
-    m_journal.leave(m_branch, *engine());
+    m_journal.leave(m_branchId, *engine());
     const bool isAnnounced = !realCluster() || m_journal.announce((*servers)->cluster->engine());
-    adopt(*std::move(servers));
+    adoptServers(*std::move(servers));
     if (isAnnounced)
-        useFiles();
+        attachFiles();
     else
-        noteFilesProblem(QString::fromStdString(m_journal.error().message));
-    m_isStored = m_journal.rewrite(*engine());
+        recordFilesProblem(QString::fromStdString(m_journal.error().message));
+    m_didJournalWriteSucceed = m_journal.rewrite(*engine());
     return Done{};
 }
 

@@ -10,7 +10,7 @@
 namespace flotilla {
 
 /// The time from which a replay may differ from the run that was recorded, and why.
-struct Deviation {
+struct ReplayDeviation {
     Instant at;
     QString why; ///< a clause, such as "a change of members is given up"
 };
@@ -21,27 +21,30 @@ class CorrectionWatch final : public TraceSink {
     Q_DECLARE_TR_FUNCTIONS(CorrectionWatch)
 
 public:
-    CorrectionWatch(const Engine &engine, int revision) : m_engine(engine), m_revision(revision) {}
+    CorrectionWatch(const Engine &engine, int revision)
+        : m_engine(engine), m_recordedRaftRevision(revision)
+    {
+    }
 
     void begin(const TraceHeader &) override {}
     void take(const Event &event, const Names &names) override;
     /// To be called before each action.
-    void expect(const Action &action);
+    void checkAction(const Action &action);
 
     /// Returns nothing if the replay is the recorded run so far.
-    [[nodiscard]] const std::optional<Deviation> &deviation() const { return m_deviation; }
+    [[nodiscard]] const std::optional<ReplayDeviation> &deviation() const { return m_deviation; }
 
 private:
-    void takeMessage(const Event &event, const Message &message);
+    void checkMessageToLeader(const Event &event, const Message &message);
     [[nodiscard]] bool usesLeases() const;
     /// since: the revision that has this correction.
-    void found(int since, const QString &why);
+    void recordDeviation(int correctedIn, const QString &why);
 
     const Engine &m_engine;
-    int m_revision;
-    bool m_isLeaseInDoubt = false; ///< a lease may be shorter than the leader's options say
-    bool m_hasStoppedPipeline = false;
-    std::optional<Deviation> m_deviation;
+    int m_recordedRaftRevision;
+    bool m_mayLeaseBeShorter = false; ///< a lease may be shorter than the leader's options say
+    bool m_wasPipelineTurnedOff = false;
+    std::optional<ReplayDeviation> m_deviation;
 };
 
 } // namespace flotilla

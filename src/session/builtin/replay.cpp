@@ -14,15 +14,15 @@ namespace flotilla {
 
 namespace {
 
-constexpr std::int64_t kReplayParts = 1000; ///< of a replay; after each there may be a checkpoint
+constexpr std::int64_t kReplaySlices = 1000; ///< of a replay; after each there may be a checkpoint
 
-void keepCheckpoint(PureEngine &engine, BuiltInCheckpoint &state)
+void addCheckpointIfDue(PureEngine &engine, BuiltInCheckpoint &state)
 {
-    if (state.earlier.isDue(engine.turns()))
-        state.earlier.add(std::make_shared<const EngineCheckpoint>(engine.checkpoint()));
+    if (state.earlierCheckpoints.isDue(engine.turns()))
+        state.earlierCheckpoints.add(std::make_shared<const EngineCheckpoint>(engine.checkpoint()));
 }
 
-void keepEnd(PureEngine &engine, Feed &feed, BuiltInCheckpoint &state)
+void storeEndState(PureEngine &engine, Feed &feed, BuiltInCheckpoint &state)
 {
     state.timeline = engine.timeline();
     state.engine = std::make_shared<const EngineCheckpoint>(engine.checkpoint());
@@ -34,51 +34,53 @@ class Replayer {
     Q_DECLARE_TR_FUNCTIONS(Replayer)
 
 public:
-    Replayer(const RunSetup &begun, const RunPlace &end, int revision, ReplayGoesOn goesOn)
-        : m_engine(begun),
-          m_watch(m_engine, revision), m_part{std::max(kReplayParts, end.at.micros / kReplayParts)},
-          m_end(end), m_goesOn(std::move(goesOn))
+    Replayer(const RunSetup &initialSetup, const RunPlace &end, int revision,
+             ReplayProgressCallback onProgress)
+        : m_engine(initialSetup),
+          m_correctionWatch(m_engine, revision), m_sliceLength{std::max(
+                                                     kReplaySlices, end.at.micros / kReplaySlices)},
+          m_end(end), m_onProgress(std::move(onProgress))
     {
         m_engine.addSink(&m_feed);
-        m_engine.addSink(&m_watch);
+        m_engine.addSink(&m_correctionWatch);
         m_engine.keepTimeline();
     }
 
     Result<Replay> play(const Recording &actions)
     {
         auto done = m_engine.start();
-        keepCheckpoint(m_engine, m_replay.state);
+        addCheckpointIfDue(m_engine, m_replay.state);
         for (std::size_t i = 0; done && i < m_end.actions; ++i) {
-            done = goTo(actions[i].at, actions[i].turnsFirst);
+            done = advanceTo(actions[i].at, actions[i].turnsFirst);
             if (done)
                 act(actions[i].action);
         }
         if (done)
-            done = goTo(m_end.at, m_end.turnsFirst);
+            done = advanceTo(m_end.at, m_end.turnsFirst);
         if (!done)
             return done.error();
-        keepEnd(m_engine, m_feed, m_replay.state);
-        m_replay.correction = m_watch.deviation();
+        storeEndState(m_engine, m_feed, m_replay.state);
+        m_replay.correction = m_correctionWatch.deviation();
         return std::move(m_replay);
     }
 
 private:
-    [[nodiscard]] double shareDone() const
+    [[nodiscard]] double fractionDone() const
     {
         return static_cast<double>(m_engine.now().micros)
                / static_cast<double>(m_end.at.micros + 1);
     }
 
     /// Goes on to a time, and handles so many of its events.
-    Result<Done> goTo(Instant at, std::uint64_t events)
+    Result<Done> advanceTo(Instant at, std::uint64_t events)
     {
         while (true) {
-            if (m_goesOn && !m_goesOn(shareDone()))
+            if (m_onProgress && !m_onProgress(fractionDone()))
                 return Error{"the replay was interrupted", Fault::Refused};
             if (m_engine.now() >= at)
                 break;
-            keepCheckpoint(m_engine, m_replay.state);
-            if (auto done = m_engine.run(std::min(at, m_engine.now() + m_part)); !done)
+            addCheckpointIfDue(m_engine, m_replay.state);
+            if (auto done = m_engine.run(std::min(at, m_engine.now() + m_sliceLength)); !done)
                 return done;
         }
         for (; events > 0; --events) {
@@ -86,7 +88,7 @@ private:
             if (!stepped)
                 return stepped.error();
             if (!*stepped) {
-                omit(tr("a recorded event does not happen"));
+                recordOmission(tr("a recorded event does not happen"));
                 break;
             }
         }
@@ -95,14 +97,14 @@ private:
 
     void act(const Action &action)
     {
-        m_watch.expect(action);
+        m_correctionWatch.checkAction(action);
         const std::size_t before = m_engine.recording().size();
         if (const auto done = m_engine.act(action); !done && m_engine.recording().size() == before)
-            omit(tr("an action is refused and left out (%1)")
-                     .arg(QString::fromStdString(done.error().message)));
+            recordOmission(tr("an action is refused and left out (%1)")
+                               .arg(QString::fromStdString(done.error().message)));
     }
 
-    void omit(const QString &why)
+    void recordOmission(const QString &why)
     {
         if (!m_replay.omission)
             m_replay.omission = {m_engine.now(), why};
@@ -110,10 +112,10 @@ private:
 
     PureEngine m_engine;
     Feed m_feed;
-    CorrectionWatch m_watch;
-    Duration m_part;
+    CorrectionWatch m_correctionWatch;
+    Duration m_sliceLength;
     RunPlace m_end;
-    ReplayGoesOn m_goesOn;
+    ReplayProgressCallback m_onProgress;
     Replay m_replay;
 };
 
@@ -122,35 +124,36 @@ class WholePlayer {
     Q_DECLARE_TR_FUNCTIONS(WholePlayer)
 
 public:
-    WholePlayer(const Script &script, ReplayGoesOn goesOn)
-        : m_script(script), m_engine(script.setup), m_backend(m_engine), m_goesOn(std::move(goesOn))
+    WholePlayer(const Script &script, ReplayProgressCallback onProgress)
+        : m_script(script), m_engine(script.setup), m_backend(m_engine),
+          m_onProgress(std::move(onProgress))
     {
         m_engine.addSink(&m_feed);
         m_engine.keepTimeline();
         for (const Statement &statement : script.statements)
             if (const auto *at = statement.as<line::At>())
-                m_length = std::max(m_length, at->instant - Instant{});
+                m_estimatedLength = std::max(m_estimatedLength, at->instant - Instant{});
             else if (const auto *run = statement.as<line::Run>())
-                m_length = std::max(m_length, run->longest);
+                m_estimatedLength = std::max(m_estimatedLength, run->longest);
     }
 
-    Result<PlayedWhole> play()
+    Result<WholeScriptResult> play()
     {
         if (const auto started = m_engine.start(); !started)
             return started.error();
         ActionDigests digests(m_engine.recording(), m_engine.names());
         for (const Statement &statement : m_script.statements) {
             if (const auto *mark = statement.as<line::Bookmark>())
-                m_played.lines.bookmarks
+                m_result.lines.bookmarks
                     << RunBookmark{m_engine.now(), mark->text,
                                    mark->isHere ? std::optional(digests.anchorAt(m_engine.place()))
                                                 : std::nullopt};
             else if (!playLine(statement))
                 return Error{"the replay was interrupted", Fault::Refused};
         }
-        m_played.lines.isExploreFinding = isExploreFinding();
-        keepEnd(m_engine, m_feed, m_played.state);
-        return std::move(m_played);
+        m_result.lines.isExploreFinding = isExploreFinding();
+        storeEndState(m_engine, m_feed, m_result.state);
+        return std::move(m_result);
     }
 
 private:
@@ -166,18 +169,18 @@ private:
         Result<bool> isDone = false;
         while (isDone && !*isDone) {
             const Instant now = m_engine.now();
-            if (!m_goesOn(std::min(1.0, static_cast<double>(now.micros)
-                                            / static_cast<double>(m_length.micros))))
+            if (!m_onProgress(std::min(1.0, static_cast<double>(now.micros)
+                                                / static_cast<double>(m_estimatedLength.micros))))
                 return false;
-            keepCheckpoint(m_engine, m_played.state);
+            addCheckpointIfDue(m_engine, m_result.state);
             std::uint64_t events = isTimed ? kAllEvents : kEventsAtOnce;
             isDone = m_player.go(m_backend,
-                                 isTimed ? now + Duration{m_length.micros / kReplayParts}
+                                 isTimed ? now + Duration{m_estimatedLength.micros / kReplaySlices}
                                          : Instant::never(),
                                  events);
         }
         if (!isDone)
-            m_played.lines.failures.push_back(failureOf(statement, isDone.error(), before));
+            m_result.lines.failures.push_back(failureOf(statement, isDone.error(), before));
         return true;
     }
 
@@ -200,7 +203,7 @@ private:
     /// `explore` ends a file with the waits and expectations that its run fails.
     [[nodiscard]] bool isExploreFinding() const
     {
-        const std::vector<Failure> &failures = m_played.lines.failures;
+        const std::vector<Failure> &failures = m_result.lines.failures;
         const auto isLaterAction = [&](const Statement &statement) {
             return statement.is<line::Do>() && statement.number >= failures.front().line;
         };
@@ -214,26 +217,26 @@ private:
     EngineBackend m_backend;
     Player m_player;
     Feed m_feed;
-    Duration m_length = Duration::seconds(1); ///< roughly
-    ReplayGoesOn m_goesOn;
-    PlayedWhole m_played;
+    Duration m_estimatedLength = Duration::seconds(1); ///< roughly
+    ReplayProgressCallback m_onProgress;
+    WholeScriptResult m_result;
 };
 
 } // namespace
 
-Result<PlayedWhole> playWhole(const Script &script, const ReplayGoesOn &goesOn)
+Result<WholeScriptResult> playWhole(const Script &script, const ReplayProgressCallback &onProgress)
 {
-    return WholePlayer(script, goesOn).play();
+    return WholePlayer(script, onProgress).play();
 }
 
-Result<Replay> replay(const RunSetup &begun, const Recording &actions, const RunPlace &place,
-                      int revision, const ReplayGoesOn &goesOn)
+Result<Replay> replay(const RunSetup &initialSetup, const Recording &actions, const RunPlace &place,
+                      int revision, const ReplayProgressCallback &onProgress)
 {
-    return Replayer(begun, place, revision, goesOn).play(actions);
+    return Replayer(initialSetup, place, revision, onProgress).play(actions);
 }
 
-Result<BuiltInCheckpoint> playOn(const BuiltInCheckpoint &from,
-                                 const std::function<bool(Engine &)> &playNext)
+Result<BuiltInCheckpoint> continueSimulation(const BuiltInCheckpoint &from,
+                                             const std::function<bool(Engine &)> &playNext)
 {
     Feed feed;
     feed.tellAgain(from.feed);
@@ -243,11 +246,11 @@ Result<BuiltInCheckpoint> playOn(const BuiltInCheckpoint &from,
     if (const auto started = engine.start(); !started)
         return started.error();
     BuiltInCheckpoint state;
-    state.earlier = from.earlier.upTo(engine.place());
+    state.earlierCheckpoints = from.earlierCheckpoints.upTo(engine.place());
     state.observations = from.observations.upTo(from.engine->state.seq);
     while (playNext(engine))
-        keepCheckpoint(engine, state);
-    keepEnd(engine, feed, state);
+        addCheckpointIfDue(engine, state);
+    storeEndState(engine, feed, state);
     return state;
 }
 
