@@ -1,6 +1,6 @@
 #include "app/bench_figures.h"
 #include "formats/scenario/parser.h"
-#include "session/player/many_runs.h"
+#include "session/player/seed_sweep.h"
 
 #include <QElapsedTimer>
 
@@ -21,7 +21,7 @@ Result<Done> measureElections(Figures &figures)
     const auto secondsOf = [&script](std::size_t runs, unsigned threads) {
         QElapsedTimer timer;
         timer.start();
-        const ManyRuns played(*script, 1, runs, threads);
+        const SeedSweep played(*script, 1, runs, threads);
         return static_cast<double>(timer.nsecsElapsed()) / 1e9;
     };
     std::vector<double> rates;

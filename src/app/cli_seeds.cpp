@@ -11,7 +11,7 @@
 #include "practice/grade_tables.h"
 #include "session/backend/run_source.h"
 #include "session/player/check.h"
-#include "session/player/many_runs.h"
+#include "session/player/seed_sweep.h"
 
 #include <QFileInfo>
 #include <QJsonArray>
@@ -27,15 +27,15 @@ namespace flotilla {
 
 namespace {
 
-using SeedOutcome = ManyRuns::Outcome;
+using SeedOutcome = SeedSweep::Outcome;
 
 struct ScenarioSeedResults {
     QString file;
-    ManyRuns runs;
+    SeedSweep runs;
 };
 
 /// Returns the lowest seeds with an outcome.
-QStringList seedsWith(const ManyRuns &runs, SeedOutcome outcome, qsizetype most)
+QStringList seedsWith(const SeedSweep &runs, SeedOutcome outcome, qsizetype most)
 {
     QStringList seeds;
     for (std::size_t run = 0; run < runs.outcomes.size() && seeds.size() < most; ++run)
@@ -64,10 +64,10 @@ void printHistogram(const Distribution &all)
 
 void printMeasureTables(const ScenarioSeedResults &played)
 {
-    const ManyRuns &runs = played.runs;
+    const SeedSweep &runs = played.runs;
     say(stdout, played.file.toStdString() + ": " + std::to_string(runs.outcomes.size())
                     + (runs.outcomes.size() == 1 ? " run" : " runs"));
-    if (runs.names.isEmpty())
+    if (runs.measureNames.isEmpty())
         say(stdout, "It measures nothing: it has no line \"measure NAME until CONDITION\".");
     for (std::size_t i = 0; i < runs.measures.size(); ++i) {
         const Distribution all(runs.measures[i]);
@@ -75,7 +75,7 @@ void printMeasureTables(const ScenarioSeedResults &played)
             return length ? durationWords(*length) : std::string("-");
         };
         say(stdout, "");
-        say(stdout, runs.names[static_cast<qsizetype>(i)].toStdString());
+        say(stdout, runs.measureNames[static_cast<qsizetype>(i)].toStdString());
         constexpr const char *kRow = "  %8s %8s %8s %8s %8s  %-10s %s\n";
         std::printf(kRow, "mean", "median", "99 %", "99.9 %", "longest", "its seed", "not reached");
         std::printf(kRow, text(all.mean()).c_str(), text(all.within(500)).c_str(),
@@ -96,14 +96,14 @@ void printMeasureTables(const ScenarioSeedResults &played)
 
 QByteArray jsonOf(const ScenarioSeedResults &played)
 {
-    const ManyRuns &runs = played.runs;
+    const SeedSweep &runs = played.runs;
     const auto millis = [](std::optional<Duration> length) {
         return length ? QJsonValue(static_cast<double>(length->micros) / 1000) : QJsonValue();
     };
     QJsonObject measures;
     for (std::size_t i = 0; i < runs.measures.size(); ++i) {
         const Distribution all(runs.measures[i]);
-        measures[runs.names[static_cast<qsizetype>(i)]] = QJsonObject{
+        measures[runs.measureNames[static_cast<qsizetype>(i)]] = QJsonObject{
             {QStringLiteral("meanMs"), millis(all.mean())},
             {QStringLiteral("medianMs"), millis(all.within(500))},
             {QStringLiteral("p99Ms"), millis(all.within(990))},
@@ -132,20 +132,20 @@ QByteArray jsonOf(const ScenarioSeedResults &played)
 void printCsv(const std::vector<ScenarioSeedResults> &all)
 {
     constexpr std::array kOutcomes{"ok", "not reached", "failed", "violated"};
-    QStringList names;
+    QStringList measureNames;
     for (const ScenarioSeedResults &played : all)
-        names += played.runs.names;
-    names.removeDuplicates();
+        measureNames += played.runs.measureNames;
+    measureNames.removeDuplicates();
     QString header = QStringLiteral("seed,");
-    for (const QString &name : names)
+    for (const QString &name : measureNames)
         header += name + QStringLiteral("Ms,");
     std::puts(qUtf8Printable(header + QStringLiteral("outcome,scenario")));
     for (const auto &[file, runs] : all) {
         const std::string scenario = practice::csvTextCell(file).toStdString();
         for (std::size_t run = 0; run < runs.outcomes.size(); ++run) {
             std::string row = std::to_string(runs.firstSeed + run) + ',';
-            for (const QString &name : names) {
-                const auto at = static_cast<std::size_t>(runs.names.indexOf(name));
+            for (const QString &name : measureNames) {
+                const auto at = static_cast<std::size_t>(runs.measureNames.indexOf(name));
                 const auto took = at < runs.measures.size() ? runs.measures[at][run] : std::nullopt;
                 row += took ? inMillis(*took, 3) + ',' : ",";
             }
@@ -168,10 +168,10 @@ Result<Done> savePlot(const std::vector<ScenarioSeedResults> &all, const QString
         for (std::size_t i = 0; i < played.runs.measures.size(); ++i) {
             const bool isShared = std::ranges::count(all, nameOf(played), nameOf) > 1;
             const Distribution one(played.runs.measures[i]);
-            QString title =
-                QStringLiteral("%1: %2, %3 runs")
-                    .arg(isShared ? played.file : nameOf(played),
-                         played.runs.names[static_cast<qsizetype>(i)], QString::number(one.runs()));
+            QString title = QStringLiteral("%1: %2, %3 runs")
+                                .arg(isShared ? played.file : nameOf(played),
+                                     played.runs.measureNames[static_cast<qsizetype>(i)],
+                                     QString::number(one.runs()));
             if (const auto mean = one.mean(); mean && one.notReached() == 0)
                 title += QString::fromStdString(", mean " + durationWords(*mean));
             rows.push_back({title, one, QStringLiteral("%1 not reached").arg(one.notReached())});
@@ -188,7 +188,7 @@ Result<Done> savePlot(const std::vector<ScenarioSeedResults> &all, const QString
 }
 
 /// Names the seeds of the runs that ended early. Returns the exit code.
-int reportEarlyEndings(const ManyRuns &runs)
+int reportEarlyEndings(const SeedSweep &runs)
 {
     constexpr qsizetype kMostSeeds = 10;
     for (const auto &[outcome, error] : runs.errors) {
@@ -208,7 +208,7 @@ int reportEarlyEndings(const ManyRuns &runs)
             count > 0)
             complain("warning: in " + std::to_string(count) + " of "
                      + std::to_string(runs.outcomes.size()) + " runs, "
-                     + metAtOnceWords(runs.names[static_cast<qsizetype>(i)]).toStdString());
+                     + metAtOnceWords(runs.measureNames[static_cast<qsizetype>(i)]).toStdString());
     for (const Unchecked &gap : runs.unchecked)
         complain(uncheckedWords(gap));
     return exitCode(runs.errors.contains(SeedOutcome::Violated) ? Ending::Violated
@@ -225,7 +225,7 @@ Result<Script> loadForSeeds(const QString &file, const SeedsOptions &options)
     if (script && !script->engine.name.isEmpty() && script->engine.name != kBuiltInEngine)
         return refuse(" has the line \"engine " + script->engine.name.toStdString()
                       + "\", but only the built-in servers have a seed; leave out --seeds");
-    if (script && !options.plot.isEmpty() && ManyRuns(*script, 0, 0).names.isEmpty())
+    if (script && !options.plot.isEmpty() && SeedSweep(*script, 0, 0).measureNames.isEmpty())
         return refuse(" has nothing to plot; add a line such as \"measure election until leader\"");
     return script;
 }
@@ -253,8 +253,8 @@ int runSeeds(const SeedsOptions &options)
         };
         const ScenarioSeedResults &played = all.emplace_back(
             ScenarioSeedResults{options.files[std::ssize(all)],
-                                ManyRuns(script, options.first, options.count, 0, progress,
-                                         [] { return interruption() != 0; })});
+                                SeedSweep(script, options.first, options.count, 0, progress,
+                                          [] { return interruption() != 0; })});
         if (options.json) {
             std::puts(jsonOf(played).constData());
         } else if (!options.csv && !options.quiet) {

@@ -112,7 +112,7 @@ void MemberCommands::removeServer()
 
 void MemberCommands::requestChangeAtLeader(const MemberChange &change)
 {
-    if (const auto action = leader() ? change.actionAt(*leader()) : std::nullopt)
+    if (const auto action = leader() ? change.actionFor(*leader()) : std::nullopt)
         m_session->act(*action);
 }
 

@@ -157,13 +157,13 @@ void RunNotices::showServerStaysDown(NodeId server, const QString &name, const Q
     });
 }
 
-void RunNotices::showFailedMemberChange(const MemberOutcome &outcome, const Names &names)
+void RunNotices::showFailedMemberChange(const MemberChangeOutcome &outcome, const Names &names)
 {
     const MemberChange change = outcome.change;
     const QString words = QString::fromStdString(change.words(names));
     const QString leader = QString::fromStdString(names.of(outcome.server));
     QString text = tr("The change “%1” is lost. %2 has given it up.").arg(words, leader);
-    if (outcome.kind == MemberOutcome::Kind::Blocked)
+    if (outcome.kind == MemberChangeOutcome::Kind::Blocked)
         text = tr("The change “%1” waits until %2 has committed an entry of its term. Send a "
                   "command.")
                    .arg(words, leader);
@@ -172,7 +172,7 @@ void RunNotices::showFailedMemberChange(const MemberOutcome &outcome, const Name
                   "term %4 does not continue it.")
                    .arg(words, leader, QString::number(outcome.term.value),
                         QString::number(outcome.lostInTerm.value));
-    if (outcome.kind == MemberOutcome::Kind::Lost && change.voters.size() == 1
+    if (outcome.kind == MemberChangeOutcome::Kind::Lost && change.voters.size() == 1
         && (change.learners | change.leaving).empty())
         m_bar->tell(MessageBar::Tone::Problem, text,
                     tr("Add %1 again").arg(QString::fromStdString(names.of(change.voters, ""))),

@@ -36,7 +36,7 @@ private:
     void showRefusal(const QString &message);
     void showInputRefusal(const QString &message, const std::function<bool()> &isResolved);
     void showServerStaysDown(NodeId server, const QString &name, const QString &why);
-    void showFailedMemberChange(const MemberOutcome &outcome, const Names &names);
+    void showFailedMemberChange(const MemberChangeOutcome &outcome, const Names &names);
     void handleLiveChanged(const Snapshot &live, const Snapshot &before);
 
     SessionLink *m_session;

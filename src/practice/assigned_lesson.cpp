@@ -58,7 +58,7 @@ Prediction predictionOf(const LessonState::Question &question, std::size_t page)
                           question.right.value_or(std::vector<std::size_t>())};
     if (question.options.isEmpty())
         prediction.options = {AssignedLessonText::tr("Yes"), AssignedLessonText::tr("No")};
-    else if (!question.isOfServers)
+    else if (!question.optionsAreServers)
         for (QString &option : prediction.options)
             option = translatedLessonText(option);
     return prediction;

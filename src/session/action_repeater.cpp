@@ -78,7 +78,8 @@ std::optional<Action> withClientIdsMapped(const Names &inBranch, const Action &a
                                                                        : std::nullopt;
 }
 
-RepeatReport::DescribedAction describedChange(const MemberOutcome &outcome, const Engine &engine)
+RepeatReport::DescribedAction describedChange(const MemberChangeOutcome &outcome,
+                                              const Engine &engine)
 {
     return {outcome.requestedAt, outcome.change.words(engine.names())};
 }
@@ -200,7 +201,7 @@ void ActionRepeater::repeatOrdinaryAction(Engine &engine, std::size_t number, Ac
     if (const auto *restart = std::get_if<act::Restart>(&action))
         for (const auto &[server, stop] : m_deferredServerStops)
             if (restart->servers.empty() || NodeSet::of(restart->servers).contains(server))
-                m_driver.members().keepRunning(only(server));
+                m_driver.members().cancelServerStops(only(server));
     if (!apply(engine, action))
         skip(number, SkipReason::Inapplicable);
     else if (role)
@@ -274,7 +275,7 @@ bool ActionRepeater::repeatStopOfRemovedServer(Engine &engine, std::size_t numbe
                                                const ClusterView &inParent)
 {
     const auto *crash = std::get_if<act::Crash>(&m_parentEndState.recording[number].action);
-    if (crash == nullptr || !removedAmong(inParent.servers).contains(crash->server))
+    if (crash == nullptr || !removedServersAmong(inParent.servers).contains(crash->server))
         return false;
     const NodeId server = crash->server;
     if (const ServerView *leader = leaderAmong(inParent.servers);
@@ -286,14 +287,14 @@ bool ActionRepeater::repeatStopOfRemovedServer(Engine &engine, std::size_t numbe
         return true;
     }
     const ServerView *leader = leaderAmong(engine.servers());
-    const bool isOut = removedAmong(engine.servers()).contains(server)
+    const bool isOut = removedServersAmong(engine.servers()).contains(server)
                        && (leader == nullptr || !leader->members.members().contains(server));
     if (isOut || !engine.server(server).up)
         return false;
     if (!m_deferredServerStops.emplace(server, number).second)
         skip(number, SkipReason::StillMember);
     if (leader != nullptr)
-        m_driver.members().expectRemoval(server, *leader, EngineBackend(engine));
+        m_driver.members().stopServerOnceRemoved(server, *leader, EngineBackend(engine));
     return true;
 }
 
@@ -304,8 +305,8 @@ void ActionRepeater::advanceMemberChanges(Engine &engine)
         return;
     EngineBackend backend(engine);
     (void)members.tend(backend);
-    for (const MemberOutcome &outcome : members.takeOutcomes()) {
-        using Kind = MemberOutcome::Kind;
+    for (const MemberChangeOutcome &outcome : members.takeOutcomes()) {
+        using Kind = MemberChangeOutcome::Kind;
         const bool isRepeated = outcome.origin == MemberChanges::Origin::Repeat;
         if (outcome.kind == Kind::Stopped && m_deferredServerStops.erase(outcome.server) == 0)
             m_serversStoppedEarly.insert(outcome.server);
@@ -324,10 +325,10 @@ void ActionRepeater::advanceMemberChanges(Engine &engine)
 void ActionRepeater::finish(Engine &engine)
 {
     catchUpOnEvents(engine, m_parentEndState.place());
-    for (const MemberOutcome &waiting :
-         m_driver.members().dropWaiting(MemberChanges::Origin::Repeat))
+    for (const MemberChangeOutcome &waiting :
+         m_driver.members().dropUnsentChanges(MemberChanges::Origin::Repeat))
         m_report.skipped[SkipReason::NoLeader].push_back(describedChange(waiting, engine));
-    for (const MemberOutcome &sent : m_driver.members().uncommitted())
+    for (const MemberChangeOutcome &sent : m_driver.members().uncommitted())
         m_report.uncommittedMemberChanges.push_back(describedChange(sent, engine));
     for (const auto &[server, number] : m_deferredServerStops)
         skip(number, SkipReason::StillMember);
@@ -385,7 +386,7 @@ NodeSet ActionRepeater::removedServersRunningInParent(std::size_t number, NodeSe
         if (at == all[next - 1].at)
             continue;
         const ClusterView view = past.at(past.lastUpTo(at - Duration{1}));
-        const NodeSet removed = leaving & removedAmong(view.servers);
+        const NodeSet removed = leaving & removedServersAmong(view.servers);
         removed.forEach([&](NodeId id) {
             if (view.server(id)->up)
                 running.insert(id);

@@ -139,7 +139,8 @@ Q_SIGNALS:
     /// Emitted if repeatLaterActions() has to skip every action, and so changes nothing.
     void nothingRepeated(const flotilla::RepeatReport &report);
     /// Emitted if a change of members is lost, or cannot begin without a further action.
-    void memberChangeFailed(const flotilla::MemberOutcome &outcome, const flotilla::Names &names);
+    void memberChangeFailed(const flotilla::MemberChangeOutcome &outcome,
+                            const flotilla::Names &names);
     /// Emitted if the run cannot start or continue.
     void failed(const QString &message);
     void syncAnswered();

@@ -68,7 +68,7 @@ void Session::requestVoter(SessionRun &run, const std::string &name)
         return;
     const Driver before = run.driver;
     MemberChanges &members = run.driver.members();
-    members.keepRunning(only(server->id));
+    members.cancelServerStops(only(server->id));
     members.request(MemberChange::adding(server->id), {},
                     run.clicks.hasUndoPoint() ? MemberChanges::Origin::PartOfClick
                                               : MemberChanges::Origin::WholeClick,
@@ -99,9 +99,9 @@ void Session::applyAction(SessionRun &run, const Action &action, const Driver &d
     if (recorded() > undo.recordingIndex && run.clicks.claimUndoPoint())
         run.history.addAction(undo);
     if (done && change && leader) // a script stops its servers itself
-        run.driver.members().follow(*change,
-                                    run.driver.script() != nullptr ? NodeSet() : change->leaving,
-                                    *leader, *run.backend);
+        run.driver.members().trackSentChange(
+            *change, run.driver.script() != nullptr ? NodeSet() : change->leaving, *leader,
+            *run.backend);
     const bool isFatal = !done && done.error().fault == Fault::Environment && !startsServer(action);
     if (!done && !isFatal)
         refuseAction(run, action, done.error());
@@ -144,14 +144,14 @@ void Session::refuseAction(SessionRun &run, const Action &action, const Error &e
 
 void Session::handleMemberChangeOutcomes(SessionRun &run)
 {
-    using Kind = MemberOutcome::Kind;
-    for (const MemberOutcome &outcome : run.driver.members().takeOutcomes()) {
+    using Kind = MemberChangeOutcome::Kind;
+    for (const MemberChangeOutcome &outcome : run.driver.members().takeOutcomes()) {
         if (outcome.kind == Kind::Lost || outcome.kind == Kind::Blocked)
             Q_EMIT memberChangeFailed(outcome, run.backend->state().names);
         // The click has no other action that Undo could take back. That Undo would end a script.
         if (outcome.kind == Kind::Sent && outcome.origin == MemberChanges::Origin::WholeClick
             && run.can().repeats && run.driver.script() == nullptr)
-            run.history.addAction({outcome.action, {}});
+            run.history.addAction({outcome.actionIndex, {}});
     }
 }
 

@@ -130,7 +130,8 @@ Q_SIGNALS:
     void refused(const QString &message);
     void taskNeedsAction();
     void nothingRepeated(const flotilla::RepeatReport &report);
-    void memberChangeFailed(const flotilla::MemberOutcome &outcome, const flotilla::Names &names);
+    void memberChangeFailed(const flotilla::MemberChangeOutcome &outcome,
+                            const flotilla::Names &names);
     void failed(const QString &message);
     void staysDown(flotilla::NodeId server, const QString &name, const QString &why);
     void printed(const QString &text);

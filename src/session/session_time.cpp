@@ -287,7 +287,7 @@ void Session::advanceToStopCondition(SessionRun &run)
         const Engine *engine = run.backend->engine();
         Q_EMIT refused(engine && !engine->upcoming()
                            ? tr("The condition cannot be met: no event is scheduled.")
-                           : stop.condition.whyMissed(run.backend->state()));
+                           : stop.condition.whyNotMet(run.backend->state()));
     }
 }
 

@@ -4,7 +4,7 @@
 #include "formats/trace/trace_import.h"
 #include "formats/trace/trace_writer.h"
 #include "model/story/run_story.h"
-#include "session/player/many_runs.h"
+#include "session/player/seed_sweep.h"
 #include "sim/random/reruns.h"
 #include "sim/recorded.h"
 
@@ -262,8 +262,8 @@ private Q_SLOTS:
     {
         const QByteArray lines = "\nmeasure first until leader within 180ms\ncrash leader\n"
                                  "measure second until followed\nexpect not S1 state=Leader\n";
-        const ManyRuns one(scriptOf("cluster 5" + lines), 11, 200, 1);
-        const ManyRuns three(scriptOf("cluster 5" + lines), 11, 200, 3);
+        const SeedSweep one(scriptOf("cluster 5" + lines), 11, 200, 1);
+        const SeedSweep three(scriptOf("cluster 5" + lines), 11, 200, 3);
         QVERIFY(one.measures == three.measures && one.outcomes == three.outcomes);
         QVERIFY(one.errors == three.errors);
         QCOMPARE(std::set(one.outcomes.begin(), one.outcomes.end()).size(), std::size_t{3});
@@ -271,11 +271,12 @@ private Q_SLOTS:
             const Script script = scriptOf("cluster 5 seed=" + QByteArray::number(11 + i) + lines);
             Recorded run(script.setup);
             const bool holds = playScript(script, run).done.ok();
-            QCOMPARE(one.outcomes[i] == ManyRuns::Outcome::Held, holds);
+            QCOMPARE(one.outcomes[i] == SeedSweep::Outcome::Held, holds);
             if (const auto first = one.measures[0][i])
                 QCOMPARE(*first + one.measures[1][i].value_or(Duration{}), run.now() - Instant{});
             else
-                QVERIFY(one.outcomes[i] == ManyRuns::Outcome::NotReached && !one.measures[1][i]);
+                QVERIFY(one.outcomes[i] == SeedSweep::Outcome::MeasureNotReached
+                        && !one.measures[1][i]);
         }
     }
 
@@ -295,7 +296,7 @@ private Q_SLOTS:
             loadScript(QStringLiteral(FLOTILLA_SOURCE_DIR "/resources/scenarios/%1.flotilla")
                            .arg(QLatin1StringView(QTest::currentDataTag())));
         mustWork(script);
-        const Distribution all(ManyRuns(*script, 1, 10'000).measures.at(0));
+        const Distribution all(SeedSweep(*script, 1, 10'000).measures.at(0));
         QCOMPARE(all.notReached(), std::size_t{0});
         QVERIFY(qAbs(millisOf(all.mean()) - mean) < mean / 10);
         QVERIFY(millisOf(all.within(999)) <= nearlyAll);
@@ -317,7 +318,7 @@ private Q_SLOTS:
         const QByteArray lines = "\nnet delay=10ms..10ms\ntimeout S1\nat " + crash + "\ncrash S1\n";
         const Script whole =
             scriptOf("cluster 5 electionTimeout=" + timeouts + lines + "measure e until leader");
-        const Distribution seeds(ManyRuns(whole, 1, 1000).measures.at(0));
+        const Distribution seeds(SeedSweep(whole, 1, 1000).measures.at(0));
         const Reruns reruns = rerunsFrom(*played("cluster 5" + lines));
         RerunSettings settings = reruns.settings;
         std::ranges::fill(settings.servers, whole.setup.options);

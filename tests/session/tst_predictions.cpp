@@ -102,7 +102,7 @@ private Q_SLOTS:
             QVERIFY(runner.advance(backend, Instant::never(), events).ok());
             for (const LessonState::Page &page : runner.lesson()->state()->pages) {
                 if (!page.question
-                    || !(page.question->isOfServers || page.question->options.isEmpty()))
+                    || !(page.question->optionsAreServers || page.question->options.isEmpty()))
                     continue;
                 QString answer = QStringLiteral("%1.%2")
                                      .arg(files.fileName().left(2))

@@ -38,12 +38,12 @@ struct FailedChanges : QObject {
     explicit FailedChanges(const Session &session)
     {
         connect(&session, &Session::memberChangeFailed, this,
-                [this](const MemberOutcome &outcome, const Names &names) {
+                [this](const MemberChangeOutcome &outcome, const Names &names) {
                     all.push_back(outcome);
                     words << QString::fromStdString(outcome.change.words(names));
                 });
     }
-    std::vector<MemberOutcome> all;
+    std::vector<MemberChangeOutcome> all;
     QStringList words;
 };
 
@@ -193,7 +193,7 @@ private Q_SLOTS:
         const FailedChanges failed(watched.session);
         addNewServer(watched, "S4");
         stepFor(watched, Duration::seconds(1));
-        QVERIFY(failed.all.size() == 1 && failed.all[0].kind == MemberOutcome::Kind::Blocked);
+        QVERIFY(failed.all.size() == 1 && failed.all[0].kind == MemberChangeOutcome::Kind::Blocked);
         watched.session.act(act::Propose{watched.last.view->leader()->id, "Buy milk"});
         stepFor(watched, Duration::seconds(1));
         QCOMPARE(watched.last.view->voters.size(), std::size_t{4});

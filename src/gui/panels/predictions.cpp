@@ -18,7 +18,7 @@ QStringList optionWordsOf(const LessonState::Question &question)
         return {Predictions::tr("Yes"), Predictions::tr("No")};
     QStringList words;
     for (const QString &option : question.options)
-        words << (question.isOfServers ? option : lessonText(option));
+        words << (question.optionsAreServers ? option : lessonText(option));
     return words;
 }
 
@@ -62,7 +62,7 @@ void Predictions::show(const LessonStatePtr &lesson, std::size_t page, bool mayA
     const LessonState::Question &question = *lesson->pages[page].question;
     const auto given = m_answers.find(page);
     m_questionBox->setQuestion(lessonText(question.text), optionWordsOf(question),
-                               question.isOfServers || question.options.isEmpty());
+                               question.optionsAreServers || question.options.isEmpty());
     m_questionBox->setChosenOption(given != m_answers.end() ? given->second.option : std::nullopt,
                                    open() != nullptr);
 }
@@ -129,7 +129,7 @@ std::optional<CanvasTask> Predictions::stageTask() const
 {
     const LessonState::Question *question = open();
     // The page's own task may need the click.
-    if (!question || !question->isOfServers
+    if (!question || !question->optionsAreServers
         || (!isWaiting() && !m_lesson->pages[m_pageIndex].task.isEmpty()))
         return std::nullopt;
     CanvasTask task;

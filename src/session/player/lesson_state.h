@@ -22,9 +22,9 @@ struct LessonState {
         int number = 0; ///< among the lesson's questions, from 1
         QString text;
         QString reason;
-        QStringList options;      ///< empty: the answer is yes (0) or no (1)
-        bool isOfServers = false; ///< the options are the names of the servers, by id
-        Instant at;               ///< the time at which it was asked
+        QStringList options;            ///< empty: the answer is yes (0) or no (1)
+        bool optionsAreServers = false; ///< the options are the names of the servers, by id
+        Instant at;                     ///< the time at which it was asked
         /// The places of the right options; nothing until the run has decided.
         std::optional<std::vector<std::size_t>> right;
     };

@@ -23,7 +23,7 @@ std::optional<MemberChange> MemberChange::of(const Action &action,
     MemberChange change;
     if (const auto *learner = std::get_if<act::Learner>(&action)) {
         using enum act::Learner::How;
-        change.isOfLearner = true;
+        change.isFromLearnerCommand = true;
         (learner->how == Add       ? change.learners
          : learner->how == Promote ? change.voters
                                    : change.leaving)
@@ -40,7 +40,7 @@ std::optional<MemberChange> MemberChange::of(const Action &action,
                                                                       : std::optional(change);
 }
 
-std::optional<Action> MemberChange::actionAt(const ServerView &leader) const
+std::optional<Action> MemberChange::actionFor(const ServerView &leader) const
 {
     const Configuration &old = leader.members;
     const Configuration wanted{(old.voters | voters) - learners - leaving,
@@ -50,10 +50,10 @@ std::optional<Action> MemberChange::actionAt(const ServerView &leader) const
         return std::nullopt;
     using enum act::Learner::How;
     const NodeId first = listOfMembers(voters | learners | leaving).front();
-    if (isOfLearner && !learners.empty())
+    if (isFromLearnerCommand && !learners.empty())
         return old.voters.contains(first) ? std::nullopt
                                           : std::optional<Action>(act::Learner{Add, first});
-    if (isOfLearner && old.learners.contains(first))
+    if (isFromLearnerCommand && old.learners.contains(first))
         return act::Learner{leaving.empty() ? Promote : Remove, first};
     act::Reconfig reconfig{leader.id, listOfMembers(wanted.voters), std::nullopt};
     if (wanted.learners != old.learners - wanted.voters)

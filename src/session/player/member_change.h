@@ -14,7 +14,7 @@ struct MemberChange {
     NodeSet voters;   ///< become voters
     NodeSet learners; ///< become learners
     NodeSet leaving;
-    bool isOfLearner = false; ///< it was a `learner` command
+    bool isFromLearnerCommand = false; ///< it was a `learner` command
 
     /// Returns the change that makes one server a voter.
     [[nodiscard]] static MemberChange adding(NodeId server) { return {only(server), {}, {}}; }
@@ -23,7 +23,7 @@ struct MemberChange {
     [[nodiscard]] static std::optional<MemberChange> of(const Action &action,
                                                         const std::vector<ServerView> &before);
     /// Returns nothing if the leader has these members already, or if no voter would be left.
-    [[nodiscard]] std::optional<Action> actionAt(const ServerView &leader) const;
+    [[nodiscard]] std::optional<Action> actionFor(const ServerView &leader) const;
     /// True if a configuration has the change in full effect.
     [[nodiscard]] bool isDoneIn(const Configuration &members) const;
     [[nodiscard]] std::string words(const Names &names) const;
@@ -31,7 +31,7 @@ struct MemberChange {
 };
 
 /// Something that has happened to a change which MemberChanges follows.
-struct MemberOutcome {
+struct MemberChangeOutcome {
     enum class Kind {
         Sent,     ///< A leader has taken the change, which had been waiting.
         Blocked,  ///< The leader must commit an entry of its term first, and has no such entry.
@@ -44,17 +44,17 @@ struct MemberOutcome {
         PartOfClick, ///< The user, with a click that has an action in the run's recording.
         WholeClick,  ///< The user, with a click that has no other action.
         Repeat,
-        Unknown, ///< The change was found under way. Only its stops are reported.
+        AlreadyInProgress, ///< The change was found under way. Only its stops are reported.
     };
 
     Kind kind = Kind::Sent;
-    Origin origin = Origin::Unknown;
+    Origin origin = Origin::AlreadyInProgress;
     MemberChange change;
     Instant requestedAt;
-    NodeId server = {};     ///< The leader that was asked; for Kind::Stopped, the stopped server.
-    Term term = {};         ///< The term of the leader that was asked.
-    Term lostInTerm = {};   ///< The term of the leader that has settled without the change.
-    std::size_t action = 0; ///< For Kind::Sent, the place of the action in the recording.
+    NodeId server = {};   ///< The leader that was asked; for Kind::Stopped, the stopped server.
+    Term term = {};       ///< The term of the leader that was asked.
+    Term lostInTerm = {}; ///< The term of the leader that has settled without the change.
+    std::size_t actionIndex = 0; ///< For Kind::Sent, the place of the action in the recording.
 };
 
 } // namespace flotilla

@@ -45,15 +45,15 @@ bool wouldAccept(const Backend &backend, const ServerView &leader, const Action 
 
 } // namespace
 
-NodeSet removedAmong(const std::vector<ServerView> &servers)
+NodeSet removedServersAmong(const std::vector<ServerView> &servers)
 {
     const auto committed = committedMembersAmong(servers, {});
     return committed ? NodeSet::first(servers.size()) - committed->members() : NodeSet();
 }
 
-MemberOutcome MemberChanges::Entry::outcome(MemberOutcome::Kind kind) const
+MemberChangeOutcome MemberChanges::TrackedChange::outcome(MemberChangeOutcome::Kind kind) const
 {
-    MemberOutcome result{kind, origin, change, requested.at};
+    MemberChangeOutcome result{kind, origin, change, requested.at};
     if (sent) {
         result.server = sent->leader;
         result.term = sent->term;
@@ -61,97 +61,101 @@ MemberOutcome MemberChanges::Entry::outcome(MemberOutcome::Kind kind) const
     return result;
 }
 
-void MemberChanges::request(const MemberChange &change, NodeSet stops, Origin origin,
+void MemberChanges::request(const MemberChange &change, NodeSet serversToStop, Origin origin,
                             const Backend &backend)
 {
-    if (m_open.empty() || m_open.back().sent || m_open.back().change != change)
-        m_open.push_back({change, stops, origin, currentPlaceOf(backend)});
+    if (m_unfinishedChanges.empty() || m_unfinishedChanges.back().sent
+        || m_unfinishedChanges.back().change != change)
+        m_unfinishedChanges.push_back({change, serversToStop, origin, currentPlaceOf(backend)});
     else if (origin == Origin::Repeat) // the branch has inherited the wish that it now repeats
-        m_open.back().origin = origin;
+        m_unfinishedChanges.back().origin = origin;
 }
 
-void MemberChanges::follow(const MemberChange &change, NodeSet stops, const ServerView &leader,
-                           const Backend &backend)
+void MemberChanges::trackSentChange(const MemberChange &change, NodeSet serversToStop,
+                                    const ServerView &leader, const Backend &backend)
 {
-    auto entry = findWaiting(change);
-    if (entry == m_open.end())
-        entry = m_open.insert(entry, {change, stops, Origin::PartOfClick, currentPlaceOf(backend)});
+    auto entry = findUnsentChange(change);
+    if (entry == m_unfinishedChanges.end())
+        entry = m_unfinishedChanges.insert(
+            entry, {change, serversToStop, Origin::PartOfClick, currentPlaceOf(backend)});
     markSent(entry, leader, backend);
 }
 
-void MemberChanges::expectRemoval(NodeId server, const ServerView &leader, const Backend &backend)
+void MemberChanges::stopServerOnceRemoved(NodeId server, const ServerView &leader,
+                                          const Backend &backend)
 {
     const RunPlace now = currentPlaceOf(backend);
-    m_open.push_back(
+    m_unfinishedChanges.push_back(
         {{{}, {}, only(server)},
          only(server),
-         Origin::Unknown,
+         Origin::AlreadyInProgress,
          now,
-         Sending{now, leader.id, leader.status.currentTerm, leader.status.commitIndex}});
+         SubmissionToLeader{now, leader.id, leader.status.currentTerm, leader.status.commitIndex}});
 }
 
-void MemberChanges::keepRunning(NodeSet servers)
+void MemberChanges::cancelServerStops(NodeSet servers)
 {
-    for (Entry &entry : m_open)
-        entry.stops = entry.stops - servers;
+    for (TrackedChange &entry : m_unfinishedChanges)
+        entry.serversToStop = entry.serversToStop - servers;
 }
 
-std::vector<MemberOutcome> MemberChanges::dropWaiting(Origin origin)
+std::vector<MemberChangeOutcome> MemberChanges::dropUnsentChanges(Origin origin)
 {
-    const auto isDropped = [origin](const Entry &entry) {
+    const auto isDropped = [origin](const TrackedChange &entry) {
         return !entry.sent && entry.origin == origin;
     };
-    std::vector<MemberOutcome> dropped;
-    for (const Entry &entry : m_open)
+    std::vector<MemberChangeOutcome> dropped;
+    for (const TrackedChange &entry : m_unfinishedChanges)
         if (isDropped(entry))
-            dropped.push_back(entry.outcome(MemberOutcome::Kind::Blocked));
-    std::erase_if(m_open, isDropped);
+            dropped.push_back(entry.outcome(MemberChangeOutcome::Kind::Blocked));
+    std::erase_if(m_unfinishedChanges, isDropped);
     return dropped;
 }
 
-std::vector<MemberOutcome> MemberChanges::uncommitted() const
+std::vector<MemberChangeOutcome> MemberChanges::uncommitted() const
 {
-    std::vector<MemberOutcome> sent;
-    for (const Entry &entry : m_open)
-        if (entry.sent && entry.origin != Origin::Unknown)
-            sent.push_back(entry.outcome(MemberOutcome::Kind::Sent));
+    std::vector<MemberChangeOutcome> sent;
+    for (const TrackedChange &entry : m_unfinishedChanges)
+        if (entry.sent && entry.origin != Origin::AlreadyInProgress)
+            sent.push_back(entry.outcome(MemberChangeOutcome::Kind::Sent));
     return sent;
 }
 
 std::optional<Action> MemberChanges::dueAction(const Backend &backend) const
 {
-    const auto entry = std::ranges::find_if(m_open, [](const Entry &one) { return !one.sent; });
+    const auto entry = std::ranges::find_if(m_unfinishedChanges,
+                                            [](const TrackedChange &one) { return !one.sent; });
     const ServerView *leader = leaderAmong(backend.state().servers);
-    if (entry == m_open.end() || leader == nullptr)
+    if (entry == m_unfinishedChanges.end() || leader == nullptr)
         return std::nullopt;
-    const auto action = entry->change.actionAt(*leader);
+    const auto action = entry->change.actionFor(*leader);
     return action && wouldAccept(backend, *leader, *action) ? action : std::nullopt;
 }
 
 MemberChanges MemberChanges::rewoundTo(const RunPlace &place) const
 {
     MemberChanges earlier;
-    for (const std::vector<Entry> *entries : {&m_closed, &m_open})
-        for (Entry entry : *entries) {
+    for (const std::vector<TrackedChange> *entries : {&m_finishedChanges, &m_unfinishedChanges})
+        for (TrackedChange entry : *entries) {
             if (entry.sent && place < entry.sent->place)
                 entry.sent.reset();
             if (entry.closed && place < *entry.closed)
                 entry.closed.reset();
             if (!(place < entry.requested))
-                earlier.m_open.push_back(entry);
+                earlier.m_unfinishedChanges.push_back(entry);
         }
-    std::ranges::stable_sort(earlier.m_open, {}, &Entry::requested);
-    earlier.archive();
+    std::ranges::stable_sort(earlier.m_unfinishedChanges, {}, &TrackedChange::requested);
+    earlier.archiveFinishedChanges();
     return earlier;
 }
 
 Result<bool> MemberChanges::tend(Backend &backend)
 {
     Result<Done> done = Done{};
-    for (Entry &entry : m_open)
+    for (TrackedChange &entry : m_unfinishedChanges)
         if (done && entry.sent)
-            done = settle(entry, *entry.sent, backend);
-    archive();
+            done = closeIfDecided(entry, *entry.sent, backend);
+    archiveFinishedChanges();
     if (!done)
         return done.error();
     for (bool hasSent = false;; hasSent = true)
@@ -159,18 +163,20 @@ Result<bool> MemberChanges::tend(Backend &backend)
             return sent ? Result<bool>(hasSent) : sent;
 }
 
-std::vector<MemberOutcome> MemberChanges::takeOutcomes()
+std::vector<MemberChangeOutcome> MemberChanges::takeOutcomes()
 {
     return std::exchange(m_outcomes, {});
 }
 
-std::vector<MemberChanges::Entry>::iterator MemberChanges::findWaiting(const MemberChange &change)
+std::vector<MemberChanges::TrackedChange>::iterator
+MemberChanges::findUnsentChange(const MemberChange &change)
 {
-    return std::ranges::find_if(
-        m_open, [&](const Entry &entry) { return !entry.sent && entry.change == change; });
+    return std::ranges::find_if(m_unfinishedChanges, [&](const TrackedChange &entry) {
+        return !entry.sent && entry.change == change;
+    });
 }
 
-void MemberChanges::markSent(std::vector<Entry>::iterator entry, const ServerView &leader,
+void MemberChanges::markSent(std::vector<TrackedChange>::iterator entry, const ServerView &leader,
                              const Backend &backend)
 {
     const RunPlace now = currentPlaceOf(backend);
@@ -178,25 +184,26 @@ void MemberChanges::markSent(std::vector<Entry>::iterator entry, const ServerVie
     if (entry->origin == Origin::WholeClick) // going back before its action takes back the click
         entry->requested = now;
     // The user has withdrawn an earlier change that adds one of these servers, so it is not lost.
-    for (auto earlier = m_open.begin(); earlier != entry; ++earlier)
+    for (auto earlier = m_unfinishedChanges.begin(); earlier != entry; ++earlier)
         if (!((earlier->change.voters | earlier->change.learners) & entry->change.leaving).empty())
             earlier->closed = now;
     if (backend.engine() == nullptr)
         entry->closed = now;
-    archive();
+    archiveFinishedChanges();
 }
 
-Result<Done> MemberChanges::settle(Entry &entry, const Sending &sent, Backend &backend)
+Result<Done> MemberChanges::closeIfDecided(TrackedChange &entry, const SubmissionToLeader &sent,
+                                           Backend &backend)
 {
     const std::vector<ServerView> &servers = backend.state().servers;
-    const auto committed = committedMembersAmong(servers, sent.committed);
+    const auto committed = committedMembersAmong(servers, sent.commitIndex);
     if (committed && entry.change.isDoneIn(*committed)) {
         for (const NodeId id : backend.state().names.serverIds()) {
-            if (!entry.stops.contains(id) || !servers[id.value].up)
+            if (!entry.serversToStop.contains(id) || !servers[id.value].up)
                 continue;
             if (const auto stopped = backend.apply(act::Crash{id}); !stopped)
                 return stopped.error();
-            m_outcomes.emplace_back(entry.outcome(MemberOutcome::Kind::Stopped)).server = id;
+            m_outcomes.emplace_back(entry.outcome(MemberChangeOutcome::Kind::Stopped)).server = id;
         }
         entry.closed = currentPlaceOf(backend);
         return Done{};
@@ -207,8 +214,8 @@ Result<Done> MemberChanges::settle(Entry &entry, const Sending &sent, Backend &b
         || !hasCommittedInItsTerm(*leader))
         return Done{};
     entry.closed = currentPlaceOf(backend);
-    if (entry.origin != Origin::Unknown && !entry.change.isDoneIn(leader->members))
-        m_outcomes.emplace_back(entry.outcome(MemberOutcome::Kind::Lost)).lostInTerm =
+    if (entry.origin != Origin::AlreadyInProgress && !entry.change.isDoneIn(leader->members))
+        m_outcomes.emplace_back(entry.outcome(MemberChangeOutcome::Kind::Lost)).lostInTerm =
             leader->status.currentTerm;
     return Done{};
 }
@@ -218,30 +225,31 @@ Result<bool> MemberChanges::sendNext(Backend &backend)
     const ServerView *leads = leaderAmong(backend.state().servers);
     if (leads == nullptr)
         return false;
-    for (Entry &entry : m_open)
+    for (TrackedChange &entry : m_unfinishedChanges)
         if (!entry.sent) {
-            if (leads->changesMembers || entry.change.actionAt(*leads))
+            if (leads->changesMembers || entry.change.actionFor(*leads))
                 break;
             entry.closed = currentPlaceOf(backend);
-            m_outcomes.push_back(entry.outcome(MemberOutcome::Kind::Unneeded));
+            m_outcomes.push_back(entry.outcome(MemberChangeOutcome::Kind::Unneeded));
         }
-    archive();
-    const auto entry = std::ranges::find_if(m_open, [](const Entry &one) { return !one.sent; });
-    if (entry == m_open.end())
+    archiveFinishedChanges();
+    const auto entry = std::ranges::find_if(m_unfinishedChanges,
+                                            [](const TrackedChange &one) { return !one.sent; });
+    if (entry == m_unfinishedChanges.end())
         return false;
     const auto action = dueAction(backend);
     if (!action) {
         if (backend.engine() != nullptr && leads->log.lastTerm() != leads->status.currentTerm
-            && !std::exchange(entry->isBlockReported, true))
-            m_outcomes.emplace_back(entry->outcome(MemberOutcome::Kind::Blocked)).server =
+            && !std::exchange(entry->isBlockedOutcomeReported, true))
+            m_outcomes.emplace_back(entry->outcome(MemberChangeOutcome::Kind::Blocked)).server =
                 leads->id;
         return false;
     }
     const ServerView leader = *leads; // as it is before the action
-    MemberOutcome outcome = entry->outcome(MemberOutcome::Kind::Sent);
-    outcome.action = currentPlaceOf(backend).actions;
+    MemberChangeOutcome outcome = entry->outcome(MemberChangeOutcome::Kind::Sent);
+    outcome.actionIndex = currentPlaceOf(backend).actions;
     const auto done = backend.applyAs(Author::User, *action);
-    if (done || currentPlaceOf(backend).actions > outcome.action) {
+    if (done || currentPlaceOf(backend).actions > outcome.actionIndex) {
         m_outcomes.push_back(outcome);
         markSent(entry, leader, backend);
     }
@@ -250,11 +258,11 @@ Result<bool> MemberChanges::sendNext(Backend &backend)
     return done.ok();
 }
 
-void MemberChanges::archive()
+void MemberChanges::archiveFinishedChanges()
 {
-    const auto isClosed = [](const Entry &entry) { return entry.closed.has_value(); };
-    std::ranges::copy_if(m_open, std::back_inserter(m_closed), isClosed);
-    std::erase_if(m_open, isClosed);
+    const auto isClosed = [](const TrackedChange &entry) { return entry.closed.has_value(); };
+    std::ranges::copy_if(m_unfinishedChanges, std::back_inserter(m_finishedChanges), isClosed);
+    std::erase_if(m_unfinishedChanges, isClosed);
 }
 
 } // namespace flotilla

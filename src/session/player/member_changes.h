@@ -10,7 +10,7 @@ namespace flotilla {
 
 /// Returns the servers that the newest committed configuration lacks, as far as a running server
 /// knows it.
-[[nodiscard]] NodeSet removedAmong(const std::vector<ServerView> &servers);
+[[nodiscard]] NodeSet removedServersAmong(const std::vector<ServerView> &servers);
 
 /// Follows changes of members from their request until they are committed or lost.
 ///
@@ -23,25 +23,26 @@ namespace flotilla {
 /// such a change is only followed until it is sent.
 class MemberChanges {
 public:
-    using Origin = MemberOutcome::Origin;
+    using Origin = MemberChangeOutcome::Origin;
 
     /// Adds a change that waits for a leader. `stops` are the servers to stop once it has removed
     /// them.
-    void request(const MemberChange &change, NodeSet stops, Origin origin, const Backend &backend);
+    void request(const MemberChange &change, NodeSet serversToStop, Origin origin,
+                 const Backend &backend);
     /// Follows a change that somebody else has just given to `leader`, whose state is the one
     /// before that. An equal change that was waiting counts as sent.
-    void follow(const MemberChange &change, NodeSet stops, const ServerView &leader,
-                const Backend &backend);
+    void trackSentChange(const MemberChange &change, NodeSet serversToStop,
+                         const ServerView &leader, const Backend &backend);
     /// Stops a server if the change that is under way at `leader` removes it.
-    void expectRemoval(NodeId server, const ServerView &leader, const Backend &backend);
+    void stopServerOnceRemoved(NodeId server, const ServerView &leader, const Backend &backend);
     /// Takes back the stops of these servers.
-    void keepRunning(NodeSet servers);
+    void cancelServerStops(NodeSet servers);
     /// Forgets the waiting changes of one origin, and returns them.
-    std::vector<MemberOutcome> dropWaiting(Origin origin);
+    std::vector<MemberChangeOutcome> dropUnsentChanges(Origin origin);
 
-    [[nodiscard]] bool isIdle() const { return m_open.empty(); }
+    [[nodiscard]] bool isIdle() const { return m_unfinishedChanges.empty(); }
     /// Returns the changes that a leader has taken, and that are neither committed nor lost.
-    [[nodiscard]] std::vector<MemberOutcome> uncommitted() const;
+    [[nodiscard]] std::vector<MemberChangeOutcome> uncommitted() const;
     /// Returns the action for the first waiting change, if the leader would accept it now.
     [[nodiscard]] std::optional<Action> dueAction(const Backend &backend) const;
     /// Returns the changes as they were at an earlier place of the run.
@@ -51,39 +52,40 @@ public:
     /// be called after each event. Returns true if it has sent a change.
     Result<bool> tend(Backend &backend);
     /// Returns the outcomes since the last call, in their order.
-    [[nodiscard]] std::vector<MemberOutcome> takeOutcomes();
+    [[nodiscard]] std::vector<MemberChangeOutcome> takeOutcomes();
 
 private:
-    struct Sending {
+    struct SubmissionToLeader {
         RunPlace place; ///< The place right after the action.
         NodeId leader;
         Term term;
-        Index committed; ///< The leader's commitIndex. The entries of the change follow it.
+        Index commitIndex; ///< The leader's commitIndex. The entries of the change follow it.
     };
-    struct Entry {
+    struct TrackedChange {
         MemberChange change;
-        NodeSet stops;
-        Origin origin = Origin::Unknown;
+        NodeSet serversToStop;
+        Origin origin = Origin::AlreadyInProgress;
         RunPlace requested;
-        std::optional<Sending> sent = {};
+        std::optional<SubmissionToLeader> sent = {};
         std::optional<RunPlace> closed = {};
-        bool isBlockReported = false;
+        bool isBlockedOutcomeReported = false;
 
-        [[nodiscard]] MemberOutcome outcome(MemberOutcome::Kind kind) const;
+        [[nodiscard]] MemberChangeOutcome outcome(MemberChangeOutcome::Kind kind) const;
     };
 
-    [[nodiscard]] std::vector<Entry>::iterator findWaiting(const MemberChange &change);
-    void markSent(std::vector<Entry>::iterator entry, const ServerView &leader,
+    [[nodiscard]] std::vector<TrackedChange>::iterator findUnsentChange(const MemberChange &change);
+    void markSent(std::vector<TrackedChange>::iterator entry, const ServerView &leader,
                   const Backend &backend);
-    Result<Done> settle(Entry &entry, const Sending &sent, Backend &backend);
+    Result<Done> closeIfDecided(TrackedChange &entry, const SubmissionToLeader &sent,
+                                Backend &backend);
     /// Returns false if no change could be sent.
     Result<bool> sendNext(Backend &backend);
     /// Moves the entries that have been closed from m_open to m_closed.
-    void archive();
+    void archiveFinishedChanges();
 
-    std::vector<Entry> m_open;   ///< In the order of their requests.
-    std::vector<Entry> m_closed; ///< Kept for rewoundTo().
-    std::vector<MemberOutcome> m_outcomes;
+    std::vector<TrackedChange> m_unfinishedChanges; ///< In the order of their requests.
+    std::vector<TrackedChange> m_finishedChanges;   ///< Kept for rewoundTo().
+    std::vector<MemberChangeOutcome> m_outcomes;
 };
 
 } // namespace flotilla

@@ -30,8 +30,8 @@ std::vector<std::string> clausesOf(const PageFacts &facts, std::size_t servers)
     std::vector<std::string> all;
     for (std::size_t i = 0; i < kRules; ++i) {
         const auto rule = static_cast<Rule>(i);
-        all.push_back((facts.broken.contains(rule) ? phrase("Lesson", "the rule “%1” is off")
-                                                   : phrase("Lesson", "the rule “%1” is on"))
+        all.push_back((facts.brokenRules.contains(rule) ? phrase("Lesson", "the rule “%1” is off")
+                                                        : phrase("Lesson", "the rule “%1” is on"))
                           .arg(wordsOf(rule).name));
     }
     constexpr std::size_t kKinds = 5;
@@ -78,7 +78,7 @@ PageFacts PageFacts::of(const Engine &engine)
     return facts;
 }
 
-QString PageFacts::names() const
+QString PageFacts::serverNamesText() const
 {
     QString all;
     for (const Server &server : servers)
@@ -86,7 +86,7 @@ QString PageFacts::names() const
     return all;
 }
 
-bool PageFacts::fits(const PageFacts &other, const QString &text) const
+bool PageFacts::isEquivalentForPageText(const PageFacts &other, const QString &text) const
 {
     const auto stated = [&text](const PageFacts &facts) {
         std::vector<std::tuple<QString, Setting, Role, Term, LogEnd, Index>> all;
@@ -106,11 +106,11 @@ bool PageFacts::fits(const PageFacts &other, const QString &text) const
         if (isNamedIn(text, client)
             && waitingClients.contains(client) != other.waitingClients.contains(client))
             return false;
-    return broken == other.broken && hasViolation == other.hasViolation
+    return brokenRules == other.brokenRules && hasViolation == other.hasViolation
            && stated(*this) == stated(other);
 }
 
-bool PageFacts::hasRolesOf(const PageFacts &other) const
+bool PageFacts::hasSameRolesAs(const PageFacts &other) const
 {
     for (std::size_t i = 0; i < std::min(servers.size(), other.servers.size()); ++i)
         if (servers[i].role != other.servers[i].role || servers[i].term != other.servers[i].term)
@@ -118,7 +118,8 @@ bool PageFacts::hasRolesOf(const PageFacts &other) const
     return true;
 }
 
-bool PageFacts::isBetween(const PageFacts &one, const PageFacts &other, const QString &text) const
+bool PageFacts::hasFaultStateOfEither(const PageFacts &one, const PageFacts &other,
+                                      const QString &text) const
 {
     for (std::size_t i = 0; i < servers.size(); ++i) {
         const auto isAsIn = [&](const PageFacts &facts) {
@@ -128,10 +129,11 @@ bool PageFacts::isBetween(const PageFacts &one, const PageFacts &other, const QS
         if (isNamedIn(text, servers[i].name) && !isAsIn(one) && !isAsIn(other))
             return false;
     }
-    return broken == one.broken || broken == other.broken;
+    return brokenRules == one.brokenRules || brokenRules == other.brokenRules;
 }
 
-QString PageFacts::differenceFrom(const PageFacts &one, const PageFacts &other, Instant now) const
+QString PageFacts::describeDifference(const PageFacts &one, const PageFacts &other,
+                                      Instant now) const
 {
     const std::size_t count = std::min({servers.size(), one.servers.size(), other.servers.size()});
     const auto actual = clausesOf(*this, count);
@@ -145,7 +147,7 @@ QString PageFacts::differenceFrom(const PageFacts &one, const PageFacts &other, 
     return {};
 }
 
-std::vector<RehearsedPage> rehearse(const Script &script)
+std::vector<RehearsedPage> rehearsePages(const Script &script)
 {
     constexpr std::uint64_t kMostEvents = 2'000'000;
     std::vector<RehearsedPage> pages;
@@ -158,7 +160,7 @@ std::vector<RehearsedPage> rehearse(const Script &script)
         const auto first = std::exchange(firstAnswer, std::nullopt);
         if (!first)
             return;
-        pages.back().solved = PageFacts::of(engine);
+        pages.back().factsWhenSolved = PageFacts::of(engine);
         for (std::size_t i = *first; i < engine.recording().size(); ++i)
             pages.back().answers << QString::fromStdString(
                 actionText(engine.recording()[i].action, engine.names()));

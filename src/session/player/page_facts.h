@@ -33,34 +33,34 @@ struct PageFacts {
     };
 
     std::vector<Server> servers;
-    RuleSet broken = {};
+    RuleSet brokenRules = {};
     bool hasViolation = false;
     QStringList waitingClients = {};
 
     [[nodiscard]] static PageFacts of(const Engine &engine);
     /// Returns a text that names all servers.
-    [[nodiscard]] QString names() const;
+    [[nodiscard]] QString serverNamesText() const;
     /// True if a text that is true of one is taken to be true of the other. Followers that the text
     /// does not name may differ in their logs, and servers that it does not name may change places.
-    [[nodiscard]] bool fits(const PageFacts &other, const QString &text) const;
+    [[nodiscard]] bool isEquivalentForPageText(const PageFacts &other, const QString &text) const;
     /// True if the servers that both have are in the same role and term.
-    [[nodiscard]] bool hasRolesOf(const PageFacts &other) const;
+    [[nodiscard]] bool hasSameRolesAs(const PageFacts &other) const;
     /// True if the rules and each server that a text names are set as in one of the two.
-    [[nodiscard]] bool isBetween(const PageFacts &one, const PageFacts &other,
-                                 const QString &text) const;
+    [[nodiscard]] bool hasFaultStateOfEither(const PageFacts &one, const PageFacts &other,
+                                             const QString &text) const;
     /// Names the most visible fact that is as in neither of the two; "" if there is none.
-    [[nodiscard]] QString differenceFrom(const PageFacts &one, const PageFacts &other,
-                                         Instant now) const;
+    [[nodiscard]] QString describeDifference(const PageFacts &one, const PageFacts &other,
+                                             Instant now) const;
 };
 
 /// A page as it is in the run that the script plays without a reader.
 struct RehearsedPage {
-    PageFacts shown;
-    PageFacts solved;    ///< when its task is done
-    QStringList answers; ///< the actions that do its task, in the scenario language
+    PageFacts factsWhenShown;
+    PageFacts factsWhenSolved; ///< when its task is done
+    QStringList answers;       ///< the actions that do its task, in the scenario language
 };
 
 /// Plays a script in the reference simulation. Pages that it does not reach are left out.
-[[nodiscard]] std::vector<RehearsedPage> rehearse(const Script &script);
+[[nodiscard]] std::vector<RehearsedPage> rehearsePages(const Script &script);
 
 } // namespace flotilla

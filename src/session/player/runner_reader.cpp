@@ -13,9 +13,9 @@ namespace flotilla {
 
 namespace {
 
-constexpr Duration kTimeForTask = Duration::seconds(10);
-constexpr std::uint64_t kEventsForTask = 100'000;
-constexpr Duration kLeastBetweenLooks = Duration::millis(1);
+constexpr Duration kTaskTrialDuration = Duration::seconds(10);
+constexpr std::uint64_t kMostTaskTrialEvents = 100'000;
+constexpr Duration kLeastTaskCheckInterval = Duration::millis(1);
 
 } // namespace
 
@@ -28,7 +28,7 @@ bool Runner::isGuarded(const Backend &backend) const
 const RehearsedPage *Runner::rehearsedPage()
 {
     if (!m_rehearsal)
-        m_rehearsal = std::make_shared<const std::vector<RehearsedPage>>(rehearse(*m_script));
+        m_rehearsal = std::make_shared<const std::vector<RehearsedPage>>(rehearsePages(*m_script));
     const std::size_t count = m_lesson->state()->pages.size();
     return count <= m_rehearsal->size() ? &(*m_rehearsal)[count - 1] : nullptr;
 }
@@ -41,8 +41,8 @@ void Runner::stray(Backend &backend, const PageFacts &expected, const std::strin
     const RehearsedPage *page = hasTask ? rehearsedPage() : nullptr;
     const QString difference =
         PageFacts::of(*backend.engine())
-            .differenceFrom(expected, page != nullptr ? page->solved : expected,
-                            backend.state().now);
+            .describeDifference(expected, page != nullptr ? page->factsWhenSolved : expected,
+                                backend.state().now);
     const Timeline timeline = backend.timeline();
     m_lesson->endFastForward(backend);
     m_lesson->stray(timeline.isEmpty() ? 0 : timeline.end() - 1,
@@ -54,16 +54,17 @@ void Runner::beginPage(Backend &backend, const Statement &statement)
     if (!isGuarded(backend))
         return;
     m_shown = PageFacts::of(*backend.engine());
-    m_nextLook = backend.state().now + kLeastBetweenLooks;
+    m_nextLook = backend.state().now + kLeastTaskCheckInterval;
     if (statement.is<line::Try>()) {
         m_hasHadTask = true;
         if (const RehearsedPage *page = rehearsedPage())
             m_lesson->setAnswers(page->answers);
     } else if (m_hasHadTask) {
         const RehearsedPage *page = rehearsedPage();
-        if (page != nullptr && !m_shown.fits(page->shown, m_lesson->wordsOfPage())) {
+        if (page != nullptr
+            && !m_shown.isEquivalentForPageText(page->factsWhenShown, m_lesson->wordsOfPage())) {
             m_lesson->doubtTask();
-            stray(backend, page->shown);
+            stray(backend, page->factsWhenShown);
         }
     }
 }
@@ -83,8 +84,9 @@ bool Runner::wouldFinishTask(Backend &backend, bool withAnswers) const
     if (withAnswers)
         copy.help();
     const auto &task = std::get<line::Try>(m_script->statements[m_next].what);
-    std::uint64_t events = kEventsForTask;
-    (void)copy.advance(trial, engine.now() + task.until.within.value_or(kTimeForTask), events);
+    std::uint64_t events = kMostTaskTrialEvents;
+    (void)copy.advance(trial, engine.now() + task.until.within.value_or(kTaskTrialDuration),
+                       events);
     return copy.m_next != m_next || copy.m_ending == Ending::Held;
 }
 
@@ -98,11 +100,13 @@ bool Runner::takeAction(Backend &backend)
     const PageFacts now = PageFacts::of(*backend.engine());
     const bool mayHold =
         hasTask
-        && (page == nullptr || now.isBetween(m_shown, page->solved, m_lesson->wordsOfPage()));
+        && (page == nullptr
+            || now.hasFaultStateOfEither(m_shown, page->factsWhenSolved, m_lesson->wordsOfPage()));
     setOnCourse(mayHold && wouldFinishTask(backend, false));
     const bool isPartOfTask =
-        mayHold && now.hasRolesOf(m_shown)
-        && (page == nullptr || now.isBetween(m_shown, page->solved, now.names()));
+        mayHold && now.hasSameRolesAs(m_shown)
+        && (page == nullptr
+            || now.hasFaultStateOfEither(m_shown, page->factsWhenSolved, now.serverNamesText()));
     if (!m_isOnCourse && (!isPartOfTask || !wouldFinishTask(backend, true))) {
         const Engine &engine = *backend.engine();
         stray(backend, m_shown,
@@ -132,9 +136,9 @@ void Runner::watchPage(Backend &backend)
     if ((!hasTask && !state.isOver) || now <= state.pages.back().at)
         return;
     const PageFacts facts = PageFacts::of(*backend.engine());
-    const bool holds = facts.hasRolesOf(m_shown);
+    const bool holds = facts.hasSameRolesAs(m_shown);
     if (!hasTask) {
-        if (!holds || !facts.isBetween(m_shown, m_shown, facts.names()))
+        if (!holds || !facts.hasFaultStateOfEither(m_shown, m_shown, facts.serverNamesText()))
             stray(backend, m_shown);
     } else if (!holds) {
         setOnCourse(wouldFinishTask(backend, false));
@@ -142,7 +146,8 @@ void Runner::watchPage(Backend &backend)
             stray(backend, m_shown);
     } else if (now >= m_nextLook) {
         m_nextLook =
-            now + std::max(kLeastBetweenLooks, Duration{(now - state.pages.back().at).micros / 4});
+            now
+            + std::max(kLeastTaskCheckInterval, Duration{(now - state.pages.back().at).micros / 4});
         if (!wouldFinishTask(backend, true))
             stray(backend, facts, phrase("Lesson", "Too much time has passed for the task."));
     }

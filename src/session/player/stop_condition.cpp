@@ -58,7 +58,7 @@ Result<StopCondition> StopCondition::parse(const QString &text, const Names &nam
     return stop;
 }
 
-QString StopCondition::whyMissed(const ClusterState &state) const
+QString StopCondition::whyNotMet(const ClusterState &state) const
 {
     const QString seconds = QString::fromStdString(withoutZeros(inSeconds(within, 6)));
     const ServerView *leader = leaderAmong(state.servers);
@@ -91,24 +91,24 @@ QString StopCondition::whyMissed(const ClusterState &state) const
 
 void EventCounter::begin(const TraceHeader &header)
 {
-    m_committed = {};
+    m_highestCommitIndex = {};
     for (const TraceHeader::Server &server : header.servers)
-        m_committed = std::max(m_committed, server.status.commitIndex);
+        m_highestCommitIndex = std::max(m_highestCommitIndex, server.status.commitIndex);
 }
 
 void EventCounter::take(const Event &event, const Names &)
 {
     if (event.node.isServer() || event.node.isClient())
-        ++m_events[event.node.value];
+        ++m_eventCountsByEndpoint[event.node.value];
     if (std::holds_alternative<what::Receive>(event.body))
-        ++m_messages;
+        ++m_receivedMessageCount;
     if (std::holds_alternative<what::Timeout>(event.body)
         || std::holds_alternative<what::BecomeLeader>(event.body))
-        ++m_elections;
+        ++m_electionEventCount;
     if (std::holds_alternative<what::Commit>(event.body)
-        && event.status->commitIndex > m_committed) {
-        m_committed = event.status->commitIndex;
-        ++m_commits;
+        && event.status->commitIndex > m_highestCommitIndex) {
+        m_highestCommitIndex = event.status->commitIndex;
+        ++m_commitCount;
     }
 }
 
@@ -116,13 +116,13 @@ std::uint64_t EventCounter::countOf(const StopCondition &stop) const
 {
     switch (stop.kind) {
     case StopCondition::Kind::Message:
-        return m_messages;
+        return m_receivedMessageCount;
     case StopCondition::Kind::Election:
-        return m_elections;
+        return m_electionEventCount;
     case StopCondition::Kind::Commit:
-        return m_commits;
+        return m_commitCount;
     case StopCondition::Kind::Endpoint:
-        return m_events[stop.endpoint.value];
+        return m_eventCountsByEndpoint[stop.endpoint.value];
     case StopCondition::Kind::Condition:
         break;
     }

@@ -36,7 +36,7 @@ struct StopCondition {
     /// Reads the words that follow `run until`, or a time. An error suggests the nearest known word.
     [[nodiscard]] static Result<StopCondition> parse(const QString &text, const Names &names);
     /// Returns a sentence that says that it was not met in virtual time, with the reason if that is known.
-    [[nodiscard]] QString whyMissed(const ClusterState &state) const;
+    [[nodiscard]] QString whyNotMet(const ClusterState &state) const;
 };
 
 /// Counts the events that a run can stop at.
@@ -49,11 +49,11 @@ public:
     [[nodiscard]] std::uint64_t countOf(const StopCondition &stop) const;
 
 private:
-    std::uint64_t m_messages = 0;
-    std::uint64_t m_elections = 0;
-    std::uint64_t m_commits = 0;
-    Index m_committed; ///< the highest commitIndex that any server has had
-    std::array<std::uint64_t, kEndpoints> m_events{}; ///< by endpoint
+    std::uint64_t m_receivedMessageCount = 0;
+    std::uint64_t m_electionEventCount = 0;
+    std::uint64_t m_commitCount = 0;
+    Index m_highestCommitIndex; ///< the highest commitIndex that any server has had
+    std::array<std::uint64_t, kEndpoints> m_eventCountsByEndpoint{}; ///< by endpoint
 };
 
 } // namespace flotilla

@@ -13,19 +13,19 @@
 namespace flotilla {
 
 /// The results of a scenario, for each seed of a range.
-struct ManyRuns {
-    enum class Outcome : std::uint8_t { Held, NotReached, Failed, Violated };
+struct SeedSweep {
+    enum class Outcome : std::uint8_t { Held, MeasureNotReached, Failed, Violated };
 
     /// Plays them on the reference simulation. threads: 0 for all cores. progress: is called in the
     /// caller's thread with the number of finished runs. isStopped: is asked in any thread before each
     /// run; the results then end before the first seed that was left out.
-    ManyRuns(const Script &script, std::uint64_t first, std::size_t count, unsigned threads = 0,
-             const std::function<void(std::size_t)> &progress = {},
-             const std::function<bool()> &isStopped = {});
+    SeedSweep(const Script &script, std::uint64_t first, std::size_t count, unsigned threads = 0,
+              const std::function<void(std::size_t)> &progress = {},
+              const std::function<bool()> &isStopped = {});
 
     std::uint64_t firstSeed;
     std::vector<Outcome> outcomes;         ///< by run
-    QStringList names;                     ///< of the `measure` lines
+    QStringList measureNames;              ///< of the `measure` lines
     std::vector<Samples> measures;         ///< in the order of the names
     std::map<Outcome, std::string> errors; ///< of the lowest seed with each outcome but Held
     std::vector<Unchecked> unchecked;      ///< of the lowest seed that left something unchecked

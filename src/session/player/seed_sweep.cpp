@@ -1,4 +1,4 @@
-#include "session/player/many_runs.h"
+#include "session/player/seed_sweep.h"
 
 #include "session/backend/engine_backend.h"
 #include "sim/exhaustive/crew.h"
@@ -12,7 +12,7 @@ namespace flotilla {
 namespace {
 
 struct SeedResult {
-    ManyRuns::Outcome outcome = ManyRuns::Outcome::Held;
+    SeedSweep::Outcome outcome = SeedSweep::Outcome::Held;
     Samples measured;
     std::string error;
     std::vector<Unchecked> unchecked;
@@ -21,7 +21,7 @@ struct SeedResult {
 
 SeedResult playSeed(Script script, std::uint64_t seed)
 {
-    using enum ManyRuns::Outcome;
+    using enum SeedSweep::Outcome;
     script.setup.seed = seed;
     PureEngine engine(script.setup);
     engine.setGrant(Grant::Step);
@@ -34,24 +34,24 @@ SeedResult playSeed(Script script, std::uint64_t seed)
     const Samples &measured = runner.measured();
     return {done                                    ? Held
             : runner.ending() == Ending::Violated   ? Violated
-            : !measured.empty() && !measured.back() ? NotReached
+            : !measured.empty() && !measured.back() ? MeasureNotReached
                                                     : Failed,
             measured, done ? std::string() : done.error().message, engine.unchecked()};
 }
 
 } // namespace
 
-ManyRuns::ManyRuns(const Script &script, std::uint64_t first, std::size_t count, unsigned threads,
-                   const std::function<void(std::size_t)> &progress,
-                   const std::function<bool()> &isStopped)
+SeedSweep::SeedSweep(const Script &script, std::uint64_t first, std::size_t count, unsigned threads,
+                     const std::function<void(std::size_t)> &progress,
+                     const std::function<bool()> &isStopped)
     : firstSeed(first)
 {
     constexpr std::size_t kLargestBatch = 1024;
     for (const Statement &statement : script.statements)
         if (const auto *until = std::get_if<line::RunUntil>(&statement.what);
             until != nullptr && !until->measure.isEmpty())
-            names << until->measure;
-    measures.assign(static_cast<std::size_t>(names.size()), Samples(count));
+            measureNames << until->measure;
+    measures.assign(static_cast<std::size_t>(measureNames.size()), Samples(count));
     search::Crew crew(threads);
     while (outcomes.size() < count) {
         const std::size_t done = outcomes.size();
