@@ -22,7 +22,7 @@ struct DiskReport {
 class DiskTurn {
 public:
     /// at: the run's time; localTime: the same on the server's clock.
-    DiskTurn(Raft &raft, VirtualDisk &disk, Effects &effects, Instant at, Instant localTime);
+    DiskTurn(Raft &raft, VirtualDisk &disk, Effects &effects, Instant now, Instant localTime);
 
     /// TimerDue stands for the server's next event, which may be one of its disk.
     void take(RaftInput input);
@@ -31,22 +31,22 @@ public:
     void finish(ServerFacts &facts);
 
 private:
-    void takeTimer();
+    void handleTimer();
     void endSave();
     void flush();
-    void saveAtOnce(const Saved &saved);
+    void saveImmediately(const Saved &saved);
     void step(RaftInput input);
     void saveChanges();
-    void write(std::optional<Index> logFrom);
-    [[nodiscard]] DiskRef view();
+    void requestFileWrite(std::optional<Index> logFrom);
+    [[nodiscard]] DiskRef refreshDiskView();
 
     Raft &m_raft;
     VirtualDisk &m_disk;
     Effects &m_effects;
-    Instant m_at;
+    Instant m_now;
     Instant m_localTime;
     DiskReport m_report;
-    std::optional<SaveOrder> m_order;
+    std::optional<SaveOrder> m_requestedFileWrite;
 };
 
 } // namespace flotilla

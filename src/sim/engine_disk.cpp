@@ -10,17 +10,18 @@ namespace flotilla {
 namespace {
 
 /// Returns the event of a power failure, without its disk. before: the server before it crashed.
-what::PowerFailure lossesOf(const ServerView &before, const PersistentState &left)
+what::PowerFailure makePowerFailureEvent(const ServerView &before,
+                                         const PersistentState &survivingState)
 {
-    const Index kept = sharedUpTo(left.log, before.log, left.log.lastIndex());
+    const Index kept = sharedUpTo(survivingState.log, before.log, survivingState.log.lastIndex());
     what::PowerFailure lost;
     if (kept < before.log.lastIndex()) {
         lost.lostFrom = kept.next();
         lost.lostTo = before.log.lastIndex();
     }
-    if (left.currentTerm < before.status.currentTerm)
+    if (survivingState.currentTerm < before.status.currentTerm)
         lost.lostTerm = before.status.currentTerm;
-    if (lost.lostTerm != Term{} || left.votedFor != before.status.votedFor)
+    if (lost.lostTerm != Term{} || survivingState.votedFor != before.status.votedFor)
         lost.lostVote = before.status.votedFor;
     return lost;
 }
@@ -173,15 +174,15 @@ Result<Done> Engine::losePower(const ServerView &before)
     VirtualDisk disk = virtualDisk(id);
     const bool losesCache = !disk.nextFlush().isNever();
     disk.loseCache();
-    const PersistentState &left = *disk.saved();
+    const PersistentState &survivingState = *disk.saved();
     if (losesCache) {
-        if (auto replaced = replaceFile(id, left, {}); !replaced)
+        if (auto replaced = replaceFile(id, survivingState, {}); !replaced)
             return replaced;
         m_run.safety.wiped(server);
         keepDisk(id, disk);
         showSavedState(id);
     }
-    what::PowerFailure event = lossesOf(before, left);
+    what::PowerFailure event = makePowerFailureEvent(before, survivingState);
     event.disk = server.disk;
     event.losesCache = losesCache;
     tell(id, &server.status, std::move(event));
@@ -231,23 +232,23 @@ Result<Done> Engine::apply(const act::Damage &damage)
     m_run.usesDisks = true;
     const NodeId id = damage.server;
     VirtualDisk disk = virtualDisk(id);
-    PersistentState left = *disk.saved();
+    PersistentState survivingState = *disk.saved();
     FileDamage all = disk.damage();
     if (damage.how == act::Damage::How::Wipe) {
-        left = {};
+        survivingState = {};
         all = {true, 0, {}};
     } else if (damage.how == act::Damage::How::Tail) {
-        left.log.truncateFrom({left.log.lastIndex().value - damage.number + 1});
+        survivingState.log.truncateFrom({survivingState.log.lastIndex().value - damage.number + 1});
         all.lostEntries += damage.number;
-        all.unreadable = left.log.has(all.unreadable) ? all.unreadable : Index{};
+        all.unreadable = survivingState.log.has(all.unreadable) ? all.unreadable : Index{};
     } else if (all.unreadable == Index{} || Index{damage.number} < all.unreadable) {
         all.unreadable = {damage.number};
     }
-    if (auto replaced = replaceFile(id, left, all); !replaced)
+    if (auto replaced = replaceFile(id, survivingState, all); !replaced)
         return replaced;
     const ServerView &server = m_run.servers[id.value];
     m_run.safety.wiped(server);
-    disk.replace(std::move(left), all);
+    disk.replace(std::move(survivingState), all);
     keepDisk(id, disk);
     showSavedState(id);
     tell(id, &server.status, what::Damage{{server.disk}, {}});

@@ -6,7 +6,7 @@ namespace flotilla {
 namespace {
 
 /// The members with a learner more, or fewer, or with one that votes from now on.
-Configuration withLearner(const Configuration &members, const act::Learner &learner)
+Configuration membersAfterLearnerChange(const Configuration &members, const act::Learner &learner)
 {
     Configuration wanted{members.voters, {}, members.learners};
     if (learner.how == act::Learner::How::Add)
@@ -102,7 +102,7 @@ std::optional<Error> Engine::whyNotChanged(const act::Learner &learner) const
         return Error{
             phrase("Engine", "learner %1: it is not a learner; add it with \"learner add %1\"")
                 .arg(who)};
-    const Configuration wanted = withLearner(members, learner);
+    const Configuration wanted = membersAfterLearnerChange(members, learner);
     return whyNotChanged(*leader, wanted.voters, wanted.learners);
 }
 
@@ -143,7 +143,7 @@ Result<ActionResult> Engine::apply(const act::Reconfig &reconfig)
 Result<ActionResult> Engine::apply(const act::Learner &learner)
 {
     const ServerView &leader = *leaderAmong(m_run.servers);
-    const Configuration wanted = withLearner(leader.members, learner);
+    const Configuration wanted = membersAfterLearnerChange(leader.members, learner);
     return changeMembers(leader.id, wanted.voters, wanted.learners);
 }
 

@@ -10,7 +10,7 @@ namespace flotilla {
 namespace {
 
 /// Returns a waiting message as a group of its own.
-HeldMessages heldAlone(const Message &message, Instant since)
+HeldMessages makeHeldGroup(const Message &message, Instant since)
 {
     using Type = HeldMessages::Type;
     HeldMessages held{message.to, Type::RequestVote, 1, {}, since};
@@ -39,35 +39,35 @@ void addToGroups(std::vector<HeldMessages> &groups, const HeldMessages &held)
 
 } // namespace
 
-Index sharedUpTo(const Log &one, const Log &other, Index most)
+Index sharedUpTo(const Log &one, const Log &other, Index limit)
 {
-    Index last = std::min({most, one.lastIndex(), other.lastIndex()});
+    Index last = std::min({limit, one.lastIndex(), other.lastIndex()});
     while (last > Index{} && !one.isForgotten(last) && !other.mayHold(last, one.hashAt(last)))
         last = last.previous();
     return last;
 }
 
-VirtualDisk::Copy::Copy(PersistentState from)
+VirtualDisk::StateCopy::StateCopy(PersistentState from)
     : state(std::make_shared<const PersistentState>(std::move(from))),
-      shared(state->log.lastIndex())
+      matchesLogUpTo(state->log.lastIndex())
 {
 }
 
-void VirtualDisk::Copy::compareWith(const Log &log)
+void VirtualDisk::StateCopy::limitMatchTo(const Log &log)
 {
-    shared = sharedUpTo(state->log, log, shared);
+    matchesLogUpTo = sharedUpTo(state->log, log, matchesLogUpTo);
 }
 
-DiskContent VirtualDisk::Copy::content() const
+DiskContent VirtualDisk::StateCopy::content() const
 {
     const SnapshotPtr &snapshot = state->log.snapshot();
-    return {state->currentTerm, state->votedFor, shared,
+    return {state->currentTerm, state->votedFor, matchesLogUpTo,
             snapshot ? snapshot->lastIncludedIndex : Index{}};
 }
 
 VirtualDisk::VirtualDisk(std::uint64_t seed, NodeId server, PersistentState state)
-    : m_seed(hashOf(seed, Draw::SaveDelay, server.value)), m_saved(std::move(state)),
-      m_flushed(m_saved)
+    : m_seed(hashOf(seed, Draw::SaveDelay, server.value)), m_cachedCopy(std::move(state)),
+      m_flushedCopy(m_cachedCopy)
 {
 }
 
@@ -75,109 +75,111 @@ void VirtualDisk::setOptions(const DiskOptions &options, Instant now)
 {
     if (std::exchange(m_options, options).flush == options.flush)
         return;
-    m_intervalsFrom = now;
-    if (!m_nextFlush.isNever())
-        m_nextFlush = flushAfter(now);
+    m_flushIntervalOrigin = now;
+    if (!m_nextFlushTime.isNever())
+        m_nextFlushTime = nextFlushAfter(now);
 }
 
-Instant VirtualDisk::flushAfter(Instant now) const
+Instant VirtualDisk::nextFlushAfter(Instant now) const
 {
     if (!m_options.hasCache())
         return now;
-    return m_intervalsFrom
-           + m_options.flush * ((now - m_intervalsFrom).micros / m_options.flush.micros + 1);
+    return m_flushIntervalOrigin
+           + m_options.flush * ((now - m_flushIntervalOrigin).micros / m_options.flush.micros + 1);
 }
 
 bool VirtualDisk::isNeeded() const
 {
-    return m_options != DiskOptions{} || isSaving() || !m_nextFlush.isNever() || m_damage.any();
+    return m_options != DiskOptions{} || isSaving() || !m_nextFlushTime.isNever() || m_damage.any();
 }
 
 Instant VirtualDisk::nextEvent(Instant raftTimer) const
 {
-    return std::min({saveEnd(), m_nextFlush, isBlocked() ? Instant::never() : raftTimer});
+    return std::min({saveEndTime(), m_nextFlushTime, isBlocked() ? Instant::never() : raftTimer});
 }
 
 void VirtualDisk::beginSave(PersistentState state, std::optional<Index> logFrom, Instant now)
 {
     const std::int64_t micros = scaled(combine(m_seed, static_cast<std::uint64_t>(now.micros)),
                                        m_options.delayMin.micros, m_options.delayMax.micros);
-    m_save = Save{Copy(std::move(state)), logFrom, now,
-                  now + Duration{std::max<std::int64_t>(micros, 1)}};
+    m_pendingSave = PendingSave{StateCopy(std::move(state)), logFrom, now,
+                                now + Duration{std::max<std::int64_t>(micros, 1)}};
 }
 
 std::optional<Index> VirtualDisk::endSave(Instant now)
 {
-    Save ended = *std::exchange(m_save, std::nullopt);
-    cache(std::move(ended.copy), now);
+    PendingSave ended = *std::exchange(m_pendingSave, std::nullopt);
+    writeToCache(std::move(ended.copy), now);
     return ended.logFrom;
 }
 
-void VirtualDisk::saveAtOnce(PersistentState state, Instant now)
+void VirtualDisk::saveImmediately(PersistentState state, Instant now)
 {
-    m_save.reset();
-    cache(Copy(std::move(state)), now);
+    m_pendingSave.reset();
+    writeToCache(StateCopy(std::move(state)), now);
 }
 
-void VirtualDisk::cache(Copy copy, Instant now)
+void VirtualDisk::writeToCache(StateCopy copy, Instant now)
 {
-    m_saved = std::move(copy);
+    m_cachedCopy = std::move(copy);
     if (!m_options.hasCache())
         flush();
-    else if (m_nextFlush.isNever())
-        m_nextFlush = flushAfter(now);
+    else if (m_nextFlushTime.isNever())
+        m_nextFlushTime = nextFlushAfter(now);
 }
 
 void VirtualDisk::flush()
 {
-    m_flushed = m_saved;
-    m_nextFlush = Instant::never();
+    m_flushedCopy = m_cachedCopy;
+    m_nextFlushTime = Instant::never();
 }
 
-void VirtualDisk::follow(const Log &log, const std::vector<MessagePtr> &waiting,
-                         std::optional<std::uint32_t> covered, Instant now)
+void VirtualDisk::trackLogAndWaitingMessages(const Log &log, const std::vector<MessagePtr> &waiting,
+                                             std::optional<std::uint32_t> coveredBySave,
+                                             Instant now)
 {
-    if (m_save)
-        m_save->copy.compareWith(log);
-    m_saved.compareWith(log);
-    m_flushed.compareWith(log);
+    if (m_pendingSave)
+        m_pendingSave->copy.limitMatchTo(log);
+    m_cachedCopy.limitMatchTo(log);
+    m_flushedCopy.limitMatchTo(log);
     // Messages leave that list at its front, and join it at its end.
-    const auto first = std::find_if(m_waiting.begin(), m_waiting.end(), [&](const Batch &batch) {
-        return !waiting.empty() && batch.first == waiting.front();
-    });
-    m_waiting.erase(m_waiting.begin(), first);
+    const auto first = std::find_if(m_batchesWaitingForSave.begin(), m_batchesWaitingForSave.end(),
+                                    [&](const MessageBatch &batch) {
+                                        return !waiting.empty() && batch.first == waiting.front();
+                                    });
+    m_batchesWaitingForSave.erase(m_batchesWaitingForSave.begin(), first);
     std::size_t known = 0;
-    for (const Batch &batch : m_waiting)
+    for (const MessageBatch &batch : m_batchesWaitingForSave)
         known += batch.count;
     for (; known < waiting.size(); ++known) {
-        if (m_waiting.empty() || covered == known)
-            m_waiting.push_back({waiting[known]});
-        ++m_waiting.back().count;
-        addToGroups(m_waiting.back().groups, heldAlone(*waiting[known], now));
+        if (m_batchesWaitingForSave.empty() || coveredBySave == known)
+            m_batchesWaitingForSave.push_back({waiting[known]});
+        ++m_batchesWaitingForSave.back().count;
+        addToGroups(m_batchesWaitingForSave.back().groups, makeHeldGroup(*waiting[known], now));
     }
 }
 
 void VirtualDisk::crash()
 {
-    m_save.reset();
-    m_waiting.clear();
-    m_saved.shared = saved()->log.lastIndex();
-    m_flushed.shared = flushed()->log.lastIndex();
-    m_flushed.compareWith(saved()->log);
+    m_pendingSave.reset();
+    m_batchesWaitingForSave.clear();
+    m_cachedCopy.matchesLogUpTo = saved()->log.lastIndex();
+    m_flushedCopy.matchesLogUpTo = flushed()->log.lastIndex();
+    m_flushedCopy.limitMatchTo(saved()->log);
 }
 
 void VirtualDisk::loseCache()
 {
-    m_saved = m_flushed;
-    m_nextFlush = Instant::never();
+    m_cachedCopy = m_flushedCopy;
+    m_nextFlushTime = Instant::never();
     crash();
 }
 
 void VirtualDisk::replace(PersistentState state, const FileDamage &damage)
 {
-    m_undamaged = damage.any() ? undamaged() : nullptr;
+    m_stateBeforeDamage = damage.any() ? undamaged() : nullptr;
     m_damage = damage;
-    m_saved = Copy(std::move(state));
+    m_cachedCopy = StateCopy(std::move(state));
     flush();
 }
 
@@ -185,10 +187,12 @@ DiskRef VirtualDisk::view() const
 {
     if (!isNeeded())
         return {};
-    DiskView view{m_options, m_saved.content(), m_flushed.content(), {}, m_nextFlush, {}, m_damage};
-    if (m_save)
-        view.save = {m_save->begin, m_save->end, m_save->copy.content()};
-    for (const Batch &batch : m_waiting)
+    DiskView view{m_options, m_cachedCopy.content(), m_flushedCopy.content(),
+                  {},        m_nextFlushTime,        {},
+                  m_damage};
+    if (m_pendingSave)
+        view.save = {m_pendingSave->begin, m_pendingSave->end, m_pendingSave->copy.content()};
+    for (const MessageBatch &batch : m_batchesWaitingForSave)
         for (const HeldMessages &group : batch.groups)
             addToGroups(view.waiting, group);
     return DiskRef(std::move(view));
@@ -197,7 +201,7 @@ DiskRef VirtualDisk::view() const
 std::uint64_t VirtualDisk::hash() const
 {
     return fingerprint(saved()->log.hash(), saved()->currentTerm.value, flushed()->log.hash(),
-                       flushed()->currentTerm.value, saveEnd().micros, m_nextFlush.micros);
+                       flushed()->currentTerm.value, saveEndTime().micros, m_nextFlushTime.micros);
 }
 
 } // namespace flotilla

@@ -13,7 +13,7 @@
 namespace flotilla {
 
 /// Returns the last index up to which two logs agree, but not more than `most`. Entries in a snapshot agree.
-[[nodiscard]] Index sharedUpTo(const Log &one, const Log &other, Index most);
+[[nodiscard]] Index sharedUpTo(const Log &one, const Log &other, Index limit);
 
 /// A server's disk and its cache in virtual time, as a value. It outlives a crash of the server.
 ///
@@ -30,16 +30,19 @@ public:
     /// A save in progress keeps its end. Another interval begins now; an interval of 0 is due at once.
     void setOptions(const DiskOptions &options, Instant now);
 
-    [[nodiscard]] const State &saved() const { return m_saved.state; }
-    [[nodiscard]] const State &flushed() const { return m_flushed.state; }
-    [[nodiscard]] bool isSaving() const { return m_save.has_value(); }
+    [[nodiscard]] const State &saved() const { return m_cachedCopy.state; }
+    [[nodiscard]] const State &flushed() const { return m_flushedCopy.state; }
+    [[nodiscard]] bool isSaving() const { return m_pendingSave.has_value(); }
     [[nodiscard]] bool isBlocked() const { return m_options.blocking && isSaving(); }
     /// False if it does nothing but save at once. A server then goes on without it.
     [[nodiscard]] bool isNeeded() const;
 
     /// Each returns never if there is none.
-    [[nodiscard]] Instant saveEnd() const { return m_save ? m_save->end : Instant::never(); }
-    [[nodiscard]] Instant nextFlush() const { return m_nextFlush; }
+    [[nodiscard]] Instant saveEndTime() const
+    {
+        return m_pendingSave ? m_pendingSave->end : Instant::never();
+    }
+    [[nodiscard]] Instant nextFlush() const { return m_nextFlushTime; }
     /// Returns the time of the server's next event: the disk's, or its Raft timer's unless it is blocked.
     [[nodiscard]] Instant nextEvent(Instant raftTimer) const;
 
@@ -48,13 +51,13 @@ public:
     /// Returns that logFrom.
     std::optional<Index> endSave(Instant now);
     /// Takes the place of a save in progress.
-    void saveAtOnce(PersistentState state, Instant now);
+    void saveImmediately(PersistentState state, Instant now);
     void flush();
 
     /// Takes note of the server's log and of its waiting messages, after they may have changed. covered: as of
     /// Raft::coveredBySave().
-    void follow(const Log &log, const std::vector<MessagePtr> &waiting,
-                std::optional<std::uint32_t> covered, Instant now);
+    void trackLogAndWaitingMessages(const Log &log, const std::vector<MessagePtr> &waiting,
+                                    std::optional<std::uint32_t> coveredBySave, Instant now);
 
     /// Loses the save in progress and the waiting messages.
     void crash();
@@ -64,7 +67,10 @@ public:
     void replace(PersistentState state, const FileDamage &damage = {});
     [[nodiscard]] const FileDamage &damage() const { return m_damage; }
     /// Returns the state before the file was damaged; otherwise saved().
-    [[nodiscard]] const State &undamaged() const { return m_undamaged ? m_undamaged : saved(); }
+    [[nodiscard]] const State &undamaged() const
+    {
+        return m_stateBeforeDamage ? m_stateBeforeDamage : saved();
+    }
 
     /// Returns an empty one unless it isNeeded().
     [[nodiscard]] DiskRef view() const;
@@ -72,41 +78,41 @@ public:
 
 private:
     /// A state in one place.
-    struct Copy {
-        explicit Copy(PersistentState from);
+    struct StateCopy {
+        explicit StateCopy(PersistentState from);
         /// Lowers `shared` to where it agrees with this log.
-        void compareWith(const Log &log);
+        void limitMatchTo(const Log &log);
         [[nodiscard]] DiskContent content() const;
 
         State state;
-        Index shared; ///< up to here it has the server's entries
+        Index matchesLogUpTo; ///< up to here it has the server's entries
     };
-    struct Save {
-        Copy copy;
+    struct PendingSave {
+        StateCopy copy;
         std::optional<Index> logFrom;
         Instant begin;
         Instant end;
     };
     /// Waiting messages that are sent together. They are only counted, since a disk is copied with each event.
-    struct Batch {
+    struct MessageBatch {
         MessagePtr first;
         std::size_t count = 0;
         std::vector<HeldMessages> groups = {};
     };
 
-    void cache(Copy copy, Instant now);
-    [[nodiscard]] Instant flushAfter(Instant now) const;
+    void writeToCache(StateCopy copy, Instant now);
+    [[nodiscard]] Instant nextFlushAfter(Instant now) const;
 
     std::uint64_t m_seed;
     DiskOptions m_options;
-    std::optional<Save> m_save;
-    Copy m_saved;
-    Copy m_flushed;
-    Instant m_intervalsFrom;
-    Instant m_nextFlush = Instant::never();
-    std::vector<Batch> m_waiting; ///< the oldest first
+    std::optional<PendingSave> m_pendingSave;
+    StateCopy m_cachedCopy;
+    StateCopy m_flushedCopy;
+    Instant m_flushIntervalOrigin;
+    Instant m_nextFlushTime = Instant::never();
+    std::vector<MessageBatch> m_batchesWaitingForSave; ///< the oldest first
     FileDamage m_damage;
-    State m_undamaged;
+    State m_stateBeforeDamage;
 };
 using VirtualDiskPtr = std::shared_ptr<const VirtualDisk>;
 
