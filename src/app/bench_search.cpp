@@ -5,7 +5,7 @@ namespace flotilla::bench {
 
 Result<Done> measureSearch(Figures &figures)
 {
-    search::Breaking figure8;
+    search::ViolationSearchQuery figure8;
     figure8.broken.insert(Rule::CurrentTermCommit);
     figure8.late = 0;
     std::vector<double> seconds;
@@ -25,7 +25,7 @@ Result<Done> measureSearch(Figures &figures)
                        Figure::Bound::None, 0, QStringLiteral("per s of CPU")});
     figures.push_back({QStringLiteral("search: memory per state"),
                        QStringLiteral("memory per state"),
-                       static_cast<double>(progress.bytes) / states, Figure::Bound::AtMost, 64,
+                       static_cast<double>(progress.peakBytes) / states, Figure::Bound::AtMost, 64,
                        QStringLiteral("bytes")});
     return Done{};
 }

@@ -18,13 +18,13 @@ Result<SolvedPuzzle> solvePuzzle(const Script &level)
         return puzzle.error();
     const std::string file = level.fileName.toStdString();
     search::Effort effort;
-    effort.moves = search::kMostMoves;
-    const search::Answer answer = search::findShortest(puzzle->problem, effort);
-    if (answer.finish == search::Finish::Exhausted)
+    effort.moveLimit = search::kMostMoves;
+    const search::ShortestRunResult answer = search::findShortestRun(puzzle->problem, effort);
+    if (answer.outcome == search::SearchOutcome::Exhausted)
         return Error{file
                      + ": the puzzle has no solution; allow more moves, terms, entries or "
                        "late messages in its moves line"};
-    if (answer.finish != search::Finish::Found)
+    if (answer.outcome != search::SearchOutcome::Found)
         return Error{file + ": the puzzle has no solution of up to "
                      + numeral(answer.progress.depth) + " moves, and is too large to search "
                      + "further; allow fewer moves, or begin with presets nearer to the goal"};

@@ -19,13 +19,13 @@ namespace {
 
 constexpr qint64 kDepthReportIntervalMillis = 2'000;
 
-std::string boundsSentence(const search::Breaking &breaking)
+std::string boundsSentence(const search::ViolationSearchQuery &breaking)
 {
     return numeral(breaking.servers) + " servers, terms up to " + numeral(breaking.terms)
            + ", logs up to " + numeral(breaking.entries) + ", late messages: "
            + (breaking.late
                   ? numeral(*breaking.late)
-                  : "1 in runs of up to " + numeral(search::kMovesWithLateMessage) + " moves");
+                  : "1 in runs of up to " + numeral(search::kMostMovesWithLateMessage) + " moves");
 }
 
 std::string depthSentence(const search::Progress &progress)
@@ -45,7 +45,7 @@ void printMovesOf(std::FILE *report, const search::StagedRun &run)
                 .toStdString());
 }
 
-std::string shortestAsJson(const WantedShortest &wanted, const search::Answer &answer,
+std::string shortestAsJson(const WantedShortest &wanted, const search::ShortestRunResult &answer,
                            const search::StagedRun &run, const QString &file)
 {
     std::string text;
@@ -59,8 +59,8 @@ std::string shortestAsJson(const WantedShortest &wanted, const search::Answer &a
                 });
         });
         json.field("states", answer.progress.states);
-        json.field("exhausted", answer.finish == search::Finish::Exhausted);
-        json.field("depth", answer.progress.depth).field("bytes", answer.progress.bytes);
+        json.field("exhausted", answer.outcome == search::SearchOutcome::Exhausted);
+        json.field("depth", answer.progress.depth).field("bytes", answer.progress.peakBytes);
         json.field("bounds", boundsSentence(wanted.breaking));
         if (run.violations.empty())
             return;
@@ -92,7 +92,7 @@ int runShortest(const WantedShortest &wanted)
     QElapsedTimer sinceLastReport;
     sinceLastReport.start();
     search::Effort effort;
-    effort.bytes = wanted.megabytes << 20;
+    effort.memoryLimit = wanted.megabytes << 20;
     effort.goOn = [&](const search::Progress &progress) {
         if (!wanted.quiet && sinceLastReport.hasExpired(kDepthReportIntervalMillis)) {
             sinceLastReport.start();
@@ -102,7 +102,7 @@ int runShortest(const WantedShortest &wanted)
     };
     const search::BreakingAnswer answer = search::findBreakingRun(wanted.breaking, effort);
     const search::StagedRun run = search::stage(answer.problem, answer.moves);
-    const bool isFound = answer.finish == search::Finish::Found;
+    const bool isFound = answer.outcome == search::SearchOutcome::Found;
     if (isFound && run.violations.empty())
         return fail({"the search found moves that violate no property when they are played; "
                      "please report this with the command line",
@@ -116,12 +116,12 @@ int runShortest(const WantedShortest &wanted)
         say(report, shortestAsJson(wanted, answer, run, file));
     } else {
         say(report, "bounds: " + boundsSentence(wanted.breaking));
-        say(report, answer.finish == search::Finish::Exhausted
+        say(report, answer.outcome == search::SearchOutcome::Exhausted
                         ? numeral(answer.progress.states)
                               + " states; no run within these bounds violates a property"
                         : depthSentence(answer.progress));
     }
-    if (answer.finish == search::Finish::Exhausted && !wanted.json)
+    if (answer.outcome == search::SearchOutcome::Exhausted && !wanted.json)
         say(report, "The moves have no clocks, clients, snapshots, changes of members or damaged "
                     "files. For rules about these, leave out --shortest.");
     if (isFound && !wanted.json) {
@@ -131,7 +131,7 @@ int runShortest(const WantedShortest &wanted)
         say(report,
             "written: " + file.toStdString() + " (open it with flotilla, or flotilla-cli run)");
     }
-    if (isFound || answer.finish == search::Finish::Exhausted)
+    if (isFound || answer.outcome == search::SearchOutcome::Exhausted)
         return isFound ? 3 : 0;
     std::fflush(stdout);
     if (interruption() != 0)

@@ -8,7 +8,7 @@ namespace flotilla {
 
 /// The options of `flotilla-cli explore --shortest`.
 struct WantedShortest {
-    search::Breaking breaking;
+    search::ViolationSearchQuery breaking;
     std::size_t megabytes = 1024;
     QString out;
     bool quiet = false;

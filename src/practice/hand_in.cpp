@@ -199,10 +199,11 @@ QString serializePuzzleMoves(const std::vector<search::Move> &moves)
                           QString::number(move.server.value + 1)};
         if (move.peer.isServer())
             words << QString::number(move.peer.value + 1);
-        if (move.late != search::Late::None)
-            words << QLatin1StringView(move.late == search::Late::Request ? "request" : "reply");
+        if (move.late != search::HeldBackMessage::None)
+            words << QLatin1StringView(move.late == search::HeldBackMessage::Request ? "request"
+                                                                                     : "reply");
         if (move.kind == search::MoveKind::Release)
-            words << QString::number(move.slot + 1);
+            words << QString::number(move.lateMessageIndex + 1);
         texts << words.join(u'-');
     }
     return texts.join(u',');

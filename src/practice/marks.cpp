@@ -2,7 +2,7 @@
 
 #include "practice/answer.h"
 #include "practice/quiz.h"
-#include "sim/exhaustive/walk.h"
+#include "sim/exhaustive/move_stepper.h"
 
 #include <algorithm>
 #include <map>
@@ -115,9 +115,9 @@ private:
 
     [[nodiscard]] static std::optional<TaskMark> markOf(const PuzzleTask &task, const QString &text)
     {
-        search::Walk walk(task.puzzle->problem);
+        search::MoveStepper walk(task.puzzle->problem);
         for (const QString &wanted : text.split(u',', Qt::SkipEmptyParts)) {
-            const std::vector<search::Move> moves = walk.possible();
+            const std::vector<search::Move> moves = walk.possibleMoves();
             const auto move = std::ranges::find_if(moves, [&](const search::Move &one) {
                 return serializePuzzleMoves({one}) == wanted;
             });
@@ -125,7 +125,8 @@ private:
                 return std::nullopt;
         }
         const bool isSolved = walk.isAtGoal();
-        return TaskMark{true, isSolved, 0, isSolved ? static_cast<int>(walk.played().size()) : 0};
+        return TaskMark{true, isSolved, 0,
+                        isSolved ? static_cast<int>(walk.playedMoves().size()) : 0};
     }
 
     bool m_isSameForAllStudents = false;

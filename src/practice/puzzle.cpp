@@ -2,7 +2,7 @@
 
 #include "formats/files/held_files.h"
 #include "session/player/check.h"
-#include "sim/exhaustive/walk.h"
+#include "sim/exhaustive/move_stepper.h"
 #include "sim/pure_engine.h"
 
 #include <QFileInfo>
@@ -82,7 +82,7 @@ public:
         addConditions();
         if (const auto why = search::whyUnsearchable(m_puzzle.problem))
             return errorAt(1, QString::fromStdString(why->message));
-        if (search::Walk(m_puzzle.problem).isAtGoal())
+        if (search::MoveStepper(m_puzzle.problem).isAtGoal())
             return errorAt(m_goalLineNumber,
                            QStringLiteral("the goal is reached before the first move: "
                                           "change the goal or the presets"));
@@ -134,7 +134,8 @@ private:
         const auto *violated = std::get_if<condition::Violated>(&goal.condition.what);
         if (violated && !goal.condition.negated)
             return handleViolationGoal(violated->property);
-        if (!addServersOfGoal(goal.condition, m_linkEngine.names(), m_puzzle.problem.goal.named))
+        if (!addServersOfGoal(goal.condition, m_linkEngine.names(),
+                              m_puzzle.problem.goal.distinguishedServers))
             return QStringLiteral("this condition cannot be a goal: use the fields of a server, "
                                   "leader, leaders, committed, applied K, sync or violation");
         m_conditions.push_back(goal.condition);
@@ -146,9 +147,9 @@ private:
         auto &wanted = m_puzzle.problem.goal.violations;
         if (!wanted.empty())
             return QStringLiteral("a puzzle can have one violation as its goal: remove this one");
-        wanted = search::anyViolation(m_linkEngine.brokenRules()).violations;
+        wanted = search::anyViolationGoal(m_linkEngine.brokenRules()).violations;
         QStringList possible;
-        for (const search::Property property : wanted)
+        for (const search::SafetyProperty property : wanted)
             possible << QString::fromLatin1(
                 search::kPropertyNames[static_cast<std::size_t>(property)].data());
         if (!name.empty())
@@ -165,7 +166,8 @@ private:
         search::Problem &problem = m_puzzle.problem;
         if (moves.servers != line::Moves{}.servers)
             for (std::size_t kind = 0; kind < moves.servers.size(); ++kind)
-                problem.forbidden[kind] = problem.setup.voters - moves.servers[kind];
+                problem.forbiddenServersByMoveKind[kind] =
+                    problem.setup.voters - moves.servers[kind];
         std::uint64_t terms = 0;
         std::uint32_t entries = 0;
         for (const ServerSetup &server : problem.setup.servers) {
@@ -193,8 +195,8 @@ private:
     {
         if (m_conditions.empty())
             return;
-        m_puzzle.problem.goal.holds = [conditions = m_conditions, names = m_linkEngine.names()](
-                                          const std::vector<ServerView> &servers) {
+        m_puzzle.problem.goal.predicate = [conditions = m_conditions, names = m_linkEngine.names()](
+                                              const std::vector<ServerView> &servers) {
             const std::vector<ClientView> clients;
             const ClusterState state{{}, names, servers, clients};
             return std::ranges::all_of(

@@ -28,12 +28,12 @@ bool repeatsVoteRequest(const search::Move &move, const std::vector<search::Move
 }
 
 /// Returns the label and the sentence of a Vote or an Append, as phrases of type, sender and receiver.
-std::pair<Phrase, Phrase> exchangePhrases(search::Late late, bool isCopy)
+std::pair<Phrase, Phrase> exchangePhrases(search::HeldBackMessage late, bool isCopy)
 {
-    if (late == search::Late::Request)
+    if (late == search::HeldBackMessage::Request)
         return {phrase("Puzzle", "%1 %2 → %3, late"),
                 phrase("Puzzle", "Hold back the %1 from %2 to %3. You can deliver it later.")};
-    if (late == search::Late::Reply)
+    if (late == search::HeldBackMessage::Reply)
         return {phrase("Puzzle", "%1 %2 → %3, late reply"),
                 phrase("Puzzle", "Deliver the %1 from %2 to %3, and hold back the reply.")};
     if (isCopy)
@@ -43,7 +43,8 @@ std::pair<Phrase, Phrase> exchangePhrases(search::Late late, bool isCopy)
             phrase("Puzzle", "Deliver the %1 from %2 to %3, and then the reply.")};
 }
 
-PuzzleMove describeMove(const search::Move &move, const search::Walk &walk, const Names &names)
+PuzzleMove describeMove(const search::Move &move, const search::MoveStepper &walk,
+                        const Names &names)
 {
     const auto with = [&](const Phrase &label, const Phrase &sentence, const auto &...words) {
         return PuzzleMove{move, QString::fromStdString(label.arg(words...)),
@@ -73,7 +74,7 @@ PuzzleMove describeMove(const search::Move &move, const search::Walk &walk, cons
         break;
     }
     const auto [label, sentence] =
-        exchangePhrases(move.late, repeatsVoteRequest(move, walk.played()));
+        exchangePhrases(move.late, repeatsVoteRequest(move, walk.playedMoves()));
     const std::string type =
         move.kind == search::MoveKind::Vote ? RequestVote::kName : AppendEntries::kName;
     return with(label, sentence, type, server, names.of(move.peer));
@@ -85,18 +86,19 @@ PuzzleHint findHint(const Puzzle &puzzle, const std::vector<search::Move> &playe
                     const std::atomic<bool> &isCancelled)
 {
     search::Effort effort;
-    effort.bytes = kMostHintBytes;
+    effort.memoryLimit = kMostHintBytes;
     effort.goOn = [&isCancelled](const search::Progress &) { return !isCancelled; };
-    const search::Answer answer = search::findShortest(puzzle.problem, effort, played);
-    if (answer.finish == search::Finish::Exhausted)
+    const search::ShortestRunResult answer =
+        search::findShortestRun(puzzle.problem, effort, played);
+    if (answer.outcome == search::SearchOutcome::Exhausted)
         return {PuzzleHint::Kind::NoSolution};
-    if (answer.finish == search::Finish::Cancelled)
+    if (answer.outcome == search::SearchOutcome::Cancelled)
         return {PuzzleHint::Kind::Cancelled};
-    if (answer.finish != search::Finish::Found)
+    if (answer.outcome != search::SearchOutcome::Found)
         return {PuzzleHint::Kind::Unknown, {}, static_cast<int>(answer.progress.depth)};
     if (answer.moves.empty())
         return {PuzzleHint::Kind::Solved};
-    search::Walk walk(puzzle.problem);
+    search::MoveStepper walk(puzzle.problem);
     for (const search::Move &move : played)
         walk.play(move);
     return {PuzzleHint::Kind::Move,
@@ -140,14 +142,14 @@ void PuzzleGame::restart()
 
 void PuzzleGame::updateMovesAndSolvedState()
 {
-    m_stagedRun = search::stage(m_puzzle.problem, moves(), search::Undelivered::Waiting);
+    m_stagedRun = search::stage(m_puzzle.problem, moves(), search::UndeliveredPolicy::KeptInFlight);
     m_isSolved = m_moveStepper.isAtGoal();
     m_possibleMoves.clear();
     if (m_isSolved || m_playedMoves.size() == search::kMostMoves)
         return;
     const Names names = m_puzzle.problem.setup.names();
-    for (const search::Move &move : m_moveStepper.possible())
-        if (!repeatsVoteRequest(move, moves()) || m_moveStepper.wouldChange(move))
+    for (const search::Move &move : m_moveStepper.possibleMoves())
+        if (!repeatsVoteRequest(move, moves()) || m_moveStepper.wouldChangeState(move))
             m_possibleMoves.push_back(describeMove(move, m_moveStepper, names));
     std::ranges::stable_sort(m_possibleMoves, {},
                              [](const PuzzleMove &one) { return one.move.server; });
@@ -164,7 +166,7 @@ ClusterView PuzzleGame::viewDuringLastMove(double share) const
         server.timer = {}; // it expires by a move only
     // Every message takes one hop to its receiver, and waits there until a move delivers it.
     for (MessageView &message : view.inFlight) {
-        message.arrives = message.sent + search::kHop;
+        message.arrives = message.sent + search::kMessageDelay;
         if (now >= *message.arrives)
             message.arrives.reset();
     }

@@ -3,8 +3,8 @@
 #include "model/view.h"
 #include "model/violation.h"
 #include "practice/puzzle.h"
+#include "sim/exhaustive/move_stepper.h"
 #include "sim/exhaustive/staging.h"
-#include "sim/exhaustive/walk.h"
 
 #include <QString>
 
@@ -58,7 +58,10 @@ public:
 
     [[nodiscard]] const std::vector<PuzzleMove> &playedMoves() const { return m_playedMoves; }
     /// Returns the same without words, for findHint().
-    [[nodiscard]] const std::vector<search::Move> &moves() const { return m_moveStepper.played(); }
+    [[nodiscard]] const std::vector<search::Move> &moves() const
+    {
+        return m_moveStepper.playedMoves();
+    }
     [[nodiscard]] bool isSolved() const { return m_isSolved; }
     /// Returns the violations of safety properties so far.
     [[nodiscard]] const std::vector<Violation> &violations() const
@@ -80,7 +83,7 @@ private:
     void updateMovesAndSolvedState();
 
     Puzzle m_puzzle;
-    search::Walk m_moveStepper;
+    search::MoveStepper m_moveStepper;
     search::StagedRun m_stagedRun;
     std::vector<PuzzleMove> m_possibleMoves;
     std::vector<PuzzleMove> m_playedMoves;

@@ -96,7 +96,9 @@ QString goalWords(const Puzzle &puzzle)
 bool allowsMoveKind(const Puzzle &puzzle, search::MoveKind kind)
 {
     const search::Problem &problem = puzzle.problem;
-    return !(problem.setup.voters - problem.forbidden[static_cast<std::size_t>(kind)]).empty();
+    return !(problem.setup.voters
+             - problem.forbiddenServersByMoveKind[static_cast<std::size_t>(kind)])
+                .empty();
 }
 
 QString moveLimitsWords(const Puzzle &puzzle)
@@ -104,11 +106,11 @@ QString moveLimitsWords(const Puzzle &puzzle)
     const search::Bounds &bounds = puzzle.problem.bounds;
     QStringList limits;
     if (allowsMoveKind(puzzle, search::MoveKind::Timeout))
-        limits << GoalText::tr("elections up to term %1").arg(bounds.terms);
+        limits << GoalText::tr("elections up to term %1").arg(bounds.highestTerm);
     if (allowsMoveKind(puzzle, search::MoveKind::Command))
-        limits << GoalText::tr("commands up to index %1").arg(bounds.entries);
-    if (bounds.late > 0)
-        limits << GoalText::tr("late messages: %1 at a time").arg(bounds.late);
+        limits << GoalText::tr("commands up to index %1").arg(bounds.longestLog);
+    if (bounds.mostLateMessages > 0)
+        limits << GoalText::tr("late messages: %1 at a time").arg(bounds.mostLateMessages);
     return limits.isEmpty() ? QString()
                             : GoalText::tr("Limits: %1").arg(limits.join(GoalText::tr(", ")));
 }
@@ -117,7 +119,7 @@ std::uint32_t longestPossibleLog(const Puzzle &puzzle)
 {
     const search::Problem &problem = puzzle.problem;
     std::uint32_t longest =
-        allowsMoveKind(puzzle, search::MoveKind::Command) ? problem.bounds.entries : 0;
+        allowsMoveKind(puzzle, search::MoveKind::Command) ? problem.bounds.longestLog : 0;
     for (const ServerSetup &server : problem.setup.servers)
         longest = std::max({longest, server.state.log.lastIndex().value,
                             std::uint32_t{server.options.noop ? 1U : 0U}});

@@ -227,12 +227,12 @@ Continuation findViolatingContinuation(const EngineCheckpoint &from, bool isHarm
 /// Returns the shortest run that is broken by the lack of a rule; "" if the search finds none.
 QString shortestViolationLesson(Rule rule, const QString &title)
 {
-    search::Breaking breaking;
+    search::ViolationSearchQuery breaking;
     breaking.broken.insert(rule);
     search::Effort effort;
     effort.threads = 1; // a browser starts no thread while its window waits
     const search::BreakingAnswer answer = search::findBreakingRun(breaking, effort);
-    if (answer.finish != search::Finish::Found)
+    if (answer.outcome != search::SearchOutcome::Found)
         return {};
     const search::StagedRun run = search::stage(answer.problem, answer.moves);
     return lessonOf(

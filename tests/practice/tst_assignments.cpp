@@ -62,7 +62,7 @@ HandIn handInOf(const Assignment &assignment, const QString &student, std::size_
     for (const Task &task : assignment.tasksForStudent(student)) {
         const std::size_t place = handIn.answers.size();
         if (const auto *level = std::get_if<PuzzleTask>(&task.content)) {
-            auto moves = search::findShortest(level->puzzle->problem, {}).moves;
+            auto moves = search::findShortestRun(level->puzzle->problem, {}).moves;
             moves.resize(place < right ? moves.size() : 1);
             handIn.answers[place] = serializePuzzleMoves(moves);
             continue;

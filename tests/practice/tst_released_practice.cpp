@@ -206,7 +206,7 @@ private Q_SLOTS:
             const auto script = parseScript(QStringLiteral("puzzle"), text);
             const auto puzzle = script ? puzzleOf(*script) : script.error();
             QVERIFY(puzzle);
-            QCOMPARE(search::findShortest(puzzle->problem, {}).moves.size(), std::size_t{3});
+            QCOMPARE(search::findShortestRun(puzzle->problem, {}).moves.size(), std::size_t{3});
         }
     }
 

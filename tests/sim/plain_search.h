@@ -87,7 +87,7 @@ private:
 
     [[nodiscard]] std::shared_ptr<const Host> started(NodeId id, const PersistentState &disk) const
     {
-        const RaftOptions options = underControl(m_problem.setup.options);
+        const RaftOptions options = optionsDrivenOnlyByMoves(m_problem.setup.options);
         return std::make_shared<const Host>(
             Host{Raft({id, m_problem.setup.voters}, options, disk, {}), disk});
     }
@@ -108,7 +108,7 @@ private:
     void exchange(World world, const MessagePtr &message, bool mayHold)
     {
         const auto hold = [&](const MessagePtr &held) {
-            if (!mayHold || world.late.size() == m_problem.bounds.late)
+            if (!mayHold || world.late.size() == m_problem.bounds.mostLateMessages)
                 return;
             World holding = world;
             holding.late.push_back(held);
@@ -140,9 +140,9 @@ private:
                     exchange(next, append, true);
                 next = world;
                 const Index index = status.lastLogIndex.next();
-                if (index.value <= m_problem.bounds.entries)
+                if (index.value <= m_problem.bounds.longestLog)
                     step(next, id, Propose{makeCommand(commandText(status.currentTerm, index))});
-            } else if (status.currentTerm.value < m_problem.bounds.terms) {
+            } else if (status.currentTerm.value < m_problem.bounds.highestTerm) {
                 std::erase_if(next.requests, [&](const auto &sent) { return sent->from == id; });
                 for (const MessagePtr &request : step(next, id, StandNow{}))
                     next.requests.push_back(request);

@@ -1,7 +1,7 @@
 #include "core/hash.h"
 #include "sim/exhaustive/breaking.h"
+#include "sim/exhaustive/move_stepper.h"
 #include "sim/exhaustive/staging.h"
-#include "sim/exhaustive/walk.h"
 #include "sim/plain_search.h"
 
 #include <QTest>
@@ -25,7 +25,7 @@ RuleSet without(const QString &rules)
 
 Problem withAllRules(Bounds bounds)
 {
-    return {emptyCluster(3), bounds, anyViolation({})};
+    return {setupWithEmptyLogs(3), bounds, anyViolationGoal({})};
 }
 
 } // namespace
@@ -62,21 +62,21 @@ private Q_SLOTS:
         QFETCH(QString, property);
         const BreakingAnswer answer = findBreakingRun(
             {without(QString::fromLatin1(QTest::currentDataTag())), std::size_t(servers)});
-        QCOMPARE(answer.finish, Finish::Found);
+        QCOMPARE(answer.outcome, SearchOutcome::Found);
         QCOMPARE(int(answer.moves.size()), moves);
         const StagedRun run = stage(answer.problem, answer.moves);
         QVERIFY(!run.violations.empty());
         QCOMPARE(QString::fromStdString(run.violations.front().property), property);
         QVERIFY(run.violations.front().at >= run.end() - kMoveLength);
         if (answer.progress.states > 400'000)
-            QVERIFY(answer.progress.bytes <= 64 * answer.progress.states);
+            QVERIFY(answer.progress.peakBytes <= 64 * answer.progress.states);
     }
 
     void findsNoViolationWithAllRules()
     {
         for (const Bounds bounds : {Bounds{3, 1, 0}, Bounds{2, 1, 1}}) {
-            const Answer answer = findShortest(withAllRules(bounds));
-            QCOMPARE(answer.finish, Finish::Exhausted);
+            const ShortestRunResult answer = findShortestRun(withAllRules(bounds));
+            QCOMPARE(answer.outcome, SearchOutcome::Exhausted);
             QVERIFY(answer.progress.states > 5'000);
         }
     }
@@ -108,23 +108,23 @@ private Q_SLOTS:
         QFETCH(int, late);
         QFETCH(int, moves);
         QFETCH(bool, anyNames);
-        Problem problem{emptyCluster(std::size_t(servers), without(rules)),
+        Problem problem{setupWithEmptyLogs(std::size_t(servers), without(rules)),
                         {2, 1, std::uint32_t(late)}};
         std::map<std::string, std::uint32_t> reached;
         std::uint32_t depth = 0;
-        problem.goal.named = anyNames ? NodeSet() : problem.setup.voters;
-        problem.goal.holds = [&](const std::vector<ServerView> &views) {
+        problem.goal.distinguishedServers = anyNames ? NodeSet() : problem.setup.voters;
+        problem.goal.predicate = [&](const std::vector<ServerView> &views) {
             reached.emplace(positionText(views, anyNames), depth);
             return false;
         };
         Effort effort;
-        effort.moves = std::uint32_t(moves);
+        effort.moveLimit = std::uint32_t(moves);
         effort.goOn = [&](const Progress &progress) {
             depth = progress.depth + 1;
             return true;
         };
-        (void)findShortest(problem, effort);
-        const auto expected = PlainSearch(problem).positions(effort.moves, anyNames);
+        (void)findShortestRun(problem, effort);
+        const auto expected = PlainSearch(problem).positions(effort.moveLimit, anyNames);
         QVERIFY(expected.size() > 30);
         QCOMPARE(reached.size(), expected.size());
         QVERIFY(reached == expected);
@@ -138,20 +138,21 @@ private Q_SLOTS:
             RuleSet broken;
             broken.insert(static_cast<Rule>(seed % 13));
             Problem problem{
-                emptyCluster(3 + seed % 3 / 2, broken), {5, 3, 2}, anyViolation(broken)};
+                setupWithEmptyLogs(3 + seed % 3 / 2, broken), {5, 3, 2}, anyViolationGoal(broken)};
             for (ServerSetup &server : problem.setup.servers) {
                 server.options.noop = seed % 4 == 0;
                 server.options.maxEntries = seed % 5 == 0 ? 2 : 1;
             }
-            Walk walk(problem);
+            MoveStepper walk(problem);
             std::vector<ServerView> last;
             problem.goal = {{}, [&](const std::vector<ServerView> &servers) {
                                 last = servers;
                                 return true;
                             }};
-            Walk watched(problem);
-            for (std::uint64_t draw = 0; walk.played().size() < 50 && !walk.isAtGoal(); ++draw) {
-                const std::vector<Move> moves = walk.possible();
+            MoveStepper watched(problem);
+            for (std::uint64_t draw = 0; walk.playedMoves().size() < 50 && !walk.isAtGoal();
+                 ++draw) {
+                const std::vector<Move> moves = walk.possibleMoves();
                 const Move move = moves[hashOf(seed, draw) % moves.size()];
                 const bool isRare = move.kind == MoveKind::Reboot || move.kind == MoveKind::Timeout;
                 if (!isRare || hashOf(seed, draw, 1) % 4 == 0)
@@ -159,8 +160,8 @@ private Q_SLOTS:
             }
             QVERIFY(watched.isAtGoal());
             const StagedRun run =
-                stage(problem, walk.played(),
-                      seed % 2 == 0 ? Undelivered::Dropped : Undelivered::Waiting);
+                stage(problem, walk.playedMoves(),
+                      seed % 2 == 0 ? UndeliveredPolicy::Dropped : UndeliveredPolicy::KeptInFlight);
             const ClusterView view = run.timeline.at(run.end());
             const std::string where = "seed " + numeral(seed);
             QVERIFY2(positionText(view.servers) == positionText(last), where.c_str());
@@ -173,7 +174,7 @@ private Q_SLOTS:
 
     void answersAlikeWithAnyNumberOfThreads()
     {
-        const Breaking breaking{without(QStringLiteral("ackChecked"))};
+        const ViolationSearchQuery breaking{without(QStringLiteral("ackChecked"))};
         Effort effort;
         effort.threads = 1;
         const BreakingAnswer alone = findBreakingRun(breaking, effort);
@@ -181,51 +182,51 @@ private Q_SLOTS:
         const BreakingAnswer shared = findBreakingRun(breaking, effort);
         QVERIFY(alone.moves == shared.moves);
         QCOMPARE(alone.progress.states, shared.progress.states);
-        QCOMPARE(alone.progress.bytes, shared.progress.bytes);
+        QCOMPARE(alone.progress.peakBytes, shared.progress.peakBytes);
     }
 
     void stopsAtItsLimitOfMemory()
     {
         Effort effort;
-        effort.bytes = 2'000'000;
-        const Answer answer = findShortest(withAllRules({4, 2, 1}), effort);
-        QCOMPARE(answer.finish, Finish::MemoryLimit);
-        QVERIFY(answer.progress.bytes <= effort.bytes && answer.progress.depth >= 5);
+        effort.memoryLimit = 2'000'000;
+        const ShortestRunResult answer = findShortestRun(withAllRules({4, 2, 1}), effort);
+        QCOMPARE(answer.outcome, SearchOutcome::MemoryLimit);
+        QVERIFY(answer.progress.peakBytes <= effort.memoryLimit && answer.progress.depth >= 5);
     }
 
     void canBeCancelled()
     {
         Effort effort;
         effort.goOn = [](const Progress &progress) { return progress.depth < 4; };
-        const Answer answer = findShortest(withAllRules({4, 2, 1}), effort);
-        QCOMPARE(answer.finish, Finish::Cancelled);
+        const ShortestRunResult answer = findShortestRun(withAllRules({4, 2, 1}), effort);
+        QCOMPARE(answer.outcome, SearchOutcome::Cancelled);
         QCOMPARE(answer.progress.depth, 4U);
     }
 
     void keepsToTheAllowedMovesAndLinks()
     {
-        Problem problem{emptyCluster(3)};
-        problem.goal.holds = [](const std::vector<ServerView> &servers) {
+        Problem problem{setupWithEmptyLogs(3)};
+        problem.goal.predicate = [](const std::vector<ServerView> &servers) {
             return servers[2].status.role == Role::Leader;
         };
-        problem.goal.named.insert(NodeId{2});
+        problem.goal.distinguishedServers.insert(NodeId{2});
         problem.cutLinks = {{NodeId{0}, NodeId{2}}};
         const Move timeout{MoveKind::Timeout, NodeId{2}};
         const Move vote{MoveKind::Vote, NodeId{2}, NodeId{1}};
-        QVERIFY(findShortest(problem).moves == (std::vector{timeout, vote}));
-        QVERIFY(findShortest(problem, {}, {timeout}).moves == std::vector{vote});
+        QVERIFY(findShortestRun(problem).moves == (std::vector{timeout, vote}));
+        QVERIFY(findShortestRun(problem, {}, {timeout}).moves == std::vector{vote});
         problem.bounds = {2, 0, 0};
-        problem.forbidden[std::size_t(MoveKind::Timeout)].insert(NodeId{2});
-        QCOMPARE(findShortest(problem).finish, Finish::Exhausted);
+        problem.forbiddenServersByMoveKind[std::size_t(MoveKind::Timeout)].insert(NodeId{2});
+        QCOMPARE(findShortestRun(problem).outcome, SearchOutcome::Exhausted);
     }
 
     void refusesWhatMovesCannotPlay()
     {
-        Problem problem{emptyCluster(3)};
+        Problem problem{setupWithEmptyLogs(3)};
         QVERIFY(!whyUnsearchable(problem));
         problem.setup.servers[1].options.preVote = true;
         QVERIFY(whyUnsearchable(problem)->message.starts_with("S2 has an option"));
-        QVERIFY(whyUnsearchable({emptyCluster(6)}));
+        QVERIFY(whyUnsearchable({setupWithEmptyLogs(6)}));
     }
 };
 

@@ -13,7 +13,7 @@ QString scenarioOf(const search::StagedRun &run, const QString &title)
     const Names names = run.setup.names();
     std::string text = beginningOf(run.setup);
     text.replace(0, text.find('\n'), "title " + quoted(title.toStdString()));
-    for (const Action &action : run.opening)
+    for (const Action &action : run.openingActions)
         text += actionText(action, names) + '\n';
     Instant now;
     const auto runTo = [&](Instant at) {
@@ -40,7 +40,7 @@ QString lessonOf(const search::StagedRun &run, const QString &title, const QStri
     const Instant end = run.violations.empty() ? run.end() : run.violations.front().at;
     std::string text = beginningOf(run.setup);
     const auto at = [&text](Instant time) { text += "at " + std::to_string(time.micros) + "us\n"; };
-    for (const Action &action : run.opening)
+    for (const Action &action : run.openingActions)
         text += actionText(action, names) + '\n';
     text += "title " + quoted(title.toStdString()) + "\nspeed 1/30\n";
     std::string page = firstPage.toStdString();
@@ -72,7 +72,7 @@ FoundRun foundRunOf(const search::StagedRun &run)
         all.push_back(
             {static_cast<int>(all.size()) + 1, QString::fromStdString(text), std::move(what)});
     };
-    for (const Action &action : run.opening)
+    for (const Action &action : run.openingActions)
         add(actionText(action, names), line::Do{action, {}});
     for (std::size_t i = 0; i < run.moves.size(); ++i) {
         add({}, line::Bookmark{QString::fromStdString(run.moves[i].sentence)});

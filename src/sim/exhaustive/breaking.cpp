@@ -4,28 +4,29 @@
 
 namespace flotilla::search {
 
-BreakingAnswer findBreakingRun(const Breaking &breaking, const Effort &effort)
+BreakingAnswer findBreakingRun(const ViolationSearchQuery &breaking, const Effort &effort)
 {
-    Problem problem{emptyCluster(breaking.servers, breaking.broken),
+    Problem problem{setupWithEmptyLogs(breaking.servers, breaking.broken),
                     {breaking.terms, breaking.entries, breaking.late.value_or(1)},
-                    anyViolation(breaking.broken)};
+                    anyViolationGoal(breaking.broken)};
     Effort next = effort;
     if (!breaking.late)
-        next.moves = std::min(effort.moves, kMovesWithLateMessage);
-    const Answer first = findShortest(problem, next);
-    if (breaking.late || first.finish != Finish::MoveLimit || next.moves == effort.moves)
+        next.moveLimit = std::min(effort.moveLimit, kMostMovesWithLateMessage);
+    const ShortestRunResult first = findShortestRun(problem, next);
+    if (breaking.late || first.outcome != SearchOutcome::MoveLimit
+        || next.moveLimit == effort.moveLimit)
         return {first, problem};
 
     const auto withFirst = [&first](const Progress &second) {
         return Progress{first.progress.states + second.states,
                         std::max(first.progress.depth, second.depth),
-                        std::max(first.progress.bytes, second.bytes)};
+                        std::max(first.progress.peakBytes, second.peakBytes)};
     };
-    problem.bounds.late = 0;
-    next.moves = effort.moves;
+    problem.bounds.mostLateMessages = 0;
+    next.moveLimit = effort.moveLimit;
     if (effort.goOn)
         next.goOn = [&](const Progress &progress) { return effort.goOn(withFirst(progress)); };
-    Answer second = findShortest(problem, next);
+    ShortestRunResult second = findShortestRun(problem, next);
     second.progress = withFirst(second.progress);
     return {second, problem};
 }

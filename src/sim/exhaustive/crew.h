@@ -19,24 +19,24 @@ public:
     Crew(const Crew &) = delete;
     Crew &operator=(const Crew &) = delete;
 
-    [[nodiscard]] unsigned size() const { return m_size; }
+    [[nodiscard]] unsigned size() const { return m_threadCount; }
     /// Calls job(0) to job(count - 1), and returns when all calls have returned.
     void run(std::size_t count, const std::function<void(std::size_t)> &job);
 
 private:
-    void serve();
-    void takeJobs(std::unique_lock<std::mutex> &lock);
+    void workerLoop();
+    void runPendingJobs(std::unique_lock<std::mutex> &lock);
 
-    unsigned m_size;
+    unsigned m_threadCount;
     std::vector<std::thread> m_threads;
     std::mutex m_mutex; ///< guards all members below
-    std::condition_variable m_hasJobs;
-    std::condition_variable m_isDone;
+    std::condition_variable m_jobsAvailable;
+    std::condition_variable m_allJobsDone;
     const std::function<void(std::size_t)> *m_job = nullptr;
-    std::size_t m_count = 0;
-    std::size_t m_taken = 0;
-    std::size_t m_finished = 0;
-    bool m_isDismissed = false;
+    std::size_t m_jobCount = 0;
+    std::size_t m_startedJobCount = 0;
+    std::size_t m_finishedJobCount = 0;
+    bool m_isShuttingDown = false;
 };
 
 } // namespace flotilla::search

@@ -8,133 +8,139 @@
 
 namespace flotilla::search {
 
-HistoryTable::HistoryTable(ServerTable &servers, bool keepsLeaders)
-    : m_servers(servers), m_keepsLeaders(keepsLeaders)
+HistoryTable::HistoryTable(ServerTable &servers, bool tracksLeaders)
+    : m_serverTable(servers), m_tracksLeaders(tracksLeaders)
 {
-    RunHistory first;
-    first.committed = m_servers.numberOf(Log());
-    (void)numberOf(std::move(first));
+    SafetyHistory first;
+    first.committedLog = m_serverTable.intern(Log());
+    (void)intern(std::move(first));
 }
 
-std::optional<HistoryNumber> HistoryTable::withLeader(HistoryNumber before, std::size_t server,
-                                                      const ServerState &state, Access access)
+std::optional<HistoryId> HistoryTable::withLeaderRecorded(HistoryId before, std::size_t server,
+                                                          const ServerState &state,
+                                                          TableAccess access)
 {
-    if (!m_keepsLeaders)
+    if (!m_tracksLeaders)
         return before;
     const std::uint64_t key = hashOf(before, server << 8 | state.currentTerm) | 1;
-    if (const Numbered *known = m_successors.find(key))
-        return known->number;
-    if (access == Access::Read)
+    if (const IdSlot *known = m_transitionCache.find(key))
+        return known->id;
+    if (access == TableAccess::Read)
         return std::nullopt;
-    RunHistory history = m_histories[before];
-    history.termsLed[server] |= std::uint64_t{1} << state.currentTerm;
-    const HistoryNumber after = numberOf(std::move(history));
-    m_successors.insert({key, after});
+    SafetyHistory history = m_histories[before];
+    history.termsLedMasks[server] |= std::uint64_t{1} << state.currentTerm;
+    const HistoryId after = intern(std::move(history));
+    m_transitionCache.insert({key, after});
     return after;
 }
 
-std::optional<HistoryNumber> HistoryTable::withCommit(HistoryNumber before,
-                                                      const ServerState &state, Access access)
+std::optional<HistoryId>
+HistoryTable::withCommitRecorded(HistoryId before, const ServerState &state, TableAccess access)
 {
     const std::uint64_t key =
         hashOf(before, state.log, state.commitIndex << 8 | state.currentTerm) | 1;
-    if (const Numbered *known = m_successors.find(key))
-        return known->number;
-    if (access == Access::Read)
+    if (const IdSlot *known = m_transitionCache.find(key))
+        return known->id;
+    if (access == TableAccess::Read)
         return std::nullopt;
-    RunHistory history = m_histories[before];
-    if (!contradicts(state, history)) {
-        if (state.commitIndex > history.committedIn.size()) {
-            history.committed =
-                m_servers.numberOf(m_servers.log(state.log).prefix(Index{state.commitIndex}));
-            history.committedIn.resize(state.commitIndex, state.currentTerm);
+    SafetyHistory history = m_histories[before];
+    if (!contradictsCommitted(state, history)) {
+        if (state.commitIndex > history.commitTerms.size()) {
+            history.committedLog =
+                m_serverTable.intern(m_serverTable.log(state.log).prefix(Index{state.commitIndex}));
+            history.commitTerms.resize(state.commitIndex, state.currentTerm);
         }
         for (std::size_t i = 0; i < state.commitIndex; ++i)
-            history.committedIn[i] = std::min(history.committedIn[i], state.currentTerm);
+            history.commitTerms[i] = std::min(history.commitTerms[i], state.currentTerm);
     }
-    const HistoryNumber after = numberOf(std::move(history));
-    m_successors.insert({key, after});
+    const HistoryId after = intern(std::move(history));
+    m_transitionCache.insert({key, after});
     return after;
 }
 
-HistoryNumber HistoryTable::numberOf(RunHistory history)
+HistoryId HistoryTable::intern(SafetyHistory history)
 {
-    history.commitWord = scramble(m_servers.log(history.committed).hash());
-    for (const std::uint8_t term : history.committedIn)
-        history.commitWord = combine(history.commitWord, term);
-    std::uint64_t key = history.commitWord;
+    history.committedLogAndTermsHash = scramble(m_serverTable.log(history.committedLog).hash());
+    for (const std::uint8_t term : history.commitTerms)
+        history.committedLogAndTermsHash = combine(history.committedLogAndTermsHash, term);
+    std::uint64_t key = history.committedLogAndTermsHash;
     for (std::size_t i = 0; i < kMostServers; ++i) {
-        history.leaderWords[i] = scramble(history.termsLed[i]);
-        key = combine(key, history.termsLed[i]);
+        history.termsLedHashes[i] = scramble(history.termsLedMasks[i]);
+        key = combine(key, history.termsLedMasks[i]);
     }
-    if (m_numbers.insert({key | 1, static_cast<HistoryNumber>(m_histories.size())}))
+    if (m_idByHash.insert({key | 1, static_cast<HistoryId>(m_histories.size())}))
         m_histories.push_back(std::move(history));
-    return m_numbers.find(key | 1)->number;
+    return m_idByHash.find(key | 1)->id;
 }
 
-bool HistoryTable::holds(const ServerState &state, const RunHistory &history,
-                         std::size_t last) const
+bool HistoryTable::hasCommittedPrefix(const ServerState &state, const SafetyHistory &history,
+                                      std::size_t last) const
 {
     const Index at = Index{}.plus(last);
     return last == 0
-           || m_servers.log(state.log).hashAt(at) == m_servers.log(history.committed).hashAt(at);
+           || m_serverTable.log(state.log).hashAt(at)
+                  == m_serverTable.log(history.committedLog).hashAt(at);
 }
 
 /// True if a server takes other entries for committed than were committed before.
-bool HistoryTable::contradicts(const ServerState &state, const RunHistory &history) const
+bool HistoryTable::contradictsCommitted(const ServerState &state,
+                                        const SafetyHistory &history) const
 {
     return state.commitIndex > state.lastLogIndex
-           || !holds(state, history,
-                     std::min<std::size_t>(state.commitIndex, history.committedIn.size()));
+           || !hasCommittedPrefix(
+               state, history,
+               std::min<std::size_t>(state.commitIndex, history.commitTerms.size()));
 }
 
 bool HistoryTable::logsMatch(const ServerState &one, const ServerState &other) const
 {
     if (one.log == other.log)
         return true;
-    const Log &a = m_servers.log(one.log);
-    const Log &b = m_servers.log(other.log);
+    const Log &a = m_serverTable.log(one.log);
+    const Log &b = m_serverTable.log(other.log);
     for (Index at{std::min(one.lastLogIndex, other.lastLogIndex)}; at.value > 0; at = at.previous())
         if (a.termAt(at) == b.termAt(at))
             return a.hashAt(at) == b.hashAt(at);
     return true;
 }
 
-bool HistoryTable::violates(Property property, HistoryNumber number,
-                            std::span<const ServerNumber> cluster) const
+bool HistoryTable::violates(SafetyProperty property, HistoryId id,
+                            std::span<const ServerStateId> cluster) const
 {
-    const RunHistory &history = m_histories[number];
-    const auto &committedIn = history.committedIn;
+    const SafetyHistory &history = m_histories[id];
+    const auto &commitTerms = history.commitTerms;
     const auto count = [&](const auto &matches) {
         return static_cast<std::size_t>(std::ranges::count_if(
-            cluster, [&](ServerNumber server) { return matches(m_servers[server]); }));
+            cluster, [&](ServerStateId server) { return matches(m_serverTable[server]); }));
     };
     switch (property) {
-    case Property::ElectionSafety: {
+    case SafetyProperty::ElectionSafety: {
         std::uint64_t led = 0;
         return std::any_of(
-            history.termsLed.begin(), history.termsLed.end(),
+            history.termsLedMasks.begin(), history.termsLedMasks.end(),
             [&](std::uint64_t terms) { return (std::exchange(led, led | terms) & terms) != 0; });
     }
-    case Property::LogMatching:
+    case SafetyProperty::LogMatching:
         for (std::size_t i = 1; i < cluster.size(); ++i)
             for (std::size_t k = 0; k < i; ++k)
-                if (!logsMatch(m_servers[cluster[i]], m_servers[cluster[k]]))
+                if (!logsMatch(m_serverTable[cluster[i]], m_serverTable[cluster[k]]))
                     return true;
         return false;
-    case Property::LeaderCompleteness:
-        return !committedIn.empty()
+    case SafetyProperty::LeaderCompleteness:
+        return !commitTerms.empty()
                && count([&](const ServerState &state) {
-                      const auto end = std::ranges::lower_bound(committedIn, state.currentTerm);
+                      const auto end = std::ranges::lower_bound(commitTerms, state.currentTerm);
                       return state.leads
-                             && !holds(state, history,
-                                       static_cast<std::size_t>(end - committedIn.begin()));
+                             && !hasCommittedPrefix(
+                                 state, history,
+                                 static_cast<std::size_t>(end - commitTerms.begin()));
                   }) > 0;
-    case Property::StateMachineSafety:
-        return count([&](const ServerState &state) { return contradicts(state, history); }) > 0;
-    case Property::CommitOnMajority:
+    case SafetyProperty::StateMachineSafety:
+        return count([&](const ServerState &state) { return contradictsCommitted(state, history); })
+               > 0;
+    case SafetyProperty::CommitOnMajority:
         return count([&](const ServerState &state) {
-                   return holds(state, history, committedIn.size());
+                   return hasCommittedPrefix(state, history, commitTerms.size());
                })
                < majorityOf(cluster.size());
     }
@@ -143,7 +149,8 @@ bool HistoryTable::violates(Property property, HistoryNumber number,
 
 std::size_t HistoryTable::bytes() const
 {
-    return m_histories.capacity() * sizeof(RunHistory) + m_numbers.bytes() + m_successors.bytes();
+    return m_histories.capacity() * sizeof(SafetyHistory) + m_idByHash.bytes()
+           + m_transitionCache.bytes();
 }
 
 } // namespace flotilla::search

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "sim/exhaustive/flat_hash_table.h"
 #include "sim/exhaustive/server_table.h"
-#include "sim/exhaustive/word_table.h"
 
 #include <array>
 #include <cstddef>
@@ -12,51 +12,50 @@
 
 namespace flotilla::search {
 
-using HistoryNumber = std::uint32_t; ///< 0: nothing has happened
+using HistoryId = std::uint32_t; ///< 0: nothing has happened
 
 /// The facts about a run that its servers may forget, and that the safety properties need.
-struct RunHistory {
-    std::array<std::uint64_t, kMostServers> termsLed{}; ///< by server, a bit for each term
-    LogNumber committed = 0;               ///< the longest log that was known to be committed
-    std::vector<std::uint8_t> committedIn; ///< for each of its entries, the lowest such term
-    std::uint64_t commitWord = 0;          ///< a hash of these two
-    std::array<std::uint64_t, kMostServers> leaderWords{}; ///< hashes of termsLed
+struct SafetyHistory {
+    std::array<std::uint64_t, kMostServers> termsLedMasks{}; ///< by server, a bit for each term
+    InternedLogId committedLog = 0;             ///< the longest log that was known to be committed
+    std::vector<std::uint8_t> commitTerms;      ///< for each of its entries, the lowest such term
+    std::uint64_t committedLogAndTermsHash = 0; ///< a hash of these two
+    std::array<std::uint64_t, kMostServers> termsLedHashes{}; ///< hashes of termsLed
 };
 
 /// All histories that a search has met. It judges from what servers report, as SafetyMonitor does.
 class HistoryTable {
 public:
-    /// keepsLeaders: false if Election Safety is not asked for, which makes fewer states.
-    HistoryTable(ServerTable &servers, bool keepsLeaders);
+    /// tracksLeaders: false if Election Safety is not asked for, which makes fewer states.
+    HistoryTable(ServerTable &servers, bool tracksLeaders);
 
-    [[nodiscard]] const RunHistory &operator[](HistoryNumber number) const
-    {
-        return m_histories[number];
-    }
+    [[nodiscard]] const SafetyHistory &operator[](HistoryId id) const { return m_histories[id]; }
     /// Adds that a server leads in its term, or what it knows to be committed. Returns nothing if
     /// the result is not known yet and access is Read.
-    [[nodiscard]] std::optional<HistoryNumber> withLeader(HistoryNumber before, std::size_t server,
-                                                          const ServerState &state, Access access);
-    [[nodiscard]] std::optional<HistoryNumber> withCommit(HistoryNumber before,
-                                                          const ServerState &state, Access access);
+    [[nodiscard]] std::optional<HistoryId> withLeaderRecorded(HistoryId before, std::size_t server,
+                                                              const ServerState &state,
+                                                              TableAccess access);
+    [[nodiscard]] std::optional<HistoryId>
+    withCommitRecorded(HistoryId before, const ServerState &state, TableAccess access);
 
-    [[nodiscard]] bool violates(Property property, HistoryNumber number,
-                                std::span<const ServerNumber> cluster) const;
+    [[nodiscard]] bool violates(SafetyProperty property, HistoryId id,
+                                std::span<const ServerStateId> cluster) const;
     [[nodiscard]] std::size_t bytes() const;
 
 private:
-    [[nodiscard]] HistoryNumber numberOf(RunHistory history);
+    [[nodiscard]] HistoryId intern(SafetyHistory history);
     /// True if a server's log has the committed entries up to an index.
-    [[nodiscard]] bool holds(const ServerState &state, const RunHistory &history,
-                             std::size_t last) const;
-    [[nodiscard]] bool contradicts(const ServerState &state, const RunHistory &history) const;
+    [[nodiscard]] bool hasCommittedPrefix(const ServerState &state, const SafetyHistory &history,
+                                          std::size_t last) const;
+    [[nodiscard]] bool contradictsCommitted(const ServerState &state,
+                                            const SafetyHistory &history) const;
     [[nodiscard]] bool logsMatch(const ServerState &one, const ServerState &other) const;
 
-    ServerTable &m_servers;
-    bool m_keepsLeaders;
-    std::vector<RunHistory> m_histories;
-    WordTable<Numbered> m_numbers;
-    WordTable<Numbered> m_successors;
+    ServerTable &m_serverTable;
+    bool m_tracksLeaders;
+    std::vector<SafetyHistory> m_histories;
+    FlatHashTable<IdSlot> m_idByHash;
+    FlatHashTable<IdSlot> m_transitionCache;
 };
 
 } // namespace flotilla::search

@@ -4,8 +4,8 @@ namespace flotilla::search {
 
 const char *moveKindName(MoveKind kind)
 {
-    constexpr std::array<const char *, kMoveKinds> kKindNames{"timeout", "vote",   "append",
-                                                              "command", "reboot", "release"};
+    constexpr std::array<const char *, kMoveKindCount> kKindNames{"timeout", "vote",   "append",
+                                                                  "command", "reboot", "release"};
     return kKindNames[static_cast<std::size_t>(kind)];
 }
 
@@ -14,8 +14,8 @@ std::string moveText(const Move &move, const Names &names)
     std::string text = moveKindName(move.kind) + (' ' + names.of(move.server));
     if (move.peer.isServer())
         text += ' ' + names.of(move.peer);
-    if (move.late != Late::None)
-        text += move.late == Late::Request ? " late=request" : " late=reply";
+    if (move.late != HeldBackMessage::None)
+        text += move.late == HeldBackMessage::Request ? " late=request" : " late=reply";
     return text;
 }
 

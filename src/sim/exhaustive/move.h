@@ -18,18 +18,19 @@ enum class MoveKind : std::uint8_t {
     Reboot,  ///< the server crashes and restarts; messages on their way to it are dropped
     Release, ///< a late message from the server reaches the peer; a reply to it follows at once
 };
-inline constexpr std::size_t kMoveKinds = 6;
+inline constexpr std::size_t kMoveKindCount = 6;
 
 /// The message of a Vote or an Append that is held back until a Release.
-enum class Late : std::uint8_t { None, Request, Reply };
+enum class HeldBackMessage : std::uint8_t { None, Request, Reply };
 
 /// One step of a run, as a person would name it. A message that no move delivers is dropped.
 struct Move {
     MoveKind kind = MoveKind::Timeout;
     NodeId server;
-    NodeId peer = {};       ///< of Vote, Append and Release
-    Late late = Late::None; ///< of Vote and Append
-    std::uint8_t slot = 0;  ///< of Release: the place among the late messages, oldest first
+    NodeId peer = {};                             ///< of Vote, Append and Release
+    HeldBackMessage late = HeldBackMessage::None; ///< of Vote and Append
+    std::uint8_t lateMessageIndex =
+        0; ///< of Release: the place among the late messages, oldest first
 
     bool operator==(const Move &) const = default;
 };

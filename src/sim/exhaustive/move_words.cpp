@@ -8,8 +8,8 @@ namespace flotilla::search {
 
 namespace {
 
-std::string voteOutcome(const what::Receive &received, const std::string &candidate,
-                        const std::string &voter)
+std::string describeVoteOutcome(const what::Receive &received, const std::string &candidate,
+                                const std::string &voter)
 {
     const std::string term = numeral(received.message->term);
     if (received.verdict == Verdict::Granted)
@@ -26,8 +26,8 @@ std::string voteOutcome(const what::Receive &received, const std::string &candid
         .arg(voter, candidate, term);
 }
 
-std::string appendOutcome(const what::Receive &received, const std::string &leader,
-                          const std::string &follower)
+std::string describeAppendOutcome(const what::Receive &received, const std::string &leader,
+                                  const std::string &follower)
 {
     const auto &append = std::get<AppendEntries>(received.message->body);
     const std::string previous = numeral(append.prevLogIndex);
@@ -59,7 +59,7 @@ std::string appendOutcome(const what::Receive &received, const std::string &lead
         .arg(follower, last, leader);
 }
 
-std::string rebootOutcome(const ServerView &before, const ServerView &after)
+std::string describeRebootOutcome(const ServerView &before, const ServerView &after)
 {
     if (after.log != before.log)
         return phrase("Search", "%1 crashes and loses the unsaved part of its log.")
@@ -72,8 +72,8 @@ std::string rebootOutcome(const ServerView &before, const ServerView &after)
     return phrase("Search", "%1 crashes and restarts with its term, vote and log.").arg(after.name);
 }
 
-std::string exchangeOutcome(const Move &move, const std::vector<ServerView> &servers,
-                            const std::optional<what::Receive> &received)
+std::string describeExchangeOutcome(const Move &move, const std::vector<ServerView> &servers,
+                                    const std::optional<what::Receive> &received)
 {
     const std::string &sender = servers[move.server.value].name;
     const std::string &receiver = servers[move.peer.value].name;
@@ -90,15 +90,15 @@ std::string exchangeOutcome(const Move &move, const std::vector<ServerView> &ser
     if (move.kind == MoveKind::Release)
         words = phrase("Search", "The late %1 arrives.").arg(std::string(typeName(message))) + ' ';
     words += std::holds_alternative<RequestVote>(message.body)
-                 ? voteOutcome(*received, sender, receiver)
-                 : appendOutcome(*received, sender, receiver);
-    if (move.late == Late::Reply)
+                 ? describeVoteOutcome(*received, sender, receiver)
+                 : describeAppendOutcome(*received, sender, receiver);
+    if (move.late == HeldBackMessage::Reply)
         words += ' ' + phrase("Search", "The reply is held back.").arg();
     return words;
 }
 
 /// Returns the sentences for a server's change of role and commitIndex, each after a space.
-std::string consequencesFor(const ServerView &before, const ServerView &after)
+std::string describeRoleAndCommitChange(const ServerView &before, const ServerView &after)
 {
     const bool led = before.status.role == Role::Leader;
     const bool leads = after.status.role == Role::Leader;
@@ -119,9 +119,9 @@ std::string consequencesFor(const ServerView &before, const ServerView &after)
 
 } // namespace
 
-std::string outcomeWords(const Move &move, const std::vector<ServerView> &before,
-                         const std::vector<ServerView> &after,
-                         const std::optional<what::Receive> &received)
+std::string moveOutcomeWords(const Move &move, const std::vector<ServerView> &before,
+                             const std::vector<ServerView> &after,
+                             const std::optional<what::Receive> &received)
 {
     const ServerView &server = after[move.server.value];
     std::string words;
@@ -136,15 +136,15 @@ std::string outcomeWords(const Move &move, const std::vector<ServerView> &before
                          numeral(server.status.currentTerm));
         break;
     case MoveKind::Reboot:
-        return rebootOutcome(before[move.server.value], server);
+        return describeRebootOutcome(before[move.server.value], server);
     case MoveKind::Vote:
     case MoveKind::Append:
     case MoveKind::Release:
-        words = exchangeOutcome(move, after, received);
-        words += consequencesFor(before[move.peer.value], after[move.peer.value]);
+        words = describeExchangeOutcome(move, after, received);
+        words += describeRoleAndCommitChange(before[move.peer.value], after[move.peer.value]);
         break;
     }
-    return words + consequencesFor(before[move.server.value], server);
+    return words + describeRoleAndCommitChange(before[move.server.value], server);
 }
 
 } // namespace flotilla::search

@@ -11,20 +11,20 @@ namespace flotilla::search {
 namespace {
 
 /// True if a server needs no clock and no other messages than those of Figure 2.
-bool hasPlainOptions(const RaftOptions &options)
+bool hasSearchableOptions(const RaftOptions &options)
 {
     RaftOptions plain;
     plain.noop = options.noop;
     plain.maxEntries = options.maxEntries;
     plain.splitTerms = options.splitTerms;
     plain.broken = options.broken;
-    return underControl(plain) == underControl(options);
+    return optionsDrivenOnlyByMoves(plain) == optionsDrivenOnlyByMoves(options);
 }
 
 std::optional<std::string> whyUnsearchable(const ServerSetup &server, bool isVoter)
 {
     const Log &log = server.state.log;
-    if (!hasPlainOptions(server.options))
+    if (!hasSearchableOptions(server.options))
         return phrase("Search", "%1 has an option that moves cannot play; only noop, maxEntries, "
                                 "splitTerms and rule.NAME can be set")
             .arg(server.name);
@@ -40,12 +40,12 @@ std::optional<std::string> whyUnsearchable(const ServerSetup &server, bool isVot
 
 } // namespace
 
-std::optional<Property> propertyNamed(std::string_view name)
+std::optional<SafetyProperty> propertyNamed(std::string_view name)
 {
     const auto found = std::find(kPropertyNames.begin(), kPropertyNames.end(), name);
     if (found == kPropertyNames.end())
         return std::nullopt;
-    return static_cast<Property>(found - kPropertyNames.begin());
+    return static_cast<SafetyProperty>(found - kPropertyNames.begin());
 }
 
 bool Problem::isCut(NodeId one, NodeId other) const
@@ -55,7 +55,7 @@ bool Problem::isCut(NodeId one, NodeId other) const
     });
 }
 
-RunSetup emptyCluster(std::size_t servers, RuleSet broken)
+RunSetup setupWithEmptyLogs(std::size_t servers, RuleSet broken)
 {
     RunSetup setup;
     setup.options.noop = false;
@@ -65,16 +65,16 @@ RunSetup emptyCluster(std::size_t servers, RuleSet broken)
     return setup;
 }
 
-Goal anyViolation(RuleSet broken)
+Goal anyViolationGoal(RuleSet broken)
 {
     Goal goal;
     for (std::size_t i = 0; i < kPropertyNames.size(); ++i)
         if (!saysWhatIsBroken(kPropertyNames[i], broken))
-            goal.violations.push_back(static_cast<Property>(i));
+            goal.violations.push_back(static_cast<SafetyProperty>(i));
     return goal;
 }
 
-RaftOptions underControl(RaftOptions options)
+RaftOptions optionsDrivenOnlyByMoves(RaftOptions options)
 {
     options.electionTimeoutMin = options.electionTimeoutMax = Duration::seconds(60);
     options.heartbeat = Duration::seconds(50);
@@ -91,7 +91,8 @@ std::optional<Error> whyUnsearchable(const Problem &problem)
                 .arg(numeral(kFewestServers), numeral(kMostServers), numeral(servers.size())),
             Fault::BadInput};
     const Bounds &bounds = problem.bounds;
-    if (bounds.terms > kMostTerms || bounds.entries > kMostEntries || bounds.late > kMostLate)
+    if (bounds.highestTerm > kMostTerms || bounds.longestLog > kMostEntries
+        || bounds.mostLateMessages > kMostLate)
         return Error{phrase("Search", "the bounds can be at most %1 terms, %2 entries and %3 late "
                                       "messages")
                          .arg(numeral(kMostTerms), numeral(kMostEntries), numeral(kMostLate)),

@@ -14,204 +14,208 @@ namespace flotilla::search {
 namespace {
 
 constexpr NodeId kOwnId{0};
-constexpr ServerNumber kNoStateBefore = UINT32_MAX;
-constexpr MessageNumber kMostMessages = 1U << 25; ///< that fit into the key of a reaction
+constexpr ServerStateId kNoParentState = UINT32_MAX;
+constexpr InternedMessageId kMostMessages = 1U << 25; ///< that fit into the key of a reaction
 
 /// Returns the hash of a message, without sender and receiver.
-std::uint64_t wordOfMessage(const Message &message)
+std::uint64_t hashOfMessage(const Message &message)
 {
-    std::uint64_t word = hashOf(message.term.value, message.body.index());
+    std::uint64_t hash = hashOf(message.term.value, message.body.index());
     if (const auto *request = std::get_if<RequestVote>(&message.body))
-        return hashOf(word, request->lastLogIndex.value, request->lastLogTerm.value);
+        return hashOf(hash, request->lastLogIndex.value, request->lastLogTerm.value);
     if (const auto *vote = std::get_if<RequestVoteReply>(&message.body))
-        return hashOf(word, vote->voteGranted);
+        return hashOf(hash, vote->voteGranted);
     if (const auto *reply = std::get_if<AppendEntriesReply>(&message.body)) {
         const Conflict conflict = reply->conflict.value_or(Conflict{});
-        return hashOf(word, reply->success, reply->matchIndex.value, reply->conflict.has_value(),
+        return hashOf(hash, reply->success, reply->matchIndex.value, reply->conflict.has_value(),
                       conflict.index.value, conflict.term.value);
     }
     const auto *append = std::get_if<AppendEntries>(&message.body);
     FLOTILLA_INVARIANT(append, "with plain options, servers send the messages of Figure 2 only");
     for (const Entry &entry : append->entries)
-        word = combine(word, entry.hash());
-    return hashOf(word, append->prevLogIndex.value, append->prevLogTerm.value,
+        hash = combine(hash, entry.hash());
+    return hashOf(hash, append->prevLogIndex.value, append->prevLogTerm.value,
                   append->leaderCommit.value);
 }
 
-NodeId rotated(NodeId id, std::size_t by, std::size_t servers)
+NodeId rotateServerId(NodeId id, std::size_t by, std::size_t servers)
 {
     return Names::serverId((id.value + by) % servers);
 }
 
 /// Returns the number that a hash has, or gives it the next one.
-std::uint32_t numberIn(WordTable<Numbered> &table, std::uint64_t word, std::size_t next)
+std::uint32_t findOrAssignId(FlatHashTable<IdSlot> &table, std::uint64_t hash, std::size_t next)
 {
-    if (const Numbered *known = table.find(word | 1))
-        return known->number;
-    table.insert({word | 1, static_cast<std::uint32_t>(next)});
+    if (const IdSlot *known = table.find(hash | 1))
+        return known->id;
+    table.insert({hash | 1, static_cast<std::uint32_t>(next)});
     return static_cast<std::uint32_t>(next);
 }
 
 } // namespace
 
 /// A core with its disk and its open RequestVote.
-struct ServerTable::Host {
+struct ServerTable::CoreHost {
     std::optional<Raft> raft;
     PersistentState disk;
-    MessagePtr request;
-    NodeSet lost;
-    std::size_t optionsOf = 0; ///< the first server that has its options
+    MessagePtr voteRequest;
+    NodeSet voteRequestDroppedTo;
+    std::size_t firstWithSameOptions = 0; ///< the first server that has its options
 };
 
-ServerTable::ServerTable(const RunSetup &setup) : m_setup(setup), m_messages(1), m_messageWords(1)
+ServerTable::ServerTable(const RunSetup &setup) : m_setup(setup), m_messages(1), m_messageHashes(1)
 {
-    m_effects.isBrief = true;
+    m_scratchEffects.isBrief = true;
     for (ServerSetup &server : m_setup.servers)
-        server.options = underControl(server.options);
+        server.options = optionsDrivenOnlyByMoves(server.options);
     for (std::size_t i = 0; i < m_setup.servers.size(); ++i) {
-        Host host;
-        begin(host, i);
-        m_starts.push_back(numberOf(host, kNoStateBefore, {{}, static_cast<std::uint8_t>(i)}));
+        CoreHost host;
+        initializeHost(host, i);
+        m_initialStates.push_back(intern(host, kNoParentState, {{}, static_cast<std::uint8_t>(i)}));
     }
 }
 
-void ServerTable::begin(Host &host, std::size_t server) const
+void ServerTable::initializeHost(CoreHost &host, std::size_t server) const
 {
     const auto &servers = m_setup.servers;
     const ServerSetup &own = servers[server];
-    while (servers[host.optionsOf].options != own.options)
-        ++host.optionsOf;
+    while (servers[host.firstWithSameOptions].options != own.options)
+        ++host.firstWithSameOptions;
     host.disk = own.state;
     if (host.disk.votedFor)
-        host.disk.votedFor = rotated(*host.disk.votedFor, servers.size() - server, servers.size());
+        host.disk.votedFor =
+            rotateServerId(*host.disk.votedFor, servers.size() - server, servers.size());
     host.raft.emplace(Identity{kOwnId, m_setup.voters}, own.options, host.disk, Instant{},
                       own.preset);
 }
 
-void ServerTable::restore(Host &host, ServerNumber state)
+void ServerTable::replayToState(CoreHost &host, ServerStateId state)
 {
-    std::vector<Stimulus> way; // backwards
-    for (; m_states[state].before != kNoStateBefore; state = m_states[state].before)
-        way.push_back(m_states[state].by);
-    begin(host, m_states[state].by.peer);
-    for (auto stimulus = way.rbegin(); stimulus != way.rend(); ++stimulus)
-        stimulate(host, *stimulus);
+    std::vector<ServerInput> inputs; // backwards
+    for (; m_states[state].parentState != kNoParentState; state = m_states[state].parentState)
+        inputs.push_back(m_states[state].parentInput);
+    initializeHost(host, m_states[state].parentInput.peer);
+    for (auto serverInput = inputs.rbegin(); serverInput != inputs.rend(); ++serverInput)
+        applyInput(host, *serverInput);
 }
 
-MessagePtr ServerTable::stimulate(Host &host, Stimulus stimulus)
+MessagePtr ServerTable::applyInput(CoreHost &host, ServerInput serverInput)
 {
-    const NodeId peer{stimulus.peer};
+    const NodeId peer{serverInput.peer};
     const auto step = [&](RaftInput input) {
-        host.raft->step(std::move(input), Instant{}, m_effects);
-        while (m_effects.save) {
+        host.raft->step(std::move(input), Instant{}, m_scratchEffects);
+        while (m_scratchEffects.save) {
             host.disk = host.raft->persistent();
-            host.raft->step(Saved{}, Instant{}, m_effects);
+            host.raft->step(Saved{}, Instant{}, m_scratchEffects);
         }
     };
-    m_effects.sends.clear();
-    m_effects.notes.clear();
-    switch (stimulus.kind) {
-    case Stimulus::Kind::Timeout:
+    m_scratchEffects.sends.clear();
+    m_scratchEffects.notes.clear();
+    switch (serverInput.kind) {
+    case ServerInput::Kind::Timeout:
         step(StandNow{});
-        host.request = m_effects.sends.empty() ? nullptr : m_effects.sends.front();
-        host.lost = {};
+        host.voteRequest =
+            m_scratchEffects.sends.empty() ? nullptr : m_scratchEffects.sends.front();
+        host.voteRequestDroppedTo = {};
         break;
-    case Stimulus::Kind::Command:
+    case ServerInput::Kind::Command:
         step(Propose{makeCommand(
             commandText(host.raft->status().currentTerm, host.raft->log().lastIndex().next()))});
         break;
-    case Stimulus::Kind::Reboot:
-        host.raft.emplace(Identity{kOwnId, m_setup.voters}, m_setup.servers[host.optionsOf].options,
-                          host.disk, Instant{});
+    case ServerInput::Kind::Reboot:
+        host.raft.emplace(Identity{kOwnId, m_setup.voters},
+                          m_setup.servers[host.firstWithSameOptions].options, host.disk, Instant{});
         break;
-    case Stimulus::Kind::Heartbeat:
+    case ServerInput::Kind::Heartbeat:
         step(HeartbeatNow{});
         break;
-    case Stimulus::Kind::Receive: {
-        const Message &message = m_messages[stimulus.message];
+    case ServerInput::Kind::Receive: {
+        const Message &message = m_messages[serverInput.message];
         step(Received{makeMessage(peer, kOwnId, message.term, message.body)});
         if (isReply(message))
-            m_effects.sends.clear(); // the first heartbeats of a new leader
+            m_scratchEffects.sends.clear(); // the first heartbeats of a new leader
         break;
     }
-    case Stimulus::Kind::LoseRequest:
-        host.lost.insert(peer);
+    case ServerInput::Kind::DropVoteRequest:
+        host.voteRequestDroppedTo.insert(peer);
         break;
     }
     if (host.raft->status().role != Role::Candidate) {
-        host.request = nullptr;
-        host.lost = {};
+        host.voteRequest = nullptr;
+        host.voteRequestDroppedTo = {};
     }
-    const auto sent = std::ranges::find(m_effects.sends, peer, &Message::to);
-    return sent == m_effects.sends.end() ? nullptr : *sent;
+    const auto sent = std::ranges::find(m_scratchEffects.sends, peer, &Message::to);
+    return sent == m_scratchEffects.sends.end() ? nullptr : *sent;
 }
 
-const Reaction *ServerTable::learn(std::uint64_t key, ServerNumber state, Stimulus stimulus)
+const ServerTransition *ServerTable::computeTransition(std::uint64_t key, ServerStateId state,
+                                                       ServerInput serverInput)
 {
-    Host host;
-    restore(host, state);
-    const MessagePtr sent = stimulate(host, stimulus);
-    m_reactions.insert({key, numberOf(host, state, stimulus), sent ? numberOf(*sent) : 0});
-    return m_reactions.find(key);
+    CoreHost host;
+    replayToState(host, state);
+    const MessagePtr sent = applyInput(host, serverInput);
+    m_transitions.insert({key, intern(host, state, serverInput), sent ? intern(*sent) : 0});
+    return m_transitions.find(key);
 }
 
-ServerNumber ServerTable::numberOf(const Host &host, ServerNumber before, Stimulus by)
+ServerStateId ServerTable::intern(const CoreHost &host, ServerStateId parentState,
+                                  ServerInput parentInput)
 {
     const Status &status = host.raft->status();
     ServerState state;
-    std::uint64_t word = host.lost.bits();
+    std::uint64_t hash = host.voteRequestDroppedTo.bits();
     for (std::size_t i = 0; i < m_setup.servers.size(); ++i) {
         const NodeId id = Names::serverId(i);
-        state.words[i] = scramble(fingerprint(
+        state.hashes[i] = scramble(fingerprint(
             status.votedFor == id, host.disk.votedFor == id, status.votesGranted.contains(id),
             status.nextIndex[i].value, status.matchIndex[i].value));
         if (id == kOwnId)
-            state.words[i] =
-                hashOf(state.words[i], host.optionsOf, status.role, status.currentTerm.value,
-                       status.commitIndex.value, host.raft->log().hash(),
+            state.hashes[i] =
+                hashOf(state.hashes[i], host.firstWithSameOptions, status.role,
+                       status.currentTerm.value, status.commitIndex.value, host.raft->log().hash(),
                        host.disk.currentTerm.value, host.disk.log.hash());
-        word = combine(word, state.words[i]);
+        hash = combine(hash, state.hashes[i]);
     }
-    const ServerNumber number = numberIn(m_stateNumbers, word, m_states.size());
-    if (number < m_states.size())
-        return number;
-    state.log = numberOf(host.raft->log());
-    state.request = host.request ? numberOf(*host.request) : 0;
-    state.lost = host.lost;
+    const ServerStateId id = findOrAssignId(m_stateIdByHash, hash, m_states.size());
+    if (id < m_states.size())
+        return id;
+    state.log = intern(host.raft->log());
+    state.voteRequest = host.voteRequest ? intern(*host.voteRequest) : 0;
+    state.voteRequestDroppedTo = host.voteRequestDroppedTo;
     state.currentTerm = static_cast<std::uint8_t>(status.currentTerm.value);
     state.lastLogIndex = static_cast<std::uint8_t>(status.lastLogIndex.value);
     state.commitIndex = static_cast<std::uint8_t>(status.commitIndex.value);
     state.leads = status.role == Role::Leader;
-    state.before = before;
-    state.by = by;
+    state.parentState = parentState;
+    state.parentInput = parentInput;
     m_states.push_back(state);
-    return number;
+    return id;
 }
 
-MessageNumber ServerTable::numberOf(const Message &message)
+InternedMessageId ServerTable::intern(const Message &message)
 {
-    const std::uint64_t word = wordOfMessage(message);
-    const MessageNumber number = numberIn(m_messageNumbers, word, m_messages.size());
-    if (number == m_messages.size()) {
-        FLOTILLA_INVARIANT(number < kMostMessages, "a message's number fits into a key");
+    const std::uint64_t hash = hashOfMessage(message);
+    const InternedMessageId id = findOrAssignId(m_messageIdByHash, hash, m_messages.size());
+    if (id == m_messages.size()) {
+        FLOTILLA_INVARIANT(id < kMostMessages, "a message's number fits into a key");
         m_messages.push_back(message);
-        m_messageWords.push_back(word);
+        m_messageHashes.push_back(hash);
     }
-    return number;
+    return id;
 }
 
-LogNumber ServerTable::numberOf(const Log &log)
+InternedLogId ServerTable::intern(const Log &log)
 {
-    const LogNumber number = numberIn(m_logNumbers, log.hash(), m_logs.size());
-    if (number == m_logs.size())
+    const InternedLogId id = findOrAssignId(m_logIdByHash, log.hash(), m_logs.size());
+    if (id == m_logs.size())
         m_logs.push_back(log);
-    return number;
+    return id;
 }
 
-ServerView ServerTable::view(ServerNumber state, std::size_t server)
+ServerView ServerTable::view(ServerStateId state, std::size_t server)
 {
-    Host host;
-    restore(host, state);
+    CoreHost host;
+    replayToState(host, state);
     const Status &own = host.raft->status();
     ServerView view;
     view.id = Names::serverId(server);
@@ -221,7 +225,7 @@ ServerView ServerTable::view(ServerNumber state, std::size_t server)
     view.status = own;
     view.status.votesGranted = view.status.peers = {};
     m_setup.voters.forEach([&](NodeId peer) {
-        const NodeId id = rotated(peer, server, m_setup.servers.size());
+        const NodeId id = rotateServerId(peer, server, m_setup.servers.size());
         if (own.votedFor == peer)
             view.status.votedFor = id;
         if (own.votesGranted.contains(peer))
@@ -237,8 +241,8 @@ ServerView ServerTable::view(ServerNumber state, std::size_t server)
 std::size_t ServerTable::bytes() const
 {
     return m_states.capacity() * sizeof(ServerState) + m_messages.capacity() * sizeof(Message)
-           + m_logs.size() * (sizeof(Log) + Log::kChunkBytes) + m_stateNumbers.bytes()
-           + m_messageNumbers.bytes() + m_logNumbers.bytes() + m_reactions.bytes();
+           + m_logs.size() * (sizeof(Log) + Log::kChunkBytes) + m_stateIdByHash.bytes()
+           + m_messageIdByHash.bytes() + m_logIdByHash.bytes() + m_transitions.bytes();
 }
 
 } // namespace flotilla::search

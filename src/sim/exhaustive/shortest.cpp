@@ -1,7 +1,7 @@
 #include "sim/exhaustive/shortest.h"
 
 #include "sim/exhaustive/crew.h"
-#include "sim/exhaustive/space.h"
+#include "sim/exhaustive/state_space.h"
 
 #include <algorithm>
 #include <deque>
@@ -13,66 +13,67 @@ namespace {
 
 constexpr std::size_t kStatesPerSlice = 128;
 constexpr std::size_t kSlicesPerBatch = 32;
-constexpr HistoryNumber kSkipped = UINT32_MAX;
+constexpr HistoryId kSkippedMarker = UINT32_MAX;
 
 /// A state that may be new.
 struct Successor {
-    State state;
-    std::uint64_t key = 0;    ///< 0: the move is still to be played, with Access::Write
-    std::uint32_t parent = 0; ///< the number of the state before, in the order of discovery
-    std::uint8_t move = 0;    ///< its place in Space::listMoves
+    PackedState state;
+    std::uint64_t key = 0;      ///< 0: the move is still to be played, with TableAccess::Write
+    std::uint32_t parent = 0;   ///< the number of the state before, in the order of discovery
+    std::uint8_t moveIndex = 0; ///< its place in StateSpace::listMoves
 };
 
-struct SeenKey {
+struct VisitedKey {
     std::uint64_t key = 0;
 };
 
 /// True if a move leads nowhere new. A reboot that changes no server only drops open RequestVotes,
 /// and a run can as well leave them undelivered.
-bool isIdle(const State &before, const Move &move, const State &after)
+bool isRedundantMove(const PackedState &before, const Move &move, const PackedState &after)
 {
     if (move.kind != MoveKind::Reboot)
         return before == after;
     return before.servers[move.server.value] == after.servers[move.server.value]
-           && before.late == after.late;
+           && before.lateMessages == after.lateMessages;
 }
 
 /// One search. States are expanded in batches: all threads read the tables and collect successors,
 /// then one thread adds these in a fixed order.
-class BreadthFirst {
+class BreadthFirstSearch {
 public:
-    BreadthFirst(const Problem &problem, const Effort &effort)
+    BreadthFirstSearch(const Problem &problem, const Effort &effort)
         : m_space(problem), m_effort(effort), m_crew(effort.threads), m_slices(kSlicesPerBatch)
     {
     }
 
-    Answer run(const std::vector<Move> &played)
+    ShortestRunResult run(const std::vector<Move> &initialMoves)
     {
-        State first = m_space.start();
-        for (const Move &move : played)
-            (void)m_space.play(first, move, Access::Write);
-        std::optional<Finish> finish;
-        if (add({first, m_space.keyOf(first)}))
-            finish = Finish::Found;
-        while (!finish)
-            finish = searchOneMoveDeeper();
+        PackedState first = m_space.initialState();
+        for (const Move &move : initialMoves)
+            (void)m_space.play(first, move, TableAccess::Write);
+        std::optional<SearchOutcome> outcome;
+        if (addAndCheckGoal({first, m_space.keyOf(first)}))
+            outcome = SearchOutcome::Found;
+        while (!outcome)
+            outcome = searchOneMoveDeeper();
         m_progress.states = m_parents.size();
-        return {*finish, finish == Finish::Found ? movesToLast(first) : std::vector<Move>(),
+        return {*outcome,
+                outcome == SearchOutcome::Found ? pathToNewestState(first) : std::vector<Move>(),
                 m_progress};
     }
 
 private:
-    std::optional<Finish> searchOneMoveDeeper()
+    std::optional<SearchOutcome> searchOneMoveDeeper()
     {
         if (m_queue.empty())
-            return Finish::Exhausted;
-        if (m_progress.depth >= m_effort.moves)
-            return Finish::MoveLimit;
-        skipInferiorStates();
+            return SearchOutcome::Exhausted;
+        if (m_progress.depth >= m_effort.moveLimit)
+            return SearchOutcome::MoveLimit;
+        skipDominatedStates();
         for (std::size_t left = m_queue.size(); left > 0;) {
             const std::size_t count = std::min(left, kStatesPerSlice * kSlicesPerBatch);
-            if (const auto finish = searchBatch(count))
-                return finish;
+            if (const auto outcome = searchBatch(count))
+                return outcome;
             left -= count;
         }
         ++m_progress.depth;
@@ -80,21 +81,21 @@ private:
     }
 
     /// Marks the queued states that equal another one, reached as early, except for dropped requests.
-    void skipInferiorStates()
+    void skipDominatedStates()
     {
-        for (State &state : m_queue)
-            if (const std::uint64_t key = m_space.keyWithoutLosses(state);
-                key != 0 && m_seen.find(key))
-                state.history = kSkipped;
+        for (PackedState &state : m_queue)
+            if (const std::uint64_t key = m_space.keyIgnoringDroppedRequests(state);
+                key != 0 && m_visitedKeys.find(key))
+                state.history = kSkippedMarker;
     }
 
-    std::optional<Finish> searchBatch(std::size_t count)
+    std::optional<SearchOutcome> searchBatch(std::size_t count)
     {
         m_progress.states = m_parents.size();
         if (m_effort.goOn && !m_effort.goOn(m_progress))
-            return Finish::Cancelled;
+            return SearchOutcome::Cancelled;
         if (m_progress.states > m_effort.states)
-            return Finish::StateLimit;
+            return SearchOutcome::StateLimit;
         const std::size_t slices = (count + kStatesPerSlice - 1) / kStatesPerSlice;
         m_crew.run(slices, [&](std::size_t slice) {
             const std::size_t first = slice * kStatesPerSlice;
@@ -103,15 +104,15 @@ private:
         std::size_t successors = 0;
         for (std::size_t slice = 0; slice < slices; ++slice)
             successors += m_slices[slice].size();
-        const std::size_t bytes = bytesWith(successors);
-        if (bytes > m_effort.bytes)
-            return Finish::MemoryLimit;
-        m_progress.bytes = std::max(m_progress.bytes, bytes);
+        const std::size_t bytes = peakBytesAfterAdding(successors);
+        if (bytes > m_effort.memoryLimit)
+            return SearchOutcome::MemoryLimit;
+        m_progress.peakBytes = std::max(m_progress.peakBytes, bytes);
         for (std::size_t slice = 0; slice < slices; ++slice)
-            if (merge(m_slices[slice]))
-                return Finish::Found;
+            if (mergeAndCheckGoal(m_slices[slice]))
+                return SearchOutcome::Found;
         m_queue.erase(m_queue.begin(), m_queue.begin() + static_cast<std::ptrdiff_t>(count));
-        m_expanded += static_cast<std::uint32_t>(count);
+        m_expandedCount += static_cast<std::uint32_t>(count);
         return std::nullopt;
     }
 
@@ -122,24 +123,24 @@ private:
         std::vector<Move> moves;
         found.clear();
         for (std::size_t place = first; place < end; ++place) {
-            const State &state = m_queue[place];
-            if (state.history == kSkipped)
+            const PackedState &state = m_queue[place];
+            if (state.history == kSkippedMarker)
                 continue;
             const auto known = static_cast<std::ptrdiff_t>(found.size());
             m_space.listMoves(state, moves);
             for (std::size_t i = 0; i < moves.size(); ++i) {
-                Successor next{state, 0, static_cast<std::uint32_t>(m_expanded + place),
+                Successor next{state, 0, static_cast<std::uint32_t>(m_expandedCount + place),
                                static_cast<std::uint8_t>(i)};
-                if (m_space.play(next.state, moves[i], Access::Read)) {
-                    if (isIdle(state, moves[i], next.state))
+                if (m_space.play(next.state, moves[i], TableAccess::Read)) {
+                    if (isRedundantMove(state, moves[i], next.state))
                         continue;
                     next.key = m_space.keyOf(next.state);
-                    m_seen.prefetch(next.key);
+                    m_visitedKeys.prefetch(next.key);
                 }
                 found.push_back(next);
             }
             const auto isSeen = [this](const Successor &next) {
-                return next.key != 0 && m_seen.find(next.key);
+                return next.key != 0 && m_visitedKeys.find(next.key);
             };
             found.erase(std::remove_if(found.begin() + known, found.end(), isSeen), found.end());
         }
@@ -147,78 +148,79 @@ private:
     }
 
     /// Returns true as soon as a new state is a goal.
-    bool merge(std::vector<Successor> &slice)
+    bool mergeAndCheckGoal(std::vector<Successor> &slice)
     {
         for (const Successor &next : slice)
-            m_seen.prefetch(next.key);
+            m_visitedKeys.prefetch(next.key);
         for (Successor &next : slice) {
             if (next.key == 0) {
-                const State &before = m_queue[next.parent - m_expanded];
-                m_space.listMoves(before, m_moves);
+                const PackedState &before = m_queue[next.parent - m_expandedCount];
+                m_space.listMoves(before, m_scratchMoves);
                 next.state = before;
-                (void)m_space.play(next.state, m_moves[next.move], Access::Write);
-                if (isIdle(before, m_moves[next.move], next.state))
+                (void)m_space.play(next.state, m_scratchMoves[next.moveIndex], TableAccess::Write);
+                if (isRedundantMove(before, m_scratchMoves[next.moveIndex], next.state))
                     continue;
                 next.key = m_space.keyOf(next.state);
             }
-            if (add(next))
+            if (addAndCheckGoal(next))
                 return true;
         }
         return false;
     }
 
     /// Returns true if the state is new and a goal.
-    bool add(const Successor &next)
+    bool addAndCheckGoal(const Successor &next)
     {
-        if (!m_seen.insert({next.key}))
+        if (!m_visitedKeys.insert({next.key}))
             return false;
         m_queue.push_back(next.state);
         m_parents.push_back(next.parent);
-        m_movePlaces.push_back(next.move);
+        m_moveIndexes.push_back(next.moveIndex);
         return m_space.isGoal(next.state);
     }
 
     /// Returns the most memory that is in use while so many states are added.
-    [[nodiscard]] std::size_t bytesWith(std::size_t more) const
+    [[nodiscard]] std::size_t peakBytesAfterAdding(std::size_t more) const
     {
-        return m_space.bytes() + m_seen.bytes() * (m_seen.needsRoomFor(more) ? 3 : 1)
-               + (m_queue.size() + more) * sizeof(State) + more * sizeof(Successor)
+        return m_space.bytes() + m_visitedKeys.bytes() * (m_visitedKeys.wouldGrowWith(more) ? 3 : 1)
+               + (m_queue.size() + more) * sizeof(PackedState) + more * sizeof(Successor)
                + (m_parents.size() + more) * (sizeof(std::uint32_t) + sizeof(std::uint8_t));
     }
 
-    std::vector<Move> movesToLast(State state)
+    std::vector<Move> pathToNewestState(PackedState state)
     {
         std::vector<std::uint8_t> places;
         for (std::size_t number = m_parents.size() - 1; number != 0; number = m_parents[number])
-            places.push_back(m_movePlaces[number]);
+            places.push_back(m_moveIndexes[number]);
         std::vector<Move> run;
         for (auto place = places.rbegin(); place != places.rend(); ++place) {
-            m_space.listMoves(state, m_moves);
-            run.push_back(m_moves[*place]);
-            (void)m_space.play(state, run.back(), Access::Write);
+            m_space.listMoves(state, m_scratchMoves);
+            run.push_back(m_scratchMoves[*place]);
+            (void)m_space.play(state, run.back(), TableAccess::Write);
         }
         return run;
     }
 
-    Space m_space;
+    StateSpace m_space;
     const Effort &m_effort;
     Crew m_crew;
     Progress m_progress;
-    WordTable<SeenKey> m_seen;
-    std::deque<State> m_queue;    ///< the states that are still to be expanded
-    std::uint32_t m_expanded = 0; ///< the number of its first state
+    FlatHashTable<VisitedKey> m_visitedKeys;
+    std::deque<PackedState> m_queue;   ///< the states that are still to be expanded
+    std::uint32_t m_expandedCount = 0; ///< the number of its first state
     /// Of every state, by its number: how it was reached.
     std::deque<std::uint32_t> m_parents;
-    std::deque<std::uint8_t> m_movePlaces;
+    std::deque<std::uint8_t> m_moveIndexes;
     std::vector<std::vector<Successor>> m_slices;
-    std::vector<Move> m_moves; ///< kept for its memory
+    std::vector<Move> m_scratchMoves; ///< kept for its memory
 };
 
 } // namespace
 
-Answer findShortest(const Problem &problem, const Effort &effort, const std::vector<Move> &played)
+ShortestRunResult findShortestRun(const Problem &problem, const Effort &effort,
+                                  const std::vector<Move> &initialMoves)
 {
-    return BreadthFirst(problem, effort).run(played);
+    return BreadthFirstSearch(problem, effort).run(initialMoves);
 }
 
 } // namespace flotilla::search

@@ -13,17 +13,17 @@ namespace flotilla::search {
 namespace {
 
 /// Actions at a time come before its events, so those that concern an event's messages come later.
-constexpr Duration kAfterEvent = Duration::millis(1);
+constexpr Duration kDelayAfterEvent = Duration::millis(1);
 /// Later than the end of every run.
-constexpr Instant kWaitsUntil = Instant{} + Duration::seconds(3600);
+constexpr Instant kFarFuture = Instant{} + Duration::seconds(3600);
 
 /// A finished run gets timers that only just outlast it, so that its cluster can go on afterwards.
-RunSetup setupUnderControl(const Problem &problem, std::size_t moves, Undelivered undelivered)
+RunSetup makeStagedSetup(const Problem &problem, std::size_t moves, UndeliveredPolicy undelivered)
 {
     constexpr Duration kShortestHeartbeat = Duration::millis(500);
     const auto control = [&](RaftOptions &options) {
-        options = underControl(options);
-        if (undelivered == Undelivered::Waiting)
+        options = optionsDrivenOnlyByMoves(options);
+        if (undelivered == UndeliveredPolicy::KeptInFlight)
             return;
         options.heartbeat = std::max(kShortestHeartbeat, beginOfMove(moves + 1) - Instant{});
         options.electionTimeoutMin = options.heartbeat * 2;
@@ -40,21 +40,22 @@ RunSetup setupUnderControl(const Problem &problem, std::size_t moves, Undelivere
 }
 
 /// Returns for each move the place of the Release of its late message, if there is one.
-std::vector<std::optional<std::size_t>> releasesOf(const std::vector<Move> &moves)
+std::vector<std::optional<std::size_t>> findReleaseIndexes(const std::vector<Move> &moves)
 {
     std::vector<std::optional<std::size_t>> releases(moves.size());
     std::vector<std::size_t> held;
     for (std::size_t i = 0; i < moves.size(); ++i) {
         const Move &move = moves[i];
-        if (move.late != Late::None) {
+        if (move.late != HeldBackMessage::None) {
             held.push_back(i);
         } else if (move.kind == MoveKind::Release) {
-            releases[held[move.slot]] = i;
-            held.erase(held.begin() + move.slot);
+            releases[held[move.lateMessageIndex]] = i;
+            held.erase(held.begin() + move.lateMessageIndex);
         } else if (move.kind == MoveKind::Reboot) {
             std::erase_if(held, [&](std::size_t place) {
                 const Move &holder = moves[place];
-                return move.server == (holder.late == Late::Request ? holder.peer : holder.server);
+                return move.server
+                       == (holder.late == HeldBackMessage::Request ? holder.peer : holder.server);
             });
         }
     }
@@ -63,19 +64,20 @@ std::vector<std::optional<std::size_t>> releasesOf(const std::vector<Move> &move
 
 /// Plays the moves on an engine. It knows the moves to come, so it can give each message its time
 /// of arrival as soon as the message is sent.
-class Stager : public TraceSink {
+class MoveStager : public TraceSink {
 public:
-    Stager(const Problem &problem, const std::vector<Move> &moves, Undelivered undelivered)
-        : m_moves(moves), m_releases(releasesOf(moves)),
-          m_waits(undelivered == Undelivered::Waiting),
-          m_engine(setupUnderControl(problem, moves.size(), undelivered))
+    MoveStager(const Problem &problem, const std::vector<Move> &moves,
+               UndeliveredPolicy undelivered)
+        : m_moves(moves), m_releaseIndexes(findReleaseIndexes(moves)),
+          m_keepsUndelivered(undelivered == UndeliveredPolicy::KeptInFlight),
+          m_engine(makeStagedSetup(problem, moves.size(), undelivered))
     {
         m_run.setup = m_engine.setup();
         TraitsChange hop;
-        hop.delay = {kHop, kHop};
-        m_run.opening.emplace_back(act::Net{false, hop});
+        hop.delay = {kMessageDelay, kMessageDelay};
+        m_run.openingActions.emplace_back(act::Net{false, hop});
         for (const auto &[one, other] : problem.cutLinks)
-            m_run.opening.emplace_back(act::SetLink{one, other, false});
+            m_run.openingActions.emplace_back(act::SetLink{one, other, false});
     }
 
     StagedRun play()
@@ -83,10 +85,10 @@ public:
         m_engine.addSink(this);
         m_engine.keepTimeline();
         (void)m_engine.start(); // the reference simulation has no files or sockets that could fail
-        for (const Action &action : m_run.opening)
+        for (const Action &action : m_run.openingActions)
             (void)m_engine.act(action);
-        for (m_place = 0; m_place < m_moves.size(); ++m_place)
-            playMove(m_moves[m_place]);
+        for (m_moveIndex = 0; m_moveIndex < m_moves.size(); ++m_moveIndex)
+            playMove(m_moves[m_moveIndex]);
         m_run.timeline = m_engine.timeline();
         m_run.violations = m_engine.violations();
         return std::move(m_run);
@@ -95,19 +97,20 @@ public:
     void begin(const TraceHeader &) override {}
     void take(const Event &event, const Names &) override
     {
-        if (const auto *received = std::get_if<what::Receive>(&event.body); received && !m_received)
-            m_received = *received;
+        if (const auto *received = std::get_if<what::Receive>(&event.body);
+            received && !m_firstReceived)
+            m_firstReceived = *received;
     }
 
 private:
     void playMove(const Move &move)
     {
-        const Instant first = beginOfMove(m_place);
+        const Instant first = beginOfMove(m_moveIndex);
         const std::vector<ServerView> before = m_engine.servers();
         m_run.moves.push_back({move, {}, {}});
-        m_received.reset();
+        m_firstReceived.reset();
         if (move.kind == MoveKind::Timeout) {
-            dropRequestsOf(move.server);
+            dropUnusedVoteRequests(move.server);
             perform(act::Timeout{move.server});
         } else if (move.kind == MoveKind::Append) {
             perform(act::Heartbeat{move.server});
@@ -117,19 +120,21 @@ private:
                                  commandText(status.currentTerm, status.lastLogIndex.next())});
         } else if (move.kind == MoveKind::Reboot) {
             perform(act::Crash{move.server});
-            (void)m_engine.run(first + kHop * 2);
+            (void)m_engine.run(first + kMessageDelay * 2);
             perform(act::Restart{{move.server}});
         }
         routeNewMessages();
         for (const std::int64_t hops : {1, 2}) {
-            (void)m_engine.run(std::max(m_engine.now(), first + kHop * hops + kAfterEvent));
+            (void)m_engine.run(
+                std::max(m_engine.now(), first + kMessageDelay * hops + kDelayAfterEvent));
             routeNewMessages();
         }
         for (const ServerView &server : m_engine.servers())
             if (server.status.role != Role::Candidate)
-                dropRequestsOf(server.id);
+                dropUnusedVoteRequests(server.id);
         (void)m_engine.run(first + kMoveLength);
-        m_run.moves.back().sentence = outcomeWords(move, before, m_engine.servers(), m_received);
+        m_run.moves.back().sentence =
+            moveOutcomeWords(move, before, m_engine.servers(), m_firstReceived);
     }
 
     void perform(Action action)
@@ -142,77 +147,79 @@ private:
     void routeNewMessages()
     {
         for (const MessageView &sent : m_engine.inFlight()) {
-            if (sent.id <= m_lastRouted)
+            if (sent.id <= m_lastRoutedId)
                 continue;
-            const std::vector<Instant> arrivals = arrivalsOf(sent);
+            const std::vector<Instant> arrivals = arrivalTimesOf(sent);
             if (arrivals.empty())
-                perform(act::Drop{matchOf(sent)});
+                perform(act::Drop{selectorFor(sent)});
             for (std::size_t i = 1; i < arrivals.size(); ++i) {
-                perform(act::Duplicate{matchOf(sent)});
-                arriveAt(m_engine.inFlight().back(), arrivals[i]);
+                perform(act::Duplicate{selectorFor(sent)});
+                delayUntil(m_engine.inFlight().back(), arrivals[i]);
             }
             if (!arrivals.empty())
-                arriveAt(sent, arrivals.front());
+                delayUntil(sent, arrivals.front());
         }
         for (const MessageView &routed : m_engine.inFlight())
-            m_lastRouted = std::max(m_lastRouted, routed.id);
+            m_lastRoutedId = std::max(m_lastRoutedId, routed.id);
     }
 
-    void arriveAt(const MessageView &message, Instant at)
+    void delayUntil(const MessageView &message, Instant at)
     {
         if (at > *message.arrives)
-            perform(act::Delay{matchOf(message), at - *message.arrives});
+            perform(act::Delay{selectorFor(message), at - *message.arrives});
     }
 
     /// Returns the times at which a new message and its copies arrive.
-    std::vector<Instant> arrivalsOf(const MessageView &sent)
+    std::vector<Instant> arrivalTimesOf(const MessageView &sent)
     {
-        const Move &move = m_moves[m_place];
+        const Move &move = m_moves[m_moveIndex];
         const Message &message = *sent.message;
         std::vector<Instant> arrivals;
         const auto addLate = [&](std::size_t holder) {
-            if (const auto release = m_releases[holder])
-                arrivals.push_back(beginOfMove(*release) + kHop);
-            else if (m_waits)
-                arrivals.push_back(kWaitsUntil);
+            if (const auto release = m_releaseIndexes[holder])
+                arrivals.push_back(beginOfMove(*release) + kMessageDelay);
+            else if (m_keepsUndelivered)
+                arrivals.push_back(kFarFuture);
         };
         if (!std::holds_alternative<RequestVote>(message.body)) {
             if (!isReply(message) && (move.kind != MoveKind::Append || message.to != move.peer))
                 return {};
-            if (move.late == (isReply(message) ? Late::Reply : Late::Request))
-                addLate(m_place);
+            if (move.late == (isReply(message) ? HeldBackMessage::Reply : HeldBackMessage::Request))
+                addLate(m_moveIndex);
             else
                 arrivals.push_back(*sent.arrives);
             return arrivals;
         }
-        for (std::size_t i = m_place + 1; i < m_moves.size() && m_moves[i] != move; ++i) {
+        for (std::size_t i = m_moveIndex + 1; i < m_moves.size() && m_moves[i] != move; ++i) {
             const Move &later = m_moves[i];
             if (later.kind != MoveKind::Vote || later.server != message.from
                 || later.peer != message.to)
                 continue;
-            if (later.late == Late::Request)
+            if (later.late == HeldBackMessage::Request)
                 addLate(i);
             else
-                arrivals.push_back(beginOfMove(i) + kHop);
+                arrivals.push_back(beginOfMove(i) + kMessageDelay);
         }
-        if (arrivals.empty() && m_waits) {
-            arrivals.push_back(kWaitsUntil);
-            m_unusedRequests.push_back(sent.id);
+        if (arrivals.empty() && m_keepsUndelivered) {
+            arrivals.push_back(kFarFuture);
+            m_unusedVoteRequestIds.push_back(sent.id);
         }
         return arrivals;
     }
 
     /// Drops the waiting RequestVotes of an election that is over.
-    void dropRequestsOf(NodeId server)
+    void dropUnusedVoteRequests(NodeId server)
     {
         for (const MessageView &waiting : m_engine.inFlight())
             if (waiting.message->from == server
-                && std::count(m_unusedRequests.begin(), m_unusedRequests.end(), waiting.id) > 0)
-                perform(act::Drop{matchOf(waiting)});
+                && std::count(m_unusedVoteRequestIds.begin(), m_unusedVoteRequestIds.end(),
+                              waiting.id)
+                       > 0)
+                perform(act::Drop{selectorFor(waiting)});
     }
 
     /// Selects a message by sender, receiver and type, and by its id if that is ambiguous.
-    [[nodiscard]] Match matchOf(const MessageView &wanted) const
+    [[nodiscard]] Match selectorFor(const MessageView &wanted) const
     {
         const Message &message = *wanted.message;
         Match match{{message.from}, {message.to}, {typeName(message)}, {}, {}, {}};
@@ -223,22 +230,23 @@ private:
     }
 
     const std::vector<Move> &m_moves;
-    std::vector<std::optional<std::size_t>> m_releases;
-    bool m_waits;
+    std::vector<std::optional<std::size_t>> m_releaseIndexes;
+    bool m_keepsUndelivered;
     PureEngine m_engine;
     StagedRun m_run;
-    std::size_t m_place = 0; ///< of the move that is being played
-    std::uint32_t m_lastRouted = 0;
-    std::vector<std::uint32_t> m_unusedRequests;
-    std::optional<what::Receive> m_received; ///< the first message that arrived in this move
+    std::size_t m_moveIndex = 0; ///< of the move that is being played
+    std::uint32_t m_lastRoutedId = 0;
+    std::vector<std::uint32_t> m_unusedVoteRequestIds;
+    std::optional<what::Receive> m_firstReceived; ///< the first message that arrived in this move
 };
 
 } // namespace
 
-StagedRun stage(const Problem &problem, const std::vector<Move> &moves, Undelivered undelivered)
+StagedRun stage(const Problem &problem, const std::vector<Move> &moves,
+                UndeliveredPolicy undelivered)
 {
     FLOTILLA_INVARIANT(moves.size() <= kMostMoves, "no timer expires during the moves");
-    return Stager(problem, moves, undelivered).play();
+    return MoveStager(problem, moves, undelivered).play();
 }
 
 } // namespace flotilla::search

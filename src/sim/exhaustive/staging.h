@@ -13,15 +13,15 @@
 namespace flotilla::search {
 
 /// A request arrives one hop after its move begins, and the reply one hop later.
-inline constexpr Duration kHop = Duration::millis(10);
-inline constexpr Duration kMoveLength = kHop * 3;
-/// A run of so many moves ends before any timer of underControl() expires.
+inline constexpr Duration kMessageDelay = Duration::millis(10);
+inline constexpr Duration kMoveLength = kMessageDelay * 3;
+/// A run of so many moves ends before any timer of withMoveOptions() expires.
 inline constexpr std::size_t kMostMoves = 999;
 
 /// Returns the time at which a move begins, by its place in the run. The move before it ends there.
-[[nodiscard]] constexpr Instant beginOfMove(std::size_t place)
+[[nodiscard]] constexpr Instant beginOfMove(std::size_t moveIndex)
 {
-    return Instant{} + kMoveLength * static_cast<std::int64_t>(place);
+    return Instant{} + kMoveLength * static_cast<std::int64_t>(moveIndex);
 }
 
 struct StagedAction {
@@ -38,7 +38,7 @@ struct StagedMove {
 /// A list of moves as an ordinary run: a set-up, and actions that delay and drop messages.
 struct StagedRun {
     RunSetup setup;
-    std::vector<Action> opening; ///< before the first move
+    std::vector<Action> openingActions; ///< before the first move
     std::vector<StagedMove> moves;
     /// From playing it on the reference simulation.
     Timeline timeline;
@@ -48,13 +48,13 @@ struct StagedRun {
 };
 
 /// What becomes of a message that none of the moves delivers.
-enum class Undelivered {
-    Dropped, ///< right after it is sent
-    Waiting, ///< it stays in flight as long as a further move could deliver it
+enum class UndeliveredPolicy {
+    Dropped,      ///< right after it is sent
+    KeptInFlight, ///< it stays in flight as long as a further move could deliver it
 };
 
 /// Plays moves, at most kMostMoves, that are possible one after the other.
 [[nodiscard]] StagedRun stage(const Problem &problem, const std::vector<Move> &moves,
-                              Undelivered undelivered = Undelivered::Dropped);
+                              UndeliveredPolicy undelivered = UndeliveredPolicy::Dropped);
 
 } // namespace flotilla::search

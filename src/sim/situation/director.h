@@ -17,7 +17,7 @@ namespace flotilla::situation {
 /// A message is dropped right after it is sent, unless a function says that it arrives.
 class Director {
 public:
-    /// The options of the set-up have to be those of search::underControl().
+    /// The options of the set-up have to be those of search::withMoveOptions().
     explicit Director(const RunSetup &setup);
 
     [[nodiscard]] const ServerView &operator[](NodeId id) const { return m_engine.server(id); }

@@ -77,7 +77,8 @@ public:
     FuturePlay(const Verdicts &verdicts, const std::string &title,
                std::optional<EntryKey> marked = {})
         : m_situation(verdicts.situation), m_marked(marked),
-          m_setup(presetSetup(verdicts, search::underControl(liveOptions()))), m_director(m_setup)
+          m_setup(presetSetup(verdicts, search::optionsDrivenOnlyByMoves(liveOptions()))),
+          m_director(m_setup)
     {
         (m_situation.all() - m_situation.up()).forEach([&](NodeId id) {
             m_director.perform(act::Crash{id});
@@ -164,7 +165,7 @@ private:
 Demonstration showHistory(const Verdicts &verdicts)
 {
     const Situation &situation = verdicts.situation;
-    const RunSetup setup = emptySetup(situation, search::underControl(liveOptions()));
+    const RunSetup setup = emptySetup(situation, search::optionsDrivenOnlyByMoves(liveOptions()));
     Director director(setup);
     begin(director, phrase("Situation", "How these logs came about"));
     playHistory(director, situation, *verdicts.origin.history);
