@@ -146,7 +146,7 @@ ActionRepeater::ActionRepeater(BackendCheckpointPtr parent, const BranchDiff &di
 bool ActionRepeater::playNext(Engine &engine)
 {
     advanceMemberChanges(engine);
-    if (rerunNext(engine, m_pendingActions, m_endTime, [&](const RecordedAction &done) {
+    if (replayNextStep(engine, m_pendingActions, m_endTime, [&](const RecordedAction &done) {
             repeat(engine, m_actionIndexesInParent[static_cast<std::size_t>(
                                &done - m_actionsToRepeat.data())]);
         }))

@@ -151,7 +151,7 @@ void Session::prepareReruns(const Wait &wait)
         const RunPlace end = placeOf(timeline, done.size(), {last, timeline.moment(last).at});
         for (std::size_t i = start.actions; i < end.actions; ++i)
             if (std::holds_alternative<act::Set>(done[i].action))
-                reruns.keptSettings = false;
+                reruns.areSettingsUnchanged = false;
             else if (!std::holds_alternative<act::Reseed>(done[i].action))
                 reruns.actions.push_back(done[i]);
         Q_EMIT rerunsPrepared({std::make_shared<const SessionCheckpoint>(*std::move(from)), reruns,
@@ -162,7 +162,7 @@ void Session::prepareReruns(const Wait &wait)
 ScriptedBranch SessionReruns::branch(const RerunSettings &with, std::size_t run,
                                      const QString &name) const
 {
-    PureEngine engine(*reruns.from);
+    PureEngine engine(*reruns.startCheckpoint);
     const std::size_t before = engine.recording().size();
     if (engine.start())
         reruns.play(engine, with, run);

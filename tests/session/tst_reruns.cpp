@@ -27,8 +27,8 @@ private:
         FLOTILLA_INVARIANT(isPlayed, "these actions are possible");
         Reruns reruns;
         reruns.wait.from = engine.now();
-        reruns.from = std::make_shared<const EngineCheckpoint>(engine.checkpoint());
-        reruns.settings = {reruns.from->state.options, engine.links().commonTraits()};
+        reruns.startCheckpoint = std::make_shared<const EngineCheckpoint>(engine.checkpoint());
+        reruns.settings = {reruns.startCheckpoint->state.options, engine.links().commonTraits()};
         return reruns;
     }
 
@@ -51,8 +51,8 @@ private Q_SLOTS:
 
     void timersThatWereSpreadEarlierAreNotCompared()
     {
-        QVERIFY(afterCrash(false, 310).areComparable());
-        QVERIFY(!afterCrash(false, 305).areComparable());
+        QVERIFY(afterCrash(false, 310).areComparableToOriginal());
+        QVERIFY(!afterCrash(false, 305).areComparableToOriginal());
     }
 
     void theVerdictNeedsARareAndClearDifference()

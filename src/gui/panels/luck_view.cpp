@@ -104,7 +104,7 @@ void LuckView::addSeriesForShownSettings(const Snapshot &shown)
 void LuckView::addSeries(RerunSettings settings)
 {
     if (std::ranges::any_of(m_rerunSeries, [&](const RerunSeries &series) {
-            return series.settings.changesTo(settings).empty();
+            return series.settings.actionsToChangeTo(settings).empty();
         }))
         return;
     if (!m_rerunSeries.empty() && !m_survivingLeaderName.isEmpty()) {
@@ -166,7 +166,7 @@ Histograms::Row LuckView::histogramRowOf(const RerunSeries &series) const
     const Reruns &reruns = m_rerunInput.reruns;
     const bool isOwn = &series == &m_rerunSeries.front();
     QStringList changes;
-    for (const Action &change : reruns.settings.changesTo(series.settings))
+    for (const Action &change : reruns.settings.actionsToChangeTo(series.settings))
         changes << actionWords(QString::fromStdString(actionText(change, m_rerunInput.names)));
     Histograms::Row row{isOwn ? tr("With the settings of that time")
                               : tr("If you %1").arg(changes.join(tr(", then "))),
@@ -179,7 +179,7 @@ Histograms::Row LuckView::histogramRowOf(const RerunSeries &series) const
         server.electionTimeoutMax = first.electionTimeoutMax;
     }
     if (!reruns.wait.client.isClient() && !first.isOff(Rule::RandomTimeouts)
-        && onlyTimeouts.changesTo(series.settings).empty())
+        && onlyTimeouts.actionsToChangeTo(series.settings).empty())
         row.title = first.electionTimeoutMin == first.electionTimeoutMax
                         ? tr("Timeouts of exactly %1").arg(lengthWords(first.electionTimeoutMin))
                         : tr("Timeouts of %1 to %2")
@@ -193,15 +193,15 @@ Histograms::Row LuckView::histogramRowOf(const RerunSeries &series) const
     row.unfinishedRunsText = tr("%1 of %2 did not end within %3")
                                  .arg(QString::number(row.distribution.notReached()),
                                       QString::number(row.distribution.runs()),
-                                      lengthWords(reruns.patience(series.settings)));
+                                      lengthWords(reruns.timeLimit(series.settings)));
     if (!isOwn)
         return row;
-    if (reruns.wait.end && reruns.areComparable())
+    if (reruns.wait.end && reruns.areComparableToOriginal())
         row.ownRunDuration = reruns.wait.length;
     const QString verdict =
-        reruns.areComparable()
+        reruns.areComparableToOriginal()
             ? QString::fromStdString(
-                luckVerdictWords(reruns.wait, row.distribution, reruns.patience(series.settings)))
+                luckVerdictWords(reruns.wait, row.distribution, reruns.timeLimit(series.settings)))
             : tr("Your run is not compared, since its settings or timers were changed.");
     if (m_showsVerdict && !verdict.isEmpty())
         row.title.prepend((verdict + u' ' + m_waitLengthExplanation).trimmed()

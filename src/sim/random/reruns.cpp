@@ -13,27 +13,28 @@ namespace {
 
 /// Sets a member of a change if the value has changed.
 template <typename Place, typename Value>
-void noteChange(Place &place, const Value &from, const Value &to)
+void setIfChanged(Place &place, const Value &from, const Value &to)
 {
     if (from != to)
         place = to;
 }
 
 /// It has the options that the time of an election or a command depends on.
-OptionsChange timingChange(const RaftOptions &from, const RaftOptions &to)
+OptionsChange timingOptionsDiff(const RaftOptions &from, const RaftOptions &to)
 {
     OptionsChange change;
-    noteChange(change.electionTimeout, std::pair(from.electionTimeoutMin, from.electionTimeoutMax),
-               std::pair(to.electionTimeoutMin, to.electionTimeoutMax));
-    noteChange(change.heartbeat, from.heartbeat, to.heartbeat);
-    noteChange(change.noop, from.noop, to.noop);
-    noteChange(change.replicate, from.replicate, to.replicate);
-    noteChange(change.maxEntries, from.maxEntries, to.maxEntries);
-    noteChange(change.preVote, from.preVote, to.preVote);
-    noteChange(change.checkQuorum, from.checkQuorum, to.checkQuorum);
-    noteChange(change.pipeline, from.pipeline, to.pipeline);
-    noteChange(change.inflight, from.inflight, to.inflight);
-    noteChange(change.read, from.read, to.read);
+    setIfChanged(change.electionTimeout,
+                 std::pair(from.electionTimeoutMin, from.electionTimeoutMax),
+                 std::pair(to.electionTimeoutMin, to.electionTimeoutMax));
+    setIfChanged(change.heartbeat, from.heartbeat, to.heartbeat);
+    setIfChanged(change.noop, from.noop, to.noop);
+    setIfChanged(change.replicate, from.replicate, to.replicate);
+    setIfChanged(change.maxEntries, from.maxEntries, to.maxEntries);
+    setIfChanged(change.preVote, from.preVote, to.preVote);
+    setIfChanged(change.checkQuorum, from.checkQuorum, to.checkQuorum);
+    setIfChanged(change.pipeline, from.pipeline, to.pipeline);
+    setIfChanged(change.inflight, from.inflight, to.inflight);
+    setIfChanged(change.read, from.read, to.read);
     to.broken.forEach([&](Rule rule) { change.rulesOff.insert(rule); });
     from.broken.forEach([&](Rule rule) {
         to.broken.contains(rule) ? change.rulesOff.erase(rule) : change.rulesOn.insert(rule);
@@ -42,7 +43,7 @@ OptionsChange timingChange(const RaftOptions &from, const RaftOptions &to)
 }
 
 /// Returns the actions `timers` whose timers still run, each for the servers that it still holds for.
-std::vector<RecordedAction> timersInForce(const EngineState &state)
+std::vector<RecordedAction> activeTimerActions(const EngineState &state)
 {
     std::vector<const ServerView *> waiting;
     for (const ServerView &server : state.servers)
@@ -70,22 +71,24 @@ std::vector<RecordedAction> timersInForce(const EngineState &state)
 }
 
 /// Says when a wait is over.
-class WaitWatch {
+class WaitEndDetector {
 public:
     /// The engine stands right after the cause.
-    WaitWatch(const Engine &engine, NodeId client)
-        : m_engine(engine), m_client(client), m_term(leaderTerm()), m_sent(status())
+    WaitEndDetector(const Engine &engine, NodeId client)
+        : m_engine(engine), m_client(client), m_initialLeaderTerm(leaderTerm()),
+          m_initialClientStatus(clientStatus())
     {
     }
 
     [[nodiscard]] bool isOver() const
     {
-        return m_client.isClient() ? status().op != m_sent.op || !status().open
-                                   : leaderTerm() > m_term;
+        return m_client.isClient()
+                   ? clientStatus().op != m_initialClientStatus.op || !clientStatus().open
+                   : leaderTerm() > m_initialLeaderTerm;
     }
-    [[nodiscard]] bool hasGivenUp() const
+    [[nodiscard]] bool hasClientGivenUp() const
     {
-        return m_client.isClient() && status().answered == m_sent.answered;
+        return m_client.isClient() && clientStatus().answered == m_initialClientStatus.answered;
     }
 
 private:
@@ -95,7 +98,7 @@ private:
             workingLeaderAmong(m_engine.servers(), m_engine.links(), m_engine.options());
         return leader != nullptr ? leader->status.currentTerm : Term{};
     }
-    [[nodiscard]] ClientStatus status() const
+    [[nodiscard]] ClientStatus clientStatus() const
     {
         return m_client.isClient() ? m_engine.clients()[m_client.clientPlace()].status
                                    : ClientStatus{};
@@ -103,14 +106,14 @@ private:
 
     const Engine &m_engine;
     NodeId m_client;
-    Term m_term;
-    ClientStatus m_sent;
+    Term m_initialLeaderTerm;
+    ClientStatus m_initialClientStatus;
 };
 
 } // namespace
 
-bool rerunNext(Engine &engine, std::span<const RecordedAction> &pending, Instant end,
-               const std::function<void(const RecordedAction &)> &act)
+bool replayNextStep(Engine &engine, std::span<const RecordedAction> &pending, Instant end,
+                    const std::function<void(const RecordedAction &)> &act)
 {
     const bool hasAction = !pending.empty() && pending.front().at <= end;
     if (const Instant until = hasAction ? pending.front().at : end; engine.now() < until) {
@@ -124,79 +127,81 @@ bool rerunNext(Engine &engine, std::span<const RecordedAction> &pending, Instant
     return hasAction;
 }
 
-std::vector<Action> RerunSettings::changesTo(const RerunSettings &other) const
+std::vector<Action> RerunSettings::actionsToChangeTo(const RerunSettings &other) const
 {
     const auto isUniform = [](const std::vector<RaftOptions> &all) {
         return std::ranges::count(all, all.front()) == std::ssize(all);
     };
-    const bool isOne = isUniform(servers) && isUniform(other.servers);
+    const bool isSameForAll = isUniform(servers) && isUniform(other.servers);
     std::vector<Action> changes;
-    for (std::size_t i = 0; i < (isOne ? 1 : std::min(servers.size(), other.servers.size())); ++i) {
-        act::Set set{std::vector(isOne ? 0 : 1, Names::serverId(i)),
-                     timingChange(servers[i], other.servers[i])};
+    for (std::size_t i = 0; i < (isSameForAll ? 1 : std::min(servers.size(), other.servers.size()));
+         ++i) {
+        act::Set set{std::vector(isSameForAll ? 0 : 1, Names::serverId(i)),
+                     timingOptionsDiff(servers[i], other.servers[i])};
         RaftOptions changed = servers[i];
         set.change.applyTo(changed);
         if (changed != servers[i])
             changes.emplace_back(std::move(set));
     }
     act::Net net;
-    noteChange(net.change.delay, std::pair(links.delayMin, links.delayMax),
-               std::pair(other.links.delayMin, other.links.delayMax));
-    noteChange(net.change.loss, links.loss, other.links.loss);
-    noteChange(net.change.dup, links.dup, other.links.dup);
-    noteChange(net.change.reorder, links.reorder, other.links.reorder);
-    noteChange(net.change.longReorder, links.longReorder, other.links.longReorder);
+    setIfChanged(net.change.delay, std::pair(links.delayMin, links.delayMax),
+                 std::pair(other.links.delayMin, other.links.delayMax));
+    setIfChanged(net.change.loss, links.loss, other.links.loss);
+    setIfChanged(net.change.dup, links.dup, other.links.dup);
+    setIfChanged(net.change.reorder, links.reorder, other.links.reorder);
+    setIfChanged(net.change.longReorder, links.longReorder, other.links.longReorder);
     if (net.change != TraitsChange{})
         changes.emplace_back(net);
     return changes;
 }
 
-Duration Reruns::patience(const RerunSettings &with) const
+Duration Reruns::timeLimit(const RerunSettings &newSettings) const
 {
     return std::max({Duration::seconds(10), wait.end ? wait.length * 2 : Duration{},
-                     with.servers.front().electionTimeoutMax * 10});
+                     newSettings.servers.front().electionTimeoutMax * 10});
 }
 
-bool Reruns::areComparable() const
+bool Reruns::areComparableToOriginal() const
 {
     // Timers that are spread again count from the cause, and not from the user's action.
-    return keptSettings
-           && std::ranges::all_of(timersInForce(from->state), [this](const RecordedAction &done) {
-                  return std::get<act::Timers>(done.action).align || done.at == wait.from;
-              });
+    return areSettingsUnchanged
+           && std::ranges::all_of(
+               activeTimerActions(startCheckpoint->state), [this](const RecordedAction &done) {
+                   return std::get<act::Timers>(done.action).align || done.at == wait.from;
+               });
 }
 
-std::optional<Duration> Reruns::play(Engine &engine, const RerunSettings &with, std::size_t run,
-                                     const IsStopped &isStopped) const
+std::optional<Duration> Reruns::play(Engine &engine, const RerunSettings &newSettings,
+                                     std::size_t runNumber, const StopPredicate &isStopped) const
 {
     // An action that another course of events refuses is left out.
-    for (const Action &change : settings.changesTo(with))
+    for (const Action &change : settings.actionsToChangeTo(newSettings))
         (void)engine.act(change);
-    (void)engine.act(act::Reseed{run + 1});
-    for (const RecordedAction &timers : timersInForce(from->state))
+    (void)engine.act(act::Reseed{runNumber + 1});
+    for (const RecordedAction &timers : activeTimerActions(startCheckpoint->state))
         (void)engine.act(timers.action);
     const std::function act = [&](const RecordedAction &done) { (void)engine.act(done.action); };
-    if (startsBeforeCause)
+    if (startsBeforeTriggeringAction)
         act(actions.front());
-    auto pending = std::span(actions).subspan(startsBeforeCause ? 1 : 0);
-    const WaitWatch watch(engine, wait.client);
-    const Instant end = wait.from + patience(with);
+    auto pending = std::span(actions).subspan(startsBeforeTriggeringAction ? 1 : 0);
+    const WaitEndDetector watch(engine, wait.client);
+    const Instant end = wait.from + timeLimit(newSettings);
     while (!watch.isOver())
-        if ((isStopped && isStopped()) || !rerunNext(engine, pending, end, act))
+        if ((isStopped && isStopped()) || !replayNextStep(engine, pending, end, act))
             return std::nullopt;
-    return watch.hasGivenUp() ? std::nullopt : std::optional(engine.now() - wait.from);
+    return watch.hasClientGivenUp() ? std::nullopt : std::optional(engine.now() - wait.from);
 }
 
-Samples Reruns::play(const RerunSettings &with, std::size_t first, std::size_t count,
-                     const IsStopped &isStopped) const
+Samples Reruns::play(const RerunSettings &newSettings, std::size_t first, std::size_t count,
+                     const StopPredicate &isStopped) const
 {
     Samples samples(count);
     search::Crew(0).run(count, [&](std::size_t i) {
         if (isStopped && isStopped())
             return;
-        PureEngine engine(*from);
+        PureEngine engine(*startCheckpoint);
         if (engine.start())
-            samples[i] = play(engine, with, first + i, isStopped);
+            samples[i] = play(engine, newSettings, first + i, isStopped);
     });
     return samples;
 }

@@ -17,8 +17,8 @@ struct EngineCheckpoint;
 
 /// Plays a run on with the actions of another one, which keep their times. It handles the next
 /// event, or else takes the first action off `pending` and passes it to `act`. Returns false at `end`.
-bool rerunNext(Engine &engine, std::span<const RecordedAction> &pending, Instant end,
-               const std::function<void(const RecordedAction &)> &act);
+bool replayNextStep(Engine &engine, std::span<const RecordedAction> &pending, Instant end,
+                    const std::function<void(const RecordedAction &)> &act);
 
 /// The settings with which a wait is played again.
 struct RerunSettings {
@@ -26,32 +26,32 @@ struct RerunSettings {
     LinkTraits links; ///< of all links that have none of their own
 
     /// Returns the actions that turn these settings into others.
-    [[nodiscard]] std::vector<Action> changesTo(const RerunSettings &other) const;
+    [[nodiscard]] std::vector<Action> actionsToChangeTo(const RerunSettings &other) const;
     bool operator==(const RerunSettings &) const = default;
 };
 
 /// A wait of a run, ready to be played again with other random values.
 struct Reruns {
     Wait wait;
-    std::shared_ptr<const EngineCheckpoint> from;
+    std::shared_ptr<const EngineCheckpoint> startCheckpoint;
     RerunSettings settings; ///< at the start
-    bool startsBeforeCause = false;
-    bool keptSettings = true;            ///< false if they were changed during the wait
+    bool startsBeforeTriggeringAction = false;
+    bool areSettingsUnchanged = true;    ///< false if they were changed during the wait
     std::vector<RecordedAction> actions; ///< up to the end of the wait; they keep their times
 
     /// Returns the time after which a run counts as one that never ends.
-    [[nodiscard]] Duration patience(const RerunSettings &with) const;
+    [[nodiscard]] Duration timeLimit(const RerunSettings &newSettings) const;
     /// True if the runs with `settings` differ from the wait itself only in their random values.
-    [[nodiscard]] bool areComparable() const;
+    [[nodiscard]] bool areComparableToOriginal() const;
 
     /// Asked before each event, from any thread. Once it returns true, the results mean nothing.
-    using IsStopped = std::function<bool()>;
+    using StopPredicate = std::function<bool()>;
     /// Plays run number `run`, from 0, on an engine that stands at `from`. Returns its wait.
-    std::optional<Duration> play(Engine &engine, const RerunSettings &with, std::size_t run,
-                                 const IsStopped &isStopped = {}) const;
+    std::optional<Duration> play(Engine &engine, const RerunSettings &newSettings,
+                                 std::size_t runNumber, const StopPredicate &isStopped = {}) const;
     /// Plays `count` runs from number `first` on, on all cores.
-    [[nodiscard]] Samples play(const RerunSettings &with, std::size_t first, std::size_t count,
-                               const IsStopped &isStopped = {}) const;
+    [[nodiscard]] Samples play(const RerunSettings &newSettings, std::size_t first,
+                               std::size_t count, const StopPredicate &isStopped = {}) const;
 };
 
 } // namespace flotilla
