@@ -22,7 +22,7 @@ void measureRandomSituations(Figures &figures, std::size_t servers)
         const auto isOpen = [](const situation::JudgedEntry &entry) {
             return entry.fate == situation::EntryFate::Undecided;
         };
-        if (!verdicts.origin.isPossible || std::ranges::any_of(verdicts.entries, isOpen))
+        if (!verdicts.reachability.isPossible || std::ranges::any_of(verdicts.entries, isOpen))
             undecided += 100.0 / kSituations;
     }
     const QString name = QStringLiteral("situation: %1 servers, %2").arg(servers);

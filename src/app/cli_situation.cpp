@@ -68,7 +68,8 @@ void writeServerRows(JsonWriter &json, const Situation &situation)
 
 std::string verdictHeadlineWithDoubt(const ParsedSituation &reading, const Verdicts &verdicts)
 {
-    return reading.doubts.isEmpty() ? headlineOf(verdicts) : doubted(headlineOf(verdicts));
+    return reading.doubts.isEmpty() ? headlineOf(verdicts)
+                                    : headlineWithParsingCaveat(headlineOf(verdicts));
 }
 
 std::string jsonOf(const ParsedSituation &reading, const Verdicts &verdicts)
@@ -86,18 +87,18 @@ std::string jsonOf(const ParsedSituation &reading, const Verdicts &verdicts)
             writeServerRows(json.key("otherReading"), reading.alternative->situation);
         json.field("verdict", verdictHeadlineWithDoubt(reading, verdicts));
         json.key("possible");
-        if (verdicts.origin.isPossible)
-            json.value(*verdicts.origin.isPossible);
+        if (verdicts.reachability.isPossible)
+            json.value(*verdicts.reachability.isPossible);
         else
             text += "null";
-        if (verdicts.third)
+        if (verdicts.enablingThirdServer)
             json.key("possibleWith").object([&] {
-                writeServerRow(json, situation, *verdicts.third);
+                writeServerRow(json, situation, *verdicts.enablingThirdServer);
             });
         if (verdicts.isImpossible())
             return (void)json.field("reason", verdicts.flaw.text);
-        if (verdicts.lowestTerm)
-            json.field("lowestTerm", *verdicts.lowestTerm);
+        if (verdicts.lowerBoundOfHighestTerm)
+            json.field("lowestTerm", *verdicts.lowerBoundOfHighestTerm);
         json.key("electable").array([&] {
             verdicts.electable.forEach([&](NodeId id) { json.value(situation[id].name); });
         });
@@ -126,13 +127,13 @@ void printAnswers(std::FILE *to, const ParsedSituation &reading, const Verdicts 
     for (const QString &doubt : reading.doubts)
         say(to, doubt.toStdString());
     say(to, verdictHeadlineWithDoubt(reading, verdicts));
-    say(to, verdicts.isImpossible() ? verdicts.flaw.text : existenceOf(verdicts));
-    if (verdicts.third)
-        say(to, existenceOf(verdicts));
+    say(to, verdicts.isImpossible() ? verdicts.flaw.text : describeWhetherLogsCanExist(verdicts));
+    if (verdicts.enablingThirdServer)
+        say(to, describeWhetherLogsCanExist(verdicts));
     if (verdicts.isImpossible())
         return;
     say(to, "");
-    say(to, winnersOf(verdicts));
+    say(to, describePossibleWinners(verdicts));
     situation.all().forEach([&](NodeId id) { say(to, "  " + reasonOf(situation, id).text); });
     say(to, "");
     for (const JudgedEntry &entry : verdicts.entries) {
@@ -148,14 +149,14 @@ Result<Demonstration> demonstrationToShow(const CliVerb &verb, const QCommandLin
     const QString kind = wanted.section(u'=', 0, 0);
     const QString subject = wanted.section(u'=', 1);
     if (wanted == u"history")
-        return showHistory(verdicts);
+        return demonstrateHistory(verdicts);
     if (wanted == u"live")
-        return showLive(verdicts);
+        return demonstrateLiveCluster(verdicts);
     if (kind == u"elect") {
         const auto server = verdicts.situation.names().find(subject.toStdString());
         if (!server || verdicts.situation[*server].isCrashed)
             return verb.wrong(QStringLiteral("\"%1\" is not a server that is up").arg(subject));
-        return showElection(verdicts, *server);
+        return demonstrateElection(verdicts, *server);
     }
     if (kind != u"commit" && kind != u"lose")
         return verb.mustBe(show,
@@ -165,9 +166,9 @@ Result<Demonstration> demonstrationToShow(const CliVerb &verb, const QCommandLin
     if (!entry)
         return verb.wrong(
             QStringLiteral("no log has the entry \"%1\"; write INDEX/TERM").arg(subject));
-    if (!(kind == u"commit" ? entry->keptBy : entry->lostBy))
+    if (!(kind == u"commit" ? entry->leaderWithEntry : entry->leaderWithoutEntry))
         return Error{"there is no such run. " + reasonOf(verdicts, *entry).text, Fault::BadInput};
-    return showFate(verdicts, *entry, kind == u"commit");
+    return demonstrateEntryFate(verdicts, *entry, kind == u"commit");
 }
 
 Result<QString> situationInFormat(const CliVerb &verb, const QString &form,
@@ -232,7 +233,7 @@ Result<Done> writeFigureAndScenario(const CliVerb &verb, const SituationChoices 
     }
     if (out->isEmpty())
         return Done{};
-    if (!verdicts.origin.history) {
+    if (!verdicts.reachability.history) {
         complain(out->toStdString() + " is not written: no run to these logs was found");
         return Done{};
     }

@@ -41,13 +41,15 @@ public:
                                           : tr("these logs cannot exist; correct them, or ask "
                                                "log-possible. %1")
                                                 .arg(QString::fromStdString(m_verdicts.flaw.text));
-        if (isKind("can-be-lost") && m_verdicts.origin.history && !m_verdicts.find(m_spec.entry))
+        if (isKind("can-be-lost") && m_verdicts.reachability.history
+            && !m_verdicts.find(m_spec.entry))
             return tr("name an entry of these logs by its index and term, such as: entry=2/3");
         const auto isOpenQuestion = [&](const JudgedEntry &entry) {
             return entry.fate == EntryFate::Undecided
                    && (isKind("committed") || (isKind("can-be-lost") && entry.key == m_spec.entry));
         };
-        if (!m_verdicts.origin.history || std::ranges::any_of(m_verdicts.entries, isOpenQuestion))
+        if (!m_verdicts.reachability.history
+            || std::ranges::any_of(m_verdicts.entries, isOpenQuestion))
             return tr("Flotilla cannot decide the answer; give the servers' terms, or fewer "
                       "entries");
         return {};
@@ -83,7 +85,7 @@ public:
             return reviewFate(*m_verdicts.find(m_spec.entry), EntryFate(singlePickOf(answer)));
         Feedback feedback;
         feedback.verdict = QString::fromStdString(headlineOf(m_verdicts));
-        feedback.reason = QString::fromStdString(existenceOf(m_verdicts));
+        feedback.reason = QString::fromStdString(describeWhetherLogsCanExist(m_verdicts));
         feedback.scenario = historyScenario(question);
         feedback.watchButtonLabel = feedback.scenario.isEmpty() ? QString() : tr("Watch how");
         return feedback;
@@ -91,7 +93,8 @@ public:
 
     [[nodiscard]] QString historyScenario(const Question & /*question*/) const override
     {
-        return m_verdicts.origin.history ? scenarioOf(showHistory(m_verdicts)) : QString();
+        return m_verdicts.reachability.history ? scenarioOf(demonstrateHistory(m_verdicts))
+                                               : QString();
     }
 
 private:
@@ -227,7 +230,7 @@ private:
                 joinSentences({feedback.reason, QString::fromStdString(reasonOf(logs(), id).text)});
             if (feedback.scenario.isEmpty() && !logs()[id].isCrashed) {
                 feedback.watchButtonLabel = tr("Watch %1 try").arg(nameOf(id));
-                feedback.scenario = scenarioOf(showElection(m_verdicts, id));
+                feedback.scenario = scenarioOf(demonstrateElection(m_verdicts, id));
             }
         }
         return feedback;
@@ -274,10 +277,11 @@ private:
                            : chosen == EntryFate::Doomed ? tr("It can be committed.")
                                                          : tr("Only one of the two can happen.");
         feedback.reason = QString::fromStdString(reasonOf(m_verdicts, entry).text);
-        const bool isKept = entry.keptBy && (chosen == EntryFate::Doomed || !entry.lostBy);
-        if (isKept || entry.lostBy) {
+        const bool isKept =
+            entry.leaderWithEntry && (chosen == EntryFate::Doomed || !entry.leaderWithoutEntry);
+        if (isKept || entry.leaderWithoutEntry) {
             feedback.watchButtonLabel = isKept ? tr("Watch it commit") : tr("Watch it vanish");
-            feedback.scenario = scenarioOf(showFate(m_verdicts, entry, isKept));
+            feedback.scenario = scenarioOf(demonstrateEntryFate(m_verdicts, entry, isKept));
         }
         return feedback;
     }

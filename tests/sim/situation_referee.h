@@ -88,9 +88,9 @@ inline std::vector<Situation> neighboursOf(const Situation &situation,
 /// Returns the first value in which the end of the history differs from the situation, or "".
 inline std::string differenceAfterHistory(const Verdicts &verdicts)
 {
-    const Demonstration run = showHistory(verdicts);
+    const Demonstration run = demonstrateHistory(verdicts);
     std::string difference;
-    for (const ServerView &server : run.end) {
+    for (const ServerView &server : run.finalServers) {
         const Row &row = verdicts.situation[server.id];
         bool isSame = server.log.count() == row.log.size();
         for (Index at{1}; server.log.has(at); at = at.next())
@@ -126,9 +126,10 @@ inline std::string faultOfFates(const Verdicts &verdicts, char appends)
         if (entry.fate != right)
             return entryWords(entry.key) + " is not " + fateName(right);
         for (const bool isKept : {true, false}) {
-            if (!(isKept ? entry.keptBy : entry.lostBy))
+            if (!(isKept ? entry.leaderWithEntry : entry.leaderWithoutEntry))
                 continue;
-            for (const ServerView &server : showFate(verdicts, entry, isKept).end)
+            for (const ServerView &server :
+                 demonstrateEntryFate(verdicts, entry, isKept).finalServers)
                 if ((server.log.termAt({index}).value == term) != isKept
                     || server.status.commitIndex != server.log.lastIndex())
                     return "the run of " + entryWords(entry.key) + " ends otherwise";
@@ -174,7 +175,7 @@ inline Comparison compare(const std::vector<plain_raft::Cluster> &states,
         const Verdicts verdicts = *judge(situation);
         const bool isReached = reached.contains(key);
         std::string fault;
-        if (!verdicts.origin.history) {
+        if (!verdicts.reachability.history) {
             ++result.impossible;
             fault = isReached || !verdicts.isImpossible() ? "not found" : "";
         } else if (result.possible++ % playStride == 0 || !isReached) {

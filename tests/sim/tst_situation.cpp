@@ -83,7 +83,7 @@ private Q_SLOTS:
     {
         for (std::uint64_t seed = 0; seed < 20; seed += 2) {
             const Verdicts verdicts = *judge(randomSituation(seed, 9, 12, 20));
-            QVERIFY(verdicts.origin.history);
+            QVERIFY(verdicts.reachability.history);
             QCOMPARE(referee::differenceAfterHistory(verdicts), std::string());
         }
     }
@@ -118,7 +118,7 @@ private Q_SLOTS:
         const Verdicts verdicts = *judge(withLogs({"", "114", "136", "136", "222"}));
         const JudgedEntry &entry = *verdicts.find({1, 1});
         QCOMPARE(entry.fate, EntryFate::Open);
-        for (const ServerView &server : showFate(verdicts, entry, false).end)
+        for (const ServerView &server : demonstrateEntryFate(verdicts, entry, false).finalServers)
             QCOMPARE(server.log.termAt({1}).value, 2U);
     }
 
@@ -151,20 +151,21 @@ private Q_SLOTS:
 
     void guessesNothingWithoutBudget()
     {
-        const Verdicts verdicts = *judge(withLogs({"", "114", "136", "136", "222"}), Budget(0));
-        QVERIFY(!verdicts.origin.isPossible.has_value() && verdicts.isCutShort);
+        const Verdicts verdicts =
+            *judge(withLogs({"", "114", "136", "136", "222"}), SearchBudget(0));
+        QVERIFY(!verdicts.reachability.isPossible.has_value() && verdicts.ranOutOfBudget);
         QCOMPARE(verdicts.find({1, 1})->fate, EntryFate::Undecided);
     }
 
     void refusesWhatIsBeyondTheLimits()
     {
-        QVERIFY(!judge(withLogs({std::string(kLongestLog + 1, '1')})));
+        QVERIFY(!judge(withLogs({std::string(kMostJudgedLogEntries + 1, '1')})));
         Situation logs = withLogs({""});
-        for (std::uint32_t term = 1; term <= kMostTwigs; ++term)
+        for (std::uint32_t term = 1; term <= kMostTreeLogs; ++term)
             logs.rows[0].log.push_back({term});
         QVERIFY(!judge(logs));
         logs.rows[0].log.pop_back();
-        QCOMPARE(fatesOf(*judge(logs), 0), QString(kMostTwigs - 1, u's'));
+        QCOMPARE(fatesOf(*judge(logs), 0), QString(kMostTreeLogs - 1, u's'));
     }
 };
 

@@ -54,7 +54,7 @@ Situation withTermsAsIndexes(Situation logs)
             const std::uint32_t term = row.term == 1U ? 1 : 0;
             if (cell.term == 0)
                 continue;
-            row.log.resize(std::min(cell.term, kLongestLog + 1) - 1,
+            row.log.resize(std::min(cell.term, kMostJudgedLogEntries + 1) - 1,
                            row.log.empty() ? Cell{term} : Cell::hole());
             row.log.push_back({term, cell.command});
         }

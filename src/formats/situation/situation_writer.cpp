@@ -119,7 +119,7 @@ QString markdownOf(const Situation &situation)
 QString scenarioOf(const Demonstration &run)
 {
     const std::string beginning = beginningOf(run.setup);
-    return QString::fromStdString(beginning.substr(beginning.find('\n') + 1) + run.lines);
+    return QString::fromStdString(beginning.substr(beginning.find('\n') + 1) + run.lessonLines);
 }
 
 } // namespace flotilla::situation

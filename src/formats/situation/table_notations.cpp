@@ -242,7 +242,7 @@ private:
         if (fit.attempt.error)
             return;
         const Situation &logs = fit.attempt.reading.situation;
-        fit.hasImpossibleTerms = termFlawOf(logs).has_value();
+        fit.hasImpossibleTerms = findTermFlaw(logs).has_value();
         if (example.fields.size() > 1) {
             const std::optional<int> cost = costOf(fit, example, order);
             if (!cost)

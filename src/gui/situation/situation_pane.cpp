@@ -23,7 +23,7 @@ namespace flotilla {
 namespace {
 
 /// A few milliseconds, for the answers that come with the keystroke.
-constexpr std::uint64_t kSearchStepsPerKeystroke = situation::kSearchSteps / 200;
+constexpr std::uint64_t kSearchStepsPerKeystroke = situation::kDefaultSearchSteps / 200;
 
 constexpr std::chrono::milliseconds kStoreLogsDelay{500}; ///< the last keystroke
 
@@ -84,16 +84,19 @@ void SituationPane::connectButtons()
     const auto when = [this](QPushButton *button, auto slot) {
         connect(button, &QPushButton::clicked, this, slot);
     };
-    when(m_ui->historyButton, [this] { requestDemonstration(showHistory(*m_verdicts)); });
+    when(m_ui->historyButton, [this] { requestDemonstration(demonstrateHistory(*m_verdicts)); });
     when(m_ui->electionButton, [this] {
-        requestDemonstration(showElection(*m_verdicts, m_stage->selectedCell().server));
+        requestDemonstration(demonstrateElection(*m_verdicts, m_stage->selectedCell().server));
     });
-    when(m_ui->commitButton,
-         [this] { requestDemonstration(showFate(*m_verdicts, *selectedEntry(), true)); });
-    when(m_ui->vanishButton,
-         [this] { requestDemonstration(showFate(*m_verdicts, *selectedEntry(), false)); });
-    when(m_ui->leadButton,
-         [this] { Q_EMIT playRequested(scenarioOf(showLive(*m_verdicts)), tr("Your own logs")); });
+    when(m_ui->commitButton, [this] {
+        requestDemonstration(demonstrateEntryFate(*m_verdicts, *selectedEntry(), true));
+    });
+    when(m_ui->vanishButton, [this] {
+        requestDemonstration(demonstrateEntryFate(*m_verdicts, *selectedEntry(), false));
+    });
+    when(m_ui->leadButton, [this] {
+        Q_EMIT playRequested(scenarioOf(demonstrateLiveCluster(*m_verdicts)), tr("Your own logs"));
+    });
     when(m_ui->keepButton, [this] {
         m_ui->keepButton->hide();
         storeText();
@@ -104,8 +107,9 @@ void SituationPane::connectButtons()
         parseAndJudge();
     });
     when(m_ui->otherButton, [this] { setConfirmedLogs(m_alternativeLogs); });
-    when(m_ui->thirdButton,
-         [this] { setConfirmedLogs(withServer(m_logs, m_verdicts->third->log)); });
+    when(m_ui->thirdButton, [this] {
+        setConfirmedLogs(withExtraServer(m_logs, m_verdicts->enablingThirdServer->log));
+    });
     when(m_ui->crashButton, [this] { m_stage->toggleCrashed(); });
     when(m_ui->leaderButton, [this] { m_stage->toggleLeader(); });
     when(m_ui->removeButton, [this] { m_stage->removeServer(); });
@@ -202,11 +206,11 @@ void SituationPane::parseAndJudge()
                             text.trimmed().isEmpty() ? tr("Paste or type some logs.")
                                                      : tr("The text cannot be read."),
                             QString::fromStdString(reading.error().message));
-    auto verdicts = judge(m_logs, situation::Budget(kSearchStepsPerKeystroke));
+    auto verdicts = judge(m_logs, situation::SearchBudget(kSearchStepsPerKeystroke));
     if (!verdicts)
         return showVerdicts({}, tr("These logs are not judged."),
                             QString::fromStdString(verdicts.error().message));
-    if (!verdicts->isCutShort)
+    if (!verdicts->ranOutOfBudget)
         return showVerdicts(*std::move(verdicts));
     showVerdicts({}, tr("Searching…"));
     judgeInBackground();
@@ -215,10 +219,10 @@ void SituationPane::parseAndJudge()
 void SituationPane::judgeInBackground()
 {
     m_cancelJudging = std::make_shared<std::atomic<bool>>(false);
-    m_verdictsWatcher.setFuture(
-        inBackground<situation::Verdicts>([stop = m_cancelJudging, logs = m_logs](auto &) {
-            return *judge(logs, situation::Budget(situation::kSearchSteps, stop.get()));
-        }));
+    m_verdictsWatcher.setFuture(inBackground<situation::Verdicts>([stop = m_cancelJudging,
+                                                                   logs = m_logs](auto &) {
+        return *judge(logs, situation::SearchBudget(situation::kDefaultSearchSteps, stop.get()));
+    }));
 }
 
 void SituationPane::stopJudging()
@@ -233,23 +237,24 @@ void SituationPane::showVerdicts(std::optional<situation::Verdicts> verdicts,
 {
     m_verdicts = std::move(verdicts);
     const bool isImpossible = m_verdicts && m_verdicts->isImpossible();
-    const bool hasHistory = m_verdicts && m_verdicts->origin.history;
+    const bool hasHistory = m_verdicts && m_verdicts->reachability.history;
     situation::Annotation answers =
         m_verdicts ? annotationOf(*m_verdicts) : situation::Annotation{};
     if (m_verdicts && m_isInterpretationUnconfirmed)
-        answers.headline = situation::doubted(answers.headline);
+        answers.headline = situation::headlineWithParsingCaveat(answers.headline);
     m_exports->setSituation(m_logs, answers);
     if (!m_verdicts)
         answers.headline = fallbackHeadline.toStdString();
     const situation::Reason detail =
-        m_verdicts ? firstReasonOf(*m_verdicts) : situation::Reason{fallbackDetail.toStdString()};
-    m_stage->setSituation(m_logs, answers, detail, isImpossible && !m_verdicts->third);
+        m_verdicts ? mainReasonOf(*m_verdicts) : situation::Reason{fallbackDetail.toStdString()};
+    m_stage->setSituation(m_logs, answers, detail,
+                          isImpossible && !m_verdicts->enablingThirdServer);
     m_ui->logsEdit->setAccessibleDescription(
-        QString::fromStdString(situation::sentences({answers.headline, detail.text})));
+        QString::fromStdString(situation::joinWithSpaces({answers.headline, detail.text})));
     m_ui->existenceCaption->setVisible(m_verdicts.has_value());
-    setTextOrHide(m_ui->existenceText, m_verdicts ? existenceOf(*m_verdicts) : "");
+    setTextOrHide(m_ui->existenceText, m_verdicts ? describeWhetherLogsCanExist(*m_verdicts) : "");
     m_ui->historyButton->setVisible(hasHistory);
-    m_ui->thirdButton->setVisible(m_verdicts && m_verdicts->third);
+    m_ui->thirdButton->setVisible(m_verdicts && m_verdicts->enablingThirdServer);
     m_ui->winnersCaption->setVisible(m_verdicts && !isImpossible);
     m_ui->leadButton->setEnabled(hasHistory);
     m_ui->addButton->setEnabled(m_logs.rows.size() < kMaxServers
@@ -270,7 +275,7 @@ void SituationPane::showSelection()
     const situation::Row row = hasRow ? m_logs[server] : situation::Row{};
     const QString name = QString::fromStdString(row.name);
     const bool hasAnswers = m_verdicts && !m_verdicts->isImpossible();
-    const bool hasRuns = hasAnswers && m_verdicts->origin.history;
+    const bool hasRuns = hasAnswers && m_verdicts->reachability.history;
     m_ui->crashButton->setText(row.isCrashed ? tr("Restart %1").arg(name)
                                              : tr("Crash %1").arg(name));
     m_ui->leaderButton->setText(row.leads ? tr("Make follower") : tr("Make leader"));
@@ -280,7 +285,8 @@ void SituationPane::showSelection()
     m_ui->removeButton->setEnabled(m_logs.rows.size() > 1);
 
     const situation::Reason votes = hasAnswers ? reasonOf(m_logs, server) : situation::Reason{};
-    setTextOrHide(m_ui->winnersText, hasAnswers ? winnersOf(*m_verdicts) + '\n' + votes.text : "");
+    setTextOrHide(m_ui->winnersText,
+                  hasAnswers ? describePossibleWinners(*m_verdicts) + '\n' + votes.text : "");
     m_ui->electionButton->setText(hasAnswers && m_verdicts->electable.contains(server)
                                       ? tr("Watch %1 win").arg(name)
                                       : tr("Watch %1 try").arg(name));
@@ -291,8 +297,8 @@ void SituationPane::showSelection()
     setTextOrHide(m_ui->entryCaption,
                   entry ? entryWords(entry->key) + ": " + situation::fateWords(entry->fate) : "");
     setTextOrHide(m_ui->entryText, fate.text);
-    m_ui->commitButton->setVisible(hasRuns && entry && entry->keptBy);
-    m_ui->vanishButton->setVisible(hasRuns && entry && entry->lostBy);
+    m_ui->commitButton->setVisible(hasRuns && entry && entry->leaderWithEntry);
+    m_ui->vanishButton->setVisible(hasRuns && entry && entry->leaderWithoutEntry);
     m_stage->setHighlightedCells(index == 0 ? votes.cells : fate.cells);
 
     const QString place =

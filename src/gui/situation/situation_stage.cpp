@@ -223,7 +223,8 @@ void SituationStage::typeDigit(std::uint32_t digit)
         return;
     const std::uint32_t longer =
         m_logs[m_selectedCell.server].termAt(m_selectedCell.index) * 10 + digit;
-    const std::uint32_t term = m_isTypingTerm && longer <= situation::kHighestTerm ? longer : digit;
+    const std::uint32_t term =
+        m_isTypingTerm && longer <= situation::kHighestJudgedTerm ? longer : digit;
     if (term == 0)
         return;
     editSelectedRow([&](situation::Row &row) {
@@ -271,7 +272,7 @@ void SituationStage::addServer()
 {
     if (m_logs.rows.size() == kMaxServers)
         return;
-    Q_EMIT edited(withServer(m_logs));
+    Q_EMIT edited(withExtraServer(m_logs));
     select({Names::serverId(m_logs.rows.size() - 1), 1});
 }
 

@@ -150,8 +150,9 @@ private:
 
     [[nodiscard]] bool hasOnlyIntendedFlaw() const
     {
-        return termFlawOf(logsOf(m_shownState)).has_value() == (m_rightOption == BadTerms)
-               && matchFlawOf(logsOf(m_shownState)).has_value() == (m_rightOption == BadLogMatching)
+        return findTermFlaw(logsOf(m_shownState)).has_value() == (m_rightOption == BadTerms)
+               && findLogMatchingFlaw(logsOf(m_shownState)).has_value()
+                      == (m_rightOption == BadLogMatching)
                && (m_rightOption == BadElection
                        ? electionFlawOf(m_shownState).has_value()
                        : m_rightOption == Possible || !findSkippedMajorityEntry(m_shownState));
@@ -187,7 +188,8 @@ private:
     [[nodiscard]] Feedback explainByAppendEntries(const QString &title, const MiniCluster &start,
                                                   EntryKey prev, const EntryTerms &entries) const
     {
-        const QString reason = QString::fromStdString(plainFlawOf(logsOf(m_shownState))->text);
+        const QString reason =
+            QString::fromStdString(findFlawWithoutSearch(logsOf(m_shownState))->text);
         const unsigned term = m_leadership.state.term;
         MiniServerState after = start[m_changedServer];
         const bool isAccepted = term >= after.term && after.has(prev);
@@ -219,7 +221,7 @@ private:
 
     [[nodiscard]] Feedback explainBadTerms(const QString &title) const
     {
-        const unsigned index = termFlawOf(logsOf(m_shownState))->index;
+        const unsigned index = findTermFlaw(logsOf(m_shownState))->index;
         const MiniServerState &own = m_shownState[m_changedServer];
         MiniCluster start = m_shownState;
         start[m_changedServer].log.resize(index - 1);

@@ -9,18 +9,19 @@ namespace flotilla::situation {
 namespace {
 
 /// Returns the server with the most up-to-date log among some.
-NodeId newestOf(const Situation &situation, NodeSet servers)
+NodeId mostUpToDateServer(const Situation &situation, NodeSet servers)
 {
     const std::vector<NodeId> ids = idsOf(servers);
-    return *std::find_if(ids.begin(), ids.end(),
-                         [&](NodeId id) { return votesFor(situation, id, servers) == servers; });
+    return *std::find_if(ids.begin(), ids.end(), [&](NodeId id) {
+        return possibleVotersFor(situation, id, servers) == servers;
+    });
 }
 
 /// Says that the best of some servers cannot be elected, and marks the logs that prevent it.
-Reason blocked(const Situation &situation, NodeSet servers, const Phrase &sentence)
+Reason explainNotElectable(const Situation &situation, NodeSet servers, const Phrase &sentence)
 {
-    const NodeId best = newestOf(situation, servers);
-    const NodeSet votes = votesFor(situation, best, situation.all());
+    const NodeId best = mostUpToDateServer(situation, servers);
+    const NodeSet votes = possibleVotersFor(situation, best, situation.all());
     Reason reason{sentence.arg(situation[best].name, numeral(votes.size()),
                                numeral(situation.rows.size()),
                                namesOf(situation, situation.all() - votes))};
@@ -36,11 +37,12 @@ Reason whySafe(const Situation &situation, EntryKey key)
     if (others.empty())
         return {phrase("Situation", "Every server has it, so every later leader has it, and a "
                                     "leader never deletes its entries (§5.3)."),
-                spotsOf(situation, key)};
-    return blocked(situation, others,
-                   phrase("Situation", "Every later leader has it. The best log without it, on %1, "
-                                       "gets only %2 of %3 votes: it stays less up to date than "
-                                       "that of %4, with the entry (§5.4.1)."));
+                cellsHolding(situation, key)};
+    return explainNotElectable(situation, others,
+                               phrase("Situation",
+                                      "Every later leader has it. The best log without it, on %1, "
+                                      "gets only %2 of %3 votes: it stays less up to date than "
+                                      "that of %4, with the entry (§5.4.1)."));
 }
 
 Reason whyDoomed(const Verdicts &verdicts, EntryKey key)
@@ -57,26 +59,27 @@ Reason whyDoomed(const Verdicts &verdicts, EntryKey key)
                            "elected (§5.4.1).")
                         .arg(numeral(safe.key.index), numeral(safe.key.term),
                              numeral(holder.termAt(safe.key.index))),
-                    spotsOf(situation, safe.key)};
-    return blocked(situation, holders,
-                   phrase("Situation",
-                          "No later leader has it. The best log with it, on %1, gets "
-                          "only %2 of %3 votes: it is less up to date than that of %4, "
-                          "and no leader can shorten enough logs (§5.4.1)."));
+                    cellsHolding(situation, safe.key)};
+    return explainNotElectable(situation, holders,
+                               phrase("Situation",
+                                      "No later leader has it. The best log with it, on %1, gets "
+                                      "only %2 of %3 votes: it is less up to date than that of %4, "
+                                      "and no leader can shorten enough logs (§5.4.1)."));
 }
 
-std::string successionWords(const Situation &situation, const Succession &succession, bool isKept)
+std::string futureLeaderWords(const Situation &situation, const FutureLeader &futureLeader,
+                              bool isKept)
 {
-    const std::string &name = situation[succession.leader].name;
-    if (succession.gifts.empty())
+    const std::string &name = situation[futureLeader.leader].name;
+    if (futureLeader.replications.empty())
         return (isKept ? phrase("Situation", "%1 has it, can be elected, and can commit it.")
                        : phrase("Situation", "%1 lacks it, can be elected, and can replace it."))
             .arg(name);
     NodeSet givers;
     NodeSet changed;
-    for (const Gift &gift : succession.gifts) {
-        givers.insert(gift.leader);
-        changed.insert(gift.follower);
+    for (const PartialReplication &replication : futureLeader.replications) {
+        givers.insert(replication.leader);
+        changed.insert(replication.follower);
     }
     return (isKept
                 ? phrase("Situation", "If only a part of the log of %2 as leader reaches %3, then "
@@ -94,30 +97,31 @@ bool isOnMajority(const Situation &situation, EntryKey key)
 Reason whyOpen(const Verdicts &verdicts, const JudgedEntry &entry)
 {
     const Situation &situation = verdicts.situation;
-    const Succession &keeper = verdicts.successions[*entry.keptBy];
-    const Succession &loser = verdicts.successions[*entry.lostBy];
-    return {sentences({isOnMajority(situation, entry.key)
-                           ? phrase("Situation", "It is on a majority, but that is not enough "
-                                                 "(§5.4.2, Figure 8).")
-                           : phrase("Situation", "It is not on a majority (§5.3)."),
-                       successionWords(situation, loser, false),
-                       successionWords(situation, keeper, true)}),
-            spotsOf(situation, entry.key), only(keeper.leader) | only(loser.leader)};
+    const FutureLeader &keeper = verdicts.futureLeaders[*entry.leaderWithEntry];
+    const FutureLeader &loser = verdicts.futureLeaders[*entry.leaderWithoutEntry];
+    return {joinWithSpaces({isOnMajority(situation, entry.key)
+                                ? phrase("Situation", "It is on a majority, but that is not enough "
+                                                      "(§5.4.2, Figure 8).")
+                                : phrase("Situation", "It is not on a majority (§5.3)."),
+                            futureLeaderWords(situation, loser, false),
+                            futureLeaderWords(situation, keeper, true)}),
+            cellsHolding(situation, entry.key), only(keeper.leader) | only(loser.leader)};
 }
 
 } // namespace
 
 std::string headlineOf(const Verdicts &verdicts)
 {
-    if (verdicts.third)
+    if (verdicts.enablingThirdServer)
         return phrase("Situation", "Not with two servers. With a third, these logs can exist.");
     // People often show only a part of their cluster, and every majority depends on its size.
     const std::size_t servers = verdicts.situation.rows.size();
     if (verdicts.isImpossible())
-        return servers == 2 && !termFlawOf(verdicts.situation) && !matchFlawOf(verdicts.situation)
+        return servers == 2 && !findTermFlaw(verdicts.situation)
+                       && !findLogMatchingFlaw(verdicts.situation)
                    ? phrase("Situation", "These logs cannot exist in a cluster of two.")
                    : phrase("Situation", "These logs cannot exist.");
-    if (!verdicts.origin.isPossible)
+    if (!verdicts.reachability.isPossible)
         return phrase("Situation", "It is undecided whether these logs can exist.");
     std::string exists =
         servers == 1   ? phrase("Situation", "In a cluster of one, this log can exist.")
@@ -132,51 +136,58 @@ std::string headlineOf(const Verdicts &verdicts)
     if (verdicts.entries.empty() || !isDecided)
         return exists;
     if (safe == verdicts.entries.size())
-        return sentences({exists, phrase("Situation", "Every entry is safe.")});
+        return joinWithSpaces({exists, phrase("Situation", "Every entry is safe.")});
     if (safe == 0)
-        return sentences({exists, phrase("Situation", "No entry is safe.")});
+        return joinWithSpaces({exists, phrase("Situation", "No entry is safe.")});
     if (safe == 1)
-        return sentences({exists, phrase("Situation", "Only entry 1 is safe.")});
-    return sentences({exists, phrase("Situation", "Entries 1 to %1 are safe.").arg(numeral(safe))});
+        return joinWithSpaces({exists, phrase("Situation", "Only entry 1 is safe.")});
+    return joinWithSpaces(
+        {exists, phrase("Situation", "Entries 1 to %1 are safe.").arg(numeral(safe))});
 }
 
-std::string doubted(const std::string &headline)
+std::string headlineWithParsingCaveat(const std::string &headline)
 {
     return phrase("Situation", "If the text is read right: %1").arg(headline);
 }
 
-Reason firstReasonOf(const Verdicts &verdicts)
+Reason mainReasonOf(const Verdicts &verdicts)
 {
     if (verdicts.isImpossible())
         return verdicts.flaw;
     for (const JudgedEntry &entry : verdicts.entries)
         if (entry.fate == EntryFate::Open && isOnMajority(verdicts.situation, entry.key))
-            return {phrase("Situation", "Entry %1 of term %2 is on a majority, but %3 can still be "
-                                        "elected and replace it.")
-                        .arg(numeral(entry.key.index), numeral(entry.key.term),
-                             verdicts.situation[verdicts.successions[*entry.lostBy].leader].name)};
-    return {winnersOf(verdicts)};
+            return {
+                phrase("Situation", "Entry %1 of term %2 is on a majority, but %3 can still be "
+                                    "elected and replace it.")
+                    .arg(
+                        numeral(entry.key.index), numeral(entry.key.term),
+                        verdicts.situation[verdicts.futureLeaders[*entry.leaderWithoutEntry].leader]
+                            .name)};
+    return {describePossibleWinners(verdicts)};
 }
 
-std::string existenceOf(const Verdicts &verdicts)
+std::string describeWhetherLogsCanExist(const Verdicts &verdicts)
 {
-    if (verdicts.third)
-        return (
-            verdicts.third->log.empty()
-                ? phrase("Situation", "Only in a larger cluster, such as with a third server "
-                                      "whose log is empty.")
-                : phrase("Situation", "Only in a larger cluster, such as with a third server "
-                                      "that has the log of %1.")
-                      .arg(verdicts.situation
-                               .rows[verdicts.situation.rows[0].log == verdicts.third->log ? 0 : 1]
-                               .name));
+    if (verdicts.enablingThirdServer)
+        return (verdicts.enablingThirdServer->log.empty()
+                    ? phrase("Situation", "Only in a larger cluster, such as with a third server "
+                                          "whose log is empty.")
+                    : phrase("Situation", "Only in a larger cluster, such as with a third server "
+                                          "that has the log of %1.")
+                          .arg(verdicts.situation
+                                   .rows[verdicts.situation.rows[0].log
+                                                 == verdicts.enablingThirdServer->log
+                                             ? 0
+                                             : 1]
+                                   .name));
     if (verdicts.isImpossible())
-        return sentences({phrase("Situation", "No."), verdicts.flaw.text});
-    if (!verdicts.origin.history)
+        return joinWithSpaces({phrase("Situation", "No."), verdicts.flaw.text});
+    if (!verdicts.reachability.history)
         return phrase("Situation", "Undecided: the search has used up its budget.");
-    const auto &terms = verdicts.origin.history->terms;
-    const auto leaders = std::count_if(
-        terms.begin(), terms.end(), [](const UndoneTerm &way) { return way.leader.has_value(); });
+    const auto &terms = verdicts.reachability.history->terms;
+    const auto leaders = std::count_if(terms.begin(), terms.end(), [](const TermRecord &record) {
+        return record.leader.has_value();
+    });
     std::string text = leaders == 0 ? phrase("Situation", "Yes, before the first leader.")
                        : leaders == 1
                            ? phrase("Situation", "Yes, after one leader.")
@@ -184,13 +195,14 @@ std::string existenceOf(const Verdicts &verdicts)
     std::uint32_t highest = 0;
     for (const Row &row : verdicts.situation.rows)
         highest = std::max(highest, row.termAt(row.length()));
-    if (verdicts.lowestTerm.value_or(0) <= highest)
+    if (verdicts.lowerBoundOfHighestTerm.value_or(0) <= highest)
         return text;
-    return sentences({text, phrase("Situation", "Some server has reached term %1 or a later one.")
-                                .arg(numeral(*verdicts.lowestTerm))});
+    return joinWithSpaces(
+        {text, phrase("Situation", "Some server has reached term %1 or a later one.")
+                   .arg(numeral(*verdicts.lowerBoundOfHighestTerm))});
 }
 
-std::string winnersOf(const Verdicts &verdicts)
+std::string describePossibleWinners(const Verdicts &verdicts)
 {
     if (verdicts.electable.empty())
         return phrase("Situation", "Nobody can win the next election: too few servers are up.");
@@ -203,7 +215,7 @@ Reason reasonOf(const Situation &situation, NodeId candidate)
     const std::string &name = situation[candidate].name;
     if (situation[candidate].isCrashed)
         return {phrase("Situation", "%1 has crashed.").arg(name), {}, only(candidate)};
-    const NodeSet votes = votesFor(situation, candidate, situation.up());
+    const NodeSet votes = possibleVotersFor(situation, candidate, situation.up());
     const NodeSet refusing = situation.up() - votes;
     const NodeSet down = situation.all() - situation.up();
     const std::size_t needed = majorityOf(situation.rows.size());
@@ -218,7 +230,7 @@ Reason reasonOf(const Situation &situation, NodeId candidate)
                             .arg(namesOf(situation, refusing)));
     if (!down.empty())
         parts.push_back(phrase("Situation", "Crashed: %1.").arg(namesOf(situation, down)));
-    Reason reason{sentences(parts), {}, only(candidate)};
+    Reason reason{joinWithSpaces(parts), {}, only(candidate)};
     refusing.forEach([&](NodeId id) { reason.cells.push_back({id, situation[id].length()}); });
     return reason;
 }
@@ -253,7 +265,7 @@ Annotation annotationOf(const Verdicts &verdicts)
             ballot = phrase("Situation", "can win");
         else if (!situation[id].isCrashed)
             ballot = phrase("Situation", "%1 of %2 votes")
-                         .arg(numeral(votesFor(situation, id, situation.up()).size()),
+                         .arg(numeral(possibleVotersFor(situation, id, situation.up()).size()),
                               numeral(situation.rows.size()));
     }
     return annotation;

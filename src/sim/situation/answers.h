@@ -11,13 +11,13 @@ namespace flotilla::situation {
 /// Returns the most important answers, such as "These logs can exist. Only entry 1 is safe."
 [[nodiscard]] std::string headlineOf(const Verdicts &verdicts);
 /// Returns the headline for logs that may have been misread.
-[[nodiscard]] std::string doubted(const std::string &headline);
+[[nodiscard]] std::string headlineWithParsingCaveat(const std::string &headline);
 /// Returns the reason that a reader needs first: the flaw, or that of the most surprising entry.
-[[nodiscard]] Reason firstReasonOf(const Verdicts &verdicts);
+[[nodiscard]] Reason mainReasonOf(const Verdicts &verdicts);
 /// Answers "Can these logs exist?".
-[[nodiscard]] std::string existenceOf(const Verdicts &verdicts);
+[[nodiscard]] std::string describeWhetherLogsCanExist(const Verdicts &verdicts);
 /// Answers "Who can win the next election?".
-[[nodiscard]] std::string winnersOf(const Verdicts &verdicts);
+[[nodiscard]] std::string describePossibleWinners(const Verdicts &verdicts);
 /// Returns who votes for a server, and who does not.
 [[nodiscard]] Reason reasonOf(const Situation &situation, NodeId candidate);
 /// Returns why an entry has its fate.

@@ -13,7 +13,7 @@ namespace {
 
 /// Returns the situation without one value of these servers.
 template <typename Value>
-Situation without(Situation situation, std::optional<Value> Row::*value, NodeSet servers)
+Situation withFieldCleared(Situation situation, std::optional<Value> Row::*value, NodeSet servers)
 {
     servers.forEach([&](NodeId id) { (situation[id].*value).reset(); });
     return situation;
@@ -21,42 +21,47 @@ Situation without(Situation situation, std::optional<Value> Row::*value, NodeSet
 
 /// Returns the first server whose value is impossible together with those of the servers before it.
 template <typename Value>
-std::optional<NodeId> firstMisfit(const Situation &situation, std::optional<Value> Row::*value,
-                                  Budget &budget, const Leniency &leniency)
+std::optional<NodeId> findFirstImpossibleRow(const Situation &situation,
+                                             std::optional<Value> Row::*value, SearchBudget &budget,
+                                             const RuleRelaxation &relaxation)
 {
     NodeSet later = situation.where([value](const Row &row) { return (row.*value).has_value(); });
     for (const NodeId id : idsOf(later)) {
         later.erase(id);
-        if (searchPast(without(situation, value, later), budget, leniency).isPossible == false)
+        if (searchHistoryLeadingTo(withFieldCleared(situation, value, later), budget, relaxation)
+                .isPossible
+            == false)
             return id;
     }
     return std::nullopt;
 }
 
-std::optional<Reason> blameCommit(const Situation &situation, Budget &budget)
+std::optional<Reason> blameCommit(const Situation &situation, SearchBudget &budget)
 {
-    Leniency leniency;
-    leniency.hasUnmarkedLeader = true;
-    if (const auto history = searchPast(situation, budget, leniency).history)
-        for (const UndoneTerm &way : history->terms)
-            if (const auto id = way.leader; id && way.ending.contains(*id)
-                                            && way.after.known[*id] != 0 && !situation[*id].leads
-                                            && !situation[*id].isCrashed)
+    RuleRelaxation relaxation;
+    relaxation.allowsUnmarkedLeader = true;
+    if (const auto history = searchHistoryLeadingTo(situation, budget, relaxation).history)
+        for (const TermRecord &record : history->terms)
+            if (const auto id = record.leader; id && record.serversWithThisFinalTerm.contains(*id)
+                                               && record.after.knownCommittedPrefixes[*id] != 0
+                                               && !situation[*id].leads
+                                               && !situation[*id].isCrashed)
                 return Reason{phrase("Situation",
                                      "With these commit indexes, the leader of term %1 still "
                                      "leads: a restart would have reset its commitIndex (Figure "
                                      "2). No server is marked so. %2 could be that leader.")
-                                  .arg(numeral(way.term), situation[*id].name),
+                                  .arg(numeral(record.term), situation[*id].name),
                               {},
                               only(*id)};
-    const auto id = firstMisfit(situation, &Row::commitIndex, budget, {});
+    const auto id = findFirstImpossibleRow(situation, &Row::commitIndex, budget, {});
     if (!id)
         return std::nullopt;
     const Row &row = situation[*id];
     const EntryKey entry{*row.commitIndex, row.termAt(*row.commitIndex)};
-    const Situation alone = without(situation, &Row::commitIndex, situation.all() - only(*id));
+    const Situation alone =
+        withFieldCleared(situation, &Row::commitIndex, situation.all() - only(*id));
     std::string why;
-    if (entry.index == 0 || searchPast(alone, budget).isPossible != false)
+    if (entry.index == 0 || searchHistoryLeadingTo(alone, budget).isPossible != false)
         why = phrase("Situation", "That does not fit the commitIndex of the servers above it. A "
                                   "follower learns commitIndex from a leader, whose own is at "
                                   "least as high (Figure 2).");
@@ -70,16 +75,16 @@ std::optional<Reason> blameCommit(const Situation &situation, Budget &budget)
                                   "leader commits only when an entry of its own term is on a "
                                   "majority (§5.4.2).");
     return Reason{
-        sentences(
+        joinWithSpaces(
             {phrase("Situation", "%1 has commitIndex %2.").arg(row.name, numeral(entry.index)),
              why}),
-        entry.index > 0 ? spotsOf(situation, entry) : std::vector<CellPosition>(), only(*id)};
+        entry.index > 0 ? cellsHolding(situation, entry) : std::vector<CellPosition>(), only(*id)};
 }
 
-std::optional<Reason> blameVote(const Situation &situation, Budget &budget,
-                                const Leniency &leniency)
+std::optional<Reason> blameVote(const Situation &situation, SearchBudget &budget,
+                                const RuleRelaxation &relaxation)
 {
-    const auto id = firstMisfit(situation, &Row::votedFor, budget, leniency);
+    const auto id = findFirstImpossibleRow(situation, &Row::votedFor, budget, relaxation);
     if (!id)
         return std::nullopt;
     const Row &row = situation[*id];
@@ -98,18 +103,20 @@ std::optional<Reason> blameVote(const Situation &situation, Budget &budget,
 }
 
 /// Says why an election is lost, from a history in which it is won with too few votes.
-Reason lostElection(const Situation &situation, const LogTree &tree, const UndoneTerm &way,
-                    bool isTermKnown)
+Reason explainLostElection(const Situation &situation, const LogTree &tree,
+                           const TermRecord &record, bool isTermKnown)
 {
-    const std::string term = numeral(way.term);
-    const NodeSet others = situation.all() - way.voters;
-    const NodeSet absent = others - way.before.present;
-    const NodeSet votedOtherwise =
-        situation.where([&](const Row &row) { return row.votedFor && row.votedFor != way.leader; });
-    const NodeSet taken = others & (way.losers | (way.ending & votedOtherwise));
+    const std::string term = numeral(record.term);
+    const NodeSet others = situation.all() - record.voters;
+    const NodeSet absent = others - record.before.serversReachingNextTerm;
+    const NodeSet votedOtherwise = situation.where(
+        [&](const Row &row) { return row.votedFor && row.votedFor != record.leader; });
+    const NodeSet taken =
+        others & (record.losers | (record.serversWithThisFinalTerm & votedOtherwise));
     const NodeSet ahead = others - absent - taken;
-    const bool isMarked = situation[*way.leader].leads && way.ending.contains(*way.leader);
-    const std::string &leader = situation[*way.leader].name;
+    const bool isMarked =
+        situation[*record.leader].leads && record.serversWithThisFinalTerm.contains(*record.leader);
+    const std::string &leader = situation[*record.leader].name;
 
     std::vector<std::string> parts;
     if (!isMarked)
@@ -120,14 +127,15 @@ Reason lostElection(const Situation &situation, const LogTree &tree, const Undon
             phrase("Situation", "%1 cannot have won the election of term %2.").arg(leader, term));
     else
         parts.push_back(phrase("Situation", "%1 cannot have been elected.").arg(leader));
-    if (isTermKnown && !ahead.empty() && way.base == 0)
+    if (isTermKnown && !ahead.empty() && record.logAtElection == 0)
         parts.push_back(phrase("Situation", "The winner's log was empty."));
     else if (isTermKnown && !ahead.empty())
         parts.push_back(phrase("Situation", "The winner's log ended with entry %1 of term %2.")
-                            .arg(numeral(tree.length(way.base)), numeral(tree.lastTerm(way.base))));
+                            .arg(numeral(tree.length(record.logAtElection)),
+                                 numeral(tree.lastTerm(record.logAtElection))));
     parts.push_back(
         phrase("Situation", "At most %1 of %2 servers can have voted for it, and it needs %3.")
-            .arg(numeral(way.voters.size()), numeral(situation.rows.size()),
+            .arg(numeral(record.voters.size()), numeral(situation.rows.size()),
                  numeral(majorityOf(situation.rows.size()))));
     if (!absent.empty())
         parts.push_back(phrase("Situation", "That term has not reached %1 (§5.1).")
@@ -139,56 +147,62 @@ Reason lostElection(const Situation &situation, const LogTree &tree, const Undon
         parts.push_back(phrase("Situation", "Even in the best case, %1 already had a more "
                                             "up-to-date log (§5.4.1).")
                             .arg(namesOf(situation, ahead)));
-    return {sentences(parts),
-            way.log == way.base ? std::vector<CellPosition>()
-                                : spotsOf(situation, {tree.length(way.base) + 1, way.term}),
+    return {joinWithSpaces(parts),
+            record.finalLog == record.logAtElection
+                ? std::vector<CellPosition>()
+                : cellsHolding(situation, {tree.length(record.logAtElection) + 1, record.term}),
             others};
 }
 
 /// Demands a majority for one election after the other, until that is impossible.
-std::optional<Reason> blameElection(const Situation &situation, Budget &budget)
+std::optional<Reason> blameElection(const Situation &situation, SearchBudget &budget)
 {
-    Leniency leniency;
+    RuleRelaxation relaxation;
     for (const NodeId id : idsOf(situation.all())) {
         const Row &row = situation[id];
         for (const Cell &cell : row.log)
-            leniency.votesInTerm[cell.term] = 1;
+            relaxation.votesNeededInTerm[cell.term] = 1;
         if (row.leads)
-            (row.term ? leniency.votesInTerm[*row.term] : leniency.votesOfLeader[id]) = 1;
+            (row.term ? relaxation.votesNeededInTerm[*row.term]
+                      : relaxation.votesNeededByLeader[id]) = 1;
     }
-    std::optional<History> best = searchPast(situation, budget, leniency).history;
+    std::optional<History> best = searchHistoryLeadingTo(situation, budget, relaxation).history;
     if (!best)
-        return blameVote(situation, budget, leniency);
+        return blameVote(situation, budget, relaxation);
     const auto fails = [&](std::size_t &votes) {
         for (votes = majorityOf(situation.rows.size()); votes > 1; --votes)
-            if (auto history = searchPast(situation, budget, leniency).history) {
+            if (auto history = searchHistoryLeadingTo(situation, budget, relaxation).history) {
                 best = std::move(history);
                 break;
             }
         return votes < majorityOf(situation.rows.size()) && !budget.isSpent();
     };
     const auto reason = [&](bool isTermKnown, const auto &isWanted) {
-        return lostElection(situation, best->tree, *std::ranges::find_if(best->terms, isWanted),
-                            isTermKnown);
+        return explainLostElection(situation, best->tree,
+                                   *std::ranges::find_if(best->terms, isWanted), isTermKnown);
     };
-    for (auto &election : leniency.votesInTerm)
+    for (auto &election : relaxation.votesNeededInTerm)
         if (fails(election.second))
-            return reason(true, [&](const UndoneTerm &way) { return way.term == election.first; });
-    for (auto &election : leniency.votesOfLeader)
+            return reason(true,
+                          [&](const TermRecord &record) { return record.term == election.first; });
+    for (auto &election : relaxation.votesNeededByLeader)
         if (fails(election.second))
-            return reason(
-                false, [&](const UndoneTerm &way) { return way.ending.contains(election.first); });
+            return reason(false, [&](const TermRecord &record) {
+                return record.serversWithThisFinalTerm.contains(election.first);
+            });
     return std::nullopt;
 }
 
 } // namespace
 
-Reason blame(const Situation &situation, Budget &budget)
+Reason findCauseOfImpossibility(const Situation &situation, SearchBudget &budget)
 {
-    const Situation plain = without(situation, &Row::commitIndex, situation.all());
-    const Situation bare = without(plain, &Row::votedFor, situation.all());
-    const bool isCommit = plain != situation && searchPast(plain, budget).isPossible == true;
-    const bool isVote = !isCommit && bare != plain && searchPast(bare, budget).isPossible == true;
+    const Situation plain = withFieldCleared(situation, &Row::commitIndex, situation.all());
+    const Situation bare = withFieldCleared(plain, &Row::votedFor, situation.all());
+    const bool isCommit =
+        plain != situation && searchHistoryLeadingTo(plain, budget).isPossible == true;
+    const bool isVote =
+        !isCommit && bare != plain && searchHistoryLeadingTo(bare, budget).isPossible == true;
     if (auto reason = isCommit ? blameCommit(situation, budget)
                                : blameElection(isVote ? plain : bare, budget))
         return *std::move(reason);

@@ -7,26 +7,27 @@ namespace flotilla::situation {
 
 /// The steps that one search may take: less than a second. They are counted instead of timed, so
 /// that every machine gives the same answer.
-inline constexpr std::uint64_t kSearchSteps = 100'000'000;
+inline constexpr std::uint64_t kDefaultSearchSteps = 100'000'000;
 
 /// The work that is left to a search.
-class Budget {
+class SearchBudget {
 public:
     /// stop: another thread ends the search by setting it.
-    explicit Budget(std::uint64_t steps = kSearchSteps, const std::atomic<bool> *stop = nullptr)
-        : m_left(steps), m_stop(stop)
+    explicit SearchBudget(std::uint64_t steps = kDefaultSearchSteps,
+                          const std::atomic<bool> *stopFlag = nullptr)
+        : m_stepsLeft(steps), m_stopFlag(stopFlag)
     {
     }
 
-    void spend(std::uint64_t steps) { m_left -= steps < m_left ? steps : m_left; }
+    void spend(std::uint64_t steps) { m_stepsLeft -= steps < m_stepsLeft ? steps : m_stepsLeft; }
     [[nodiscard]] bool isSpent() const
     {
-        return m_left == 0 || (m_stop && m_stop->load(std::memory_order_relaxed));
+        return m_stepsLeft == 0 || (m_stopFlag && m_stopFlag->load(std::memory_order_relaxed));
     }
 
 private:
-    std::uint64_t m_left;
-    const std::atomic<bool> *m_stop;
+    std::uint64_t m_stepsLeft;
+    const std::atomic<bool> *m_stopFlag;
 };
 
 } // namespace flotilla::situation

@@ -10,8 +10,8 @@ namespace {
 
 constexpr Duration kTravelTime = Duration::millis(10);
 /// Actions at a time come before its events, so a step lasts a little longer than a message travels.
-constexpr Duration kStepTime = Duration::millis(11);
-constexpr Duration kWaitingTime = Duration::seconds(3600);
+constexpr Duration kDeliveryStepTime = Duration::millis(11);
+constexpr Duration kHoldDuration = Duration::seconds(3600);
 
 bool isAck(const Message &message)
 {
@@ -39,22 +39,22 @@ bool Director::leads(NodeId id) const
     return (*this)[id].leads();
 }
 
-void Director::say(const std::string &text)
+void Director::startPage(const std::string &text)
 {
-    add("\nsay " + quoted(text));
+    addLine("\nsay " + quoted(text));
 }
 
 void Director::perform(const Action &action)
 {
     const bool isDone = m_engine.act(action).ok();
     FLOTILLA_INVARIANT(isDone, "the engine can do what the search has found");
-    add(actionText(action, m_engine.names()));
+    addLine(actionText(action, m_engine.names()));
 }
 
 void Director::reboot(NodeId server)
 {
     perform(act::Crash{server});
-    hop();
+    runOneMessageDelay();
     perform(act::Restart{{server}});
 }
 
@@ -74,42 +74,46 @@ void Director::stepDown(NodeId leader)
     perform(set);
 }
 
-void Director::stand(NodeId candidate, std::uint32_t term, const Canvass &canvass)
+void Director::startElection(NodeId candidate, std::uint32_t term,
+                             const ElectionMessageRouting &routing)
 {
     while (termOf(candidate) < term) {
         if (leads(candidate))
             stepDown(candidate);
-        route({});
+        routeNewMessages({});
         perform(act::Timeout{candidate});
     }
-    route([&](const Message &message) { return canvass.asked.contains(message.to); },
-          [&](const Message &message) { return canvass.later.contains(message.to); });
-    route([&](const Message &) { return canvass.hearsReplies; });
-    route([&](const Message &message) { return canvass.greeted.contains(message.to); });
-    route({});
+    routeNewMessages(
+        [&](const Message &message) { return routing.requestRecipients.contains(message.to); },
+        [&](const Message &message) { return routing.heldRequestRecipients.contains(message.to); });
+    routeNewMessages([&](const Message &) { return routing.deliversReplies; });
+    routeNewMessages(
+        [&](const Message &message) { return routing.heartbeatRecipients.contains(message.to); });
+    routeNewMessages({});
 }
 
 void Director::holdHeartbeats(NodeId leader)
 {
     perform(act::Heartbeat{leader});
-    route({}, [](const Message &) { return true; });
+    routeNewMessages({}, [](const Message &) { return true; });
 }
 
-void Director::deliverLate(NodeId from, NodeId to, bool hearsReply)
+void Director::deliverHeldRequest(NodeId from, NodeId to, bool deliversReply)
 {
-    release([&](const Message &message) { return message.from == from && message.to == to; });
-    route([&](const Message &) { return hearsReply; });
+    deliverMatching(
+        [&](const Message &message) { return message.from == from && message.to == to; });
+    routeNewMessages([&](const Message &) { return deliversReply; });
 }
 
 void Director::depose(NodeId leader, NodeId by)
 {
     perform(act::Heartbeat{leader});
-    route([by](const Message &message) { return message.to == by; });
-    route([](const Message &) { return true; });
+    routeNewMessages([by](const Message &message) { return message.to == by; });
+    routeNewMessages([](const Message &) { return true; });
 }
 
 /// A leader sends entries from nextIndex on, so maxEntries decides where an AppendEntries ends.
-void Director::replicate(NodeId leader, PerServer<std::uint32_t> upTo, Acks acks)
+void Director::replicate(NodeId leader, PerServer<std::uint32_t> upTo, AckHandling acks)
 {
     const std::vector<NodeId> followers = idsOf((*this)[leader].status.peers);
     const auto previous = [&](NodeId id) {
@@ -154,64 +158,67 @@ void Director::replicate(NodeId leader, PerServer<std::uint32_t> upTo, Acks acks
                 upTo[id] = 0;
             }
         perform(act::Heartbeat{leader});
-        route([&](const Message &message) { return reached.contains(message.to); });
-        route([&](const Message &message) { return !isAck(message) || acks == Acks::Delivered; },
-              [&](const Message &) { return acks == Acks::Waiting; });
+        routeNewMessages([&](const Message &message) { return reached.contains(message.to); });
+        routeNewMessages(
+            [&](const Message &message) {
+                return !isAck(message) || acks == AckHandling::Delivered;
+            },
+            [&](const Message &) { return acks == AckHandling::Held; });
     }
 }
 
-void Director::acknowledge(NodeId leader, std::uint32_t index)
+void Director::deliverHeldAcks(NodeId leader, std::uint32_t index)
 {
-    release([&](const Message &message) {
+    deliverMatching([&](const Message &message) {
         return message.to == leader && isAck(message)
                && std::get<AppendEntriesReply>(message.body).matchIndex.value == index;
     });
 }
 
-void Director::clear()
+void Director::dropHeldMessages()
 {
-    m_waiting.clear();
-    route({});
+    m_heldMessageIds.clear();
+    routeNewMessages({});
 }
 
-void Director::route(const Filter &arrives, const Filter &waits)
+void Director::routeNewMessages(const MessageFilter &shouldDeliver, const MessageFilter &shouldHold)
 {
     std::vector<MessageView> dropped;
     std::vector<MessageView> delayed;
     bool anyArrives = false;
     for (const MessageView &sent : m_engine.inFlight()) {
-        if (std::count(m_waiting.begin(), m_waiting.end(), sent.id) > 0)
+        if (std::count(m_heldMessageIds.begin(), m_heldMessageIds.end(), sent.id) > 0)
             continue;
-        if (arrives && arrives(*sent.message))
+        if (shouldDeliver && shouldDeliver(*sent.message))
             anyArrives = true;
         else
-            (waits && waits(*sent.message) ? delayed : dropped).push_back(sent);
+            (shouldHold && shouldHold(*sent.message) ? delayed : dropped).push_back(sent);
     }
     if (!dropped.empty())
-        perform(act::Drop{matchOf(dropped)});
+        perform(act::Drop{selectorFor(dropped)});
     if (!delayed.empty())
-        perform(act::Delay{matchOf(delayed), kWaitingTime});
+        perform(act::Delay{selectorFor(delayed), kHoldDuration});
     for (const MessageView &sent : delayed)
-        m_waiting.push_back(sent.id);
+        m_heldMessageIds.push_back(sent.id);
     if (anyArrives)
-        hop();
+        runOneMessageDelay();
 }
 
-void Director::release(const Filter &wanted)
+void Director::deliverMatching(const MessageFilter &wanted)
 {
     std::vector<MessageView> due = m_engine.inFlight();
     std::erase_if(due, [&](const MessageView &waiting) { return !wanted(*waiting.message); });
     if (!due.empty())
-        perform(act::Deliver{matchOf(due)});
+        perform(act::Deliver{selectorFor(due)});
 }
 
-void Director::hop()
+void Director::runOneMessageDelay()
 {
-    (void)m_engine.run(m_engine.now() + kStepTime);
-    add("run " + durationText(kStepTime));
+    (void)m_engine.run(m_engine.now() + kDeliveryStepTime);
+    addLine("run " + durationText(kDeliveryStepTime));
 }
 
-Match Director::matchOf(const std::vector<MessageView> &wanted) const
+Match Director::selectorFor(const std::vector<MessageView> &wanted) const
 {
     Match byIds;
     NodeSet senders;

@@ -30,7 +30,7 @@ std::uint32_t firstDifference(const Row &one, const Row &other)
     return static_cast<std::uint32_t>(end.first - one.log.begin()) + 1;
 }
 
-Reason termReason(const Situation &situation, CellPosition spot)
+Reason explainTermFlaw(const Situation &situation, CellPosition spot)
 {
     const Row &row = situation[spot.server];
     const std::uint32_t term = row.termAt(spot.index);
@@ -55,16 +55,16 @@ Reason termReason(const Situation &situation, CellPosition spot)
             {{spot.server, spot.index - 1}, spot}};
 }
 
-Reason matchReason(const Situation &situation, const MatchFlaw &flaw)
+Reason explainLogMatchingFlaw(const Situation &situation, const LogMatchingFlaw &flaw)
 {
     return {phrase("Situation",
                    "%1 and %2 both have an entry of term %3. Up to those entries, both "
                    "logs are copies of that leader's log. So they have to agree up to "
                    "index %4, but they differ at index %5 (§5.3).")
                 .arg(situation[flaw.one].name, situation[flaw.other].name, numeral(flaw.term),
-                     numeral(flaw.upTo), numeral(flaw.differs)),
-            {{flaw.one, flaw.differs},
-             {flaw.other, flaw.differs},
+                     numeral(flaw.mustMatchUpTo), numeral(flaw.differsAt)),
+            {{flaw.one, flaw.differsAt},
+             {flaw.other, flaw.differsAt},
              {flaw.one, lastIndexOfTerm(situation[flaw.one], flaw.term)},
              {flaw.other, lastIndexOfTerm(situation[flaw.other], flaw.term)}}};
 }
@@ -100,12 +100,12 @@ std::optional<Reason> pairFlawOf(const Situation &situation, NodeId id, NodeId o
 {
     const Row &row = situation[id];
     const Row &other = situation[otherId];
-    const std::uint32_t differs = firstDifference(row, other);
-    if (row.commitIndex >= differs && other.commitIndex >= differs)
+    const std::uint32_t differsAt = firstDifference(row, other);
+    if (row.commitIndex >= differsAt && other.commitIndex >= differsAt)
         return Reason{phrase("Situation", "%1 and %2 have committed different entries at index %3. "
                                           "That violates State Machine Safety (§5.4.3).")
-                          .arg(row.name, other.name, numeral(differs)),
-                      {{id, differs}, {otherId, differs}}};
+                          .arg(row.name, other.name, numeral(differsAt)),
+                      {{id, differsAt}, {otherId, differsAt}}};
     if (!row.leads || !row.term)
         return std::nullopt;
     if (other.leads && other.term == row.term)
@@ -115,7 +115,7 @@ std::optional<Reason> pairFlawOf(const Situation &situation, NodeId id, NodeId o
                       {},
                       only(id) | only(otherId)};
     const std::uint32_t last = lastIndexOfTerm(other, *row.term);
-    if (last >= differs)
+    if (last >= differsAt)
         return Reason{phrase("Situation", "%1 has entry %2 of term %3, but %4, the leader of that "
                                           "term, lacks it. A leader never deletes its entries "
                                           "(§5.3).")
@@ -127,7 +127,7 @@ std::optional<Reason> pairFlawOf(const Situation &situation, NodeId id, NodeId o
 
 } // namespace
 
-std::optional<CellPosition> termFlawOf(const Situation &situation)
+std::optional<CellPosition> findTermFlaw(const Situation &situation)
 {
     for (const NodeId id : idsOf(situation.all())) {
         const Row &row = situation[id];
@@ -139,31 +139,32 @@ std::optional<CellPosition> termFlawOf(const Situation &situation)
     return std::nullopt;
 }
 
-std::optional<MatchFlaw> matchFlawOf(const Situation &situation)
+std::optional<LogMatchingFlaw> findLogMatchingFlaw(const Situation &situation)
 {
     const std::vector<NodeId> ids = idsOf(situation.all());
     for (const NodeId one : ids)
         for (const NodeId other : ids) {
             const Row &row = situation[one];
-            const std::uint32_t differs = firstDifference(row, situation[other]);
-            for (std::uint32_t last = differs; last <= row.length(); ++last) {
+            const std::uint32_t differsAt = firstDifference(row, situation[other]);
+            for (std::uint32_t last = differsAt; last <= row.length(); ++last) {
                 const std::uint32_t term = row.termAt(last);
                 if (row.termAt(last + 1) == term)
                     continue;
-                const std::uint32_t upTo = std::min(last, lastIndexOfTerm(situation[other], term));
-                if (differs <= upTo)
-                    return MatchFlaw{one, other, term, upTo, differs};
+                const std::uint32_t mustMatchUpTo =
+                    std::min(last, lastIndexOfTerm(situation[other], term));
+                if (differsAt <= mustMatchUpTo)
+                    return LogMatchingFlaw{one, other, term, mustMatchUpTo, differsAt};
             }
         }
     return std::nullopt;
 }
 
-std::optional<Reason> plainFlawOf(const Situation &situation)
+std::optional<Reason> findFlawWithoutSearch(const Situation &situation)
 {
-    if (const auto spot = termFlawOf(situation))
-        return termReason(situation, *spot);
-    if (const auto flaw = matchFlawOf(situation))
-        return matchReason(situation, *flaw);
+    if (const auto spot = findTermFlaw(situation))
+        return explainTermFlaw(situation, *spot);
+    if (const auto flaw = findLogMatchingFlaw(situation))
+        return explainLogMatchingFlaw(situation, *flaw);
     const std::vector<NodeId> ids = idsOf(situation.all());
     for (const NodeId id : ids) {
         if (auto text = rowFlawOf(situation, id))
@@ -175,12 +176,12 @@ std::optional<Reason> plainFlawOf(const Situation &situation)
     return std::nullopt;
 }
 
-std::optional<Reason> allPlainFlawsOf(Situation situation)
+std::optional<Reason> findAllFlawsWithoutSearch(Situation situation)
 {
     Reason all;
     NodeSet flawed;
     std::vector<std::string> texts;
-    while (const auto flaw = plainFlawOf(situation)) {
+    while (const auto flaw = findFlawWithoutSearch(situation)) {
         NodeSet rows = flaw->servers;
         for (const CellPosition &cell : flaw->cells)
             rows.insert(cell.server);
@@ -194,7 +195,7 @@ std::optional<Reason> allPlainFlawsOf(Situation situation)
     if (texts.size() > 1)
         texts.insert(texts.begin(), phrase("Situation", "The rows of %1 contradict Raft's rules.")
                                         .arg(namesOf(situation, flawed)));
-    all.text = sentences(texts);
+    all.text = joinWithSpaces(texts);
     return texts.empty() ? std::nullopt : std::optional(all);
 }
 
@@ -203,14 +204,14 @@ std::string namesOf(const Situation &situation, NodeSet servers)
     return listWords(servers, situation.names());
 }
 
-std::vector<CellPosition> spotsOf(const Situation &situation, EntryKey entry)
+std::vector<CellPosition> cellsHolding(const Situation &situation, EntryKey entry)
 {
     std::vector<CellPosition> spots;
     situation.holders(entry).forEach([&](NodeId id) { spots.push_back({id, entry.index}); });
     return spots;
 }
 
-std::string sentences(const std::vector<std::string> &parts)
+std::string joinWithSpaces(const std::vector<std::string> &parts)
 {
     return joinedWords(parts, " ");
 }

@@ -12,173 +12,194 @@ namespace flotilla::situation {
 
 namespace {
 
-using Acks = Director::Acks;
+using AckHandling = Director::AckHandling;
 
 /// Plays one term of a history.
-class TermPlay {
+class TermPlayer {
 public:
     /// logs: those before the term; they become those after it.
-    TermPlay(Director &director, const Situation &situation, const LogTree &tree,
-             const UndoneTerm &way, PerServer<Twig> &logs)
-        : m_director(director), m_situation(situation), m_tree(tree), m_way(way),
-          m_leader(way.leader.value_or(kVotedForNobody))
+    TermPlayer(Director &director, const Situation &situation, const LogTree &tree,
+               const TermRecord &record, PerServer<LogRank> &logs)
+        : m_director(director), m_situation(situation), m_tree(tree), m_record(record),
+          m_leader(record.leader.value_or(kVotedForNobody))
     {
-        way.before.present.forEach([&](NodeId id) {
-            const Twigs wanted = way.after.logs[id];
-            const Twigs offered = wanted & tree.prefixes(way.log) & ~tree.prefixes(logs[id]);
+        record.before.serversReachingNextTerm.forEach([&](NodeId id) {
+            const LogSet wanted = record.after.allowedLogs[id];
+            const LogSet offered =
+                wanted & tree.prefixes(record.finalLog) & ~tree.prefixes(logs[id]);
             // Entries that a follower keeps to the end come as early as they can.
-            const Twigs lasting = isCommitGiven() ? 0 : tree.prefixes(tree.twigOf(situation[id]));
-            const Twigs gifts = (wanted & twigBit(logs[id])) == 0 ? offered : offered & lasting;
-            if (id != m_leader && gifts != 0)
-                m_gifts[id] = tree.length(logs[id] = highestOf(gifts));
-            if (id != m_leader && way.after.known[id] != 0 && way.before.known[id] == 0)
-                m_learns[id] = tree.length(way.after.known[id]);
+            const LogSet lasting = isCommitGiven() ? 0 : tree.prefixes(tree.rankOf(situation[id]));
+            const LogSet newPrefixes =
+                (wanted & logBit(logs[id])) == 0 ? offered : offered & lasting;
+            if (id != m_leader && newPrefixes != 0)
+                m_sentPrefixLength[id] = tree.length(logs[id] = mostUpToDateLogIn(newPrefixes));
+            if (id != m_leader && record.after.knownCommittedPrefixes[id] != 0
+                && record.before.knownCommittedPrefixes[id] == 0)
+                m_learnedCommitIndex[id] = tree.length(record.after.knownCommittedPrefixes[id]);
         });
-        if (way.leader)
-            logs[m_leader] = way.log;
+        if (record.leader)
+            logs[m_leader] = record.finalLog;
     }
 
     /// formerLeader: of the term before, if it has to step down without a restart.
     void play(std::optional<NodeId> formerLeader)
     {
-        const NodeSet askers = m_way.after.asking - m_way.before.asking;
-        if (const std::string text = words(askers); !text.empty())
-            m_director.say(text);
-        (m_way.losers | (askers - m_way.voters)).forEach([&](NodeId id) { campaign(id); });
-        if (m_way.leader)
-            campaign(m_leader);
-        for (const auto &[voter, candidate] : m_lateVotes)
-            voteLate(voter, candidate);
-        (m_way.before.asking & m_way.ending).forEach([&](NodeId id) {
-            m_director.deliverLate(id, m_way.heralds[id], true);
+        const NodeSet askers =
+            m_record.after.mustHaveBeenCandidates - m_record.before.mustHaveBeenCandidates;
+        if (const std::string text = pageText(askers); !text.empty())
+            m_director.startPage(text);
+        (m_record.losers | (askers - m_record.voters)).forEach([&](NodeId id) {
+            playCandidacy(id);
         });
-        if (m_way.leader)
-            lead();
+        if (m_record.leader)
+            playCandidacy(m_leader);
+        for (const auto &[voter, candidate] : m_lateVotes)
+            playLateVote(voter, candidate);
+        (m_record.before.mustHaveBeenCandidates & m_record.serversWithThisFinalTerm)
+            .forEach([&](NodeId id) {
+                m_director.deliverHeldRequest(id, m_record.learnedTermFrom[id], true);
+            });
+        if (m_record.leader)
+            playLeadership();
         if (formerLeader)
-            depose(m_director, *formerLeader, m_way.term, m_way.before.present);
+            depose(m_director, *formerLeader, m_record.term,
+                   m_record.before.serversReachingNextTerm);
         if (askers.contains(m_leader))
             m_director.holdHeartbeats(m_leader);
-        m_way.ending.forEach([&](NodeId id) { m_director.stand(id, m_way.term, {}); });
+        m_record.serversWithThisFinalTerm.forEach(
+            [&](NodeId id) { m_director.startElection(id, m_record.term, {}); });
     }
 
     /// Another server tells a leader of the next term.
-    static void depose(Director &director, NodeId leader, std::uint32_t term, NodeSet present)
+    static void depose(Director &director, NodeId leader, std::uint32_t term,
+                       NodeSet serversReachingNextTerm)
     {
         if (!director.leads(leader))
             return;
-        const NodeId by = std::ranges::max(idsOf(present - only(leader)), {},
+        const NodeId by = std::ranges::max(idsOf(serversReachingNextTerm - only(leader)), {},
                                            [&](NodeId id) { return director.termOf(id); });
-        director.stand(by, term, {});
+        director.startElection(by, term, {});
         director.depose(leader, by);
     }
 
 private:
-    [[nodiscard]] std::string words(NodeSet askers) const
+    [[nodiscard]] std::string pageText(NodeSet askers) const
     {
-        const std::string term = numeral(m_way.term);
-        NodeSet losers = m_way.losers | askers;
-        if (!m_way.leader)
-            losers =
-                losers
-                | (m_way.ending & m_situation.where([](const Row &row) { return !row.votedFor; }));
+        const std::string term = numeral(m_record.term);
+        NodeSet losers = m_record.losers | askers;
+        if (!m_record.leader)
+            losers = losers
+                     | (m_record.serversWithThisFinalTerm
+                        & m_situation.where([](const Row &row) { return !row.votedFor; }));
         else
             losers.erase(m_leader);
         std::vector<std::string> parts;
         if (!losers.empty())
             parts.push_back(phrase("Situation", "Term %1: the election of %2 fails.")
                                 .arg(term, namesOf(m_situation, losers)));
-        if (!m_way.leader)
-            return sentences(parts);
+        if (!m_record.leader)
+            return joinWithSpaces(parts);
         parts.push_back(
             phrase("Situation", "Term %1: %2 is elected by %3.")
-                .arg(term, m_situation[m_leader].name, namesOf(m_situation, m_way.voters)));
-        const std::uint32_t first = m_tree.length(m_way.base) + 1;
-        const std::uint32_t last = m_tree.length(m_way.log);
+                .arg(term, m_situation[m_leader].name, namesOf(m_situation, m_record.voters)));
+        const std::uint32_t first = m_tree.length(m_record.logAtElection) + 1;
+        const std::uint32_t last = m_tree.length(m_record.finalLog);
         if (first <= last)
             parts.push_back((first == last ? phrase("Situation", "It appends entry %1.")
                                            : phrase("Situation", "It appends entries %1 to %2."))
                                 .arg(numeral(first), numeral(last)));
         std::map<std::uint32_t, NodeSet> receivers;
         for (const NodeId id : idsOf(m_situation.all()))
-            if (m_gifts[id] > 0)
-                receivers[m_gifts[id]].insert(id);
+            if (m_sentPrefixLength[id] > 0)
+                receivers[m_sentPrefixLength[id]].insert(id);
         for (const auto &[length, servers] : receivers)
             parts.push_back(phrase("Situation", "Its log up to index %1 reaches %2.")
                                 .arg(numeral(length), namesOf(m_situation, servers)));
-        if (m_way.committed > m_way.base)
+        if (m_record.committedPrefix > m_record.logAtElection)
             parts.push_back(phrase("Situation", "It commits entry %1.")
-                                .arg(numeral(m_tree.length(m_way.committed))));
-        return sentences(parts);
+                                .arg(numeral(m_tree.length(m_record.committedPrefix))));
+        return joinWithSpaces(parts);
     }
 
-    void campaign(NodeId candidate)
+    void playCandidacy(NodeId candidate)
     {
-        Director::Canvass canvass;
-        canvass.hearsReplies = candidate == m_leader;
+        Director::ElectionMessageRouting routing;
+        routing.deliversReplies = candidate == m_leader;
         if (candidate == m_leader)
-            canvass.asked = m_way.voters;
-        (m_way.ending - only(candidate)).forEach([&](NodeId id) {
+            routing.requestRecipients = m_record.voters;
+        (m_record.serversWithThisFinalTerm - only(candidate)).forEach([&](NodeId id) {
             const std::optional<NodeId> vote = m_situation[id].votedFor;
             const bool isBehind = endOf(m_director[candidate].log) < endOf(m_director[id].log);
             if (vote == candidate && isBehind) {
-                canvass.later.insert(id);
+                routing.heldRequestRecipients.insert(id);
                 m_lateVotes.emplace_back(id, candidate);
             } else if (vote == candidate
-                       || (m_way.heralds[id] == candidate && !m_way.before.asking.contains(id))) {
-                canvass.asked.insert(id);
-            } else if (candidate == m_leader && !m_way.losers.contains(id)) {
-                canvass.greeted.insert(id);
+                       || (m_record.learnedTermFrom[id] == candidate
+                           && !m_record.before.mustHaveBeenCandidates.contains(id))) {
+                routing.requestRecipients.insert(id);
+            } else if (candidate == m_leader && !m_record.losers.contains(id)) {
+                routing.heartbeatRecipients.insert(id);
             }
         });
-        canvass.greeted = canvass.greeted - canvass.asked;
-        if (candidate != m_leader && (m_way.after.asking - m_way.before.asking).contains(candidate))
-            canvass.later = m_situation.all();
-        if (candidate == m_leader && isCommitGiven() && m_way.before.known[candidate] == 0
-            && !m_director.leads(candidate) && commitOf(candidate) > 0)
+        routing.heartbeatRecipients = routing.heartbeatRecipients - routing.requestRecipients;
+        if (candidate != m_leader
+            && (m_record.after.mustHaveBeenCandidates - m_record.before.mustHaveBeenCandidates)
+                   .contains(candidate))
+            routing.heldRequestRecipients = m_situation.all();
+        if (candidate == m_leader && isCommitGiven()
+            && m_record.before.knownCommittedPrefixes[candidate] == 0
+            && !m_director.leads(candidate) && commitIndexOf(candidate) > 0)
             m_director.reboot(candidate); // or its followers would learn more than is given
-        m_director.stand(candidate, m_way.term, canvass);
+        m_director.startElection(candidate, m_record.term, routing);
     }
 
     /// The leader first cuts the voter's log, to its longest prefix that the candidate's is not behind.
-    void voteLate(NodeId voter, NodeId candidate)
+    void playLateVote(NodeId voter, NodeId candidate)
     {
-        const Twig theirs = highestOf(m_way.before.logs[candidate]);
-        const Twigs prefixes = m_tree.prefixes(highestOf(m_way.after.logs[voter]));
-        send(only(voter), m_tree.length(highestOf(prefixes & notAbove(theirs))), Acks::Dropped);
-        m_director.deliverLate(candidate, voter, false);
+        const LogRank theirs = mostUpToDateLogIn(m_record.before.allowedLogs[candidate]);
+        const LogSet prefixes =
+            m_tree.prefixes(mostUpToDateLogIn(m_record.after.allowedLogs[voter]));
+        sendPrefix(only(voter), m_tree.length(mostUpToDateLogIn(prefixes & logsUpToRank(theirs))),
+                   AckHandling::Dropped);
+        m_director.deliverHeldRequest(candidate, voter, false);
     }
 
-    void lead()
+    void playLeadership()
     {
-        if (m_way.committed > m_way.base) {
-            commit();
-        } else if (m_way.committed != 0) {
+        if (m_record.committedPrefix > m_record.logAtElection) {
+            commitInStages();
+        } else if (m_record.committedPrefix != 0) {
             PerServer<std::uint32_t> old;
             for (const NodeId id : idsOf(m_situation.all()))
-                old[id] = m_learns[id] > 0 ? std::min(m_gifts[id], m_tree.length(m_way.base)) : 0;
-            m_director.replicate(m_leader, old, Acks::Dropped);
-            tell(m_situation.all());
+                old[id] =
+                    m_learnedCommitIndex[id] > 0
+                        ? std::min(m_sentPrefixLength[id], m_tree.length(m_record.logAtElection))
+                        : 0;
+            m_director.replicate(m_leader, old, AckHandling::Dropped);
+            sendCommitIndex(m_situation.all());
         }
-        propose(m_tree.length(m_way.log));
-        give(m_situation.all(), isCommitGiven() ? Acks::Dropped : Acks::Delivered);
-        tell(m_situation.all());
+        proposeUpTo(m_tree.length(m_record.finalLog));
+        sendMissingEntries(m_situation.all(),
+                           isCommitGiven() ? AckHandling::Dropped : AckHandling::Delivered);
+        sendCommitIndex(m_situation.all());
     }
 
     /// Commits in stages. A follower that has to end with a lower commitIndex than the leader gets
     /// all its entries at that stage, and its replies wait for the later stages.
-    void commit()
+    void commitInStages()
     {
-        const std::uint32_t goal = m_tree.length(m_way.committed);
-        const std::uint32_t base = m_tree.length(m_way.base);
+        const std::uint32_t goal = m_tree.length(m_record.committedPrefix);
+        const std::uint32_t base = m_tree.length(m_record.logAtElection);
         const auto stageOf = [&](NodeId id) {
-            if (m_learns[id] == 0)
-                return m_way.after.known[id] != 0 ? 0 : goal;
-            return m_learns[id] > base ? m_learns[id] : 0;
+            if (m_learnedCommitIndex[id] == 0)
+                return m_record.after.knownCommittedPrefixes[id] != 0 ? 0 : goal;
+            return m_learnedCommitIndex[id] > base ? m_learnedCommitIndex[id] : 0;
         };
         std::vector<NodeId> holders = idsOf(m_situation.all());
-        std::erase_if(holders, [&](NodeId id) { return m_gifts[id] < goal; });
-        std::ranges::stable_sort(holders, std::greater(),
-                                 [&](NodeId id) { return std::pair(stageOf(id), m_gifts[id]); });
+        std::erase_if(holders, [&](NodeId id) { return m_sentPrefixLength[id] < goal; });
+        std::ranges::stable_sort(holders, std::greater(), [&](NodeId id) {
+            return std::pair(stageOf(id), m_sentPrefixLength[id]);
+        });
         holders.resize(majorityOf(m_situation.rows.size()) - 1);
         NodeSet counted;
         std::map<std::uint32_t, NodeSet> stages{{0, {}}, {goal, {}}};
@@ -187,31 +208,31 @@ private:
             stages[stageOf(id)].insert(id);
         }
         for (const NodeId id : idsOf(m_situation.all() - only(m_leader)))
-            if (stageOf(id) == 0 && m_gifts[id] > 0)
+            if (stageOf(id) == 0 && m_sentPrefixLength[id] > 0)
                 stages[0].insert(id);
         for (auto stage = stages.begin(); stage != stages.end(); ++stage) {
             const auto [index, finished] = *stage;
             if (index > 0) {
-                send(counted, index, Acks::Delivered);
-                m_director.acknowledge(m_leader, index);
+                sendPrefix(counted, index, AckHandling::Delivered);
+                m_director.deliverHeldAcks(m_leader, index);
             }
             if (index == goal)
-                return tell(finished);
+                return sendCommitIndex(finished);
             for (auto later = std::next(stage); later != stages.end(); ++later)
                 if (!(finished & counted).empty())
-                    send(finished & counted, later->first, Acks::Waiting);
-            give(finished, Acks::Dropped);
+                    sendPrefix(finished & counted, later->first, AckHandling::Held);
+            sendMissingEntries(finished, AckHandling::Dropped);
             counted = counted - finished;
         }
     }
 
     /// Appends entries until the leader's log has this length.
-    void propose(std::uint32_t length)
+    void proposeUpTo(std::uint32_t length)
     {
         for (Index at = m_director[m_leader].log.lastIndex().next(); at.value <= length;
              at = at.next()) {
-            std::string command = search::commandText(Term{m_way.term}, at);
-            m_situation.holders({at.value, m_way.term}).forEach([&](NodeId id) {
+            std::string command = search::commandText(Term{m_record.term}, at);
+            m_situation.holders({at.value, m_record.term}).forEach([&](NodeId id) {
                 if (const std::string &given = m_situation[id].log[at.value - 1].command;
                     !given.empty())
                     command = given;
@@ -220,21 +241,21 @@ private:
         }
     }
 
-    void send(NodeSet followers, std::uint32_t length, Acks acks)
+    void sendPrefix(NodeSet followers, std::uint32_t length, AckHandling acks)
     {
-        propose(length);
+        proposeUpTo(length);
         PerServer<std::uint32_t> upTo;
         followers.forEach([&](NodeId id) { upTo[id] = length; });
         m_director.replicate(m_leader, upTo, acks);
     }
 
     /// Sends some followers the entries of this term's history that they still lack.
-    void give(NodeSet followers, Acks acks)
+    void sendMissingEntries(NodeSet followers, AckHandling acks)
     {
         PerServer<std::uint32_t> upTo;
         followers.forEach([&](NodeId id) {
-            const Index last{m_gifts[id]};
-            propose(last.value);
+            const Index last{m_sentPrefixLength[id]};
+            proposeUpTo(last.value);
             if (m_director[id].log.termAt(last) != m_director[m_leader].log.termAt(last))
                 upTo[id] = last.value;
         });
@@ -242,23 +263,24 @@ private:
     }
 
     /// Sends some followers the commitIndex that they learn in this term.
-    void tell(NodeSet followers)
+    void sendCommitIndex(NodeSet followers)
     {
         PerServer<std::uint32_t> upTo;
         followers.forEach([&](NodeId id) {
-            if (m_learns[id] == 0)
+            if (m_learnedCommitIndex[id] == 0)
                 return;
             const Index next = m_director[m_leader].status.nextIndex[id.value];
-            if (commitOf(id) > m_learns[id]
-                && (next.value <= m_learns[id] || commitOf(m_leader) == m_learns[id]))
+            if (commitIndexOf(id) > m_learnedCommitIndex[id]
+                && (next.value <= m_learnedCommitIndex[id]
+                    || commitIndexOf(m_leader) == m_learnedCommitIndex[id]))
                 m_director.reboot(id);
-            if (commitOf(id) < m_learns[id])
-                upTo[id] = m_learns[id];
+            if (commitIndexOf(id) < m_learnedCommitIndex[id])
+                upTo[id] = m_learnedCommitIndex[id];
         });
-        m_director.replicate(m_leader, upTo, Acks::Dropped);
+        m_director.replicate(m_leader, upTo, AckHandling::Dropped);
     }
 
-    [[nodiscard]] std::uint32_t commitOf(NodeId id) const
+    [[nodiscard]] std::uint32_t commitIndexOf(NodeId id) const
     {
         return m_director[id].status.commitIndex.value;
     }
@@ -271,17 +293,18 @@ private:
     Director &m_director;
     const Situation &m_situation;
     const LogTree &m_tree;
-    const UndoneTerm &m_way;
+    const TermRecord &m_record;
     NodeId m_leader;
-    PerServer<std::uint32_t> m_gifts;  ///< the length of the prefix that a follower gets, or 0
-    PerServer<std::uint32_t> m_learns; ///< the commitIndex that a follower learns, or 0
+    PerServer<std::uint32_t>
+        m_sentPrefixLength; ///< the length of the prefix that a follower gets, or 0
+    PerServer<std::uint32_t> m_learnedCommitIndex; ///< the commitIndex that a follower learns, or 0
     std::vector<std::pair<NodeId, NodeId>> m_lateVotes; ///< voter and candidate
 };
 
 /// Ends the leaderships that the situation does not have, and crashes its crashed servers.
 void playEnd(Director &director, const Situation &situation)
 {
-    director.clear();
+    director.dropHeldMessages();
     const NodeSet crashed = situation.all() - situation.up();
     const NodeSet rebooted = situation.up().where([&](NodeId id) {
         const Row &row = situation[id];
@@ -297,7 +320,7 @@ void playEnd(Director &director, const Situation &situation)
     if (!crashed.empty())
         parts.push_back(phrase("Situation", "A crash stops %1.").arg(namesOf(situation, crashed)));
     if (!parts.empty())
-        director.say(sentences(parts));
+        director.startPage(joinWithSpaces(parts));
     rebooted.forEach([&](NodeId id) { director.reboot(id); });
     crashed.forEach([&](NodeId id) { director.perform(act::Crash{id}); });
 }
@@ -306,19 +329,21 @@ void playEnd(Director &director, const Situation &situation)
 
 void playHistory(Director &director, const Situation &situation, const History &history)
 {
-    PerServer<Twig> logs;
-    const UndoneTerm *former = nullptr;
-    const auto stepsDown = [](const UndoneTerm *way) {
-        return way && way->leader && way->after.known[*way->leader] != 0
-               && !way->ending.contains(*way->leader);
+    PerServer<LogRank> logs;
+    const TermRecord *former = nullptr;
+    const auto stepsDown = [](const TermRecord *record) {
+        return record && record->leader
+               && record->after.knownCommittedPrefixes[*record->leader] != 0
+               && !record->serversWithThisFinalTerm.contains(*record->leader);
     };
-    for (const UndoneTerm &way : history.terms) {
-        if (stepsDown(former) && former->term + 1 < way.term)
-            TermPlay::depose(director, *former->leader, former->term + 1, former->after.present);
-        const bool isNext = stepsDown(former) && former->term + 1 == way.term;
-        TermPlay(director, situation, history.tree, way, logs)
+    for (const TermRecord &record : history.terms) {
+        if (stepsDown(former) && former->term + 1 < record.term)
+            TermPlayer::depose(director, *former->leader, former->term + 1,
+                               former->after.serversReachingNextTerm);
+        const bool isNext = stepsDown(former) && former->term + 1 == record.term;
+        TermPlayer(director, situation, history.tree, record, logs)
             .play(isNext ? former->leader : std::nullopt);
-        former = &way;
+        former = &record;
     }
     playEnd(director, situation);
 }

@@ -4,72 +4,73 @@
 
 namespace flotilla::situation {
 
-std::vector<Twig> twigsOf(Twigs twigs)
+std::vector<LogRank> ranksIn(LogSet logSet)
 {
-    std::vector<Twig> list;
-    for (; twigs != 0; twigs &= ~twigBit(list.back()))
-        list.push_back(highestOf(twigs));
+    std::vector<LogRank> list;
+    for (; logSet != 0; logSet &= ~logBit(list.back()))
+        list.push_back(mostUpToDateLogIn(logSet));
     return list;
 }
 
-LogTree::LogTree(const Situation &situation, const Cells &vanished) : m_ends(1)
+LogTree::LogTree(const Situation &situation, const Cells &vanishedLog) : m_logEnds(1)
 {
     std::vector<Row> rows = situation.rows;
-    rows.push_back({{}, vanished});
+    rows.push_back({{}, vanishedLog});
     for (const Row &row : rows)
         for (std::uint32_t index = 1; index <= row.length(); ++index) {
             // A server without a vote may have rejected a log that was only one entry shorter.
             const bool wasRejected = row.votedFor == kVotedForNobody && index + 1 == row.length();
             if (row.termAt(index) != row.termAt(index + 1) || index == row.commitIndex
                 || wasRejected)
-                m_ends.push_back({row.termAt(index), index});
+                m_logEnds.push_back({row.termAt(index), index});
         }
-    std::sort(m_ends.begin(), m_ends.end());
-    m_ends.erase(std::unique(m_ends.begin(), m_ends.end()), m_ends.end());
-    if (size() > kMostTwigs)
+    std::sort(m_logEnds.begin(), m_logEnds.end());
+    m_logEnds.erase(std::unique(m_logEnds.begin(), m_logEnds.end()), m_logEnds.end());
+    if (size() > kMostTreeLogs)
         return;
     m_prefixes.assign(size(), 1);
     m_extensions.assign(size(), 0);
     for (const Row &row : rows) {
-        Twigs path = 1;
+        LogSet path = 1;
         for (std::uint32_t index = 1; index <= row.length(); ++index) {
-            const Twig twig = twigOf(row, index);
-            path |= twigBit(twig);
-            m_prefixes[twig] = path;
+            const LogRank rank = rankOf(row, index);
+            path |= logBit(rank);
+            m_prefixes[rank] = path;
         }
     }
-    for (const Twig twig : twigsOf(notAbove(static_cast<Twig>(size() - 1))))
-        for (const Twig prefix : twigsOf(m_prefixes[twig]))
-            m_extensions[prefix] |= twigBit(twig);
+    for (const LogRank rank : ranksIn(logsUpToRank(static_cast<LogRank>(size() - 1))))
+        for (const LogRank prefix : ranksIn(m_prefixes[rank]))
+            m_extensions[prefix] |= logBit(rank);
 }
 
-Twig LogTree::twigOf(const Row &row, std::uint32_t length) const
+LogRank LogTree::rankOf(const Row &row, std::uint32_t length) const
 {
     const LogEnd end{row.termAt(length), length};
-    return static_cast<Twig>(std::lower_bound(m_ends.begin(), m_ends.end(), end) - m_ends.begin());
+    return static_cast<LogRank>(std::lower_bound(m_logEnds.begin(), m_logEnds.end(), end)
+                                - m_logEnds.begin());
 }
 
-std::uint32_t LogTree::lastTerm(Twig twig) const
+std::uint32_t LogTree::lastTerm(LogRank rank) const
 {
-    return static_cast<std::uint32_t>(m_ends[twig].term);
+    return static_cast<std::uint32_t>(m_logEnds[rank].term);
 }
 
-std::uint32_t LogTree::length(Twig twig) const
+std::uint32_t LogTree::length(LogRank rank) const
 {
-    return static_cast<std::uint32_t>(m_ends[twig].index);
+    return static_cast<std::uint32_t>(m_logEnds[rank].index);
 }
 
-Twigs LogTree::before(std::uint32_t term) const
+LogSet LogTree::logsBeforeTerm(std::uint32_t term) const
 {
-    const auto end = std::lower_bound(m_ends.begin() + 1, m_ends.end(), LogEnd{term, 0});
-    return notAbove(static_cast<Twig>(end - m_ends.begin() - 1));
+    const auto end = std::lower_bound(m_logEnds.begin() + 1, m_logEnds.end(), LogEnd{term, 0});
+    return logsUpToRank(static_cast<LogRank>(end - m_logEnds.begin() - 1));
 }
 
-Cells LogTree::cellsOf(Twig twig) const
+Cells LogTree::cellsOf(LogRank rank) const
 {
     Cells cells;
-    for (Twigs rest = prefixes(twig); rest != 0; rest &= rest - 1)
-        cells.resize(length(lowestOf(rest)), {lastTerm(lowestOf(rest))});
+    for (LogSet rest = prefixes(rank); rest != 0; rest &= rest - 1)
+        cells.resize(length(leastUpToDateLogIn(rest)), {lastTerm(leastUpToDateLogIn(rest))});
     return cells;
 }
 

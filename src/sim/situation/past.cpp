@@ -12,46 +12,46 @@ namespace {
 constexpr std::uint64_t kStepsPerComparison = 4;
 
 /// A term that the situation names, or a range of terms that it does not name.
-struct Era {
+struct TermRange {
     /// Demands from which the search has gone on, with so many terms of the era left.
-    struct Tried {
-        Demands demands;
+    struct TriedConstraints {
+        Constraints constraints;
         std::uint32_t termsLeft = 0;
-        NodeSet nameless;             ///< servers that can swap their parts in all earlier terms
-        std::vector<Twigs> sets = {}; ///< their logs, the smallest set first
+        NodeSet interchangeable; ///< servers that can swap their parts in all earlier terms
+        std::vector<LogSet> logSets = {}; ///< their logs, the smallest set first
     };
 
-    std::uint32_t lowest = 0;
-    std::uint32_t count = 1;
-    bool isNamed = true;
-    std::vector<Tried> tried = {};
+    std::uint32_t lowestTerm = 0;
+    std::uint32_t termCount = 1;
+    bool isMentioned = true;
+    std::vector<TriedConstraints> attempts = {};
 };
 
 /// Returns the eras, the latest first.
-std::vector<Era> erasOf(const Situation &situation, const LogTree &tree)
+std::vector<TermRange> splitIntoTermRanges(const Situation &situation, const LogTree &tree)
 {
     std::set<std::uint32_t> named;
-    for (std::size_t twig = 1; twig < tree.size(); ++twig)
-        named.insert(tree.lastTerm(static_cast<Twig>(twig)));
+    for (std::size_t rank = 1; rank < tree.size(); ++rank)
+        named.insert(tree.lastTerm(static_cast<LogRank>(rank)));
     for (const Row &row : situation.rows)
         if (row.term > 0U)
             named.insert(*row.term);
-    std::vector<Era> eras;
+    std::vector<TermRange> termRanges;
     std::uint32_t next = 1;
     for (const std::uint32_t term : named) {
         if (term > next)
-            eras.push_back({next, term - next, false});
-        eras.push_back({term});
+            termRanges.push_back({next, term - next, false});
+        termRanges.push_back({term});
         next = term + 1;
     }
     if (!situation.where([](const Row &row) { return !row.term; }).empty())
-        eras.push_back({next, std::numeric_limits<std::uint32_t>::max(), false});
-    std::reverse(eras.begin(), eras.end());
-    return eras;
+        termRanges.push_back({next, std::numeric_limits<std::uint32_t>::max(), false});
+    std::reverse(termRanges.begin(), termRanges.end());
+    return termRanges;
 }
 
 /// True if each of the hard sets is within an easy set of its own. It may miss a way to pair them.
-bool fitInto(const std::vector<Twigs> &hard, const std::vector<Twigs> &easy)
+bool fitIntoSupersets(const std::vector<LogSet> &hard, const std::vector<LogSet> &easy)
 {
     std::uint32_t taken = 0;
     for (std::size_t i = hard.size(); i-- > 0;) {
@@ -66,93 +66,98 @@ bool fitInto(const std::vector<Twigs> &hard, const std::vector<Twigs> &easy)
 }
 
 /// True if a history that meets the hard demands gives one that meets the easy ones.
-bool isEasier(const Era::Tried &easy, const Era::Tried &hard, NodeSet all)
+bool isAtLeastAsEasy(const TermRange::TriedConstraints &easy,
+                     const TermRange::TriedConstraints &hard, NodeSet all)
 {
-    const Demands &own = easy.demands;
-    const Demands &other = hard.demands;
-    bool holds = easy.termsLeft >= hard.termsLeft && easy.nameless == hard.nameless
-                 && own.present == other.present && (own.exact - other.exact).empty()
-                 && (own.standing - other.standing).empty() && (own.asking - other.asking).empty();
-    (all - easy.nameless).forEach([&](NodeId id) {
-        holds = holds && (other.logs[id] & ~own.logs[id]) == 0
-                && (own.known[id] == 0 || own.known[id] == other.known[id]);
+    const Constraints &own = easy.constraints;
+    const Constraints &other = hard.constraints;
+    bool holds = easy.termsLeft >= hard.termsLeft && easy.interchangeable == hard.interchangeable
+                 && own.serversReachingNextTerm == other.serversReachingNextTerm
+                 && (own.serversWithExactCommit - other.serversWithExactCommit).empty()
+                 && (own.nextTermCandidates - other.nextTermCandidates).empty()
+                 && (own.mustHaveBeenCandidates - other.mustHaveBeenCandidates).empty();
+    (all - easy.interchangeable).forEach([&](NodeId id) {
+        holds = holds && (other.allowedLogs[id] & ~own.allowedLogs[id]) == 0
+                && (own.knownCommittedPrefixes[id] == 0
+                    || own.knownCommittedPrefixes[id] == other.knownCommittedPrefixes[id]);
     });
-    return holds && fitInto(hard.sets, easy.sets);
+    return holds && fitIntoSupersets(hard.logSets, easy.logSets);
 }
 
 /// Goes depth first through the eras, and breadth first through the terms of one era.
 class PastSearch {
 public:
-    PastSearch(const Situation &situation, const LogTree &tree, const Leniency &leniency,
-               Budget &budget)
-        : m_undoer(situation, tree, leniency, budget), m_budget(budget), m_all(situation.all()),
-          m_ids(idsOf(situation.all())), m_eras(erasOf(situation, tree))
+    PastSearch(const Situation &situation, const LogTree &tree, const RuleRelaxation &relaxation,
+               SearchBudget &budget)
+        : m_undoer(situation, tree, relaxation, budget), m_budget(budget),
+          m_allServers(situation.all()), m_ids(idsOf(situation.all())),
+          m_termRanges(splitIntoTermRanges(situation, tree))
     {
     }
 
-    std::optional<std::vector<UndoneTerm>> run()
+    std::optional<std::vector<TermRecord>> run()
     {
-        if (!reaches(0, m_undoer.atEnd()))
+        if (!canReachStart(0, m_undoer.finalConstraints()))
             return std::nullopt;
         return std::move(m_terms);
     }
 
 private:
     /// An undone term of an era, and the place of the one after it.
-    struct Reached {
-        UndoneTerm way;
+    struct QueuedTerm {
+        TermRecord record;
         std::size_t next = 0;
         std::uint32_t depth = 0;
     };
 
     /// The recursion is as deep as there are eras: at most two for each twig and server.
-    bool reaches(std::size_t place, const Demands &demands)
+    bool canReachStart(std::size_t place, const Constraints &constraints)
     {
-        if (place == m_eras.size())
-            return m_undoer.isBeginning(demands);
-        Era &era = m_eras[place];
-        const std::size_t failures = era.tried.size();
-        if (!isNew(era, demands, era.count))
+        if (place == m_termRanges.size())
+            return m_undoer.isMetByInitialState(constraints);
+        TermRange &range = m_termRanges[place];
+        const std::size_t failures = range.attempts.size();
+        if (!recordIfNew(range, constraints, range.termCount))
             return false;
-        const bool isReached =
-            era.isNamed ? reachesByOneTerm(place, demands)
-                        : reaches(place + 1, demands) || reachesByMoreTerms(place, demands);
+        const bool isReached = range.isMentioned ? undoMentionedTerm(place, constraints)
+                                                 : canReachStart(place + 1, constraints)
+                                                       || undoUnmentionedTerms(place, constraints);
         if (isReached)
-            era.tried.resize(failures);
+            range.attempts.resize(failures);
         return isReached;
     }
 
-    bool reachesByOneTerm(std::size_t place, const Demands &demands)
+    bool undoMentionedTerm(std::size_t place, const Constraints &constraints)
     {
-        for (const UndoneTerm &way : waysOf(demands, m_eras[place]))
-            if (!m_budget.isSpent() && reaches(place + 1, way.before)) {
-                m_terms.push_back(way);
+        for (const TermRecord &record : sortedUndoResults(constraints, m_termRanges[place]))
+            if (!m_budget.isSpent() && canReachStart(place + 1, record.before)) {
+                m_terms.push_back(record);
                 return true;
             }
         return false;
     }
 
-    bool reachesByMoreTerms(std::size_t place, const Demands &demands)
+    bool undoUnmentionedTerms(std::size_t place, const Constraints &constraints)
     {
-        Era &era = m_eras[place];
-        if (place == 0 && !reaches(1, loosened(demands, era)))
+        TermRange &range = m_termRanges[place];
+        if (place == 0 && !canReachStart(1, loosenConstraints(constraints, range)))
             return false;
         m_terms.clear();
-        std::vector<Reached> queue(1);
-        queue.front().way.before = demands;
-        for (std::size_t at = 0; at < queue.size() && queue[at].depth < era.count; ++at) {
+        std::vector<QueuedTerm> queue(1);
+        queue.front().record.before = constraints;
+        for (std::size_t at = 0; at < queue.size() && queue[at].depth < range.termCount; ++at) {
             const std::uint32_t depth = queue[at].depth + 1;
-            for (const UndoneTerm &way : waysOf(queue[at].way.before, era)) {
+            for (const TermRecord &record : sortedUndoResults(queue[at].record.before, range)) {
                 if (m_budget.isSpent())
                     return false;
-                if (!isNew(era, way.before, era.count - depth))
+                if (!recordIfNew(range, record.before, range.termCount - depth))
                     continue;
-                queue.push_back({way, at, depth});
-                if (!reaches(place + 1, way.before))
+                queue.push_back({record, at, depth});
+                if (!canReachStart(place + 1, record.before))
                     continue;
-                std::uint32_t term = era.lowest;
+                std::uint32_t term = range.lowestTerm;
                 for (std::size_t i = queue.size() - 1; i != 0; i = queue[i].next)
-                    m_terms.emplace_back(queue[i].way).term = term++;
+                    m_terms.emplace_back(queue[i].record).term = term++;
                 return true;
             }
         }
@@ -160,75 +165,82 @@ private:
     }
 
     /// Returns demands that are easier to meet than all to which any number of terms can lead.
-    Demands loosened(const Demands &demands, const Era &era)
+    Constraints loosenConstraints(const Constraints &constraints, const TermRange &range)
     {
-        Demands loose;
-        loose.logs = demands.logs;
+        Constraints loose;
+        loose.allowedLogs = constraints.allowedLogs;
         for (bool grows = true; grows;) {
-            const Demands before = loose;
-            for (const UndoneTerm &way : m_undoer.undo(before, era.lowest, false)) {
+            const Constraints before = loose;
+            for (const TermRecord &record : m_undoer.undo(before, range.lowestTerm, false)) {
                 for (const NodeId id : m_ids)
-                    loose.logs[id] |= way.before.logs[id];
-                loose.present = loose.present | way.before.present;
+                    loose.allowedLogs[id] |= record.before.allowedLogs[id];
+                loose.serversReachingNextTerm =
+                    loose.serversReachingNextTerm | record.before.serversReachingNextTerm;
             }
-            grows = loose.logs != before.logs || loose.present != before.present;
+            grows = loose.allowedLogs != before.allowedLogs
+                    || loose.serversReachingNextTerm != before.serversReachingNextTerm;
         }
         return loose;
     }
 
     /// Returns the ways that leave the most freedom first.
-    std::vector<UndoneTerm> waysOf(const Demands &after, const Era &era)
+    std::vector<TermRecord> sortedUndoResults(const Constraints &after, const TermRange &range)
     {
-        const std::vector<UndoneTerm> ways = m_undoer.undo(after, era.lowest, era.isNamed);
+        const std::vector<TermRecord> records =
+            m_undoer.undo(after, range.lowestTerm, range.isMentioned);
         std::vector<std::pair<int, std::size_t>> order;
-        for (const UndoneTerm &way : ways) {
-            int freedom = way.leader ? 0 : std::numeric_limits<int>::max() / 2;
+        for (const TermRecord &record : records) {
+            int freedom = record.leader ? 0 : std::numeric_limits<int>::max() / 2;
             for (const NodeId id : m_ids)
-                freedom += std::popcount(way.before.logs[id]) - way.before.known[id];
+                freedom += std::popcount(record.before.allowedLogs[id])
+                           - record.before.knownCommittedPrefixes[id];
             order.emplace_back(-freedom, order.size());
         }
         std::sort(order.begin(), order.end());
-        std::vector<UndoneTerm> sorted;
-        sorted.reserve(ways.size());
+        std::vector<TermRecord> sorted;
+        sorted.reserve(records.size());
         for (const auto &[freedom, place] : order)
-            sorted.push_back(ways[place]);
+            sorted.push_back(records[place]);
         return sorted;
     }
 
     /// Returns false if the search has tried demands that are at least as easy to meet.
-    bool isNew(Era &era, const Demands &demands, std::uint32_t termsLeft)
+    bool recordIfNew(TermRange &range, const Constraints &constraints, std::uint32_t termsLeft)
     {
-        Era::Tried next{demands, termsLeft, m_undoer.namelessIn(demands)};
-        next.nameless.forEach([&](NodeId id) { next.sets.push_back(demands.logs[id]); });
-        std::ranges::sort(next.sets, {},
-                          [](Twigs set) { return std::pair(std::popcount(set), set); });
+        TermRange::TriedConstraints next{constraints, termsLeft,
+                                         m_undoer.interchangeableServers(constraints)};
+        next.interchangeable.forEach(
+            [&](NodeId id) { next.logSets.push_back(constraints.allowedLogs[id]); });
+        std::ranges::sort(next.logSets, {},
+                          [](LogSet set) { return std::pair(std::popcount(set), set); });
         const auto found =
-            std::find_if(era.tried.rbegin(), era.tried.rend(),
-                         [&](const auto &tried) { return isEasier(tried, next, m_all); });
+            std::find_if(range.attempts.rbegin(), range.attempts.rend(), [&](const auto &tried) {
+                return isAtLeastAsEasy(tried, next, m_allServers);
+            });
         m_budget.spend(kStepsPerComparison
-                       * static_cast<std::uint64_t>(found - era.tried.rbegin() + 1));
-        if (found != era.tried.rend())
+                       * static_cast<std::uint64_t>(found - range.attempts.rbegin() + 1));
+        if (found != range.attempts.rend())
             return false;
-        era.tried.push_back(std::move(next));
+        range.attempts.push_back(std::move(next));
         return true;
     }
 
     TermUndoer m_undoer;
-    Budget &m_budget;
-    NodeSet m_all;
+    SearchBudget &m_budget;
+    NodeSet m_allServers;
     std::vector<NodeId> m_ids;
-    std::vector<Era> m_eras;
-    std::vector<UndoneTerm> m_terms;
+    std::vector<TermRange> m_termRanges;
+    std::vector<TermRecord> m_terms;
 };
 
-Origin searchTree(const Situation &situation, LogTree tree, Budget &budget,
-                  const Leniency &leniency)
+Reachability searchTree(const Situation &situation, LogTree tree, SearchBudget &budget,
+                        const RuleRelaxation &relaxation)
 {
-    if (tree.size() > kMostTwigs)
+    if (tree.size() > kMostTreeLogs)
         return {};
-    if (auto terms = PastSearch(situation, tree, leniency, budget).run())
+    if (auto terms = PastSearch(situation, tree, relaxation, budget).run())
         return {true, History{std::move(tree), *std::move(terms)}};
-    return budget.isSpent() ? Origin{} : Origin{false};
+    return budget.isSpent() ? Reachability{} : Reachability{false};
 }
 
 /// Returns the logs of the tree with one more entry, in each term up to this one that allows it.
@@ -236,8 +248,9 @@ std::vector<Cells> vanishedLogs(const LogTree &tree, std::uint32_t highestTerm)
 {
     std::vector<Cells> logs;
     for (std::uint32_t term = 1; term <= highestTerm; ++term) {
-        const Twigs own = tree.before(term + 1) & ~tree.before(term);
-        for (const Twig base : twigsOf(own != 0 ? twigBit(highestOf(own)) : tree.before(term)))
+        const LogSet own = tree.logsBeforeTerm(term + 1) & ~tree.logsBeforeTerm(term);
+        for (const LogRank base :
+             ranksIn(own != 0 ? logBit(mostUpToDateLogIn(own)) : tree.logsBeforeTerm(term)))
             logs.emplace_back(tree.cellsOf(base)).push_back({term});
     }
     return logs;
@@ -245,29 +258,31 @@ std::vector<Cells> vanishedLogs(const LogTree &tree, std::uint32_t highestTerm)
 
 } // namespace
 
-Origin searchPast(const Situation &situation, Budget &budget, const Leniency &leniency)
+Reachability searchHistoryLeadingTo(const Situation &situation, SearchBudget &budget,
+                                    const RuleRelaxation &relaxation)
 {
     const LogTree tree(situation);
-    Origin origin = searchTree(situation, tree, budget, leniency);
-    if (origin.isPossible != false)
-        return origin;
+    Reachability reachability = searchTree(situation, tree, budget, relaxation);
+    if (reachability.isPossible != false)
+        return reachability;
 
     // A vote can be the only trace of an entry that was overwritten everywhere.
     Situation withoutVotes = situation;
     std::uint32_t highestTerm = 0;
     for (Row &row : withoutVotes.rows)
         if (std::exchange(row.votedFor, std::nullopt))
-            highestTerm =
-                std::max(highestTerm,
-                         row.term.value_or(tree.lastTerm(static_cast<Twig>(tree.size() - 1)) + 2));
-    if (highestTerm == 0 || searchPast(withoutVotes, budget, leniency).isPossible == false)
-        return origin;
+            highestTerm = std::max(
+                highestTerm,
+                row.term.value_or(tree.lastTerm(static_cast<LogRank>(tree.size() - 1)) + 2));
+    if (highestTerm == 0
+        || searchHistoryLeadingTo(withoutVotes, budget, relaxation).isPossible == false)
+        return reachability;
     for (const Cells &vanished : vanishedLogs(tree, highestTerm - 1)) {
-        origin = searchTree(situation, LogTree(situation, vanished), budget, leniency);
-        if (origin.isPossible != false)
+        reachability = searchTree(situation, LogTree(situation, vanished), budget, relaxation);
+        if (reachability.isPossible != false)
             break;
     }
-    return origin;
+    return reachability;
 }
 
 } // namespace flotilla::situation

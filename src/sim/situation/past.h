@@ -11,18 +11,18 @@ namespace flotilla::situation {
 struct History {
     LogTree tree;
     /// In ascending order. In the terms that are left out, nobody is elected.
-    std::vector<UndoneTerm> terms;
+    std::vector<TermRecord> terms;
 };
 
 /// The result of a search for a history.
-struct Origin {
+struct Reachability {
     std::optional<bool> isPossible; ///< empty: the budget ran out
     std::optional<History> history = {};
 };
 
 /// Searches backwards, term by term, for the history whose highest term is lowest. The situation
-/// must not have a flaw that plainFlawOf() finds.
-[[nodiscard]] Origin searchPast(const Situation &situation, Budget &budget,
-                                const Leniency &leniency = {});
+/// must not have a flaw that findDirectFlaw() finds.
+[[nodiscard]] Reachability searchHistoryLeadingTo(const Situation &situation, SearchBudget &budget,
+                                                  const RuleRelaxation &relaxation = {});
 
 } // namespace flotilla::situation

@@ -33,7 +33,7 @@ RunSetup emptySetup(const Situation &situation, const RaftOptions &options)
 RunSetup presetSetup(const Verdicts &verdicts, const RaftOptions &options)
 {
     RunSetup setup = emptySetup(verdicts.situation, options);
-    for (const ServerView &server : showHistory(verdicts).end) {
+    for (const ServerView &server : demonstrateHistory(verdicts).finalServers) {
         const Row &row = verdicts.situation[server.id];
         ServerSetup &preset = setup.servers[server.id.value];
         preset.state = {server.status.currentTerm, server.status.votedFor, server.log};
@@ -43,21 +43,22 @@ RunSetup presetSetup(const Verdicts &verdicts, const RaftOptions &options)
     return setup;
 }
 
-void begin(Director &director, const std::string &title)
+void addLessonHeader(Director &director, const std::string &title)
 {
-    director.add("title " + quoted(title));
-    director.add("speed 1/30");
+    director.addLine("title " + quoted(title));
+    director.addLine("speed 1/30");
 }
 
 /// Adds checks of all logs and the last page, and gives the cluster ordinary timers for whoever plays on.
-Demonstration finished(Director &director, const RunSetup &setup, const std::string &lastPage)
+Demonstration finishDemonstration(Director &director, const RunSetup &setup,
+                                  const std::string &lastPage)
 {
     for (const ServerView &server : director.servers()) {
         std::string terms;
         for (Index at{1}; server.log.has(at); at = at.next())
             terms += (terms.empty() ? "" : ",") + numeral(server.log.termAt(at));
-        director.add("expect " + server.name + " log=" + terms
-                     + " currentTerm=" + numeral(server.status.currentTerm));
+        director.addLine("expect " + server.name + " log=" + terms
+                         + " currentTerm=" + numeral(server.status.currentTerm));
     }
     const RaftOptions live = liveOptions();
     act::Set set;
@@ -66,24 +67,24 @@ Demonstration finished(Director &director, const RunSetup &setup, const std::str
     set.change.replicate = live.replicate;
     set.change.maxEntries = live.maxEntries;
     director.perform(set);
-    director.say(lastPage); // as the last line, it stops the time
-    return {setup, director.lines(), director.servers()};
+    director.startPage(lastPage); // as the last line, it stops the time
+    return {setup, director.lessonLines(), director.servers()};
 }
 
 /// Plays what can follow a situation.
-class FuturePlay {
+class FuturePlayer {
 public:
     /// marked: the entry that each page marks.
-    FuturePlay(const Verdicts &verdicts, const std::string &title,
-               std::optional<EntryKey> marked = {})
-        : m_situation(verdicts.situation), m_marked(marked),
+    FuturePlayer(const Verdicts &verdicts, const std::string &title,
+                 std::optional<EntryKey> highlightedEntry = {})
+        : m_situation(verdicts.situation), m_highlightedEntry(highlightedEntry),
           m_setup(presetSetup(verdicts, search::optionsDrivenOnlyByMoves(liveOptions()))),
           m_director(m_setup)
     {
         (m_situation.all() - m_situation.up()).forEach([&](NodeId id) {
             m_director.perform(act::Crash{id});
         });
-        begin(m_director, title);
+        addLessonHeader(m_director, title);
     }
 
     void restartAll()
@@ -91,7 +92,7 @@ public:
         const NodeSet crashed = m_situation.all() - m_situation.up();
         if (crashed.empty())
             return;
-        say(phrase("Situation", "All crashed servers restart."));
+        startPage(phrase("Situation", "All crashed servers restart."));
         m_director.perform(act::Restart{idsOf(crashed)});
     }
 
@@ -100,75 +101,77 @@ public:
         std::uint32_t term = 1;
         m_situation.all().forEach(
             [&](NodeId id) { term = std::max(term, m_director.termOf(id) + 1); });
-        say(phrase("Situation", "%1 starts an election for term %2.")
-                .arg(m_situation[candidate].name, numeral(term)));
-        m_director.stand(candidate, term, {.asked = asked, .hearsReplies = true});
-        m_elected = candidate;
+        startPage(phrase("Situation", "%1 starts an election for term %2.")
+                      .arg(m_situation[candidate].name, numeral(term)));
+        m_director.startElection(candidate, term,
+                                 {.requestRecipients = asked, .deliversReplies = true});
+        m_lastCandidate = candidate;
     }
 
-    void give(const Gift &gift, std::uint32_t length)
+    void playReplication(const PartialReplication &replication, std::uint32_t length)
     {
-        if (gift.isElected && m_elected != gift.leader)
-            elect(gift.leader, m_situation.all());
-        say(phrase("Situation", "%1 sends %2 its log up to index %3, and no more.")
-                .arg(m_situation[gift.leader].name, m_situation[gift.follower].name,
-                     numeral(length)));
+        if (replication.needsElection && m_lastCandidate != replication.leader)
+            elect(replication.leader, m_situation.all());
+        startPage(phrase("Situation", "%1 sends %2 its log up to index %3, and no more.")
+                      .arg(m_situation[replication.leader].name,
+                           m_situation[replication.follower].name, numeral(length)));
         PerServer<std::uint32_t> upTo;
-        upTo[gift.follower] = length;
-        m_director.replicate(gift.leader, upTo, Director::Acks::Dropped);
+        upTo[replication.follower] = length;
+        m_director.replicate(replication.leader, upTo, Director::AckHandling::Dropped);
     }
 
-    void takeOver(NodeId leader)
+    void electAndCommit(NodeId leader)
     {
-        if (m_elected != leader)
+        if (m_lastCandidate != leader)
             elect(leader, m_situation.all());
-        say(phrase("Situation", "%1 leads. It appends an entry, and replicates its log.")
-                .arg(m_situation[leader].name));
+        startPage(phrase("Situation", "%1 leads. It appends an entry, and replicates its log.")
+                      .arg(m_situation[leader].name));
         const Index last = m_director[leader].log.lastIndex().next();
         m_director.perform(
             act::Propose{leader, search::commandText(Term{m_director.termOf(leader)}, last)});
         PerServer<std::uint32_t> upTo;
         m_situation.all().forEach([&](NodeId id) { upTo[id] = last.value; });
         for (int round = 0; round < 2; ++round) // the second one tells of the commit
-            m_director.replicate(leader, upTo, Director::Acks::Delivered);
-        m_director.add("expect committed " + numeral(last));
+            m_director.replicate(leader, upTo, Director::AckHandling::Delivered);
+        m_director.addLine("expect committed " + numeral(last));
     }
 
     Demonstration finish(const std::string &lastPage)
     {
-        Demonstration shown = finished(m_director, m_setup, lastPage);
-        shown.lines += m_marked ? lookLine() + '\n' : std::string();
+        Demonstration shown = finishDemonstration(m_director, m_setup, lastPage);
+        shown.lessonLines += m_highlightedEntry ? highlightLine() + '\n' : std::string();
         return shown;
     }
 
 private:
-    [[nodiscard]] std::string lookLine() const
+    [[nodiscard]] std::string highlightLine() const
     {
-        return "look entry." + numeral(m_marked->index) + '.' + numeral(m_marked->term);
+        return "look entry." + numeral(m_highlightedEntry->index) + '.'
+               + numeral(m_highlightedEntry->term);
     }
-    void say(const std::string &text)
+    void startPage(const std::string &text)
     {
-        m_director.say(text);
-        if (m_marked)
-            m_director.add(lookLine());
+        m_director.startPage(text);
+        if (m_highlightedEntry)
+            m_director.addLine(highlightLine());
     }
 
     const Situation &m_situation;
-    std::optional<EntryKey> m_marked;
+    std::optional<EntryKey> m_highlightedEntry;
     RunSetup m_setup;
     Director m_director;
-    std::optional<NodeId> m_elected;
+    std::optional<NodeId> m_lastCandidate;
 };
 
 } // namespace
 
-Demonstration showHistory(const Verdicts &verdicts)
+Demonstration demonstrateHistory(const Verdicts &verdicts)
 {
     const Situation &situation = verdicts.situation;
     const RunSetup setup = emptySetup(situation, search::optionsDrivenOnlyByMoves(liveOptions()));
     Director director(setup);
-    begin(director, phrase("Situation", "How these logs came about"));
-    playHistory(director, situation, *verdicts.origin.history);
+    addLessonHeader(director, phrase("Situation", "How these logs came about"));
+    playHistory(director, situation, *verdicts.reachability.history);
     std::vector<std::string> parts{phrase("Situation", "These are the logs of the situation.")};
     const NodeSet differing = situation.where([&](const Row &row) {
         const ServerView &server = director[*situation.names().find(row.name)];
@@ -185,10 +188,10 @@ Demonstration showHistory(const Verdicts &verdicts)
             parts.push_back(phrase("Situation", "The vote of %1 differs. The given one needs a "
                                                 "message that outlasts a crash of its receiver.")
                                 .arg(server.name));
-    return finished(director, setup, sentences(parts));
+    return finishDemonstration(director, setup, joinWithSpaces(parts));
 }
 
-Demonstration showLive(const Verdicts &verdicts)
+Demonstration demonstrateLiveCluster(const Verdicts &verdicts)
 {
     const Situation &situation = verdicts.situation;
     Demonstration live{presetSetup(verdicts, liveOptions()), {}, {}};
@@ -196,32 +199,33 @@ Demonstration showLive(const Verdicts &verdicts)
     while (situation.names().find(live.setup.clients.back().name))
         live.setup.clients.back().name += '1';
     (situation.all() - situation.up()).forEach([&](NodeId id) {
-        live.lines += actionText(act::Crash{id}, situation.names()) + '\n';
+        live.lessonLines += actionText(act::Crash{id}, situation.names()) + '\n';
     });
     return live;
 }
 
-Demonstration showElection(const Verdicts &verdicts, NodeId candidate)
+Demonstration demonstrateElection(const Verdicts &verdicts, NodeId candidate)
 {
     const Situation &situation = verdicts.situation;
-    FuturePlay play(verdicts,
-                    phrase("Situation", "An election of %1").arg(situation[candidate].name));
+    FuturePlayer play(verdicts,
+                      phrase("Situation", "An election of %1").arg(situation[candidate].name));
     play.elect(candidate, situation.up());
     return play.finish(reasonOf(situation, candidate).text);
 }
 
-Demonstration showFate(const Verdicts &verdicts, const JudgedEntry &entry, bool isKept)
+Demonstration demonstrateEntryFate(const Verdicts &verdicts, const JudgedEntry &entry, bool isKept)
 {
     const std::string outcome = (isKept ? phrase("Situation", "%1 is committed")
                                         : phrase("Situation", "%1 is deleted from every log"))
                                     .arg(entryWords(entry.key));
-    const Succession &succession = verdicts.successions[isKept ? *entry.keptBy : *entry.lostBy];
+    const FutureLeader &futureLeader =
+        verdicts.futureLeaders[isKept ? *entry.leaderWithEntry : *entry.leaderWithoutEntry];
     const LogTree tree(verdicts.situation);
-    FuturePlay play(verdicts, outcome, entry.key);
+    FuturePlayer play(verdicts, outcome, entry.key);
     play.restartAll();
-    for (const Gift &gift : succession.gifts)
-        play.give(gift, tree.length(gift.prefix));
-    play.takeOver(succession.leader);
+    for (const PartialReplication &replication : futureLeader.replications)
+        play.playReplication(replication, tree.length(replication.prefix));
+    play.electAndCommit(futureLeader.leader);
     return play.finish(phrase("Situation", "%1.").arg(outcome));
 }
 

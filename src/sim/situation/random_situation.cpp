@@ -38,7 +38,7 @@ Situation randomSituation(std::uint64_t seed, std::size_t servers, std::uint32_t
         NodeId leader;
         do
             leader = Names::serverId(below(servers));
-        while (votesFor(situation, leader, situation.all()).size() < majorityOf(servers));
+        while (possibleVotersFor(situation, leader, situation.all()).size() < majorityOf(servers));
         append(situation[leader].log, term);
         for (Row &row : situation.rows) {
             const Cells prefix = prefixOf(situation[leader].log);

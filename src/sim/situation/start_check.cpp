@@ -10,13 +10,14 @@ namespace flotilla::situation {
 namespace {
 
 /// A run waits for this check, so it gets a part of the usual budget.
-constexpr std::uint64_t kStartSteps = kSearchSteps / 10;
+constexpr std::uint64_t kStartCheckSteps = kDefaultSearchSteps / 10;
 
 bool isPlainRaft(const ServerSetup &server)
 {
     const Log &log = server.state.log;
     return server.options.broken.empty() && !server.isLost && !log.snapshot() && !log.members()
-           && log.count() <= kLongestLog && server.state.currentTerm.value <= kHighestTerm;
+           && log.count() <= kMostJudgedLogEntries
+           && server.state.currentTerm.value <= kHighestJudgedTerm;
 }
 
 } // namespace
@@ -50,13 +51,13 @@ std::optional<std::string> whyUnreachable(const RunSetup &setup)
         if (!row.votedFor && !row.leads && !behind.empty() && !witnesses.empty())
             row.votedFor = kVotedForNobody;
     }
-    const auto verdicts = judgePast(start, Budget(kStartSteps));
+    const auto verdicts = judgeReachability(start, SearchBudget(kStartCheckSteps));
     return verdicts && verdicts->isImpossible() ? std::optional(verdicts->flaw.text) : std::nullopt;
 }
 
 std::string unreachableWarning(const std::string &why)
 {
-    return sentences({phrase("Situation", "The presets cannot be reached by Raft."), why});
+    return joinWithSpaces({phrase("Situation", "The presets cannot be reached by Raft."), why});
 }
 
 std::string unreachableBlame()

@@ -8,314 +8,346 @@ namespace flotilla::situation {
 namespace {
 
 /// The cost of making one way, in the steps of a Budget.
-constexpr std::uint64_t kStepsPerWay = 60;
+constexpr std::uint64_t kStepsPerRecord = 60;
 
 } // namespace
 
-TermUndoer::TermUndoer(const Situation &situation, const LogTree &tree, const Leniency &leniency,
-                       Budget &budget)
-    : m_situation(situation), m_tree(tree), m_leniency(leniency), m_budget(budget),
-      m_ids(idsOf(situation.all()))
+TermUndoer::TermUndoer(const Situation &situation, const LogTree &tree,
+                       const RuleRelaxation &relaxation, SearchBudget &budget)
+    : m_situation(situation), m_tree(tree), m_relaxation(relaxation), m_budget(budget),
+      m_serverIds(idsOf(situation.all()))
 {
-    for (const NodeId id : m_ids) {
+    for (const NodeId id : m_serverIds) {
         const Row &row = situation[id];
         if (row.leads)
-            m_leaders.insert(id);
+            m_markedLeaders.insert(id);
         if (row.votedFor)
-            m_withVote.insert(id);
+            m_serversWithGivenVote.insert(id);
         if (row.votedFor && row.votedFor != kVotedForNobody)
-            m_inVotes.insert(*row.votedFor);
+            m_serversNamedInVotes.insert(*row.votedFor);
         const bool isDated = row.leads || row.votedFor || (row.isCrashed && row.commitIndex > 0U);
         if (!row.term)
-            (isDated ? m_undated : m_free).insert(id);
+            (isDated ? m_serversWithUnknownLastTerm : m_serversFreeInEveryTerm).insert(id);
     }
-    m_inVotes = m_inVotes | m_withVote;
+    m_serversNamedInVotes = m_serversNamedInVotes | m_serversWithGivenVote;
 }
 
-Demands TermUndoer::atEnd() const
+Constraints TermUndoer::finalConstraints() const
 {
-    Demands demands;
-    for (const NodeId id : m_ids) {
+    Constraints constraints;
+    for (const NodeId id : m_serverIds) {
         const Row &row = m_situation[id];
-        demands.logs[id] = twigBit(m_tree.twigOf(row));
-        demands.known[id] = m_tree.twigOf(row, row.commitIndex.value_or(0));
+        constraints.allowedLogs[id] = logBit(m_tree.rankOf(row));
+        constraints.knownCommittedPrefixes[id] = m_tree.rankOf(row, row.commitIndex.value_or(0));
         if (row.commitIndex > 0U)
-            demands.exact.insert(id);
+            constraints.serversWithExactCommit.insert(id);
     }
-    return demands;
+    return constraints;
 }
 
-bool TermUndoer::isBeginning(const Demands &demands) const
+bool TermUndoer::isMetByInitialState(const Constraints &constraints) const
 {
-    const NodeSet inTermZero = m_situation.all() - demands.present;
+    const NodeSet inTermZero = m_situation.all() - constraints.serversReachingNextTerm;
     const NodeSet voted = m_situation.where([](const Row &row) {
         return row.leads || (row.votedFor && row.votedFor != kVotedForNobody);
     });
-    return demands.asking.empty() && (inTermZero & voted).empty();
+    return constraints.mustHaveBeenCandidates.empty() && (inTermZero & voted).empty();
 }
 
-NodeSet TermUndoer::namelessIn(const Demands &demands) const
+NodeSet TermUndoer::interchangeableServers(const Constraints &constraints) const
 {
-    NodeSet nameless = demands.present - demands.asking;
-    for (const NodeId id : m_ids) {
-        if (demands.known[id] != 0)
-            nameless.erase(id);
-        if ((m_withVote - demands.present).contains(id)
+    NodeSet interchangeable =
+        constraints.serversReachingNextTerm - constraints.mustHaveBeenCandidates;
+    for (const NodeId id : m_serverIds) {
+        if (constraints.knownCommittedPrefixes[id] != 0)
+            interchangeable.erase(id);
+        if ((m_serversWithGivenVote - constraints.serversReachingNextTerm).contains(id)
             && m_situation[id].votedFor != kVotedForNobody)
-            nameless.erase(*m_situation[id].votedFor);
+            interchangeable.erase(*m_situation[id].votedFor);
     }
-    return nameless;
+    return interchangeable;
 }
 
-std::vector<UndoneTerm> TermUndoer::undo(const Demands &after, std::uint32_t term, bool isNamed)
+std::vector<TermRecord> TermUndoer::undo(const Constraints &after, std::uint32_t term,
+                                         bool isMentioned)
 {
-    m_isNamed = isNamed;
-    m_older = m_tree.before(term);
-    m_own = isNamed ? m_tree.before(term + 1) & ~m_older : 0;
+    m_isTermMentioned = isMentioned;
+    m_logsEndingInEarlierTerm = m_tree.logsBeforeTerm(term);
+    m_logsEndingInThisTerm =
+        isMentioned ? m_tree.logsBeforeTerm(term + 1) & ~m_logsEndingInEarlierTerm : 0;
     const NodeSet given =
-        m_situation.where([&](const Row &row) { return isNamed && row.term == term; });
-    const std::uint32_t undated = (m_undated - after.present).bits();
+        m_situation.where([&](const Row &row) { return isMentioned && row.term == term; });
+    const std::uint32_t undated =
+        (m_serversWithUnknownLastTerm - after.serversReachingNextTerm).bits();
     for (std::uint32_t some = undated;; some = (some - 1) & undated) {
-        UndoneTerm way;
-        way.before = way.after = after;
-        way.term = term;
-        way.ending = given | NodeSet::ofBits(some);
-        way.before.present = after.present | m_free | way.ending;
-        m_budget.spend(kStepsPerWay);
-        chooseLeader(way);
+        TermRecord record;
+        record.before = record.after = after;
+        record.term = term;
+        record.serversWithThisFinalTerm = given | NodeSet::ofBits(some);
+        record.before.serversReachingNextTerm = after.serversReachingNextTerm
+                                                | m_serversFreeInEveryTerm
+                                                | record.serversWithThisFinalTerm;
+        m_budget.spend(kStepsPerRecord);
+        chooseLeader(record);
         if (some == 0 || m_budget.isSpent())
-            return std::exchange(m_ways, {});
+            return std::exchange(m_possibleTermRecords, {});
     }
 }
 
-void TermUndoer::chooseLeader(const UndoneTerm &way)
+void TermUndoer::chooseLeader(const TermRecord &record)
 {
-    const NodeSet marked = m_leaders & way.ending;
+    const NodeSet marked = m_markedLeaders & record.serversWithThisFinalTerm;
     if (marked.size() > 1)
         return;
-    if (m_own == 0 && marked.empty())
-        replicate(way);
+    if (m_logsEndingInThisTerm == 0 && marked.empty())
+        undoReplication(record);
     std::vector<NodeId> tried;
-    for (const NodeId leader : idsOf(marked.empty() ? way.before.present : marked)) {
-        const auto isAlike = [&](NodeId other) { return areAlike(way, leader, other); };
-        if (!mayLead(way, leader) || std::any_of(tried.begin(), tried.end(), isAlike))
+    for (const NodeId leader :
+         idsOf(marked.empty() ? record.before.serversReachingNextTerm : marked)) {
+        const auto isAlike = [&](NodeId other) {
+            return areInterchangeable(record, leader, other);
+        };
+        if (!mayLead(record, leader) || std::any_of(tried.begin(), tried.end(), isAlike))
             continue;
         tried.push_back(leader);
         // A leader has every entry of its term, and keeps its log (Leader Append-Only).
-        const Twigs logs = m_own != 0 ? twigBit(highestOf(m_own)) : m_older;
-        for (const Twig log : twigsOf(logs & way.after.logs[leader])) {
-            UndoneTerm led = way;
+        const LogSet logs = m_logsEndingInThisTerm != 0
+                                ? logBit(mostUpToDateLogIn(m_logsEndingInThisTerm))
+                                : m_logsEndingInEarlierTerm;
+        for (const LogRank log : ranksIn(logs & record.after.allowedLogs[leader])) {
+            TermRecord led = record;
             led.leader = leader;
-            led.log = log;
-            led.base = highestOf(m_tree.prefixes(log) & m_older);
+            led.finalLog = log;
+            led.logAtElection = mostUpToDateLogIn(m_tree.prefixes(log) & m_logsEndingInEarlierTerm);
             chooseCommit(led);
         }
     }
 }
 
 /// A leader passes on the commitIndex that it had before, or commits an entry of its term (§5.4.2).
-void TermUndoer::chooseCommit(const UndoneTerm &way)
+void TermUndoer::chooseCommit(const TermRecord &record)
 {
-    const NodeId leader = *way.leader;
-    const Twig own = way.after.known[leader];
+    const NodeId leader = *record.leader;
+    const LogRank own = record.after.knownCommittedPrefixes[leader];
     const Row &row = m_situation[leader];
-    const bool isFixed = (row.leads && way.ending.contains(leader) && row.commitIndex)
-                         || way.after.exact.contains(leader)
-                         || (own != 0 && !m_leniency.hasShortAppends);
-    Twigs wanted = 0;
-    for (const NodeId id : m_ids)
-        if (!isFixed && way.before.present.contains(id) && way.after.known[id] > own)
-            wanted |= twigBit(way.after.known[id]) & m_tree.prefixes(way.log);
-    if ((wanted != 0 || own != 0) && !isFixed && m_own != 0 && lowestOf(m_own) > own)
-        wanted |= twigBit(lowestOf(m_own));
-    for (const Twig committed : twigsOf(wanted | twigBit(own))) {
-        const bool isNew = (m_own & twigBit(committed)) != 0;
-        UndoneTerm next = way;
-        next.committed = committed;
+    const bool isFixed =
+        (row.leads && record.serversWithThisFinalTerm.contains(leader) && row.commitIndex)
+        || record.after.serversWithExactCommit.contains(leader)
+        || (own != 0 && !m_relaxation.allowsPartialCommitByAppend);
+    LogSet wanted = 0;
+    for (const NodeId id : m_serverIds)
+        if (!isFixed && record.before.serversReachingNextTerm.contains(id)
+            && record.after.knownCommittedPrefixes[id] > own)
+            wanted |=
+                logBit(record.after.knownCommittedPrefixes[id]) & m_tree.prefixes(record.finalLog);
+    if ((wanted != 0 || own != 0) && !isFixed && m_logsEndingInThisTerm != 0
+        && leastUpToDateLogIn(m_logsEndingInThisTerm) > own)
+        wanted |= logBit(leastUpToDateLogIn(m_logsEndingInThisTerm));
+    for (const LogRank committed : ranksIn(wanted | logBit(own))) {
+        const bool isNew = (m_logsEndingInThisTerm & logBit(committed)) != 0;
+        TermRecord next = record;
+        next.committedPrefix = committed;
         std::size_t copies = 0;
-        way.before.present.forEach([&](NodeId id) {
-            const Twig known = way.after.known[id];
-            const bool isExact = known == committed || (m_own & twigBit(known)) != 0;
-            if ((m_tree.prefixes(committed) & twigBit(known)) != 0
-                && (isExact || m_leniency.hasShortAppends)) {
-                next.before.known[id] = 0;
+        record.before.serversReachingNextTerm.forEach([&](NodeId id) {
+            const LogRank known = record.after.knownCommittedPrefixes[id];
+            const bool isExact =
+                known == committed || (m_logsEndingInThisTerm & logBit(known)) != 0;
+            if ((m_tree.prefixes(committed) & logBit(known)) != 0
+                && (isExact || m_relaxation.allowsPartialCommitByAppend)) {
+                next.before.knownCommittedPrefixes[id] = 0;
                 if (id != leader || isNew)
-                    next.before.exact.erase(id);
+                    next.before.serversWithExactCommit.erase(id);
             }
-            if (const Twigs with = way.after.logs[id] & m_tree.extensions(committed);
+            if (const LogSet with = record.after.allowedLogs[id] & m_tree.extensions(committed);
                 isNew && with != 0) {
-                next.after.logs[id] = with;
+                next.after.allowedLogs[id] = with;
                 ++copies;
             }
         });
-        next.before.known[leader] = isNew ? Twig{0} : committed;
-        if (!isNew || copies >= majorityOf(m_ids.size()))
-            replicate(next);
+        next.before.knownCommittedPrefixes[leader] = isNew ? LogRank{0} : committed;
+        if (!isNew || copies >= majorityOf(m_serverIds.size()))
+            undoReplication(next);
     }
 }
 
 /// A follower that ends with a prefix of the leader's log can have had any log without that prefix.
-void TermUndoer::replicate(UndoneTerm way)
+void TermUndoer::undoReplication(TermRecord record)
 {
-    m_budget.spend(kStepsPerWay);
+    m_budget.spend(kStepsPerRecord);
     bool isUseful =
-        m_own != 0 || way.committed != 0 || !(way.ending & (m_leaders | m_withVote)).empty();
-    for (const NodeId id : m_ids) {
-        Twigs logs = way.after.logs[id];
-        if (id == way.leader) {
-            logs = twigBit(way.base);
-        } else if (way.leader && way.before.present.contains(id)) {
-            logs |= ~m_tree.extensions(highestOf(logs & m_tree.prefixes(way.log)));
-            isUseful = isUseful || (logs & m_older) != way.after.logs[id];
+        m_logsEndingInThisTerm != 0 || record.committedPrefix != 0
+        || !(record.serversWithThisFinalTerm & (m_markedLeaders | m_serversWithGivenVote)).empty();
+    for (const NodeId id : m_serverIds) {
+        LogSet logs = record.after.allowedLogs[id];
+        if (id == record.leader) {
+            logs = logBit(record.logAtElection);
+        } else if (record.leader && record.before.serversReachingNextTerm.contains(id)) {
+            logs |= ~m_tree.extensions(mostUpToDateLogIn(logs & m_tree.prefixes(record.finalLog)));
+            isUseful =
+                isUseful || (logs & m_logsEndingInEarlierTerm) != record.after.allowedLogs[id];
         }
-        way.before.logs[id] = logs & m_older & m_tree.extensions(way.before.known[id]);
-        if (way.before.logs[id] == 0)
+        record.before.allowedLogs[id] =
+            logs & m_logsEndingInEarlierTerm
+            & m_tree.extensions(record.before.knownCommittedPrefixes[id]);
+        if (record.before.allowedLogs[id] == 0)
             return;
     }
-    if (!way.leader || isUseful)
-        explainVotes(way, way.ending & m_withVote);
+    if (!record.leader || isUseful)
+        undoVotes(record, record.serversWithThisFinalTerm & m_serversWithGivenVote);
 }
 
-void TermUndoer::explainVotes(const UndoneTerm &way, NodeSet open)
+void TermUndoer::undoVotes(const TermRecord &record, NodeSet remainingServers)
 {
-    m_budget.spend(open.empty() ? 0 : kStepsPerWay);
+    m_budget.spend(remainingServers.empty() ? 0 : kStepsPerRecord);
     if (m_budget.isSpent())
         return;
-    if (open.empty())
-        return elect(way);
-    const NodeId server = idsOf(open).front();
+    if (remainingServers.empty())
+        return undoElection(record);
+    const NodeId server = idsOf(remainingServers).front();
     if (m_situation[server].votedFor == kVotedForNobody)
-        explainNoVote(way, server, open - only(server));
+        undoNoVote(record, server, remainingServers - only(server));
     else
-        explainVote(way, server, open - only(server));
+        undoVote(record, server, remainingServers - only(server));
 }
 
 /// The candidate's log was at least as up to date as the voter's, before or while the leader of the
 /// term changed that.
-void TermUndoer::explainVote(const UndoneTerm &way, NodeId voter, NodeSet open)
+void TermUndoer::undoVote(const TermRecord &record, NodeId voter, NodeSet remainingServers)
 {
     const NodeId candidate = *m_situation[voter].votedFor;
-    if (!way.before.present.contains(candidate) || !mayVoteFor(way, candidate, candidate))
+    if (!record.before.serversReachingNextTerm.contains(candidate)
+        || !mayVoteFor(record, candidate, candidate))
         return;
-    UndoneTerm next = way;
-    if (candidate != way.leader)
+    TermRecord next = record;
+    if (candidate != record.leader)
         next.losers.insert(candidate);
     if (candidate == voter)
-        return explainVotes(next, open);
-    const Twig last = highestOf(way.after.logs[voter]);
-    const bool isFromLeader = way.leader && (m_tree.prefixes(way.log) & twigBit(last)) != 0;
-    for (const Twig log : twigsOf(way.before.logs[candidate])) {
-        const Twig cut = isFromLeader ? highestOf(m_tree.prefixes(last) & notAbove(log)) : Twig{0};
-        next.before.logs[candidate] = twigBit(log);
-        next.before.logs[voter] =
-            way.before.logs[voter] & (notAbove(log) | ~m_tree.extensions(cut));
-        if (next.before.logs[voter] != 0)
-            explainVotes(next, open);
+        return undoVotes(next, remainingServers);
+    const LogRank last = mostUpToDateLogIn(record.after.allowedLogs[voter]);
+    const bool isFromLeader =
+        record.leader && (m_tree.prefixes(record.finalLog) & logBit(last)) != 0;
+    for (const LogRank log : ranksIn(record.before.allowedLogs[candidate])) {
+        const LogRank cut = isFromLeader
+                                ? mostUpToDateLogIn(m_tree.prefixes(last) & logsUpToRank(log))
+                                : LogRank{0};
+        next.before.allowedLogs[candidate] = logBit(log);
+        next.before.allowedLogs[voter] =
+            record.before.allowedLogs[voter] & (logsUpToRank(log) | ~m_tree.extensions(cut));
+        if (next.before.allowedLogs[voter] != 0)
+            undoVotes(next, remainingServers);
     }
 }
 
 /// A server learns of a term without voting in three ways: from its leader, from a RequestVote that
 /// it rejects, or from the reply to an old RequestVote of its own.
-void TermUndoer::explainNoVote(const UndoneTerm &way, NodeId server, NodeSet open)
+void TermUndoer::undoNoVote(const TermRecord &record, NodeId server, NodeSet remainingServers)
 {
-    if (way.leader)
-        return explainVotes(way, open);
-    const Twigs behind = twigBit(highestOf(way.after.logs[server])) - 1;
-    for (const NodeId herald : idsOf(way.before.present)) {
-        if (!mayVoteFor(way, herald, herald))
+    if (record.leader)
+        return undoVotes(record, remainingServers);
+    const LogSet behind = logBit(mostUpToDateLogIn(record.after.allowedLogs[server])) - 1;
+    for (const NodeId termSource : idsOf(record.before.serversReachingNextTerm)) {
+        if (!mayVoteFor(record, termSource, termSource))
             continue;
-        UndoneTerm next = way;
-        next.losers.insert(herald);
-        next.heralds[server] = herald;
-        if (UndoneTerm rejects = next; (rejects.before.logs[herald] &= behind) != 0)
-            explainVotes(rejects, open);
-        next.before.asking.insert(server);
-        explainVotes(next, open);
+        TermRecord next = record;
+        next.losers.insert(termSource);
+        next.learnedTermFrom[server] = termSource;
+        if (TermRecord rejects = next; (rejects.before.allowedLogs[termSource] &= behind) != 0)
+            undoVotes(rejects, remainingServers);
+        next.before.mustHaveBeenCandidates.insert(server);
+        undoVotes(next, remainingServers);
     }
 }
 
 /// A majority had logs that were not more up to date than the leader's (§5.4.1).
-void TermUndoer::elect(UndoneTerm way)
+void TermUndoer::undoElection(TermRecord record)
 {
-    if (!way.leader)
-        return finish(way);
-    const NodeId leader = *way.leader;
-    const std::size_t needed = votesNeeded(way);
-    way.voters.insert(leader);
+    if (!record.leader)
+        return addResult(record);
+    const NodeId leader = *record.leader;
+    const std::size_t needed = votesNeeded(record);
+    record.voters.insert(leader);
     NodeSet restricted;
-    (way.before.present - way.losers - only(leader)).forEach([&](NodeId id) {
-        const Twigs logs = way.before.logs[id];
-        if (!mayVoteFor(way, id, leader) || (logs & notAbove(way.base)) == 0)
+    (record.before.serversReachingNextTerm - record.losers - only(leader)).forEach([&](NodeId id) {
+        const LogSet logs = record.before.allowedLogs[id];
+        if (!mayVoteFor(record, id, leader) || (logs & logsUpToRank(record.logAtElection)) == 0)
             return;
-        if (highestOf(logs) > way.base || way.after.asking.contains(id))
+        if (mostUpToDateLogIn(logs) > record.logAtElection
+            || record.after.mustHaveBeenCandidates.contains(id))
             restricted.insert(id);
-        else if (way.voters.size() < needed)
-            way.voters.insert(id);
+        else if (record.voters.size() < needed)
+            record.voters.insert(id);
     });
-    chooseVoters(way, restricted, needed - way.voters.size());
+    chooseVoters(record, restricted, needed - record.voters.size());
 }
 
-void TermUndoer::chooseVoters(const UndoneTerm &way, NodeSet from, std::size_t count)
+void TermUndoer::chooseVoters(const TermRecord &record, NodeSet from, std::size_t count)
 {
     if (count == 0)
-        return finish(way);
+        return addResult(record);
     while (from.size() >= count && !m_budget.isSpent()) {
-        const NodeId voter = Names::serverId(lowestOf(from.bits()));
+        const NodeId voter = Names::serverId(leastUpToDateLogIn(from.bits()));
         from.erase(voter);
-        UndoneTerm next = way;
+        TermRecord next = record;
         next.voters.insert(voter);
-        next.before.logs[voter] &= notAbove(way.base);
+        next.before.allowedLogs[voter] &= logsUpToRank(record.logAtElection);
         chooseVoters(next, from, count - 1);
-        from = from.where([&](NodeId other) { return !areAlike(way, voter, other); });
+        from = from.where([&](NodeId other) { return !areInterchangeable(record, voter, other); });
     }
 }
 
-void TermUndoer::finish(UndoneTerm way)
+void TermUndoer::addResult(TermRecord record)
 {
-    m_budget.spend(kStepsPerWay);
-    const NodeSet winner = way.leader ? only(*way.leader) : NodeSet();
-    const NodeSet candidates = way.losers | winner | (way.after.asking - way.voters);
-    way.before.asking = way.before.asking - (way.after.asking & candidates);
-    way.before.standing = candidates.where([&](NodeId id) { return way.before.known[id] != 0; });
-    m_ways.push_back(way);
+    m_budget.spend(kStepsPerRecord);
+    const NodeSet winner = record.leader ? only(*record.leader) : NodeSet();
+    const NodeSet candidates =
+        record.losers | winner | (record.after.mustHaveBeenCandidates - record.voters);
+    record.before.mustHaveBeenCandidates =
+        record.before.mustHaveBeenCandidates - (record.after.mustHaveBeenCandidates & candidates);
+    record.before.nextTermCandidates =
+        candidates.where([&](NodeId id) { return record.before.knownCommittedPrefixes[id] != 0; });
+    m_possibleTermRecords.push_back(record);
 }
 
-bool TermUndoer::mayVoteFor(const UndoneTerm &way, NodeId voter, NodeId candidate) const
+bool TermUndoer::mayVoteFor(const TermRecord &record, NodeId voter, NodeId candidate) const
 {
-    return !(way.ending & m_withVote).contains(voter) || m_situation[voter].votedFor == candidate;
+    return !(record.serversWithThisFinalTerm & m_serversWithGivenVote).contains(voter)
+           || m_situation[voter].votedFor == candidate;
 }
 
 /// A leader steps down by a restart, which resets its commitIndex, or when another server tells it
 /// of the next term. In that term it cannot be a candidate any more.
-bool TermUndoer::mayLead(const UndoneTerm &way, NodeId server) const
+bool TermUndoer::mayLead(const TermRecord &record, NodeId server) const
 {
-    if (!mayVoteFor(way, server, server))
+    if (!mayVoteFor(record, server, server))
         return false;
-    if (way.after.known[server] == 0)
+    if (record.after.knownCommittedPrefixes[server] == 0)
         return true;
-    if (way.ending.contains(server))
+    if (record.serversWithThisFinalTerm.contains(server))
         return m_situation[server].leads || m_situation[server].isCrashed
-               || m_leniency.hasUnmarkedLeader;
-    return (way.after.present - way.after.standing).contains(server)
-           && way.after.present.size() > 1;
+               || m_relaxation.allowsUnmarkedLeader;
+    return (record.after.serversReachingNextTerm - record.after.nextTermCandidates).contains(server)
+           && record.after.serversReachingNextTerm.size() > 1;
 }
 
 /// True if two servers that take part in the term can swap their parts in it and before it.
-bool TermUndoer::areAlike(const UndoneTerm &way, NodeId one, NodeId other) const
+bool TermUndoer::areInterchangeable(const TermRecord &record, NodeId one, NodeId other) const
 {
     const NodeSet both = only(one) | only(other);
-    return way.before.logs[one] == way.before.logs[other] && (both & m_inVotes).empty()
-           && way.after.known[one] == 0 && way.after.known[other] == 0;
+    return record.before.allowedLogs[one] == record.before.allowedLogs[other]
+           && (both & m_serversNamedInVotes).empty()
+           && record.after.knownCommittedPrefixes[one] == 0
+           && record.after.knownCommittedPrefixes[other] == 0;
 }
 
-std::size_t TermUndoer::votesNeeded(const UndoneTerm &way) const
+std::size_t TermUndoer::votesNeeded(const TermRecord &record) const
 {
-    std::size_t needed = majorityOf(m_ids.size());
-    if (const auto found = m_leniency.votesInTerm.find(way.term);
-        m_isNamed && found != m_leniency.votesInTerm.end())
+    std::size_t needed = majorityOf(m_serverIds.size());
+    if (const auto found = m_relaxation.votesNeededInTerm.find(record.term);
+        m_isTermMentioned && found != m_relaxation.votesNeededInTerm.end())
         needed = found->second;
-    if (const auto found = m_leniency.votesOfLeader.find(*way.leader);
-        way.ending.contains(*way.leader) && found != m_leniency.votesOfLeader.end())
+    if (const auto found = m_relaxation.votesNeededByLeader.find(*record.leader);
+        record.serversWithThisFinalTerm.contains(*record.leader)
+        && found != m_relaxation.votesNeededByLeader.end())
         needed = std::min(needed, found->second);
     return needed;
 }

@@ -23,93 +23,97 @@ private:
 };
 
 /// Changes to the rules, with which a search finds the cause of an impossible situation.
-struct Leniency {
+struct RuleRelaxation {
     /// The votes that the leader of a term needs, where that is less than a majority.
-    std::map<std::uint32_t, std::size_t> votesInTerm = {};
+    std::map<std::uint32_t, std::size_t> votesNeededInTerm = {};
     /// The same for the servers that lead a term which is not given.
-    std::map<NodeId, std::size_t> votesOfLeader = {};
+    std::map<NodeId, std::size_t> votesNeededByLeader = {};
     /// A server that is not marked as a leader may still be one.
-    bool hasUnmarkedLeader = false;
+    bool allowsUnmarkedLeader = false;
     /// A follower may learn only a part of its leader's commitIndex, from a short AppendEntries.
-    bool hasShortAppends = true;
+    bool allowsPartialCommitByAppend = true;
 };
 
 /// The conditions on the cluster between two terms under which it can still end in the situation.
-struct Demands {
-    PerServer<Twigs> logs; ///< any of these will do
-    PerServer<Twig> known; ///< the server knows that this prefix is committed
-    NodeSet exact;         ///< they know no more than that, since they do not restart again
-    NodeSet present;       ///< these servers reach the next term
-    NodeSet standing;      ///< they start an election in the next term, and keep their commitIndex
-    NodeSet asking;        ///< they have been candidates, so a reply can tell them of a later term
+struct Constraints {
+    PerServer<LogSet> allowedLogs;             ///< any of these will do
+    PerServer<LogRank> knownCommittedPrefixes; ///< the server knows that this prefix is committed
+    NodeSet
+        serversWithExactCommit; ///< they know no more than that, since they do not restart again
+    NodeSet serversReachingNextTerm; ///< these servers reach the next term
+    NodeSet
+        nextTermCandidates; ///< they start an election in the next term, and keep their commitIndex
+    NodeSet
+        mustHaveBeenCandidates; ///< they have been candidates, so a reply can tell them of a later term
 };
 
 /// The events of one term, and the demands on the terms before it.
-struct UndoneTerm {
-    Demands before;
-    Demands after;
+struct TermRecord {
+    Constraints before;
+    Constraints after;
     std::uint32_t term = 0;
-    NodeSet ending; ///< this is their last term
+    NodeSet serversWithThisFinalTerm; ///< this is their last term
     std::optional<NodeId> leader;
-    Twig base = 0;      ///< the leader's log at its election
-    Twig log = 0;       ///< the leader's log at the end of the term
-    Twig committed = 0; ///< the leader's commitIndex at the end of the term
-    NodeSet voters;     ///< with the leader
-    NodeSet losers;     ///< candidates that do not win
+    LogRank logAtElection = 0;   ///< the leader's log at its election
+    LogRank finalLog = 0;        ///< the leader's log at the end of the term
+    LogRank committedPrefix = 0; ///< the leader's commitIndex at the end of the term
+    NodeSet voters;              ///< with the leader
+    NodeSet losers;              ///< candidates that do not win
     /// For a server that ends without a vote, in a term without a leader: who told it of the term.
-    PerServer<NodeId> heralds;
+    PerServer<NodeId> learnedTermFrom;
 };
 
 /// Lists the ways in which one term can have led to some demands.
 class TermUndoer {
 public:
     /// All arguments have to outlive this.
-    TermUndoer(const Situation &situation, const LogTree &tree, const Leniency &leniency,
-               Budget &budget);
+    TermUndoer(const Situation &situation, const LogTree &tree, const RuleRelaxation &relaxation,
+               SearchBudget &budget);
 
     /// Returns the demands that the situation itself makes.
-    [[nodiscard]] Demands atEnd() const;
+    [[nodiscard]] Constraints finalConstraints() const;
     /// True if empty logs in term 0 satisfy demands that allow only empty logs.
-    [[nodiscard]] bool isBeginning(const Demands &demands) const;
+    [[nodiscard]] bool isMetByInitialState(const Constraints &constraints) const;
     /// Returns the servers of which the earlier terms demand nothing but one of their logs.
-    [[nodiscard]] NodeSet namelessIn(const Demands &demands) const;
+    [[nodiscard]] NodeSet interchangeableServers(const Constraints &constraints) const;
     /// Returns the ways, of which some are missing if the budget is spent. isNamed: the situation
     /// mentions this term. Otherwise it stands for any term between it and the next named one.
-    [[nodiscard]] std::vector<UndoneTerm> undo(const Demands &after, std::uint32_t term,
-                                               bool isNamed);
+    [[nodiscard]] std::vector<TermRecord> undo(const Constraints &after, std::uint32_t term,
+                                               bool isMentioned);
 
 private:
-    void chooseLeader(const UndoneTerm &way);
-    void chooseCommit(const UndoneTerm &way);
-    void replicate(UndoneTerm way);
-    void explainVotes(const UndoneTerm &way, NodeSet open);
-    void explainVote(const UndoneTerm &way, NodeId voter, NodeSet open);
-    void explainNoVote(const UndoneTerm &way, NodeId server, NodeSet open);
-    void elect(UndoneTerm way);
-    void chooseVoters(const UndoneTerm &way, NodeSet from, std::size_t count);
-    void finish(UndoneTerm way);
+    void chooseLeader(const TermRecord &record);
+    void chooseCommit(const TermRecord &record);
+    void undoReplication(TermRecord record);
+    void undoVotes(const TermRecord &record, NodeSet remainingServers);
+    void undoVote(const TermRecord &record, NodeId voter, NodeSet remainingServers);
+    void undoNoVote(const TermRecord &record, NodeId server, NodeSet remainingServers);
+    void undoElection(TermRecord record);
+    void chooseVoters(const TermRecord &record, NodeSet from, std::size_t count);
+    void addResult(TermRecord record);
 
-    [[nodiscard]] bool mayVoteFor(const UndoneTerm &way, NodeId voter, NodeId candidate) const;
-    [[nodiscard]] bool mayLead(const UndoneTerm &way, NodeId server) const;
-    [[nodiscard]] bool areAlike(const UndoneTerm &way, NodeId one, NodeId other) const;
-    [[nodiscard]] std::size_t votesNeeded(const UndoneTerm &way) const;
+    [[nodiscard]] bool mayVoteFor(const TermRecord &record, NodeId voter, NodeId candidate) const;
+    [[nodiscard]] bool mayLead(const TermRecord &record, NodeId server) const;
+    [[nodiscard]] bool areInterchangeable(const TermRecord &record, NodeId one, NodeId other) const;
+    [[nodiscard]] std::size_t votesNeeded(const TermRecord &record) const;
 
     const Situation &m_situation;
     const LogTree &m_tree;
-    const Leniency &m_leniency;
-    Budget &m_budget;
-    std::vector<NodeId> m_ids;
-    NodeSet m_leaders;
-    NodeSet m_withVote;
-    NodeSet m_inVotes; ///< voters and candidates of the given votes
-    NodeSet m_undated; ///< their term is not given, but something that happened in it is
-    NodeSet m_free;    ///< they can take part in every term
+    const RuleRelaxation &m_relaxation;
+    SearchBudget &m_budget;
+    std::vector<NodeId> m_serverIds;
+    NodeSet m_markedLeaders;
+    NodeSet m_serversWithGivenVote;
+    NodeSet m_serversNamedInVotes; ///< voters and candidates of the given votes
+    NodeSet
+        m_serversWithUnknownLastTerm; ///< their term is not given, but something that happened in it is
+    NodeSet m_serversFreeInEveryTerm; ///< they can take part in every term
 
     // Of the term that is being undone.
-    bool m_isNamed = false;
-    Twigs m_older = 0; ///< logs that end in an earlier term
-    Twigs m_own = 0;   ///< logs that end in this term
-    std::vector<UndoneTerm> m_ways;
+    bool m_isTermMentioned = false;
+    LogSet m_logsEndingInEarlierTerm = 0; ///< logs that end in an earlier term
+    LogSet m_logsEndingInThisTerm = 0;    ///< logs that end in this term
+    std::vector<TermRecord> m_possibleTermRecords;
 };
 
 } // namespace flotilla::situation
