@@ -230,7 +230,7 @@ private Q_SLOTS:
     }
 
     /// Without its last line, the script ends with an error.
-    void playTellsTheForbiddenDeedBeforeItPausesAtTheViolation()
+    void playShowsTheRuleBreachBeforeItPausesAtTheViolation()
     {
         for (const char *last : {"run until violation\n", ""}) {
             LiveReader reader(firstScript(
