@@ -11,7 +11,7 @@
 
 namespace {
 
-/// Adds what is visible below an element of the window, as a screen reader would find it.
+/// Appends `element` and its visible descendants to `all`, as a screen reader would find them.
 void appendVisibleElements(QJsonArray &all, QAccessibleInterface *element)
 {
     if (!element || element->state().invisible)
@@ -33,7 +33,8 @@ void appendVisibleElements(QJsonArray &all, QAccessibleInterface *element)
         appendVisibleElements(all, element->child(i));
 }
 
-/// Returns all visible elements of the window as JSON. Tests of the page know so where to click and what is shown.
+/// Returns all visible elements of the window as JSON. The tests of the web page use the list to
+/// find out where to click and what is shown.
 std::string visibleElements()
 {
     QJsonArray all;

@@ -65,8 +65,9 @@ std::optional<Error> gradeUsageError(const CliVerb &verb, const GradeChoices &ch
     return distinct ? std::nullopt : std::optional(distinct.error());
 }
 
-/// True if a table would replace a file among the hand-ins. An earlier table may be replaced: it
-/// begins with the same cell, and has no hand-in.
+/// Returns true if writing `table` to `file` would overwrite a file among the hand-ins. A grade
+/// table from an earlier call may be overwritten. It is recognised by having the same first cell as
+/// `table`, and by containing no hand-in.
 bool wouldReplaceHandIn(const QString &file, const QByteArray &table, const QString &handIns)
 {
     if (!isFileIn(file, handIns))
@@ -79,7 +80,8 @@ bool wouldReplaceHandIn(const QString &file, const QByteArray &table, const QStr
     return firstCell(old) != firstCell(table) || !practice::HandIn::read(old).empty();
 }
 
-/// Returns the line that says where the points went.
+/// Returns a line that names the gradebook column that received the points, and says whether the
+/// points were scaled.
 QString gradebookReport(const practice::Assignment &assignment, const practice::Roster &roster,
                         const practice::GradebookColumn &column)
 {
@@ -92,7 +94,8 @@ QString gradebookReport(const practice::Assignment &assignment, const practice::
                  : QStringLiteral("not scaled, since the roster has no maximum for it"));
 }
 
-/// Returns true if a file needs a look.
+/// Prints a summary of the grading on standard error. Returns true if a file has a problem that the
+/// teacher should check.
 bool reportGrades(const practice::Assignment &assignment,
                   const std::vector<practice::GradedFile> &files)
 {

@@ -7,10 +7,10 @@ namespace flotilla {
 
 /// Returns the option --language.
 [[nodiscard]] QCommandLineOption languageOption();
-/// Installs the translation that this option names.
+/// Installs the translation that the option --language names. Fails for an unknown language.
 [[nodiscard]] Result<Done> installChosenTranslation(const CliVerb &verb);
-/// Returns a function that prints "files read: 12 of 200" on standard error, once a second. A task
-/// of many steps is also announced at its start.
+/// Returns a callback that prints progress, such as "files read: 12 of 200", on standard error once
+/// per second. For a task with many steps, it also prints a line at the start.
 [[nodiscard]] practice::ProgressCallback terminalProgressReporter();
 
 } // namespace flotilla

@@ -69,7 +69,8 @@ Result<practice::Question> questionFromArguments(const CliVerb &verb,
     return practice::makeQuestion(kind, *grade, *seed);
 }
 
-/// Returns the form of an answer, with an example that says nothing about the right one.
+/// Returns the syntax of --answer for this question, such as `--answer "SERVER;INDEX"`. It uses
+/// placeholders, so it does not give away the right answer.
 QString answerSyntaxHint(const practice::Question &question)
 {
     using InputType = practice::QuestionPart::InputType;
@@ -87,7 +88,7 @@ QString answerSyntaxHint(const practice::Question &question)
     return QStringLiteral("--answer \"%1\"").arg(forms.join(u';'));
 }
 
-/// Returns the columns that a text takes in a terminal.
+/// Returns the width of `text` in terminal columns. A Chinese character takes two columns.
 qsizetype terminalWidth(const QString &text)
 {
     return text.size()

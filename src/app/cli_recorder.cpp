@@ -36,7 +36,8 @@ struct RecorderLanguage {
 constexpr std::array<RecorderLanguage, 3> kLanguages{
     {{"go", "flotilla.go"}, {"cpp", "flotilla_recorder.h"}, {"python", "flotilla_recorder.py"}}};
 
-/// Returns the recorder's Go files as one: the head of the first, all imports, and all code.
+/// Merges the recorder's Go source files into one file: the header of the first file, then the
+/// imports of all files, then the code of all files.
 QByteArray joinedGoFiles()
 {
     const QDir parts(QStringLiteral(":/flotilla/recorders/go"));
@@ -44,7 +45,8 @@ QByteArray joinedGoFiles()
     const QByteArray close = ")\n";
     QByteArray head;
     QByteArray code;
-    std::map<QByteArray, QByteArray> imports; // by path, as gofmt sorts them
+    // The key is the import path, because gofmt sorts imports by path.
+    std::map<QByteArray, QByteArray> imports;
     for (const QString &name : parts.entryList(QDir::Files, QDir::Name)) {
         const QByteArray part = bytesOfFile(parts.filePath(name)).replace("\r\n", "\n");
         const qsizetype begin = part.indexOf(open) + open.size();
@@ -60,7 +62,8 @@ QByteArray joinedGoFiles()
     return head + close + code;
 }
 
-/// All files of a folder belong to one package, and so has the recorder to.
+/// Returns `recorder` with its package name changed to match the other Go files in `folder`. Go
+/// requires all files of a folder to be in the same package.
 QByteArray withGoPackageOf(const QDir &folder, QByteArray recorder)
 {
     static const QRegularExpression package(QStringLiteral("^package (\\w+)"),
@@ -74,8 +77,9 @@ QByteArray withGoPackageOf(const QDir &folder, QByteArray recorder)
     return recorder;
 }
 
-/// The first recorders for Go had numbers of type int in Seen, and a program may compute with them.
-/// No type allows both that and all other integers, so a recorder keeps those of the one it replaces.
+/// Returns `recorder` with `int` fields in its Go struct `Seen`, if the recorder that it replaces
+/// has such fields, as early versions do. The user's program may do arithmetic with these fields.
+/// The current field types accept any integer type, but Go allows no arithmetic on them.
 QByteArray withLegacyGoTypesOf(const QByteArray &replaced, QByteArray recorder)
 {
     static const QRegularExpression hasInts(QStringLiteral("\\n\\tTerm, Vote +int\\b"));

@@ -60,7 +60,8 @@ void printFinding(const RecordedFinding &finding, bool withDetails)
         say(stdout, "    " + adviceWords(finding));
 }
 
-/// Returns how many of the findings it has printed.
+/// Prints why a test failed. Returns the number of findings printed: 1 if the first finding is
+/// shown as the cause, otherwise 0.
 std::size_t printFailure(const Diagnosis &diagnosis, const FailureChain &failure)
 {
     const std::size_t causes = diagnosis.hasUnexplainedFailure() ? 0 : 1;
@@ -78,7 +79,8 @@ std::size_t printFailure(const Diagnosis &diagnosis, const FailureChain &failure
     return causes;
 }
 
-/// explained: the findings whose details have been printed for an earlier test.
+/// Prints the result and the findings of one test. `alreadyPrinted` collects the findings and "not
+/// checked" notes of earlier tests, so that their details need not be repeated.
 void printTest(const RecordedTest &test, std::set<std::string> &alreadyPrinted)
 {
     const Diagnosis &diagnosis = test.diagnosis;

@@ -5,17 +5,19 @@
 
 namespace flotilla {
 
-/// True if `check` has to look for broken rules of Figure 2: in a recording, or all of a folder.
+/// Returns true if `name` is a recording of a user's own Raft, or a folder. For these,
+/// `flotilla-cli check` looks for violations of the rules in Figure 2.
 [[nodiscard]] bool holdsRecordings(const QString &name);
 
 struct RecordingsCheck {
-    QStringList names;       ///< of files and folders
-    bool isTogether = false; ///< they are from the machines of one cluster
+    QStringList names; ///< The files and folders to check.
+    /// True if the files come from the machines of one cluster, and are checked as one recording.
+    bool isTogether = false;
     bool isJson = false;
 };
 
-/// Prints the findings of each test, the worst first. Returns the exit code: 0: no rule is broken, 2: a
-/// file cannot be read, 3: safety is endangered or progress is lost.
+/// Prints the findings of each recorded test, the worst test first. Returns the exit code: 3 if a
+/// broken rule endangers safety or progress, otherwise 2 if a file cannot be read, otherwise 0.
 int checkRecordings(const RecordingsCheck &check);
 
 } // namespace flotilla

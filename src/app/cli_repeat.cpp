@@ -29,7 +29,7 @@ namespace flotilla {
 namespace {
 
 constexpr int kMostRuns = 100'000;
-/// Of the output of a failed run, this many bytes at its end go into the recording.
+/// The number of bytes from the end of a failed run's output that are stored in its recording.
 constexpr qint64 kKeptOutputBytes = 12'000;
 
 struct RepeatOptions {
@@ -48,8 +48,9 @@ QString readOutputTail(const QDir &folder)
     return QString::fromUtf8(file.readAll());
 }
 
-/// Returns the recordings of the tests that made a command fail, if their recorder did not know: those
-/// that the output names as failed, or else the one that was written last.
+/// Guesses which recordings belong to the tests that made the command fail. Returns the recordings
+/// of the tests that are reported as failed in `output`, or else the most recently written
+/// recording without a result. Returns an empty list if a recording is already marked as failed.
 QStringList failedRecordings(const QList<RecordedTest> &tests, const QString &output)
 {
     QStringList named;
@@ -69,7 +70,8 @@ QStringList failedRecordings(const QList<RecordedTest> &tests, const QString &ou
     return named.isEmpty() && !last.isEmpty() ? QStringList{last} : named;
 }
 
-/// Appends the result of its test to a recording, so that `check` and the window know it too.
+/// Appends the test's result to a recording, so that `flotilla-cli check` and the window can show
+/// the result too.
 void appendResult(const QString &recording, bool hasFailed, const QString &output)
 {
     std::string line = "\n";
@@ -86,7 +88,9 @@ void appendResult(const QString &recording, bool hasFailed, const QString &outpu
                  + ": the result of the test cannot be added: " + file.errorString().toStdString());
 }
 
-/// Checks the recordings of a run, with the result of its command. Returns the worst test first.
+/// Checks the recordings of one run, and returns their tests, the worst first. `hasFailed` is the
+/// result of the command. It is added to recordings that lack a result, where that affects the
+/// diagnosis.
 QList<RecordedTest> checkRun(const QDir &folder, bool hasFailed)
 {
     const QStringList files = recordingFilesIn(folder.path());
@@ -116,10 +120,12 @@ std::string ruleAndSourceLocation(const RecordedFinding &finding)
            + findingKindWords(finding.kind) + ')';
 }
 
-/// Returns the same text for runs that fail for the same reason.
+/// Returns a short description of why a run failed. Runs that fail for the same reason get the same
+/// text, so the summary can group them.
 std::string failureGroupKey(const Diagnosis &worst, const std::string &printed)
 {
-    // If the test's words are understood, a finding that does not explain them is not the reason.
+    // If the test's failure message is of a known kind and no finding explains it, the findings do
+    // not count as the cause. The exceptions are "no-leader" and "entry-stuck".
     const bool areFindingsUnrelated =
         worst.hasUnexplainedFailure()
         && parseComplaint(worst.output).kind != TestComplaint::Kind::Unknown;
@@ -136,7 +142,8 @@ std::string failureGroupKey(const Diagnosis &worst, const std::string &printed)
                            .toStdString();
 }
 
-/// Runs of one command, some side by side, each with a folder of its own for its recordings.
+/// Runs one command many times, several runs in parallel. Each run gets its own folder for its
+/// recordings.
 class CommandRepeater {
 public:
     CommandRepeater(QStringList command, const QDir &folder)
@@ -159,14 +166,15 @@ private:
     QDir m_folder;
     QEventLoop m_loop;
     std::map<int, std::unique_ptr<QProcess>> m_runningProcesses;
-    QString m_startError; ///< the command cannot be started
+    QString m_startError; ///< Why the command cannot be started; empty if it can.
     int m_finishedRuns = 0;
     int m_ruleBreakingRuns = 0;
     int m_failedRuns = 0;
     int m_runsWithRecordings = 0;
-    std::map<std::string, int>
-        m_runCountByBrokenRule; ///< runs, by broken rule with its source line
-    std::map<std::string, std::vector<int>> m_failedRunsByCause; ///< the runs that have failed
+    /// The number of runs that broke each rule. The key is the rule with its source location.
+    std::map<std::string, int> m_runCountByBrokenRule;
+    /// The numbers of the failed runs, grouped by failureGroupKey().
+    std::map<std::string, std::vector<int>> m_failedRunsByCause;
 };
 
 void CommandRepeater::startRun(int number)
@@ -290,7 +298,8 @@ void CommandRepeater::printSummary() const
                     "recorder --help)");
 }
 
-/// A new folder in that one: recordings of earlier repetitions are kept.
+/// Creates the next unused folder `repeat-N` inside the folder `name`, so that the recordings of
+/// earlier invocations are kept.
 Result<QDir> createRepeatFolder(const QString &name)
 {
     QDir folder(name);

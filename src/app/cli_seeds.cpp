@@ -34,7 +34,7 @@ struct ScenarioSeedResults {
     SeedSweep runs;
 };
 
-/// Returns the lowest seeds with an outcome.
+/// Returns the seeds of the runs that ended with `outcome`, in ascending order, up to `most` seeds.
 QStringList seedsWith(const SeedSweep &runs, SeedOutcome outcome, qsizetype most)
 {
     QStringList seeds;
@@ -128,7 +128,8 @@ QByteArray jsonOf(const ScenarioSeedResults &played)
         .toJson(QJsonDocument::Compact);
 }
 
-/// A measure's cell is empty if the run has not reached it.
+/// Prints a CSV table with one row per run. The cell of a `measure` line is empty if the run did
+/// not reach that line's condition.
 void printCsv(const std::vector<ScenarioSeedResults> &all)
 {
     constexpr std::array kOutcomes{"ok", "not reached", "failed", "violated"};
@@ -187,7 +188,8 @@ Result<Done> savePlot(const std::vector<ScenarioSeedResults> &all, const QString
     return exportPicture({{}, theme, size, {}, {}, draw}, plot, 2);
 }
 
-/// Names the seeds of the runs that ended early. Returns the exit code.
+/// Reports on standard error how many runs ended early, with their first few seeds, and prints any
+/// warnings. Returns the exit code.
 int reportEarlyEndings(const SeedSweep &runs)
 {
     constexpr qsizetype kMostSeeds = 10;

@@ -62,7 +62,8 @@ Result<QStringList> sheetStudentNames(const CliVerb &verb, const SheetChoices &c
     return names.isEmpty() ? QStringList{QString()} : names;
 }
 
-/// Sets the par of the teacher's own levels. Refused if one has no solution.
+/// Solves each puzzle that the teacher wrote for this assignment, and sets its par (the number of
+/// moves in a shortest solution). Fails if solvePuzzle() fails for a puzzle.
 Result<Done> solveCustomPuzzles(const QString &fileName, practice::Assignment &assignment)
 {
     int number = 0;

@@ -25,7 +25,7 @@ class SheetText {
     Q_DECLARE_TR_FUNCTIONS(Sheet)
 };
 
-/// A PDF of blocks of rich text, none of which is split between pages.
+/// Writes blocks of rich text to a PDF. A block is never split between pages.
 class SheetPdfWriter {
 public:
     SheetPdfWriter(QByteArray *bytes, const QString &title, const QPageSize &paper)
@@ -43,7 +43,8 @@ public:
         m_painter.begin(&m_writer);
     }
 
-    /// Begins a new page. heading: rich text for the top of this page and those that follow.
+    /// Starts a new page, and restarts the page numbers. `heading` is rich text for the top of this
+    /// page and the following pages.
     void beginSection(const QString &heading)
     {
         m_heading = heading;
@@ -186,7 +187,8 @@ QString sheetQuestionHtml(const QString &number, const practice::Question &quest
     return html;
 }
 
-/// Returns the blocks of one student's tasks.
+/// Formats one student's tasks as HTML. Each task gives one block for the question sheet and one
+/// for the answer key.
 class SheetTaskFormatter {
 public:
     struct Blocks {
@@ -253,10 +255,10 @@ private:
     }
 
     QString m_number;
-    QString m_numberWithPoints; ///< the number, with the points
+    QString m_numberWithPoints; ///< The task's number, followed by its points if points are shown.
     QString m_title;
-    std::map<std::uint64_t, std::unique_ptr<practice::Quiz>>
-        m_roleQuizzes; ///< of "You are S2", by seed
+    /// A cache of the role-play quizzes ("You are S2"), keyed by seed.
+    std::map<std::uint64_t, std::unique_ptr<practice::Quiz>> m_roleQuizzes;
 };
 
 void addStudentsSheet(const practice::Assignment &assignment, const QString &student,

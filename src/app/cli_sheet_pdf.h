@@ -10,13 +10,14 @@ namespace flotilla {
 
 struct SheetPdfs {
     QByteArray questions;
+    /// The answer key.
     QByteArray key;
-    QString
-        unprintableCharacter; ///< a character of the questions that no installed font has, or ""
+    /// The first letter in the questions that no installed font has; empty if all can be printed.
+    QString unprintableCharacter;
 };
 
-/// Returns an assignment on paper, in black and white. Each student begins a page; the name "" leaves
-/// a line to write it on.
+/// Renders an assignment and its answer key as black-and-white PDFs. Each student's sheet starts on
+/// a new page. An empty student name leaves a blank line to write the name on.
 [[nodiscard]] SheetPdfs sheetPdfsOf(const practice::Assignment &assignment,
                                     const QStringList &students, const QPageSize &paper,
                                     const practice::ProgressCallback &progress);

@@ -15,9 +15,11 @@ struct WantedShortest {
     bool json = false;
 };
 
-/// Searches, prints the result and writes the scenario. Returns the exit code.
+/// Searches for a shortest run that violates a safety property, and prints the result. A run that
+/// it finds is saved as a scenario. Returns the exit code.
 int runShortest(const WantedShortest &wanted);
-/// Prints that the scenario of a found run cannot be written, and returns the exit code.
+/// Reports that the run found by a search cannot be saved to the file `name`. Returns the exit
+/// code.
 int cannotWriteRun(const QString &name, const QString &why);
 
 } // namespace flotilla

@@ -13,8 +13,8 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the step from its next crash, restart or pause on, so that "S1 crashes" is not followed
-/// by "S1 and S2 crash". Other steps stay whole.
+/// Removes the facts that were already reported from a step of crashes, restarts or pauses, so that
+/// "S1 crashes" is not followed by "S1 and S2 crash". Returns other steps unchanged.
 StoryStep withoutReportedFaults(StoryStep step, std::size_t reportedFactCount)
 {
     if (reportedFactCount < step.facts.size()
@@ -55,7 +55,8 @@ void printStory(const Timeline &timeline, bool isJson, Telling captionContext,
 PrintedLines LiveStory::newLines(Backend &backend, bool includesOpenStep)
 {
     const Timeline timeline = backend.timeline();
-    if (timeline.isEmpty() && !std::exchange(m_hasReportedEnd, true)) // Engine::letGoOfPast()
+    // The timeline is empty once Engine::letGoOfPast() has dropped it to save memory.
+    if (timeline.isEmpty() && !std::exchange(m_hasReportedEnd, true))
         return {"The story ends here, since it would take ever more memory. The servers continue."};
     const RunStory &story = timeline.story();
     PrintedLines lines;

@@ -7,25 +7,29 @@
 
 namespace flotilla {
 
-/// Lines to print in a story, by the number of steps that come before them.
+/// Extra lines to print between the steps of a story. The key is the number of steps that precede
+/// the lines.
 using StoryInserts = std::map<std::size_t, PrintedLines>;
 
-/// Prints a line for each step of a run's story: its time and both sentences, or an object of JSON
-/// with its facts too.
+/// Prints one line for each step of a run's story, with the step's time and the two sentences of
+/// its caption. With `isJson`, each line is a JSON object that also lists the step's facts.
 void printStory(const Timeline &timeline, bool isJson, Telling captionContext,
                 const StoryInserts &inserts = {});
 
-/// The story of a run that is still playing.
+/// Produces the story of a run line by line, while the run is still playing.
 class LiveStory {
 public:
-    /// Returns the lines of the steps that have ended since the last call. isLast: also the line of
-    /// a step that more servers could join. If they do, a further line follows later.
+    /// Returns the lines of the steps that have ended since the last call. With `includesOpenStep`,
+    /// it also returns a provisional line for the latest step, to which further facts may still be
+    /// added. If they change the step's line, a later call returns another line for the step.
     [[nodiscard]] PrintedLines newLines(Backend &backend, bool includesOpenStep);
 
 private:
     std::size_t m_nextStep = 0;
-    std::string m_provisionalLine;          ///< of the step m_told, if that was told before its end
-    std::size_t m_provisionalFactCount = 0; ///< the facts of that step that have been told
+    /// The line already returned for step `m_nextStep` before that step ended; otherwise empty.
+    std::string m_provisionalLine;
+    /// The number of facts that `m_provisionalLine` covers.
+    std::size_t m_provisionalFactCount = 0;
     bool m_hasReportedEnd = false;
 };
 

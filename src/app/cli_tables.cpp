@@ -19,7 +19,8 @@ namespace {
 
 using TableCells = std::vector<std::vector<std::string>>;
 
-/// Returns the lines with a table after them. All rows have the same number of cells.
+/// Returns `lines` followed by `rows` in aligned columns. All rows must have the same number of
+/// cells.
 PrintedLines withTableAppended(PrintedLines lines, const TableCells &rows)
 {
     std::vector<qsizetype> widths(rows.front().size());

@@ -10,17 +10,21 @@ namespace flotilla {
 
 using PrintedLines = std::vector<std::string>;
 
-/// Returns the state of each server, and the commands that wait for an answer.
+/// Returns a table with the state of each server, followed by a line for each client that is
+/// waiting for an answer.
 [[nodiscard]] PrintedLines statusTable(const ClusterState &state);
-/// Returns the thread, port and file of each server; nothing unless they are real built-in servers.
+/// Returns a table with the thread, port and SQLite file of each server. Returns no lines unless
+/// the run uses the built-in servers with real sockets and files.
 [[nodiscard]] PrintedLines realPartsTable(Backend &backend);
-/// Returns the last rows of leader_logs.db, as they are read from that file.
+/// Reads the file leader_logs.db, and returns its last rows as a table.
 [[nodiscard]] Result<PrintedLines> commitsTable(const QString &ledgerFile);
-/// Returns the path of a run's leader_logs.db; "" if it has none.
+/// Returns the path of the run's leader_logs.db, or "" if the run has no such file.
 [[nodiscard]] QString ledgerFileOf(Backend &backend);
-/// Returns a whole value as a JSON string that does nothing to a terminal.
+/// Returns `value` in full as a quoted JSON string, escaped so that it is safe to print on a
+/// terminal.
 [[nodiscard]] std::string wholeValue(std::string_view value);
-/// Returns `C1 has no answer to "hello" yet`, with the number of messages behind that one.
+/// Returns a sentence such as `C1 has no answer to "hello" yet`. If several messages are
+/// unanswered, the sentence gives their number and quotes the first.
 [[nodiscard]] std::string unansweredWords(const ClientView &client);
 
 } // namespace flotilla

@@ -4,8 +4,8 @@
 
 namespace flotilla {
 
-// The commands of flotilla-cli, which the table in main_cli.cpp describes. Each takes what follows its name,
-// and returns the exit code.
+// The subcommands of flotilla-cli, which are listed in the table in main_cli.cpp. Each function
+// takes the arguments that follow the subcommand's name, and returns the exit code.
 int runServe(const QStringList &arguments);
 int runClient(const QStringList &arguments);
 int runRender(const QStringList &arguments);

@@ -31,7 +31,8 @@ struct WatchChoices {
     QCommandLineOption once = cliOption("once", "Print the state once, and end.");
 };
 
-/// As with etcdctl, ETCDCTL_CACERT stands for --cacert. The option overrides it.
+/// Returns the value of `option`. If the option is not given, returns the value of etcdctl's
+/// environment variable for it, such as ETCDCTL_CACERT for --cacert.
 QString optionOrEnvironmentValue(const CliVerb &verb, const QCommandLineOption &option)
 {
     const QString variable = QStringLiteral("ETCDCTL_") + option.names().front().toUpper();
@@ -111,7 +112,7 @@ int runWatch(const QStringList &arguments)
             once ? QString() : QTime::currentTime().toString() + QStringLiteral("  ");
         say(stdout, (time + member + QStringLiteral("  ") + words).toStdString());
         if (std::fflush(stdout) != 0)
-            QCoreApplication::exit(0); // main() reports it
+            QCoreApplication::exit(0); // main() reports the write error.
     };
     QObject::connect(&watch, &ClusterWatch::memberChanged, print);
     QObject::connect(&watch, &ClusterWatch::noticeReported, print);

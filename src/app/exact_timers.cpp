@@ -16,7 +16,8 @@ namespace flotilla {
 
 namespace {
 
-/// Calls a method that returns an object. On arm64 the function needs the exact types.
+/// Calls an Objective-C method that returns an object. On arm64, objc_msgSend must be cast to the
+/// method's exact signature.
 template <typename... Arguments>
 id callObjcMethod(void *receiver, const char *method, Arguments... arguments)
 {
@@ -28,7 +29,7 @@ id callObjcMethod(void *receiver, const char *method, Arguments... arguments)
 
 void keepTimersExact()
 {
-    // NSActivityUserInitiatedAllowingIdleSystemSleep
+    // The value of NSActivityUserInitiatedAllowingIdleSystemSleep.
     constexpr std::uint64_t kUserInitiatedActivity = 0x00EF'FFFF;
     id reason = callObjcMethod(callObjcMethod(objc_getClass("NSString"), "alloc"),
                                "initWithUTF8String:", "Servers run in real time");
@@ -43,13 +44,13 @@ void keepTimersExact()
 
 void keepTimersExact()
 {
-    // PROCESS_POWER_THROTTLING_STATE and its constants, which older MinGW lacks.
+    // A copy of PROCESS_POWER_THROTTLING_STATE and its constants, which older MinGW headers lack.
     struct Throttling {
         ULONG version = 1;
         ULONG controlMask = 4; ///< PROCESS_POWER_THROTTLING_IGNORE_TIMER_RESOLUTION
         ULONG stateMask = 0;
     } throttling;
-    // Windows 10 refuses the request, and does not need it.
+    // The result is ignored, because Windows 10 rejects this call and does not need it.
     SetProcessInformation(GetCurrentProcess(), ProcessPowerThrottling, &throttling,
                           sizeof throttling);
 }

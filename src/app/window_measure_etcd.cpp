@@ -16,7 +16,7 @@ void measureWithEtcd(MainWindow &window)
     constexpr qint64 kMinuteMillis = 60'000;
     constexpr qint64 kWritesPerMinute = 10'200;
     struct Counts {
-        QElapsedTimer wallTimer; ///< since there is a leader
+        QElapsedTimer wallTimer; ///< Started when the cluster first has a leader.
         bool isOpened = false;
         qint64 frames = 0;
         qint64 sentWrites = 0;

@@ -13,7 +13,7 @@ namespace {
 constexpr int kWarmUpFrames = 20;
 constexpr int kMeasuredFrames = 240;
 
-/// Plays in steps and then in real time.
+/// Measures the CPU time per frame, first while the run plays step by step and then in real time.
 class PlaybackCpuMeasurement : public QObject {
 public:
     explicit PlaybackCpuMeasurement(MainWindow &window) : QObject(&window), m_window(window)

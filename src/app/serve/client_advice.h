@@ -7,11 +7,12 @@
 
 namespace flotilla {
 
-/// Recognises the texts of `flotilla-cli client` that are meant as something else, such as `crash leader`.
+/// Recognises input to `flotilla-cli client` that the user probably did not mean to store as a
+/// message, such as `crash leader`.
 class ClientAdvice {
 public:
-    /// Returns what to do instead of storing a text. Returns "" for an ordinary message, and if
-    /// that advice has been given before.
+    /// Returns a hint on how to do what the user probably meant by `text`. Returns "" for an
+    /// ordinary message, or if the same hint was already returned.
     [[nodiscard]] std::string adviceFor(const std::string &text);
     /// True for a text such as `--json` or `-v`.
     [[nodiscard]] static bool looksLikeOption(const QString &text);

@@ -20,7 +20,7 @@ namespace flotilla {
 
 namespace {
 
-/// No bytes mean the end of the stream.
+/// Wraps `bytes` in a batch. Empty `bytes` mark the end of the input.
 InputBatch batchOf(const std::string &bytes)
 {
     return {.bytes = bytes,
@@ -34,7 +34,8 @@ class PlainInput final : public InputSource {
 public:
     void start(BatchHandler handler) override
     {
-        std::signal(SIGTTIN, SIG_IGN); // a background job that reads would be stopped
+        // Otherwise, reading from the terminal as a background job would stop the process.
+        std::signal(SIGTTIN, SIG_IGN);
         m_handler = std::move(handler);
         QObject::connect(&m_notifier, &QSocketNotifier::activated, [this] { readBatch(); });
     }
@@ -60,7 +61,9 @@ private:
 
 #else
 
-/// A console is no socket, so a thread reads it. That thread cannot be woken, and outlives this.
+/// Reads standard input on a separate thread, because QSocketNotifier cannot watch a Windows
+/// console. The thread's blocking read cannot be interrupted, so the thread may outlive this
+/// object.
 class PlainInput final : public InputSource {
 public:
     ~PlainInput() override

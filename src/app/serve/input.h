@@ -9,35 +9,42 @@
 
 namespace flotilla {
 
-/// The bytes that have come from standard input at once.
+/// The bytes that arrived from standard input in one piece.
 struct InputBatch {
     std::string bytes;
-    bool hasMoreInput = false; ///< more input is there already, as in the middle of a paste
-    bool isFromCanonicalTerminal = false; ///< it comes from a terminal without a line editor
-    bool isEndOfInput = false;            ///< the input has ended
+    /// True if more input is already buffered, as in the middle of a paste.
+    bool hasMoreInput = false;
+    /// True if the bytes come from a terminal in canonical mode, without a line editor.
+    bool isFromCanonicalTerminal = false;
+    bool isEndOfInput = false;
 };
 
-/// Hands over standard input as it comes. The next batch may wait for readOn().
+/// Delivers standard input in batches as it arrives. A source may hold back the next batch until
+/// readOn() is called.
 class InputSource {
 public:
-    /// Called in any thread.
+    /// Receives each batch. It may be called on any thread.
     using BatchHandler = std::function<void(InputBatch)>;
 
     virtual ~InputSource() = default;
 
     virtual void start(BatchHandler handler) = 0;
-    /// To be called once for each batch, when its lines have been taken.
+    /// Lets the source continue reading. Call it once for each batch, after handling the batch's
+    /// lines.
     virtual void readOn() = 0;
 };
 
-/// Returns standard input as the system delivers it. It needs an event loop.
+/// Returns a source that reads standard input directly, without a line editor. The source needs a
+/// running event loop.
 [[nodiscard]] std::unique_ptr<InputSource> makeInputWithoutEditor();
 
-/// Waits for the next line of standard input. Returns nothing at its end, and after an interruption().
+/// Blocks until the next line of standard input is complete, and returns it. Returns std::nullopt
+/// at the end of the input, or once interruption() reports a signal.
 [[nodiscard]] std::optional<InputLine> awaitLine(LineDecoder &decoder);
 
-/// Returns why a line from a terminal without a line editor is not what its author has seen; "" if
-/// it is.
+/// Checks a line that was typed at a terminal without a line editor. Returns an error message if
+/// the line contains a cursor key or was truncated, and so differs from what the user saw.
+/// Otherwise returns "".
 [[nodiscard]] std::string faultOfUnedited(std::string_view line);
 
 } // namespace flotilla

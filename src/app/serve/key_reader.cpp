@@ -15,10 +15,11 @@ namespace flotilla {
 
 namespace {
 
-/// The bytes of one key come within so many milliseconds.
+/// How long to wait for the next byte of a key that consists of several bytes.
 constexpr int kKeyByteTimeoutMillis = 250;
 constexpr std::size_t kMostBufferedKeyBytes = std::size_t{16} << 20U;
-/// A byte that is no UTF-8 is edited as this number plus the byte, which is no character.
+/// A byte that is not valid UTF-8 is represented as this value plus the byte. The sum is a lone
+/// surrogate, so it cannot be confused with a real character.
 constexpr wchar_t kInvalidByteBase = 0xDC00;
 
 } // namespace
@@ -28,7 +29,8 @@ void KeyReader::readAhead(int millis)
     std::array<char, 4096> bytes{};
     for (pollfd input{STDIN_FILENO, POLLIN, 0}; canReadMore() && poll(&input, 1, millis) > 0;
          millis = 0) {
-        // After Ctrl+C, the bytes that poll() has seen are gone.
+        // Ctrl+C discards pending input, so read() may find nothing although poll() reported data.
+        // An empty read therefore does not prove that the input has ended.
         const auto count = read(STDIN_FILENO, bytes.data(), bytes.size());
         if (count <= 0) {
             m_hasHungUp = (input.revents & (POLLHUP | POLLERR | POLLNVAL)) != 0;

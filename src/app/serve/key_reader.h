@@ -8,28 +8,33 @@
 
 namespace flotilla {
 
-/// Reads the keys of a RawTerminal, in a thread whose locale is UTF-8. It reads ahead of its user,
-/// because Ctrl+C would otherwise wait behind a long paste. Only on Unix.
+/// Reads key presses from a RawTerminal (Unix only). Use it on a thread with a UTF-8 locale. It
+/// buffers input before the caller asks for it, because Ctrl+C would otherwise be stuck behind a
+/// long paste.
 class KeyReader {
 public:
-    /// isKnown: true for a sequence that begins with ESC [ or ESC O, and that means something.
+    /// Creates a reader. `isKnownSequence` is called for each escape sequence that begins with
+    /// ESC [ or ESC O, and returns false if the sequence should be discarded.
     explicit KeyReader(std::function<bool(const std::wstring &)> isKnownSequence)
         : m_isKnownSequence(std::move(isKnownSequence))
     {
     }
 
-    /// Reads what the terminal has, or gets within so many milliseconds.
+    /// Moves the terminal's pending input into the buffer. If no input is pending, waits for up to
+    /// `millis` milliseconds.
     void readAhead(int millis = 0);
-    /// False after a hang-up, and while too much is waiting.
+    /// Returns false after the terminal has hung up, and while the buffer is full.
     [[nodiscard]] bool canReadMore() const;
     [[nodiscard]] bool hasKey() const { return !m_buffer.empty(); }
     [[nodiscard]] bool hasEnded() const { return m_hasHungUp && m_buffer.empty(); }
-    /// Returns the number of whole lines that wait, and are not empty.
+    /// Returns the number of complete, non-empty lines in the buffer.
     [[nodiscard]] std::size_t bufferedLineCount() const;
-    /// Returns the characters of the next key; none for an unknown one, and for Esc itself.
+    /// Removes the next key from the buffer, and returns its characters. Returns an empty string
+    /// for an unknown escape sequence, and for the Esc key alone.
     [[nodiscard]] std::wstring takeKey();
 
-    /// Returns the bytes that a line of these keys was typed with, even if they are no UTF-8.
+    /// Converts a line of characters from takeKey() back to the bytes that were typed, including
+    /// bytes that are not valid UTF-8.
     [[nodiscard]] static std::string typedBytesOf(std::wstring_view line);
 
 private:

@@ -31,10 +31,12 @@ namespace {
 
 constexpr std::wstring_view kPrompt = L"> ";
 constexpr int kHistoryLines = 1000;
-/// How often it looks whether the shell has given the terminal back, and at the terminal's size.
+/// The interval at which the editor checks the terminal's size, and whether the process is back in
+/// the foreground.
 constexpr int kTerminalPollMillis = 200;
 
-/// libedit would insert the end of any other sequence that begins with ESC [ or ESC O.
+/// Maps keys to libedit commands. KeyReader discards any other sequence that begins with ESC [ or
+/// ESC O, because libedit would insert the end of such a sequence as text.
 constexpr std::array<std::pair<const wchar_t *, const wchar_t *>, 25> kLibeditKeyBindings{{
     {L"\033[A", L"ed-prev-history"},
     {L"\033OA", L"ed-prev-history"},
@@ -77,7 +79,8 @@ winsize screenSize()
     return size;
 }
 
-/// Returns how many rows the cursor is below the prompt, as libedit draws the text before it.
+/// Returns how many rows the cursor is below the prompt's row, when libedit has drawn `text` after
+/// the prompt on a terminal that is `columns` wide.
 int cursorRowsBelowPrompt(std::wstring_view text, int columns)
 {
     int rows = 0;
@@ -86,7 +89,7 @@ int cursorRowsBelowPrompt(std::wstring_view text, int columns)
         int width = wcwidth(c);
         if (c == L'\t')
             width = 8 - column % 8;
-        else if (width < 0) // ^A, \201 or \U+DCE9
+        else if (width < 0) // libedit draws unprintable characters as ^A, \201 or \U+DCE9.
             width = c < 0x80 ? 2 : c <= 0xFF ? 4 : c <= 0xFFFF ? 7 : 8;
         else if (column + width > columns)
             column = columns;
@@ -97,10 +100,12 @@ int cursorRowsBelowPrompt(std::wstring_view text, int columns)
     return rows;
 }
 
-/// libedit waits for its keys, so it has a thread, which also prints the lines above the prompt.
+/// Implements LineEditor with libedit. libedit blocks while it waits for a key, so it runs on its
+/// own thread. That thread also prints the lines above the prompt.
 ///
-/// It gets a pseudo-terminal of its own in place of the real one, and writes into memory. On the
-/// real one it would switch the modes after each line, which cuts a paste, and Ctrl+S would stop it.
+/// libedit is given a private pseudo-terminal instead of the real terminal, and writes its output
+/// to a memory stream. On the real terminal, libedit would switch modes after each line, which
+/// truncates a paste, and Ctrl+S would block it.
 class LibeditEditor final : public LineEditor {
 public:
     explicit LibeditEditor(BackgroundPrinter &screen)
@@ -163,7 +168,7 @@ private:
         const std::lock_guard lock(m_mutex);
         update();
         if (m_wakeUpPipe[1] >= 0 && ::write(m_wakeUpPipe[1], "", 1) < 0)
-            return; // the pipe is full, so the thread wakes anyway
+            return; // The pipe is full, so the editor thread wakes up anyway.
     }
 
     void editLines(const BatchHandler &handler)
@@ -189,7 +194,8 @@ private:
                     history_w(history, &event, H_ENTER, text.c_str());
             }
             m_isPromptVisible = false;
-            // The next line of a paste appears when this one has its answer, as in a shell.
+            // During a paste, show the next line only after this line has been handled, as a shell
+            // does.
             m_reader.readAhead();
             const bool hasMoreInput = batch.hasMoreInput = !hasEnded && m_reader.hasKey();
             updateSharedState([this] { ++m_unhandledBatches; });
@@ -217,7 +223,8 @@ private:
         el_wset(m_editor, EL_GETCFN, &nextKey);
         for (const auto &[key, command] : kLibeditKeyBindings)
             el_wset(m_editor, EL_BIND, key, command, nullptr);
-        std::fseek(m_editorOutput, 0, SEEK_SET); // drops its warning about an unknown terminal
+        // Discard libedit's warning about an unknown terminal type.
+        std::fseek(m_editorOutput, 0, SEEK_SET);
     }
 
     static const wchar_t *prompt(EditLine *) { return kPrompt.data(); }
@@ -231,7 +238,9 @@ private:
             if (!self.waitFor(WaitTarget::Key) || self.m_reader.hasEnded())
                 return 0;
             self.m_pendingCharacters = self.m_reader.takeKey();
-            // ESC ends libedit's search, which would take that of a cursor key and insert the rest.
+            // ESC ends libedit's history search. Send an extra ESC first, or the search would
+            // consume the ESC of a cursor key, and the rest of the sequence would be inserted as
+            // text.
             if ((self.m_pendingCharacters.empty() || self.m_pendingCharacters.front() == L'\033')
                 && self.isSearching())
                 self.m_pendingCharacters.insert(0, 1, L'\033');
@@ -241,7 +250,8 @@ private:
         return 1;
     }
 
-    /// True during Ctrl+R, when libedit keeps its question behind the text.
+    /// Returns true during a history search (Ctrl+R). libedit then keeps its search prompt ("bck"
+    /// or "fwd") in the line buffer, after the text.
     [[nodiscard]] bool isSearching() const
     {
         const LineInfoW *const line = el_wline(m_editor);
@@ -250,7 +260,8 @@ private:
                || text.find(L"\nfwd") != std::wstring_view::npos;
     }
 
-    /// Prints lines meanwhile. Returns false if the editor is closed first.
+    /// Blocks until `target` is reached, and prints pending lines while it waits. Returns false if
+    /// the editor is closed first.
     bool waitFor(WaitTarget target)
     {
         while (true) {
@@ -303,8 +314,9 @@ private:
         if (!std::exchange(m_isPromptVisible, false))
             return;
         const LineInfoW *const line = el_wline(m_editor);
-        // Only some terminals wrap their rows again after a resize. Too few rows leave a part of
-        // the old prompt, while too many would erase the story.
+        // After a resize, only some terminals rewrap their rows, so use the smaller row count.
+        // Erasing too few rows leaves part of the old prompt, but erasing too many would remove
+        // earlier output.
         const std::wstring_view text(line->buffer, line->cursor);
         const int rows = std::min(cursorRowsBelowPrompt(text, m_columns),
                                   cursorRowsBelowPrompt(text, screenSize().ws_col));
@@ -332,21 +344,24 @@ private:
     std::array<int, 2> m_wakeUpPipe{-1, -1};
     char *m_editorOutputBytes = nullptr;
     std::size_t m_editorOutputSize = 0;
-    std::FILE *m_editorOutput; ///< what libedit has written since flushEditorOutput()
+    /// A memory stream with libedit's output since the last flushEditorOutput().
+    std::FILE *m_editorOutput;
     locale_t m_locale{};
     std::optional<RawTerminal> m_terminal;
     std::thread m_thread;
 
-    // Of that thread alone.
+    // The members of this group belong to `m_thread` while it runs.
     EditLine *m_editor = nullptr;
     KeyReader m_reader{isBound};
-    std::wstring m_pendingCharacters; ///< read, and not given to libedit yet
+    std::wstring m_pendingCharacters; ///< Characters that were read but not yet passed to libedit.
     int m_columns = 80;
-    bool m_isPromptVisible = false; ///< on the screen, with the text behind it
+    /// True while the prompt and the typed text are on the screen.
+    bool m_isPromptVisible = false;
 
-    std::mutex m_mutex; ///< of the following
+    std::mutex m_mutex; ///< Guards the members below.
     std::deque<std::string> m_pendingLines;
-    int m_unhandledBatches = 0; ///< batches
+    /// The number of delivered batches for which readOn() has not been called yet.
+    int m_unhandledBatches = 0;
     bool m_isClosing = false;
 };
 

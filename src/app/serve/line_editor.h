@@ -5,15 +5,16 @@
 
 namespace flotilla {
 
-/// Reads lines at a terminal, with a prompt, cursor keys and a history. It puts the terminal back
-/// as it was when it is destroyed, and when a signal stops or ends the program.
+/// Reads lines from a terminal, with a prompt, cursor keys and a history. It restores the
+/// terminal's modes when it is destroyed, and when a signal stops or ends the program.
 class LineEditor : public InputSource {
 public:
-    /// Returns nullptr without libedit, and at a terminal that cannot edit. All output goes to
-    /// `screen`, which has to outlive the editor.
+    /// Creates an editor. Returns nullptr if the program was built without libedit, or if the
+    /// terminal does not support editing. All output goes to `screen`, which must outlive the
+    /// editor.
     [[nodiscard]] static std::unique_ptr<LineEditor> open(BackgroundPrinter &screen);
 
-    /// Prints a line above the one that is being typed.
+    /// Prints `line` above the line that the user is typing.
     virtual void print(const std::string &line) = 0;
 };
 

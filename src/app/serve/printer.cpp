@@ -35,7 +35,8 @@ struct BackgroundPrinter::Queue {
         changed.notify_all();
     }
 
-    /// Returns false if the stream takes no more lines.
+    /// Asks the thread to finish, and waits until it has written the queued lines. Returns false if
+    /// the thread makes no progress for `kCloseTimeout`.
     bool close()
     {
         std::unique_lock lock(mutex);
@@ -51,7 +52,8 @@ struct BackgroundPrinter::Queue {
     std::mutex mutex;
     std::condition_variable changed;
     std::deque<std::string> lines;
-    std::size_t droppedLineCount = 0; ///< before the first line
+    /// The number of lines that were dropped just before `lines.front()`.
+    std::size_t droppedLineCount = 0;
     bool isClosed = false;
     bool isThreadDone = false;
 };

@@ -8,25 +8,26 @@
 
 namespace flotilla {
 
-/// Prints for people on a thread of its own, so that a stopped terminal never stops the caller.
-/// Lines are left out, and counted, while too many wait.
+/// Prints human-readable output on its own thread, so that a blocked terminal (Ctrl+S) never blocks
+/// the caller. If too many lines are queued, it drops the oldest lines and reports their number.
 class BackgroundPrinter {
 public:
     explicit BackgroundPrinter(std::FILE *stream);
-    /// Waits for the last lines, as long as the stream takes some.
+    /// Waits until the queued lines are written. Gives up if the stream stops accepting output.
     ~BackgroundPrinter();
     BackgroundPrinter(const BackgroundPrinter &) = delete;
     BackgroundPrinter &operator=(const BackgroundPrinter &) = delete;
 
-    /// Prints one line, as say() does.
+    /// Queues one line. Control characters are escaped, as in say().
     void print(const std::string &line);
-    /// Writes bytes as they are, behind the lines so far.
+    /// Queues `bytes` after the lines queued so far, without escaping them or adding a newline.
     void writeRaw(std::string_view bytes);
 
 private:
     struct Queue;
 
-    std::shared_ptr<Queue> m_queue; ///< a thread that is stuck outlives this object
+    /// Shared with the thread, which outlives this object if it is blocked in a write.
+    std::shared_ptr<Queue> m_queue;
     std::thread m_thread;
 };
 

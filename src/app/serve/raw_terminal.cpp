@@ -18,7 +18,7 @@ namespace flotilla {
 
 namespace {
 
-/// They end or stop the program.
+/// The signals for which the terminal's modes are restored before the program ends or stops.
 constexpr std::array kFatalAndStopSignals{SIGHUP,  SIGQUIT, SIGTSTP, SIGPIPE, SIGALRM,
                                           SIGUSR1, SIGUSR2, SIGXCPU, SIGXFSZ, SIGABRT,
                                           SIGBUS,  SIGFPE,  SIGILL,  SIGSEGV, SIGTRAP};
@@ -27,7 +27,8 @@ termios originalModes;
 std::atomic<bool> isRaw = false;
 std::atomic<bool> areModesLocked = false;
 
-/// Lets one thread at a time change the modes. Unlike a mutex, it works in a signal's handler.
+/// A scoped spin lock that lets one thread at a time change the terminal's modes. Unlike a mutex,
+/// it can be used in a signal handler.
 class TerminalModesLock {
 public:
     TerminalModesLock()
@@ -36,8 +37,8 @@ public:
         sigemptyset(&handled);
         for (const int number : kFatalAndStopSignals)
             sigaddset(&handled, number);
-        pthread_sigmask(SIG_BLOCK, &handled,
-                        &m_previousSignalMask); // a handler would wait for its own thread
+        // Block the signals, because a handler on this thread would deadlock on the lock.
+        pthread_sigmask(SIG_BLOCK, &handled, &m_previousSignalMask);
         while (areModesLocked.exchange(true))
             poll(nullptr, 0, 1);
     }
@@ -57,25 +58,27 @@ void enterRawMode()
 {
     termios modes = originalModes;
     modes.c_lflag &= ~static_cast<tcflag_t>(ICANON | ECHO | IEXTEN);
-    modes.c_cc[VMIN] = 0; // so that no read() waits
+    modes.c_cc[VMIN] = 0; // Makes read() return at once, even without input.
     modes.c_cc[VTIME] = 0;
     isRaw = true;
     tcsetattr(STDIN_FILENO, TCSANOW, &modes);
 }
 
-/// It does not wait for the output, which Ctrl+S may have stopped.
+/// Restores the terminal's original modes. It does not wait for pending output to drain, because
+/// Ctrl+S may have stopped the output.
 void leaveRawMode()
 {
     if (isRaw.exchange(false) && isInForeground())
         tcsetattr(STDIN_FILENO, TCSANOW, &originalModes);
 }
 
-/// Lets a signal do what it usually does. Only a stop returns.
+/// Handles the signal `number`: leaves raw mode, then raises the signal again with its default
+/// action. Returns only after a stop signal, when the process is continued.
 void leaveRawModeAndReraise(int number)
 {
     const int error = errno;
-    const TerminalModesLock
-        lock; // or claim() could take the terminal again before the program has ended
+    // Without the lock, claim() could re-enter raw mode before the program has ended.
+    const TerminalModesLock lock;
     leaveRawMode();
     struct sigaction usual = {};
     struct sigaction own = {};

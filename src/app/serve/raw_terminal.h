@@ -2,8 +2,9 @@
 
 namespace flotilla {
 
-/// While it exists, the terminal at standard input passes on each key at once, and shows none.
-/// Ctrl+C, Ctrl+S and Ctrl+Z keep their meaning. There is at most one, and only on Unix.
+/// Keeps the terminal of standard input in raw mode while this object exists: each key is delivered
+/// at once, without echo. Ctrl+C, Ctrl+S and Ctrl+Z keep their meaning. At most one instance may
+/// exist, and the class is available on Unix only.
 class RawTerminal {
 public:
     RawTerminal();
@@ -13,10 +14,12 @@ public:
 
     enum class Ownership {
         Owned,
-        Regained,   ///< a shell has used it since the last call
-        Background, ///< this is a background job, which must not read
+        /// Back in raw mode. A shell has used the terminal since the last claim().
+        Regained,
+        Background, ///< The process is a background job, and must not read from the terminal.
     };
-    /// Takes the terminal again after Ctrl+Z and `fg`. To be called before each key.
+    /// Re-enters raw mode if the process is back in the foreground, as after Ctrl+Z and `fg`.
+    /// Returns the terminal's state. Call it before reading each key.
     [[nodiscard]] Ownership claim();
 };
 

@@ -11,7 +11,8 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the server in `S3 hello`, `to S3 hello` or `hello at=S3`; "" if the text names none so.
+/// Returns the name of the server that `text` addresses, as in `S3 hello`, `to S3 hello` or
+/// `hello at=S3`. Returns "" if `text` addresses no server.
 QString addresseeOf(const QString &text, const Names &names)
 {
     static const QRegularExpression form(

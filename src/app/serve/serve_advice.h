@@ -4,30 +4,34 @@
 
 namespace flotilla {
 
-/// Says on standard error what the answers and the exit code of `serve` leave unsaid.
+/// Prints hints on standard error about problems that the answers and the exit code of
+/// `flotilla-cli serve` do not reveal.
 class ServeAdvice {
 public:
     explicit ServeAdvice(ServeStreams &streams) : m_streams(streams) {}
 
-    /// Notes that virtual time has passed while a line waited.
+    /// Records that virtual time has passed while an input line was waiting.
     void noteTimePassedInWait() { m_hasTimePassedInWait = true; }
-    /// Counts a line whose answer has an error.
+    /// Records that the input line with the number `line` was answered with an error.
     void noteFailedLine(int line);
-    /// Names --no-wait once, if a wait may be why this line has missed its time or condition.
+    /// Suggests --no-wait for a time-dependent input line that has failed, if an earlier line's
+    /// wait has advanced virtual time. The hint is given once, and not in interactive mode.
     void suggestNoWaitOption(int line);
-    /// Says once how to write to one server, if a message reads like an attempt at that.
+    /// Suggests the `submit` command if the message `text` seems to be addressed to one server, as
+    /// in `S3 hello`. The hint is given once.
     void suggestSubmitIfNamesServer(const std::string &text, NodeId client, const Names &names);
 
-    /// Tells a program's user how many lines have failed, unless that number has been told.
+    /// Prints how many input lines have failed, if that number has changed since the last report.
+    /// Does nothing in interactive mode.
     void tellFailures();
-    /// Says that the servers outlive the input, and how to end them.
+    /// Prints that the servers keep running although the input has ended, and how to stop them.
     void reportEndOfInput();
 
 private:
     ServeStreams &m_streams;
     int m_failedLineCount = 0;
     int m_reportedFailedLineCount = 0;
-    int m_firstFailedLineNumber = 0; ///< the number of its line
+    int m_firstFailedLineNumber = 0; ///< The line number of the first failed input line.
     bool m_hasTimePassedInWait = false;
     bool m_hasSuggestedNoWait = false;
     bool m_hasSuggestedSubmit = false;

@@ -11,21 +11,23 @@ namespace flotilla {
 
 namespace {
 
-/// Enough for several elections, and for a client to try each of seven crashed servers.
+/// The longest wait in virtual time. It is enough for several elections, and for a client to try
+/// each of seven crashed servers.
 constexpr Duration kLongestVirtualWait = Duration::seconds(5);
-/// A program in slow motion gets its answer after so many seconds of real time at the latest.
+/// The longest wait in real time, so that a script still gets its answer at a very low speed.
 constexpr qint64 kLongestRealWaitSeconds = 10;
 constexpr Duration kFastForwardSlice = Duration::millis(5);
 
-/// Returns after how many milliseconds a line counts as a reaction, and not as the rest of a script.
-/// In slow motion, people watch for the moment to act.
+/// Returns the threshold that separates pasted lines from typed lines. A line that follows the
+/// previous line within this time counts as part of a paste or script. The threshold is short in
+/// slow motion, because users then watch for the right time to act.
 qint64 pasteThresholdMillis(double speed)
 {
     return speed < 1 ? 50 : 1000;
 }
 
-/// Returns the first client that is not another program. It is added only now, so that its name is
-/// free for those who add their own.
+/// Returns the first client that is not an external client, and adds a client if there is no such
+/// client. Adding it on demand keeps the name C1 free for users who add their own clients.
 Result<NodeId> findOrAddOwnClient(Session &session)
 {
     const Engine &engine = *session.backend()->engine();
@@ -40,7 +42,7 @@ Result<NodeId> findOrAddOwnClient(Session &session)
     return added ? Result<NodeId>(*engine.names().find(name)) : added.error();
 }
 
-/// True for an empty line and a comment.
+/// Returns true if `line` is blank or a comment, and has no encoding or length error.
 bool isBlankOrCommentLine(const InputLine &line)
 {
     const QByteArray text = line.text.trimmed();
@@ -54,7 +56,7 @@ bool isGetCommand(const CommandPtr &command)
     return call && call->kind == Call::Kind::Get;
 }
 
-/// Returns the index up to which a leader will commit without a further command.
+/// Returns the index up to which `leader` can commit without receiving another command.
 Index committableIndexOf(const ServerView &leader)
 {
     const Log &log = leader.log;
@@ -97,8 +99,10 @@ void ServeDialogue::handleBatchLines(const InputBatch &batch)
         m_hasNextLineArrived || !m_sinceLastLine.hasExpired(pasteThresholdMillis(m_speed));
     std::optional<InputLine> next = m_lineDecoder.next();
     for (; next && !isPasted && isBlankOrCommentLine(*next); next = m_lineDecoder.next())
-        (void)m_drive.textOf(*next); // it is counted, and ends no wait
-    const bool isEnd = batch.isEndOfInput && m_streams.isForPerson(); // a program's cluster runs on
+        // Count the blank or comment line, but do not let it end the current wait.
+        (void)m_drive.textOf(*next);
+    // The end of the input quits only in interactive mode. Otherwise the cluster keeps running.
+    const bool isEnd = batch.isEndOfInput && m_streams.isForPerson();
     if (!next && !isEnd)
         return;
 
@@ -211,13 +215,15 @@ void ServeDialogue::executeShow(const ServeLine::Show &what)
         auto lines = showCommandOutput(what, *m_session.backend());
         if (!lines)
             return printAnswer(m_drive.reply(lines.error().message), false);
-        if (!why.empty() && why != commitObstacleWords(engine())) // `status` says that itself
+        // The output of `status` already includes commitObstacleWords().
+        if (!why.empty() && why != commitObstacleWords(engine()))
             lines->push_back("The cluster is not at rest. " + why);
         printAnswer(m_drive.replyWith(*lines), false);
     };
     if (what == ServeLine::Show::Help || !m_isCurrentLinePasted)
         return print({});
-    // What the lines before have begun is to end. Other programs may go on sending.
+    // Wait until the earlier lines have taken effect on the leader and the members that it can
+    // reach. The target index never rises, because external clients may keep sending commands.
     const auto isAtRest = [this, due = std::optional<Index>()]() mutable {
         const ServerView *leader = connectedLeader();
         if (leader == nullptr || !areAllClientsAnswered())
@@ -268,7 +274,8 @@ void ServeDialogue::executeScenarioLines(const ServeLine::ScenarioLines &lines)
 
 void ServeDialogue::quit()
 {
-    // The messages that stay unanswered are named when the servers have stopped.
+    // Wait for outstanding answers. Messages that remain unanswered are reported later, after the
+    // servers have stopped.
     startWait([this] { return areAllClientsAnswered(); }, [](const std::string &) {});
     fastForwardWait();
     (void)m_drive.finish();
@@ -276,7 +283,8 @@ void ServeDialogue::quit()
 
 void ServeDialogue::printAnswer(const std::string &json, bool isResultVisible)
 {
-    // The story of a paste has to come before the next line, and before this answer.
+    // Print the story so far, so that it appears before this answer and before the next pasted
+    // line.
     m_streams.tellStory(*m_session.backend(),
                         m_streams.isForPerson() && (m_hasNextLineArrived || !isResultVisible));
     m_streams.printAnswer(json, isResultVisible);

@@ -11,33 +11,36 @@
 
 namespace flotilla {
 
-/// Carries out the lines of `serve`, and answers them.
+/// Executes the input lines of `flotilla-cli serve`, and prints an answer to each.
 ///
-/// A line may wait: for the answer to its message, or for an election. If the next line is there
-/// already, virtual time skips ahead, as in `run until`. Otherwise it passes at its speed, and a line
-/// that a person types meanwhile ends the wait. Call all functions while the back end is idle.
+/// A line may have to wait, for example for the cluster's reply to a message or for an election. If
+/// the next line has already arrived, virtual time is fast-forwarded, as in `run until`. Otherwise
+/// time passes at the chosen speed, and the user can end the wait by typing another line. Call the
+/// functions of this class only while the back end is idle.
 class ServeDialogue final : public TraceSink {
 public:
     ServeDialogue(Session &session, Drive &drive, ServeStreams &streams,
                   std::function<bool()> isInterrupted);
 
-    /// Lets time run, after the run has begun. speed: as of Session::setSpeed().
-    /// waits: if false, each line is carried out and answered at once.
+    /// Starts virtual time at `speed` (see Session::setSpeed()). Call it after the run has begun.
+    /// If `isWaitingEnabled` is false, each line is executed and answered at once.
     void begin(double speed, bool isWaitingEnabled);
     void take(const InputBatch &batch);
     [[nodiscard]] bool isWaiting() const { return m_wait.has_value(); }
-    /// Ends the current wait if it is over. To be called regularly.
+    /// Ends the current wait if its condition is met, cannot be met, or has timed out. Without a
+    /// wait, it prints the pending end-of-input notice, if any. Call it regularly.
     void look();
-    /// Answers the line that waits, since the program ends.
+    /// Ends the current wait early, if there is one, so that the waiting line gets its answer.
     void stopWaiting();
-    /// Says how many lines have failed, since the program ends.
+    /// Prints how many input lines have failed. Call it before the program ends.
     void tellFailures() { m_advice.tellFailures(); }
 
     void begin(const TraceHeader &) override {}
     void take(const Event &event, const Names &names) override;
 
 private:
-    /// Gets why it has given up; "" if it has not, or if a person needs no reason.
+    /// Called when a wait ends. `why` is the reason for giving up. It is "" if the condition was
+    /// met, if the user cut the wait short, or if waiting is disabled.
     using WaitEndHandler = std::function<void(const std::string &why)>;
     struct Wait {
         std::function<bool()> isMet;
@@ -45,9 +48,10 @@ private:
         Instant startedAt;
         QElapsedTimer realTimeTimer = {};
     };
-    /// A client through which `send` has sent messages.
+    /// The state of a client that the `send` command has used.
     struct SendingClientState {
-        std::uint64_t expectedAnswerCount = 0; ///< ClientStatus::answered after the last of them
+        /// The value of ClientStatus::answered once the last message sent has been answered.
+        std::uint64_t expectedAnswerCount = 0;
         what::Return lastAnswer = {};
         what::Ledger lastLedgerRow = {};
     };
@@ -62,7 +66,7 @@ private:
     void printAnswer(const std::string &json, bool isResultVisible);
 
     void startWait(std::function<bool()> isMet, WaitEndHandler onEnd);
-    /// Runs virtual time until the wait is over.
+    /// Advances virtual time as fast as possible until the current wait ends.
     void fastForwardWait();
     void endWait(const std::string &why);
     [[nodiscard]] bool isAnswered(NodeId client) const;
@@ -76,16 +80,19 @@ private:
     std::function<bool()> m_isInterrupted;
     ServeAdvice m_advice;
     LineDecoder m_lineDecoder;
-    int m_lineNumber = 0; ///< of the line that is carried out, or waits
+    /// The number of the input line that is being executed or is waiting.
+    int m_lineNumber = 0;
     double m_speed = 1;
     bool m_isWaitingEnabled = true;
-    bool m_mustReportEndOfInput = false; ///< and that has not been said yet
+    /// True if the input has ended without `quit`, and the user has not been notified yet.
+    bool m_mustReportEndOfInput = false;
     std::optional<Wait> m_wait;
     std::map<NodeId, SendingClientState> m_sendingClients;
     QElapsedTimer m_sinceLastLine;
-    bool m_isCurrentLinePasted =
-        false;                         ///< the current line has come right behind the one before it
-    bool m_hasNextLineArrived = false; ///< and the next one is there already
+    /// True if the current line arrived right after the previous line, as in a paste or a script.
+    bool m_isCurrentLinePasted = false;
+    /// True if the line after the current line has already arrived.
+    bool m_hasNextLineArrived = false;
 };
 
 } // namespace flotilla

@@ -28,7 +28,7 @@ ServeLine makeSendLine(std::optional<NodeId> client, std::string command,
 
 ServeLine readSend(const TypedLine &typed, const Names &names)
 {
-    TypedLine named = typed; // as in: send C1 "hello"
+    TypedLine named = typed; // The line may name a client, as in `send C1 "hello"`.
     const auto client = names.find(named.takeClient(names).toStdString());
     return client && named.isRestQuoted()
                ? makeSendLine(client, named.clientCommand())
@@ -42,7 +42,8 @@ ServeLine readCall(const TypedLine &typed, Call::Kind kind)
     if (const auto call = callMeantBy((typed.verb + u' ' + typed.rest).toStdString());
         call && (kind == Call::Kind::Put || kind == Call::Kind::Append)
         && typed.rest.contains(QString::fromStdString(call->value)) && !call->key.starts_with('"'))
-        return makeSendLine({}, callText(*call)); // put x=1, put dish pea soup
+        // Accept loose forms such as `put x=1` and `put dish pea soup`.
+        return makeSendLine({}, callText(*call));
     return makeErrorLine(
         QStringLiteral("this line does not fit the form \"%1\", with quotes around a long value. "
                        "To store it as text, begin it with "
@@ -50,7 +51,8 @@ ServeLine readCall(const TypedLine &typed, Call::Kind kind)
             .arg(QString::fromStdString(callText({kind, "KEY", "VALUE", "EXPECTED"}))));
 }
 
-/// Returns nothing for a line that is none of serve's own.
+/// Parses the commands that `serve` adds to the scenario language, such as `send`, `status` and
+/// `quit`. Returns std::nullopt for any other line.
 std::optional<ServeLine> readServeOnlyCommand(const QString &line, const Names &names)
 {
     const TypedLine typed(line);
@@ -59,7 +61,8 @@ std::optional<ServeLine> readServeOnlyCommand(const QString &line, const Names &
     if (const auto kind = callKindNamed(typed.verb.toStdString()))
         return readCall(typed, *kind);
     if (std::string call = typedCommand(line.trimmed().toStdString()); callIn(call))
-        return makeSendLine({}, std::move(call)); // x=1, status = ok
+        // An assignment, such as `x=1` or `status = ok`.
+        return makeSendLine({}, std::move(call));
     if (typed.verb == u"status")
         return ServeLine{ServeLine::Show::Status};
     if (typed.verb == u"commits" || (typed.isVerbOneOf("logs log") && typed.rest.isEmpty()))
@@ -88,8 +91,9 @@ ServeLine readAsScenarioLines(const QStringList &texts, const Drive &drive)
     for (const QString &text : texts) {
         const auto read = drive.preview(text);
         if (!read)
-            return {
-                ServeLine::ScenarioLines{{text}}}; // for its error, before any other is carried out
+            // Return only the invalid line, so that its error is reported and no other line is
+            // executed.
+            return {ServeLine::ScenarioLines{{text}}};
         if (!*read)
             continue;
         const Statement &statement = **read;
@@ -103,7 +107,8 @@ ServeLine readAsScenarioLines(const QStringList &texts, const Drive &drive)
         if (act == nullptr || !act->leader || act->leader->term
             || std::holds_alternative<act::Restart>(act->action))
             continue;
-        // A leader that is cut off is being replaced. Other actions may be meant for just that one.
+        // `crash leader` waits for a connected leader, because a leader that is cut off is about to
+        // be replaced. Other actions may be aimed at the cut-off leader, so any leader will do.
         play.requiredLeader = std::holds_alternative<act::Crash>(act->action)
                                   ? ServeLine::RequiredLeader::ConnectedLeader
                                   : ServeLine::RequiredLeader::AnyLeader;
@@ -148,14 +153,16 @@ ServeLine parseServeLine(const QString &line, const Names &names, const Drive &d
                        .arg(typed.verb, QString::fromStdString(names.servers.front())))
                              : readAsScenarioLines(meant, drive);
     }
-    // With an equals sign, it may be an option of the scenario's `set`.
+    // Suggest `put` or `get` if the line looks like a key-value call. Skip lines with an equals
+    // sign, which may be the scenario command `set` with an option.
     if (const auto call = line.contains(u'=') ? std::nullopt : callMeantBy(line.toStdString());
         call && typed.rest.count(u' ') < 2 && !names.find(call->key))
         return makeErrorLine(QStringLiteral("the store has put and get. Write: ")
                              + QString::fromStdString(callText(*call)));
     if (!isCommand)
         return unknownCommandError(line, names, drive);
-    // The options are tried alone first, since a number elsewhere may be a value.
+    // Try to read numbers as server names. Try it for the options alone first, because a number
+    // elsewhere in the line may be an ordinary value.
     const QString options = normalizeServersInOptions(line, names);
     for (const QString &named : {options, normalizeServerNames(options, names)})
         if (isGood(named))

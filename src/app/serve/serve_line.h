@@ -8,36 +8,42 @@
 
 namespace flotilla {
 
-/// The highest speed of `serve`, in virtual time per real time.
+/// The highest speed of `flotilla-cli serve`, in virtual seconds per real second.
 inline constexpr double kMostServeSpeed = 1000;
 
-/// What a line of `serve` asks for.
+/// One parsed input line of `flotilla-cli serve`.
 struct ServeLine {
     struct Send {
-        std::optional<NodeId> client; ///< if the line names one
+        /// The client to send through; empty if the line names no client.
+        std::optional<NodeId> client;
         std::string command;
-        bool isQuotedOrKeyValueCall =
-            false; ///< it was in quotes, so no word of it is meant for `send`
+        /// True if the command was quoted or is a key-value call, so it is not checked for a
+        /// server's name as in `S3 hello`.
+        bool isQuotedOrKeyValueCall = false;
     };
     enum class Show : std::uint8_t { Status, Commits, Help };
     enum class RequiredLeader : std::uint8_t { Nothing, AnyLeader, ConnectedLeader };
-    /// Lines of the scenario language, which get one answer. They may be wrong.
+    /// One or more lines of the scenario language that get a single answer. The lines may be
+    /// invalid, in which case executing them reports the error.
     struct ScenarioLines {
         QStringList texts;
         RequiredLeader requiredLeader = RequiredLeader::Nothing;
-        bool dependsOnTime = false; ///< a valid `measure`, `expect`, `at` or `run until`
+        /// True for a valid `measure`, `expect`, `at` or `run until` line.
+        bool dependsOnTime = false;
     };
     struct SetSpeed {
         double speed = 1;
     };
     struct Quit {
-        bool isScenarioEndCommand = false; ///< `end`, whose answer has no key `lines`
+        /// True for the scenario command `end`, whose JSON answer has no `lines` field.
+        bool isScenarioEndCommand = false;
     };
 
     std::variant<Send, Show, ScenarioLines, SetSpeed, Quit, Error> what;
 };
 
-/// Reads a line as its author means it, such as `kill 2` for `crash S2`. It changes nothing.
+/// Parses an input line without executing it. It also accepts informal spellings, such as `kill 2`
+/// for `crash S2`.
 [[nodiscard]] ServeLine parseServeLine(const QString &line, const Names &names, const Drive &drive);
 
 } // namespace flotilla

@@ -43,7 +43,8 @@ void ServeStreams::printAnswer(const std::string &json, bool isResultVisible)
 void ServeStreams::tellProblem(std::string_view why)
 {
     const std::string line = "flotilla-cli: " + std::string(why);
-    if (m_interactiveStdoutPrinter && isTerminal(stderr)) // in its place among the other lines
+    // Both streams go to a terminal, so use standard output to keep the lines in order.
+    if (m_interactiveStdoutPrinter && isTerminal(stderr))
         tell({line});
     else if (m_stderrPrinter)
         m_stderrPrinter->print(line);

@@ -7,29 +7,37 @@
 
 namespace flotilla {
 
-/// The standard streams of `serve`: sentences and a prompt for a person, or JSON for a program.
+/// Manages the standard streams of `flotilla-cli serve`. A person (interactive mode) gets sentences
+/// and a prompt, and a program gets JSON.
 class ServeStreams {
 public:
-    /// tellsStory: a program gets the story too, on standard error.
+    /// Opens the streams. A person always gets the story. With `printsStory`, a program gets it
+    /// too, on standard error.
     ServeStreams(bool isForPerson, bool printsStory);
 
     [[nodiscard]] bool isForPerson() const { return m_interactiveStdoutPrinter.has_value(); }
     [[nodiscard]] InputSource &input() { return m_editor ? *m_editor : *m_inputWithoutEditor; }
-    /// Reads no more, and leaves the terminal as it was.
+    /// Stops reading input, and restores the terminal's modes.
     void closeInput();
 
-    /// Prints on standard output, at once.
+    /// Prints `lines` on standard output, and flushes the stream.
     void tell(const PrintedLines &lines);
-    /// Prints an answer of Drive. isResultVisible: a person sees the result anyway.
+    /// Prints a JSON answer from Drive, converted to sentences in interactive mode. There, a plain
+    /// success is printed as "ok", unless `isResultVisible` says that the user sees the result
+    /// anyway.
     void printAnswer(const std::string &json, bool isResultVisible);
     void tellProblem(std::string_view why);
-    /// Prints the new steps. isLast: as of LiveStory.
+    /// Prints the story's new steps, if the story is enabled. See LiveStory::newLines() for
+    /// `includesOpenStep`.
     void tellStory(Backend &backend, bool includesOpenStep);
 
 private:
-    std::optional<BackgroundPrinter> m_stderrPrinter;            ///< only with a story
-    std::optional<BackgroundPrinter> m_interactiveStdoutPrinter; ///< only for a person
-    std::unique_ptr<LineEditor> m_editor;                        ///< null if m_plainInput reads
+    /// Writes to standard error; empty unless the story is printed.
+    std::optional<BackgroundPrinter> m_stderrPrinter;
+    /// Writes to standard output; empty unless the mode is interactive.
+    std::optional<BackgroundPrinter> m_interactiveStdoutPrinter;
+    /// The line editor; null if `m_inputWithoutEditor` reads the input instead.
+    std::unique_ptr<LineEditor> m_editor;
     std::unique_ptr<InputSource> m_inputWithoutEditor;
     LiveStory m_story;
 };

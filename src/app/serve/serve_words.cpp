@@ -111,7 +111,8 @@ PrintedLines humanReadableAnswer(const std::string &json)
 {
     static const QRegularExpression place(QStringLiteral("^stdin:\\d+:\\d+: "));
     const QJsonObject answer = QJsonDocument::fromJson(QByteArray::fromStdString(json)).object();
-    if (answer.contains(u"nodes") || answer.contains(u"tookUs")) // of query and measure
+    // The answers to `query` and `measure` are shown as JSON.
+    if (answer.contains(u"nodes") || answer.contains(u"tookUs"))
         return {json};
     PrintedLines lines;
     for (const auto &line : answer[u"lines"].toArray())

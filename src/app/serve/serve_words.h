@@ -5,15 +5,18 @@
 
 namespace flotilla {
 
-/// Returns what `serve` says first to a person.
+/// Returns the greeting that `flotilla-cli serve` prints in interactive mode.
 [[nodiscard]] PrintedLines serveGreeting(const QString &ledgerFile, bool isFolderKept);
-/// Returns the answer to status, commits or help.
+/// Returns the output of the command `status`, `commits` or `help`.
 [[nodiscard]] Result<PrintedLines> showCommandOutput(ServeLine::Show what, Backend &backend);
-/// Returns why waiting can bring neither a leader nor a commit, with the line to type; "" if it can.
+/// Explains why the cluster cannot elect a leader or commit without the user's help, and suggests
+/// the commands to type. Returns "" if there is no such obstacle.
 [[nodiscard]] std::string commitObstacleWords(const Engine &engine);
-/// Adds the fields that say what a message has become. row: the last one of its client.
+/// Appends the JSON fields that describe the result of a sent message, such as its log index and
+/// term. `row` is the latest ledger row from the same client.
 void appendSendResultFields(std::string &json, const what::Return &answer, const what::Ledger &row);
-/// Returns an answer of Drive for a person; nothing if it only says that all went well.
+/// Converts a JSON answer from Drive to lines for a person. Returns no lines if the answer only
+/// reports success.
 [[nodiscard]] PrintedLines humanReadableAnswer(const std::string &json);
 
 } // namespace flotilla
