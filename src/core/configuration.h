@@ -4,11 +4,14 @@
 
 namespace flotilla {
 
-/// Who takes part in a cluster (§6).
+/// The members of a cluster (§6).
 struct Configuration {
     NodeSet voters;
-    NodeSet next = {}; ///< in joint consensus the new voters, who have to agree as well
-    /// They get the log, and count in no majority. In joint consensus also voters that will be learners.
+    /// The new voters (C-new) during joint consensus, whose majority must agree too; otherwise
+    /// empty.
+    NodeSet next = {};
+    /// Servers that receive the log but count in no majority. During joint consensus, this set also
+    /// includes the voters that will become learners.
     NodeSet learners = {};
 
     [[nodiscard]] constexpr bool isJoint() const { return !next.empty(); }

@@ -38,7 +38,9 @@ void Raft::adoptMembers()
     }
 }
 
-/// A leader's peers are the other members, and removed servers that have yet to learn of their removal.
+/// Updates the leader's set of peers, and resets the replication state of added and removed peers.
+/// The peers are the other members. With the option `quietWhenRemoved`, they also include removed
+/// servers that the leader is still trying to inform of their removal.
 void Raft::followMembers()
 {
     auto &leader = std::get<Leader>(m_role);
@@ -74,11 +76,13 @@ NodeSet Raft::joining() const
     return leader && leader->wanted ? leader->wanted->voters - m_members.voters : NodeSet();
 }
 
-/// A change to the current voters takes back one that still waits for its new voters.
+/// Starts a membership change, if this server is the leader and may start one. A request for the
+/// current set of voters cancels a change that is still waiting for its new voters to catch up.
 void Raft::take(const ChangeMembers &change)
 {
     auto *leader = std::get_if<Leader>(&m_role);
-    // "A leader must have committed an entry of its term" before it changes members: the fault found in 2015.
+    // A leader must have committed an entry of its own term before it changes the membership.
+    // Without this rule, single-server changes are unsafe (a bug found in 2015).
     const bool hasCommitted = m_log.termAt(m_status.commitIndex) == m_status.currentTerm;
     const bool mayBegin = !changesMembers() && !isHandingOver() && !change.voters.empty()
                           && (hasCommitted || !holds(Rule::CommitFirst));
@@ -96,15 +100,16 @@ void Raft::appendMembers(const Configuration &members)
         appendAsLeader(makeCommand(members));
 }
 
-/// Each step of a change begins when the one before is committed.
+/// Appends the next configuration of a membership change, once the previous configuration is
+/// committed.
 void Raft::continueChange()
 {
     auto *leader = std::get_if<Leader>(&m_role);
     if (!leader || m_membersIndex > m_status.commitIndex)
         return;
     if (m_members.isJoint()) {
-        // "Once C-old,new has been committed, … it is now safe for the leader to create a log entry describing
-        // C-new and replicate it to the cluster" (§6).
+        // "Once C-old,new has been committed, … it is now safe for the leader to create a log entry
+        // describing C-new and replicate it to the cluster" (§6).
         appendMembers({m_members.next, {}, m_members.learners});
         return;
     }
@@ -113,8 +118,8 @@ void Raft::continueChange()
     const Configuration wanted = *leader->wanted;
     const NodeSet joining = this->joining();
     const NodeSet unknown = joining - m_members.learners;
-    // "New servers join the cluster as non-voting members … Once the new servers have caught up with the rest
-    // of the cluster, the reconfiguration can proceed" (§6).
+    // "New servers join the cluster as non-voting members … Once the new servers have caught up
+    // with the rest of the cluster, the reconfiguration can proceed" (§6).
     if (!unknown.empty())
         return appendMembers({m_members.voters,
                               {},
@@ -124,7 +129,8 @@ void Raft::continueChange()
     if (!behind.empty())
         return giveUpOnSilence(behind);
     leader->wanted.reset();
-    // One entry is safe only if one voter differs (dissertation, 4.1), whatever the option is by now.
+    // Skipping joint consensus is safe only if at most one voter differs (dissertation, 4.1). Check
+    // that here, because the `membership` option may have changed since the request.
     const std::size_t differing = (joining | (m_members.voters - wanted.voters)).size();
     if (differing <= (m_options.membership == Membership::Single ? 1U : 0U))
         appendMembers(wanted);
@@ -132,7 +138,9 @@ void Raft::continueChange()
         appendMembers({m_members.voters, wanted.voters, wanted.learners});
 }
 
-/// A new server that is unavailable would block all other changes (dissertation, 4.2.1). It stays a learner.
+/// Cancels the membership change if a server in `awaited` has not replied for `joinTimeout`. An
+/// unavailable new server would otherwise block all other changes (dissertation, 4.2.1). That
+/// server remains a learner.
 void Raft::giveUpOnSilence(NodeSet awaited)
 {
     auto &leader = std::get<Leader>(m_role);
@@ -147,7 +155,8 @@ void Raft::giveUpOnSilence(NodeSet awaited)
     });
 }
 
-/// "The leader steps down (returns to follower state) once it has committed the C-new log entry" (§6).
+/// "The leader steps down (returns to follower state) once it has committed the C-new log entry"
+/// (§6).
 void Raft::stepDownIfRemoved()
 {
     if (!std::holds_alternative<Leader>(m_role) || isVoter()

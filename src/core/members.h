@@ -4,8 +4,9 @@
 
 namespace flotilla {
 
-/// True of a server that starts elections: a voter, and one that loses its vote by an entry that may not be
-/// committed yet, since its log may be needed until then (dissertation, 4.2.2).
+/// Returns true if the server may start elections. That holds for a voter. It also holds for a
+/// server whose removal from the voters is not known to be committed, because its log may be needed
+/// until then (dissertation, 4.2.2).
 [[nodiscard]] bool mayStartElections(const Identity &identity, const Log &log, Index commitIndex);
 
 } // namespace flotilla

@@ -2,8 +2,8 @@
 
 namespace flotilla {
 
-/// "Agreement (for elections and entry commitment) requires separate majorities from both the old and new
-/// configurations" (§6).
+/// "Agreement (for elections and entry commitment) requires separate majorities from both the old
+/// and new configurations" (§6).
 std::array<NodeSet, 2> Raft::quorums() const
 {
     if (m_members.isJoint() && !holds(Rule::JointMajorities))
@@ -26,20 +26,24 @@ bool Raft::hasMajorityOfVotes() const
     });
 }
 
-/// What goes out from now on is answered with a higher number than all before.
+/// Starts a new round of heartbeats, if the options need round numbers. Followers echo the number,
+/// so the leader can recognise the replies to messages that it sends from now on.
 void Raft::beginRound()
 {
     auto &leader = std::get<Leader>(m_role);
     leader.lease = m_options.read == ReadBy::Lease ? m_options.electionTimeoutMin : Duration{};
     if (m_options.countsRounds()) {
         leader.rounds.push_back({++leader.lastRound, m_now, leader.lease});
-        confirmRounds(); // a server alone is a majority
+        confirmRounds(); // A single voter is a majority without any reply.
     } else if (!leader.rounds.empty()) {
-        leader.rounds.back().lease = {}; // its number is sent again, without asking for a lease
+        // The last round's number is reused, but the messages no longer ask for a lease.
+        leader.rounds.back().lease = {};
     }
 }
 
-/// round: that the peer confirms as a follower of this term; 0 for none.
+/// Records a reply from `peer`. `round` is the heartbeat round that the peer confirms as a follower
+/// in this term, or 0 if it confirms no round. `leaseShortBy` is the part of the requested lease
+/// that the peer did not grant, in microseconds.
 void Raft::heardFrom(NodeId peer, std::uint64_t round, std::uint64_t leaseShortBy)
 {
     auto &leader = std::get<Leader>(m_role);
@@ -56,7 +60,7 @@ void Raft::heardFrom(NodeId peer, std::uint64_t round, std::uint64_t leaseShortB
     confirmRounds();
 }
 
-/// Returns nullptr if the round is too old.
+/// Returns the heartbeat round with this number, or nullptr if it is too old and was discarded.
 const Raft::Round *Raft::findRound(std::uint64_t number) const
 {
     const auto &rounds = std::get<Leader>(m_role).rounds;
@@ -67,7 +71,8 @@ const Raft::Round *Raft::findRound(std::uint64_t number) const
 
 void Raft::confirmRounds()
 {
-    constexpr std::size_t kRoundsKept = 16; // for followers that answer after the majority
+    // Confirmed rounds are kept for a while, for followers that reply later than the majority.
+    constexpr std::size_t kRoundsKept = 16;
     auto &leader = std::get<Leader>(m_role);
     leader.confirmedRound =
         std::max(leader.confirmedRound,
@@ -87,15 +92,16 @@ bool Raft::isSilent(NodeId peer) const
            > m_options.electionTimeoutMax * kSilentTimeouts;
 }
 
-/// When a majority will have been silent for too long.
+/// Returns the time at which the leader loses its quorum unless more replies arrive. That is one
+/// maximum election timeout after it last had replies from a majority.
 Instant Raft::quorumUntil() const
 {
     return onMajority([&](NodeId id) { return std::get<Leader>(m_role).of(id).heard; }, m_now)
            + m_options.electionTimeoutMax;
 }
 
-/// "A leader in Raft steps down if an election timeout elapses without a successful round of heartbeats
-/// to a majority of its cluster" (dissertation, 6.2).
+/// "A leader in Raft steps down if an election timeout elapses without a successful round of
+/// heartbeats to a majority of its cluster" (dissertation, 6.2).
 void Raft::stepDownWithoutQuorum()
 {
     becomeFollower(std::nullopt);
@@ -107,13 +113,14 @@ bool Raft::isWithinLease(std::optional<Instant> since) const
     return since && m_now - *since < m_options.electionTimeoutMin;
 }
 
-/// "If a server receives a RequestVote request within the minimum election timeout of hearing from a
-/// current leader, it does not update its term or grant its vote" (§6; dissertation, 4.2.3).
+/// "If a server receives a RequestVote request within the minimum election timeout of hearing from
+/// a current leader, it does not update its term or grant its vote" (§6; dissertation, 4.2.3).
 bool Raft::ignores(const RequestVote &request) const
 {
     if (request.transfer)
         return false;
-    if (m_now < m_noVoteBefore) // whatever its options are by now
+    // A granted lease remains binding, even if the options have changed since.
+    if (m_now < m_noVoteBefore)
         return true;
     if (!request.preVote && !m_options.checkQuorum)
         return false;

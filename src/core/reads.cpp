@@ -4,8 +4,10 @@
 
 namespace flotilla {
 
-/// Any round that began after the first copy of a read had arrived confirms it. If each copy waits for a
-/// new round, a read starves while rounds take longer than the client's timeout.
+/// Queues a read that bypasses the log, in place of the client's earlier read. For clients in
+/// `m_keepsRounds`, a retry keeps the original read, since any heartbeat round that began after the
+/// first attempt arrived can confirm it. If each retry waited for a new round, the read would
+/// starve while rounds take longer than the client's timeout.
 void Raft::takeRead(NodeId client, std::uint64_t op, std::string key)
 {
     auto &leader = std::get<Leader>(m_role);
@@ -19,8 +21,9 @@ void Raft::takeRead(NodeId client, std::uint64_t op, std::string key)
     leader.reads.push_back({client, op, std::move(key), leader.lastRound + 1, std::nullopt});
 }
 
-/// A follower grants a lease for as long as its own options make it ignore candidates. Returns how many of
-/// the microseconds it does not grant.
+/// Grants the leader a lease, during which this server does not vote. The lease is limited to the
+/// time for which this server's own options make it ignore candidates. Returns how many of the
+/// `askedMicros` are not granted.
 std::uint64_t Raft::grantLease(std::uint64_t askedMicros)
 {
     const Duration most = m_options.checkQuorum ? m_options.electionTimeoutMin : Duration{};
@@ -31,8 +34,9 @@ std::uint64_t Raft::grantLease(std::uint64_t askedMicros)
     return askedMicros - granted;
 }
 
-/// Nobody else is elected while a majority of the current voters does not vote (dissertation, 6.4.1). The
-/// leader counts by its own clock, from when it sent the round that each of them answered.
+/// Returns the leader's current lease, if it has one. No other leader can be elected while a
+/// majority of the current voters refuses to vote (dissertation, 6.4.1). The leader measures each
+/// voter's lease on its own clock, from the time it sent the round that the voter answered.
 std::optional<Lease> Raft::lease() const
 {
     const auto *leader = std::get_if<Leader>(&m_role);
@@ -45,13 +49,14 @@ std::optional<Lease> Raft::lease() const
     return m_now < until ? std::optional(Lease{leader->confirmedSince, until}) : std::nullopt;
 }
 
-/// The leader "saves its current commit index in a local variable readIndex", "issues a new round of
-/// heartbeats and waits for their acknowledgments from a majority of the cluster", and "waits for its
-/// state machine to advance at least as far as the readIndex" (dissertation, 6.4).
+/// The leader "saves its current commit index in a local variable readIndex", "issues a new round
+/// of heartbeats and waits for their acknowledgments from a majority of the cluster", and "waits
+/// for its state machine to advance at least as far as the readIndex" (dissertation, 6.4).
 void Raft::answerReads()
 {
     auto *leader = std::get_if<Leader>(&m_role);
-    // Before it has committed in its term it doesn't know which entries are committed.
+    // A leader does not know which entries are committed until it has committed an entry of its own
+    // term.
     if (!leader || leader->reads.empty()
         || m_log.termAt(m_status.commitIndex) != m_status.currentTerm)
         return;
@@ -65,16 +70,17 @@ void Raft::answerReads()
         answerClient(read.client, read.op, m_machine.values.get(read.key));
         return true;
     });
-    // One round serves all who wait for it.
+    // Reads share heartbeat rounds, so start a new round only once the previous one is confirmed.
     if (leader->reads.empty() || leader->roundForReads > leader->confirmedRound)
         return;
-    // With read=log no round begins any more: the clients ask again, and are answered through the log.
+    // If the option was changed to read=log, rounds may no longer be counted. The clients then
+    // retry, and their reads go through the log.
     if (!m_options.countsRounds() && leader->confirmedRound == leader->lastRound)
         return;
     sendHeartbeats();
     leader->roundForReads = leader->lastRound;
     if (leader->confirmedRound == leader->lastRound)
-        answerReads(); // a server alone
+        answerReads(); // A single voter confirms the round immediately.
 }
 
 } // namespace flotilla

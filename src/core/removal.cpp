@@ -1,5 +1,5 @@
-// The option quietWhenRemoved. A server that does not know of its removal starts elections and
-// deposes leaders (dissertation, 4.2.3).
+// Implements the option `quietWhenRemoved`. Without it, a server that does not know of its removal
+// keeps starting elections and deposing leaders (dissertation, 4.2.3).
 
 #include "core/members.h"
 
@@ -7,7 +7,9 @@
 
 namespace flotilla {
 
-/// A leader sends entries to a removed server until that can be told that its removal is committed.
+/// Stops replicating to each removed server that has stored its committed removal, or that has not
+/// replied for a long time. Until then, the leader keeps sending to the server, so that the server
+/// learns of its removal.
 void Raft::dismissDeparting()
 {
     auto &leader = std::get<Leader>(m_role);
@@ -16,7 +18,8 @@ void Raft::dismissDeparting()
     leader.departing.forEach([&](NodeId peer) {
         const bool hasRemoval = m_status.matchIndex.at(peer.value) >= m_membersIndex;
         if (isCommitted && hasRemoval)
-            replicateTo(peer); // with leaderCommit
+            // This last message carries the leaderCommit that covers the removal.
+            replicateTo(peer);
         else if (!isSilent(peer))
             return;
         dismissed.insert(peer);
@@ -25,18 +28,22 @@ void Raft::dismissDeparting()
     followMembers();
 }
 
-/// A restart forgets commitIndex, but a snapshot is known to be committed. So a server takes one as
-/// soon as its removal is committed.
+/// Takes a snapshot as soon as this server's removal is committed, so that the server still knows
+/// of its removal after a restart. A restart loses commitIndex, but a snapshot is known to be
+/// committed.
 void Raft::keepOwnRemoval()
 {
     if (isVoter() || m_membersIndex > m_status.commitIndex
         || !mayStartElections(m_identity, m_log, m_status.snapshotIndex))
         return;
     compact();
-    resetElectionTimer(); // to never
+    // Disables the timer, since this server may no longer start elections.
+    resetElectionTimer();
 }
 
-/// Handles a server that has missed its removal. Returns true if the message is dealt with.
+/// Filters messages from a server that has missed its own removal. It ignores that server's replies
+/// with a higher term, and answers its RequestVote with a removal notice. Returns true if the
+/// message needs no further handling.
 bool Raft::turnAwayRemoved(const Message &message)
 {
     if (std::holds_alternative<AppendEntriesReply>(message.body)
@@ -54,12 +61,14 @@ bool Raft::turnAwayRemoved(const Message &message)
     return true;
 }
 
-/// A candidate has learned of its removal from a member.
+/// Makes this candidate a follower that starts no elections, after a member has replied that this
+/// server was removed.
 void Raft::takeRemoval()
 {
     m_isRemoved = true;
     becomeFollower(std::nullopt);
-    resetElectionTimer(); // to never
+    // Disables the timer, since this server may no longer start elections.
+    resetElectionTimer();
 }
 
 } // namespace flotilla

@@ -1,5 +1,5 @@
-// Saves that take time. A server goes on while its disk works; only what promises persistent state
-// waits (Figure 2, State; dissertation, 10.2.1).
+// Asynchronous saves. A server keeps working while its disk writes. Only the messages that depend
+// on persistent state wait for the save (Figure 2, State; dissertation, 10.2.1).
 
 #include "core/invariant.h"
 #include "core/raft.h"
@@ -15,7 +15,8 @@ void Raft::beginSave()
     m_saving.emplace();
 }
 
-/// Messages that follow this change have to wait for the next save.
+/// Records that the persistent state changed during a save. `from` is the first changed log index,
+/// if the log changed. Messages that are queued after this change must wait for the next save.
 void Raft::changedWhileSaving(std::optional<Index> from)
 {
     if (!m_saving->coveredMessages)
@@ -31,7 +32,9 @@ void Raft::dropWaitingMessages()
         m_saving->coveredMessages = 0;
 }
 
-/// The state has changed during the save. A leader counts itself for the entries of this save, and no later ones.
+/// Finishes a save during which the state changed again, and sends the messages that this save
+/// covers. When a leader counts replicas, it counts itself only for the entries that this save
+/// wrote.
 void Raft::endOutdatedSave()
 {
     const Saving ended = *std::exchange(m_saving, std::nullopt);

@@ -8,8 +8,8 @@
 
 namespace flotilla {
 
-/// A queue that is cheap to copy, since copies share its full blocks. Each checkpoint of a run
-/// copies the commands that wait at its clients.
+/// A FIFO queue that is cheap to copy, because copies share their full blocks of items. This
+/// matters because each checkpoint of a run copies the commands that are queued at its clients.
 template <typename Item>
 class SharedQueue {
 public:
@@ -49,7 +49,7 @@ private:
 
     std::deque<std::shared_ptr<const Block>> m_fullBlocks;
     Block m_partlyFilledBlock;
-    std::size_t m_takenFromOldestBlock = 0; ///< from the oldest block
+    std::size_t m_takenFromOldestBlock = 0;
 };
 
 } // namespace flotilla

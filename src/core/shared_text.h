@@ -9,7 +9,7 @@
 
 namespace flotilla {
 
-/// A text that never changes. Its copies share their bytes.
+/// An immutable string whose copies share the same bytes.
 class SharedText {
 public:
     SharedText() = default;
@@ -19,7 +19,7 @@ public:
         m_text = *owner;
         m_owner = std::move(owner);
     }
-    /// Refers to bytes of the owner, and keeps it alive.
+    /// Refers to `text` without copying it. `owner` holds the bytes of `text`, and is kept alive.
     SharedText(std::shared_ptr<const void> owner, std::string_view text)
         : m_owner(std::move(owner)), m_text(text)
     {

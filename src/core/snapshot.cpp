@@ -25,7 +25,8 @@ void appendSnapshotField(std::string &out, std::string_view text)
     out += text;
 }
 
-/// Reads what appendSnapshotField() wrote; past the end it reads zeros, and is broken.
+/// Reads the fields that appendSnapshotField() wrote. Reading past the end yields zeros and empty
+/// strings, and makes hasReadExactlyAll() return false.
 class SnapshotReader {
 public:
     explicit SnapshotReader(std::string_view bytes) : m_remaining(bytes) {}
@@ -44,7 +45,7 @@ public:
         return NodeSet::ofBits(
             static_cast<std::uint32_t>(readNumber() & ((1U << kMaxServers) - 1)));
     }
-    /// Calls read() as often as the next number says, unless something is missing.
+    /// Reads a count, then calls `read` that many times. Stops early if the data is truncated.
     template <typename Read>
     void readList(Read read)
     {
@@ -68,7 +69,8 @@ private:
     bool m_hasOverrun = false;
 };
 
-/// Nothing if these are not the bytes of a snapshot.
+/// Parses `data`, fills in the log hash and the configuration of `metadata`, and returns the state.
+/// Returns std::nullopt if `data` is malformed.
 std::optional<StateMachine> decodeSnapshotData(std::string_view data, LogSnapshot &metadata)
 {
     StateMachine state;

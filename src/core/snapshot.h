@@ -11,50 +11,57 @@
 
 namespace flotilla {
 
-/// A snapshot as bytes, the same from every server: what is sent and stored. The bytes are made on request,
-/// from a state that shares its values with the server. So a snapshot takes little memory of its own.
+/// The serialised form of a snapshot, which is sent and stored. The same state gives the same bytes
+/// on every server. The bytes are generated on demand from a state that shares its values with the
+/// server, so a snapshot takes little extra memory.
 class SnapshotData {
 public:
-    /// No bytes, and an empty state.
+    /// Creates empty data, which has size 0 and an empty state.
     SnapshotData() = default;
     SnapshotData(std::uint64_t logHash, const Configuration &configuration, StateMachine state);
 
     [[nodiscard]] std::size_t size() const { return m_size; }
     [[nodiscard]] bool empty() const { return m_size == 0; }
-    /// Returns at most count bytes, from an offset on.
+    /// Returns up to `count` bytes, starting at `offset`.
     [[nodiscard]] std::string substr(std::size_t offset, std::size_t count = SIZE_MAX) const;
-    /// Returns a hash of all bytes, to compare snapshots within one program.
+    /// Returns a hash of the contents. It can be compared only with hashes from the same build of
+    /// the program.
     [[nodiscard]] std::size_t digest() const;
     [[nodiscard]] const StateMachine &state() const { return m_state; }
 
 private:
     struct KeyValuePosition {
-        std::size_t end = 0; ///< offset of the byte after it
-        const KeyValueStore::Values::value_type *keyAndValue = nullptr; ///< in m_state
+        /// The offset just past this key-value pair in the serialised bytes.
+        std::size_t end = 0;
+        /// Points into `m_state`.
+        const KeyValueStore::Values::value_type *keyAndValue = nullptr;
     };
 
     StateMachine m_state;
-    std::string m_headerBytes; ///< the bytes before the first key
+    std::string m_headerBytes; ///< The serialised bytes that precede the first key-value pair.
     std::vector<KeyValuePosition> m_keyValuePositions;
     std::size_t m_size = 0;
 };
 
-/// What takes the place of a log's beginning (§7): the state that its entries led to. It never changes.
+/// An immutable snapshot that replaces the beginning of a log (§7). It holds the state that results
+/// from applying the replaced entries.
 struct LogSnapshot {
-    Index lastIncludedIndex; ///< of "the last entry in the log that the snapshot replaces"
+    /// The index of "the last entry in the log that the snapshot replaces".
+    Index lastIncludedIndex;
     Term lastIncludedTerm;
-    std::uint64_t logHash = 0; ///< Log::hashAt(lastIncludedIndex)
-    /// "The latest configuration in the log as of last included index"; no voters: that which the run began
-    /// with.
+    std::uint64_t logHash = 0; ///< The value of Log::hashAt(lastIncludedIndex).
+    /// "The latest configuration in the log as of last included index". If it has no voters, the
+    /// run's initial configuration applies.
     Configuration configuration;
     SnapshotData data;
 };
 using SnapshotPtr = std::shared_ptr<const LogSnapshot>;
 
-/// Returns a snapshot of this state; its data is made here.
+/// Returns a snapshot of `state`. The `data` field is built here, and the other fields are taken
+/// from `metadata`.
 [[nodiscard]] SnapshotPtr makeSnapshot(LogSnapshot metadata, const StateMachine &state);
-/// Returns the snapshot whose data this is, or nullptr if it is none's. No data at all stands for a state
-/// with nothing in it.
+/// Parses the serialised snapshot `data`. Returns nullptr if `data` is malformed. Empty `data`
+/// gives a snapshot of an empty state.
 [[nodiscard]] SnapshotPtr readSnapshot(Index lastIncludedIndex, Term lastIncludedTerm,
                                        std::string_view data);
 [[nodiscard]] inline const StateMachine &stateIn(const LogSnapshot &snapshot)

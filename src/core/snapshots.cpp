@@ -5,7 +5,7 @@
 
 namespace flotilla {
 
-/// Log compaction (§7).
+/// Compacts the log (§7) once `compactAfter` entries have been applied since the last snapshot.
 void Raft::compactWhenDue()
 {
     if (m_options.compactAfter > 0
@@ -13,8 +13,8 @@ void Raft::compactWhenDue()
         compact();
 }
 
-/// "The entire current system state is written to a snapshot on stable storage, then the entire log up to
-/// that point is discarded", but for some entries that slow followers may need.
+/// "The entire current system state is written to a snapshot on stable storage, then the entire log
+/// up to that point is discarded". Some entries are kept, because slow followers may need them.
 void Raft::compact()
 {
     StateMachine state = m_machine;
@@ -34,13 +34,14 @@ void Raft::compact()
                                          {}},
                                         state);
 
-    // What changed in this turn has to be told though it is gone.
     const std::uint32_t kept = holds(Rule::SnapshotApplied) ? m_options.keptEntries() : 0;
     const Index before = m_log.firstIndex();
     const Index first = std::max(
         before, firstNeededByFollowers(Index{last.value - std::min(last.value, kept)}.next()));
     if (!m_compaction)
         m_compaction.emplace();
+    // Copy the changed entries that are about to be discarded, because takeLogChange() must still
+    // report them.
     if (m_changedFrom)
         for (Index at = std::max(*m_changedFrom, before); at < first; at = at.next())
             m_compaction->entries.push_back(m_log.at(at));
@@ -52,8 +53,10 @@ void Raft::compact()
     note(NoteCompacted{});
 }
 
-/// Returns the first entry that a follower needs to catch up after a snapshot, if that is before `most`. Without
-/// these entries it would need the next snapshot, and under load the one after that.
+/// Returns the lowest index that a follower needs to catch up after receiving a snapshot, but at
+/// most `most`. If the entries from that index on were discarded, the follower would need another
+/// snapshot, and under load it might never catch up. Returns `most` unless this server is the
+/// leader and the option `snapshotCatchUp` is on.
 Index Raft::firstNeededByFollowers(Index most) const
 {
     const auto *leader = std::get_if<Leader>(&m_role);
@@ -79,13 +82,15 @@ bool Raft::needsSnapshot(NodeId peer) const
     return m_log.isForgotten(m_status.nextIndex[peer.value].previous());
 }
 
-/// One chunk at a time; a heartbeat sends again what was not answered.
+/// Sends the current chunk of a snapshot to `peer`. Chunks are sent one at a time, and each
+/// heartbeat resends an unanswered chunk.
 void Raft::sendSnapshot(NodeId peer)
 {
     auto &leader = std::get<Leader>(m_role);
     std::optional<Sending> &begun = leader.of(peer).sending;
     Sending &sending = begun ? *begun : *(begun = Sending{m_log.snapshot()});
-    // A snapshot is outdated if the entries that follow on it are gone.
+    // Start again with the latest snapshot if the entries that follow the snapshot being sent have
+    // been discarded.
     if (m_options.snapshotCatchUp && m_log.isForgotten(sending.snapshot->lastIncludedIndex))
         sending = {m_log.snapshot()};
     const LogSnapshot &snapshot = *sending.snapshot;
@@ -115,13 +120,14 @@ Verdict Raft::handle(const Message &message, const InstallSnapshot &chunk)
         return Verdict::Contradiction;
     hearLeader(message.from);
     leaseShortBy = grantLease(chunk.lease);
-    if (chunk.lastIncludedIndex <= m_status.commitIndex) { // it has all of that
+    // This server has already committed everything in the snapshot.
+    if (chunk.lastIncludedIndex <= m_status.commitIndex) {
         m_received = {};
         answer(true, chunk.done ? chunk.lastIncludedIndex : Index{});
         return Verdict::Repeated;
     }
-    // "2. Create new snapshot file if first chunk (offset is 0). 3. Write data into snapshot file at
-    // given offset." What is there already stays, since chunks may come twice.
+    // "2. Create new snapshot file if first chunk (offset is 0). 3. Write data into snapshot file
+    // at given offset." Data that was already received is kept, because chunks may be duplicated.
     const bool isSame = m_received.lastIncludedIndex == chunk.lastIncludedIndex
                         && m_received.lastIncludedTerm == chunk.lastIncludedTerm;
     std::string &data = m_received.data;
@@ -129,7 +135,8 @@ Verdict Raft::handle(const Message &message, const InstallSnapshot &chunk)
         data.clear();
     m_received.lastIncludedIndex = chunk.lastIncludedIndex;
     m_received.lastIncludedTerm = chunk.lastIncludedTerm;
-    if (chunk.offset > data.size()) { // what came before is lost: from the beginning
+    // Earlier chunks are missing. Refuse this chunk, so that the leader restarts at offset 0.
+    if (chunk.offset > data.size()) {
         answer(false);
         return Verdict::NotExpected;
     }
@@ -171,12 +178,13 @@ Verdict Raft::handle(const Message &message, const InstallSnapshotReply &reply)
     if (!leader || !isOfThisTerm(message) || !m_status.peers.contains(peer)
         || reply.matchIndex > m_log.lastIndex())
         return Verdict::NotExpected;
-    // A refusal may answer a message of an earlier term, and repeat that term's round.
+    // Ignore the round number of a refusal, because a refusal may answer a message from an earlier
+    // term and echo that term's round.
     heardFrom(peer, reply.success ? reply.round : 0, reply.leaseShortBy);
     leader->of(peer).isCatchingUp = true;
     std::optional<Sending> &sending = leader->of(peer).sending;
     if (!sending || sending->offset != reply.offset)
-        return Verdict::NotExpected; // an earlier chunk, answered twice
+        return Verdict::NotExpected; // A duplicate reply to an earlier chunk.
     if (reply.matchIndex.value > 0) {
         sending.reset();
         isStored(peer, reply.matchIndex);

@@ -9,7 +9,8 @@
 
 namespace flotilla {
 
-/// The order of std::string, without a call of memcmp for names of a few bytes.
+/// Compares strings in the same order as std::string does, but avoids the cost of calling memcmp
+/// for names of a few bytes.
 struct NameOrder {
     bool operator()(const std::string &a, const std::string &b) const
     {
@@ -21,8 +22,8 @@ struct NameOrder {
     }
 };
 
-/// What a server's applied entries have led to: the values, and of each session its last command with
-/// the answer (§8).
+/// The state that results from a server's applied entries: the key-value store, and for each client
+/// session its latest command's serial number and answer (§8).
 struct StateMachine {
     struct Session {
         std::uint64_t op = 0;
@@ -31,8 +32,9 @@ struct StateMachine {
     std::map<std::string, Session, NameOrder> sessions;
     KeyValueStore values;
 
-    /// Applies the entry at an index. The answer: of a call what it gave, of any other command where it was
-    /// committed, of what no client sent "".
+    /// Applies `entry`, whose log index is `at`, and returns the answer for the client. The answer
+    /// is the result of a key-value call, or the index as text for any other client command. It is
+    /// "" if no client sent the entry.
     std::string apply(Index at, const Entry &entry);
 };
 

@@ -2,8 +2,8 @@
 
 namespace flotilla {
 
-/// "The prior leader stops accepting new client requests. … fully updates the target server's log to match
-/// its own" (dissertation, 3.10).
+/// "The prior leader stops accepting new client requests. … fully updates the target server's log
+/// to match its own" (dissertation, 3.10).
 void Raft::take(const TransferTo &transfer)
 {
     auto *leader = std::get_if<Leader>(&m_role);
@@ -26,7 +26,8 @@ bool Raft::isHandingOver() const
     return m_now < handsOverUntil();
 }
 
-/// "The prior leader sends a TimeoutNow request to the target server", once that has all entries.
+/// "The prior leader sends a TimeoutNow request to the target server", once the target has all of
+/// the leader's entries.
 void Raft::continueTransfer()
 {
     if (!isHandingOver())
@@ -39,15 +40,16 @@ void Raft::continueTransfer()
     send(transfer.to, TimeoutNow{});
 }
 
-/// It "has the same effect as the target server's election timer firing: the target server starts a new
-/// election".
+/// Handles TimeoutNow, which "has the same effect as the target server's election timer firing: the
+/// target server starts a new election".
 Verdict Raft::handle(const Message &message, const TimeoutNow &)
 {
     if (message.term < m_status.currentTerm)
         return Verdict::StaleTerm;
     if (std::holds_alternative<Leader>(m_role) || !mayStand())
         return Verdict::NotExpected;
-    m_isToldToStand = true; // after the message is noted
+    // The election starts later in this step, so that the trace shows the message first.
+    m_isToldToStand = true;
     return Verdict::Plain;
 }
 
