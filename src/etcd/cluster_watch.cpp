@@ -139,13 +139,14 @@ ClusterWatch::ClusterWatch(const QList<QUrl> &endpoints, const QSslConfiguration
 
 void ClusterWatch::start()
 {
-    m_pollTimer.setTimerType(Qt::PreciseTimer); // a coarse one may be early
+    m_pollTimer.setTimerType(Qt::PreciseTimer); // A coarse timer may fire early.
     m_pollTimer.start(kWatchPollInterval);
     if (!std::exchange(m_hasStartedOnce, true))
         requestStatuses();
 }
 
-/// etcd's JSON gateway, below /v3/, takes only POST, also for requests that read.
+/// Sends a request for `path` to a member. Paths below /v3/ use POST, because etcd's JSON gateway
+/// requires POST even for reads.
 void ClusterWatch::send(const QUrl &endpoint, const QString &path, const ReplyHandler &done)
 {
     QNetworkRequest request(endpoint.resolved(QUrl(path)));
@@ -220,7 +221,8 @@ void ClusterWatch::handleStatus(std::size_t memberIndex, const Result<MemberStat
         member.failure =
             QString::fromStdString(phrase("Etcd", "no status: %1").arg(status.error().message));
     }
-    // A learner does not give the list; one that has voted is none.
+    // A learner does not serve the member list. Prefer the leader, and then a member that has
+    // voted, which cannot be a learner.
     const auto rank = [](const WatchedMember &each) {
         return !each.status                        ? 0
                : each.status->role == Role::Leader ? 3
@@ -301,7 +303,8 @@ bool ClusterWatch::updateReportedState(const QString &subject, const QString &st
     return std::exchange(m_lastReportBySubject[subject], state) != state;
 }
 
-/// Members are told together, when all have answered or failed: they name each other.
+/// Emits the changes since the last report. Waits until all members have replied or failed once,
+/// because each member's description names other members.
 void ClusterWatch::reportChanges()
 {
     if (!hasPolledEveryMemberOnce())

@@ -22,13 +22,16 @@
 
 namespace flotilla {
 
-/// Returns what connections with these certificates need. Refused if a file cannot be read, or one of a pair is missing.
+/// Returns a TLS configuration with the certificates and the key in `files`. Returns an error if a
+/// file cannot be read, or if only one of the client certificate and its key is given.
 [[nodiscard]] Result<QSslConfiguration> readCertificates(const CertificateFiles &files);
-/// Reads client addresses with commas between them. One without http:// or https:// gets https if isSecure.
+/// Parses a list of client addresses, separated by commas or spaces. An address without a scheme
+/// gets https:// if `isSecure` is true, and http:// otherwise.
 [[nodiscard]] Result<QList<QUrl>> parseEndpoints(const QString &text, bool isSecure);
 
-/// Watches a running etcd cluster. It asks each member for its status once per second, and one of them for the list of
-/// members every ten seconds. It sends nothing else, and nothing to members that it was not given.
+/// Watches a running etcd cluster. It requests each member's status once per second, and the member
+/// list from one member every ten seconds. It sends no other requests, and contacts only the
+/// endpoints that it was given.
 class ClusterWatch : public QObject {
     Q_OBJECT
 
@@ -36,49 +39,56 @@ public:
     struct WatchedMember {
         QUrl endpoint;
         std::optional<MemberStatus> status;
-        QString failure;                       ///< why there is no status
-        bool awaitsReply = false;              ///< and has not answered
-        std::uint64_t id = 0;                  ///< of its last status
-        std::uint64_t previousCommitIndex = 0; ///< of the status before
+        QString failure;          ///< Says why `status` is empty, after a failed request.
+        bool awaitsReply = false; ///< True while a status request is outstanding.
+        std::uint64_t id = 0;     ///< The etcd member id in the last status; 0 before the first.
+        /// The commit index in the previous status; 0 if the previous request failed.
+        std::uint64_t previousCommitIndex = 0;
 
         [[nodiscard]] bool hasRepliedOrFailed() const { return status || !failure.isEmpty(); }
     };
 
     ClusterWatch(const QList<QUrl> &endpoints, const QSslConfiguration &sslConfig);
 
-    /// Sends the first requests at once; after stop(), a second later.
+    /// Starts polling. The first call sends requests at once; after stop(), polling resumes a
+    /// second later.
     void start();
     void stop() { m_pollTimer.stop(); }
     [[nodiscard]] bool isRunning() const { return m_pollTimer.isActive(); }
     [[nodiscard]] const std::vector<WatchedMember> &members() const { return m_members; }
-    /// True once each member has replied or failed, and the list of members was asked for.
+    /// True if each member has replied or failed at least once, and the first request for the
+    /// member list is not outstanding.
     [[nodiscard]] bool hasPolledEveryMemberOnce() const;
-    /// True if a member leads, or names its leader.
+    /// True if a watched member is the leader or knows a leader.
     [[nodiscard]] bool knowsLeader() const;
     [[nodiscard]] bool isLearner(std::uint64_t memberId) const;
-    /// Returns the address of a watched member, and else its name or id.
+    /// Returns a label for a member: its address if it is watched, otherwise its name or its id.
+    /// Returns "none" for the id 0.
     [[nodiscard]] QString nameOf(std::uint64_t memberId) const;
 
 Q_SIGNALS:
-    /// Emitted if a member's role, term, vote or leader changes, or if it falls behind or catches up. words: these,
-    /// and its commit index.
+    /// Emitted when a member's role, term, vote or leader changes, or when the member falls behind
+    /// or catches up. `words` describes that state and the commit index. Also emitted when a status
+    /// request fails in a new way; `words` then gives the reason.
     void memberChanged(const QString &member, const QString &words);
-    /// Emitted with news of a member that is not watched, or of the list of members.
+    /// Emitted when the state of an unwatched member changes, or when the member list cannot be
+    /// read.
     void noticeReported(const QString &subject, const QString &words);
-    /// Emitted after each reply, or failure.
+    /// Emitted after each reply or failed request, once hasPolledEveryMemberOnce() is true.
     void updated();
 
 private:
-    /// A member as the cluster lists it.
+    /// One entry of the cluster's member list.
     struct ListedMember {
         QString name;
-        QString address; ///< "": it has never started
+        QString address; ///< The client URL; empty if the member has never started.
         bool isLearner = false;
     };
-    /// How far the leader knows a member to be behind.
+    /// How far a member's log is behind the commit index, according to the leader.
     struct Lag {
         std::uint64_t entries = 0;
-        bool hasLastedASecond = false; ///< it lacks what was committed a second ago
+        /// True if the member lacks entries that were already committed a second ago.
+        bool hasLastedASecond = false;
     };
     using ReplyHandler = std::function<void(const Result<QByteArray> &)>;
 
@@ -88,7 +98,7 @@ private:
     void handleStatus(std::size_t memberIndex, const Result<MemberStatus> &status);
     void reportChanges();
     void reportUnwatchedMembers();
-    /// Returns true if a subject's state differs from the one before.
+    /// Stores `state` as the reported state of `subject`. Returns true if the state has changed.
     bool updateReportedState(const QString &subject, const QString &state);
     [[nodiscard]] bool isWatched(std::uint64_t memberId) const;
     [[nodiscard]] Lag lagOf(std::uint64_t memberId) const;
@@ -98,13 +108,14 @@ private:
     QSslConfiguration m_sslConfig;
     std::vector<WatchedMember> m_members;
     std::map<std::uint64_t, ListedMember> m_listedMembers;
-    std::map<QString, QString> m_lastReportBySubject; ///< by subject
+    std::map<QString, QString> m_lastReportBySubject; ///< The last reported state of each subject.
     QDeadlineTimer m_nextMemberListRequest{0};
     QTimer m_pollTimer;
     bool m_hasStartedOnce = false;
     bool m_awaitsMemberList = false;
-    std::optional<QString>
-        m_memberListFailure; ///< of the last request; nothing before the first reply
+    /// Says why the last request for the member list failed; "" if it succeeded. Holds no value
+    /// until the first request has finished.
+    std::optional<QString> m_memberListFailure;
 };
 
 } // namespace flotilla

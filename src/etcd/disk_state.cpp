@@ -12,11 +12,14 @@ namespace {
 
 enum class WalRecordType : std::uint8_t { Entry = 2, HardState = 3, Snapshot = 5 };
 
-/// A log that is being read.
+/// The state that is built up while a write-ahead log is read.
 struct WalState : DiskState {
-    WireIndexAndTerm snapshot; ///< the last that was saved; it counts once it is committed
+    /// The last snapshot record read. It takes effect once its index is committed, or when an entry
+    /// follows it after a gap.
+    WireIndexAndTerm snapshot;
 
-    /// A member's own snapshot is of entries that it has. One of a leader replaces the log.
+    /// Applies `snapshot`. A member's own snapshot covers entries that are in its log, and changes
+    /// nothing. A snapshot received from a leader replaces the log.
     void applySnapshot()
     {
         const WireIndexAndTerm last = std::exchange(snapshot, {});
@@ -31,14 +34,15 @@ struct WalState : DiskState {
     }
 };
 
-/// Returns false if the entry does not follow those before it.
+/// Adds an entry to the log in `state`. Returns false if the entry would leave a gap, or lies
+/// within the snapshot.
 bool addEntry(WalState &state, WireEntry entry)
 {
     if (entry.index > state.lastIndex() + 1)
         state.applySnapshot();
     if (entry.index <= state.snapshotLastIncluded.index || entry.index > state.lastIndex() + 1)
         return false;
-    // A later entry of an index replaces all from there on.
+    // An entry with an existing index replaces the old entry and all entries after it.
     state.entries.resize(entry.index - state.snapshotLastIncluded.index - 1);
     state.entries.push_back(std::move(entry));
     return true;
@@ -67,7 +71,8 @@ bool applyWalRecord(WalState &state, std::uint64_t type, std::string_view data)
     return true;
 }
 
-/// Takes the records up to the first that is not whole.
+/// Applies the records of one write-ahead log file, up to the first incomplete record. Returns
+/// false if a log entry is invalid or out of sequence.
 bool applyWalFile(WalState &state, std::string_view bytes)
 {
     constexpr std::size_t kWord = 8;
@@ -89,7 +94,7 @@ bool applyWalFile(WalState &state, std::string_view bytes)
             else if (field->number == 3)
                 data = field->bytes;
         if (fields.decodeError())
-            return true; // it was being written
+            return true; // The record was still being written.
         if (!applyWalRecord(state, type, data))
             return false;
         bytes.remove_prefix(length + padding);

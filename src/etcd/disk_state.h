@@ -10,14 +10,15 @@
 
 namespace flotilla {
 
-/// What a member has on its disk: Raft's persistent state, and its commit index as of the last save.
+/// The state on a member's disk: Raft's persistent state, and the last saved commit index.
 struct DiskState {
     std::uint64_t term = 0;
-    std::uint64_t vote = 0; ///< a member's id; 0: none
+    std::uint64_t vote = 0; ///< The etcd id of the member voted for; 0 if there is no vote.
     std::uint64_t commit = 0;
     std::vector<WireEntry> entries;
-    WireIndexAndTerm snapshotLastIncluded =
-        {}; ///< the entry before the first, which came with a leader's snapshot
+    /// The entry that precedes `entries`: the last one in a snapshot received from a leader. Its
+    /// index is 0 if there is no such snapshot.
+    WireIndexAndTerm snapshotLastIncluded = {};
 
     [[nodiscard]] std::uint64_t lastIndex() const
     {
@@ -25,8 +26,8 @@ struct DiskState {
     }
 };
 
-/// Reads the write-ahead log of a member that is down, stopped, or at rest. dataFolder: its --data-dir.
-/// The state is empty if there is no log, and an error if there is one that cannot be read.
+/// Reads the write-ahead log in `dataFolder`, the --data-dir of a member that is down, stopped or
+/// idle. Returns an empty state if there is no log, and an error if the log cannot be read.
 [[nodiscard]] Result<DiskState> readDiskState(const QString &dataFolder);
 
 } // namespace flotilla

@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::uint64_t kConfChangeEntry = 1;
 
-/// The data of an entry that changes members.
+/// The decoded data of an etcd entry that changes the membership.
 struct ConfChange {
     enum class Kind : std::uint8_t { Add, Remove, Update, AddLearner };
 
@@ -95,8 +95,12 @@ Entry EntryCatalog::toLogEntry(const WireEntry &entry) const
                                                             : flotilla::toLogEntry(entry);
 }
 
-/// etcd checks a change when it applies it. One that it refuses then stays in the log, without an effect. The same
-/// holds here for the first entries, which add the founders.
+/// Applies a membership change to the member list at the end of `log`, and returns an entry with
+/// the resulting configuration.
+///
+/// etcd validates a change only when applying it, so an invalid change stays in the log without
+/// effect. Such a change becomes a plain entry here. So do the log's first entries, which add the
+/// initial members.
 Entry EntryCatalog::applyConfChange(const Log &log, const WireEntry &entry,
                                     const NewMemberResolver &resolveServer)
 {
@@ -108,7 +112,7 @@ Entry EntryCatalog::applyConfChange(const Log &log, const WireEntry &entry,
     const bool isLearner = wanted.kind == ConfChange::Kind::AddLearner;
     const bool isAddable = std::ranges::none_of(members, [&](const auto &other) {
         return other.first == id || other.second.peerUrl == wanted.member.peerUrl
-               || (isLearner && other.second.isLearner); // a cluster has one learner at most
+               || (isLearner && other.second.isLearner); // A cluster has at most one learner.
     });
     if (wanted.kind == ConfChange::Kind::Remove && members.contains(id)) {
         members.erase(id);

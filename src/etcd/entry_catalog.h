@@ -13,33 +13,41 @@
 
 namespace flotilla {
 
-/// All entries that were seen in messages and on disks, and the members that they name.
+/// Collects all log entries seen in messages and on disks, and the members that those entries add.
 ///
-/// etcd's entries add or remove one member, while Flotilla's have the whole configuration. That, and the entries that
-/// a snapshot stands for, follow from the log of the entry's term.
+/// The catalog keeps one log per term. An etcd entry adds or removes one member, while a Flotilla
+/// entry holds the whole configuration, so the catalog derives the configuration from the earlier
+/// entries in the log of the entry's term. These logs also supply the entries that a snapshot has
+/// replaced.
 class EntryCatalog {
 public:
-    /// A member as etcd has it. A server that is removed and added again gets a new id.
+    /// A member's identity in etcd. A server that is removed and added again gets a new id.
     struct Identity {
         std::uint64_t id = 0;
         std::string peerUrl;
     };
-    /// Returns the server that a new member is; nothing if there is no room for it.
+    /// Returns the Flotilla server for a newly added member, or nothing if no server can be
+    /// created.
     using NewMemberResolver = std::function<std::optional<NodeId>(const Identity &)>;
 
-    /// founders: the members of the new cluster, in the order of their servers.
+    /// Creates a catalog for a cluster whose initial members are `founders`, in the order of their
+    /// server ids.
     explicit EntryCatalog(const std::vector<Identity> &founders = {});
 
-    /// Takes entries that follow on one. Returns false if that one is not known.
+    /// Adds `entries`, which follow the entry `before` in the log. Returns false if that preceding
+    /// entry is not known.
     bool add(WireIndexAndTerm before, const std::vector<WireEntry> &entries,
              const NewMemberResolver &resolveServer);
-    /// Returns an entry that was added, as Flotilla's logs have it.
+    /// Converts an etcd entry to a Flotilla entry. A membership change gets its full configuration
+    /// if the entry was passed to add() before.
     [[nodiscard]] Entry toLogEntry(const WireEntry &entry) const;
-    /// Returns the whole log up to an entry; nothing if that is not known.
+    /// Returns the whole log up to and including the entry `last`, or nothing if that entry is not
+    /// known.
     [[nodiscard]] std::optional<Log> logUpTo(WireIndexAndTerm last) const;
-    /// Returns the log of a term's leader as far as it is known; nullptr if no entry of the term is.
+    /// Returns the known part of the log of the leader of `term`, or nullptr if no entry of that
+    /// term is known.
     [[nodiscard]] const Log *leaderLogOfTerm(Term term) const;
-    /// Returns the server of each id that a member has or had.
+    /// Returns the server for each current or former etcd member id.
     [[nodiscard]] const std::map<std::uint64_t, NodeId> &serversByMemberId() const
     {
         return m_serversByMemberId;
@@ -58,8 +66,8 @@ private:
     std::map<std::uint64_t, NodeId> m_serversByMemberId;
     std::map<Term, Log> m_logsByTerm;
     MemberList m_founders;
-    std::map<std::pair<Index, Term>, MemberList>
-        m_membersAfterEntry; ///< after each entry that changes members
+    /// The member list after each entry that changes the membership, by the entry's index and term.
+    std::map<std::pair<Index, Term>, MemberList> m_membersAfterEntry;
 };
 
 } // namespace flotilla

@@ -15,7 +15,8 @@ LinkTraits changedTraits(LinkTraits traits, const TraitsChange &change)
     return traits;
 }
 
-/// Returns the members that an action asks for; nothing if a learner is named that is none.
+/// Returns the configuration that a learner action asks for. Returns nothing if the action promotes
+/// or removes a server that is not a learner.
 std::optional<Configuration> membersAfter(Configuration members, const act::Learner &learner)
 {
     if (learner.how != act::Learner::How::Add && !members.learners.contains(learner.server))
@@ -28,7 +29,8 @@ std::optional<Configuration> membersAfter(Configuration members, const act::Lear
     return members;
 }
 
-/// True of an action that needs a member's process, or its proxy.
+/// Returns true if the action needs a member's process or proxy, which exist only for members that
+/// Flotilla has started.
 bool needsManagedMember(const Action &action)
 {
     return std::holds_alternative<act::Crash>(action) || std::holds_alternative<act::Pause>(action)
@@ -182,7 +184,8 @@ Result<Done> EtcdCluster::dispatchAction(const Action &action)
         action);
 }
 
-/// "All" are the members; a server that is removed would end at once.
+/// Restarts the named servers. If the action names no server, restarts the current members that are
+/// down; a removed server would exit at once.
 Result<Done> EtcdCluster::restart(const act::Restart &restarts)
 {
     std::vector<NodeId> down = restarts.servers;
@@ -235,7 +238,8 @@ Result<Done> EtcdCluster::submit(const act::Submit &submit)
     return Done{};
 }
 
-/// It asks the member that it was told to, or the leader, or any that is up.
+/// Sends the client's next queued command, if any. The command goes to the member that was chosen
+/// for the client, or else to memberToAsk().
 void EtcdCluster::sendNextCommand(NodeId id)
 {
     EtcdClient &client = m_clients[id];
@@ -251,7 +255,7 @@ void EtcdCluster::sendNextCommand(NodeId id)
     m_requests.call(clientPort(to), *callIn(request.command->text),
                     [this, id, run = m_restoreCount](const CallResult &result) {
                         if (run != m_restoreCount)
-                            return; // of a time before a mark was gone back to
+                            return; // The call was sent before a mark was restored.
                         m_recorder.recordClientResult(id, result);
                         sendNextCommand(id);
                     });
@@ -276,7 +280,8 @@ NodeId EtcdCluster::memberToAsk() const
     return up != servers.end() ? up->id : servers.front().id;
 }
 
-/// etcd reads its options when it starts, so all members are restarted.
+/// Applies new options by restarting all running members, because etcd reads its options only at
+/// startup.
 Result<Done> EtcdCluster::restartWithOptions(const act::Set &set)
 {
     const EtcdOptions options = optionsAfter(m_options, set.change);

@@ -14,8 +14,9 @@ struct EtcdMark : BackendCheckpoint {
     QString name;
 };
 
-/// The window suggests commands such as x=1, which mean a put. etcd stores no plain text, and its
-/// keys are often paths, so only an address is no key here.
+/// Turns a submitted command such as x=1, which the window suggests, into a put, because etcd
+/// cannot store plain text. Keys in etcd are often paths, so any key is accepted unless it contains
+/// "://", as a URL does.
 Action forKeyValueStore(const Action &action)
 {
     const auto *submit = std::get_if<act::Submit>(&action);
@@ -44,7 +45,8 @@ Result<EtcdOptions> etcdOptionsOfSource(const RunSource &source)
     return options;
 }
 
-/// The command line has its own words for this, in EtcdCluster::make().
+/// Returns the window's explanation of why etcd cannot be started, or "" if the program is
+/// available. The command line gets its own message from EtcdCluster::make().
 QString whyNoEtcd(const QString &program)
 {
     if (!kPlatformCanRunEtcd)
@@ -134,7 +136,7 @@ void EtcdBackend::connectClusterSignals()
         [this](const QString &why) {
             m_hasStarted = false;
             m_history.reset();
-            m_cluster.reset(); // with the members that did start
+            m_cluster.reset(); // This also kills the members that did start.
             Q_EMIT failed(why);
         },
         Qt::QueuedConnection);

@@ -8,10 +8,11 @@
 
 namespace flotilla {
 
-/// Real etcd members on this computer.
+/// The back end that runs real etcd members on this computer.
 ///
-/// RunSource::settings: "program" (QString). Without a script also "heartbeat", "electionTimeout", "delay" (all in
-/// microseconds) and "preVote" (bool). ClusterOptions::dataFolder keeps the members' files.
+/// It reads "program" (QString) and "story" (bool) from RunSource::settings. Without a script, it
+/// also reads "heartbeat", "electionTimeout" and "delay" (all in microseconds), and "preVote"
+/// (bool). The members' files are kept in ClusterOptions::dataFolder.
 class EtcdBackend final : public Backend, private TraceSink {
     Q_OBJECT
 
@@ -45,20 +46,24 @@ private:
 
     EtcdOptions m_options;
     bool m_isInteractive;
-    bool m_printsStory = false; ///< so it keeps the history also without a window
-    std::vector<Action>
-        m_addClientActions; ///< add the clients, at the start and after each restore()
-    std::vector<Action> m_cutLinkActions; ///< cut links, at the start
+    /// True if the run's story is to be printed, which needs the history even without a window.
+    bool m_printsStory = false;
+    /// The actions that add the clients. They are applied at the start and after each restore().
+    std::vector<Action> m_addClientActions;
+    std::vector<Action> m_cutLinkActions; ///< The actions that cut links at the first start.
     std::unique_ptr<EtcdCluster> m_cluster;
-    std::optional<EtcdHistory> m_history; ///< empty unless the run is interactive and has started
+    /// The history of the current branch. Empty before the members have started, and if the run is
+    /// neither interactive nor prints its story.
+    std::optional<EtcdHistory> m_history;
     EtcdTerminal m_terminal;
     int m_branchCount = 0;
     int m_markCount = 0;
     double m_speed = 1;
     bool m_hasStarted = false;
     bool m_hasRun = false;
-    bool m_isClockStoppedByStep = false;  ///< which has stopped the clock
-    bool m_hasLoggedMissingEvent = false; ///< an event is missing in the trace, and that was logged
+    /// True if step() has stopped the clock, so that run() must restore the speed.
+    bool m_isClockStoppedByStep = false;
+    bool m_hasLoggedMissingEvent = false;
 };
 
 } // namespace flotilla

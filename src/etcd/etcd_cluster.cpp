@@ -18,7 +18,7 @@ using namespace std::chrono_literals;
 constexpr auto kMemberPollInterval = 50ms;
 constexpr auto kStartupCheckInterval = 10ms;
 constexpr qint64 kStartupTimeoutMillis = 60'000;
-/// What a killed member sent last is read within this time.
+/// How long to wait after a member has exited, so that its last messages are read first.
 constexpr auto kLastMessagesWait = 30ms;
 
 QString loopbackUrl(quint16 port)
@@ -26,7 +26,7 @@ QString loopbackUrl(quint16 port)
     return QStringLiteral("http://127.0.0.1:%1").arg(port);
 }
 
-/// Returns the id that etcd gives to a member of a new cluster.
+/// Computes the id that etcd derives from the peer URL of a member of the initial cluster.
 std::uint64_t founderMemberId(quint16 advertisedPort)
 {
     const QByteArray named = loopbackUrl(advertisedPort).toLatin1() + "etcd-cluster";
@@ -34,9 +34,11 @@ std::uint64_t founderMemberId(quint16 advertisedPort)
     return readBigEndian(std::string_view(hash.constData(), 8));
 }
 
-/// Returns different free ports of 127.0.0.1. They are below those that the system hands out, because any new
-/// connection could get one of these while its member is not running.
-/// They are even, and the owner holds the odd ones after them, which keeps other Flotillas from choosing them.
+/// Returns `count` different free ports of 127.0.0.1. They are below the ephemeral port range,
+/// because any new connection could take an ephemeral port while the member is down.
+///
+/// Each port is even. A listener owned by `owner` occupies the odd port after it, which keeps other
+/// Flotilla processes from choosing the same port.
 Result<std::vector<quint16>> claimFreePorts(std::size_t count, QObject *owner)
 {
     std::vector<quint16> ports;
@@ -122,7 +124,7 @@ EtcdCluster::EtcdCluster(EtcdOptions options, EtcdProgram program,
     connect(&m_startupCheckTimer, &QTimer::timeout, this, &EtcdCluster::checkMembersReady);
 }
 
-/// Nobody is to hear of what ends now.
+/// Stops the timers and kills the members first, so that the shutdown emits no signals.
 EtcdCluster::~EtcdCluster()
 {
     m_pollTimer.stop();
@@ -179,7 +181,8 @@ Result<Done> EtcdCluster::setUpPortsAndProxy(NodeId id)
     return Done{};
 }
 
-/// etcd uses the initial cluster only if it finds no data.
+/// Returns the command-line arguments for a member. etcd uses the --initial-cluster flags only if
+/// the member has no data yet.
 QStringList EtcdCluster::etcdArgumentsOf(NodeId id) const
 {
     const Member &own = m_members[id.value];
@@ -205,7 +208,7 @@ void EtcdCluster::startProcess(NodeId id)
 {
     Member &own = member(id);
     if (m_hasTraceBegun) {
-        if (m_recorder.hasLostData(id)) // by the user's own hand
+        if (m_recorder.hasLostData(id)) // The user has deleted the data outside Flotilla.
             m_recorder.recordAction(act::Wipe{id});
         m_startingMembers.insert(id);
     }
@@ -228,7 +231,9 @@ void EtcdCluster::start()
             startProcess(Names::serverId(i));
 }
 
-/// The run begins when each founder has saved its first state; until then no message arrives.
+/// Begins the trace once the members are running and each initial member has saved its first state.
+/// Until then, the intercepted messages are held back. Emits failed() if the members are not ready
+/// within a minute.
 void EtcdCluster::checkMembersReady()
 {
     std::vector<DiskState> disks;
@@ -252,7 +257,8 @@ void EtcdCluster::checkMembersReady()
     }
 }
 
-/// etcd counts its election timeout in whole heartbeat intervals.
+/// Returns etcd's behaviour as Flotilla's Raft options. The election timeout is rounded down,
+/// because etcd counts it in whole heartbeat intervals.
 RaftOptions EtcdCluster::raftOptions() const
 {
     RaftOptions options;
@@ -306,7 +312,7 @@ void EtcdCluster::beginTrace(const std::vector<DiskState> &disks)
         handleIntercepted(std::move(intercepted));
 }
 
-/// After a mark was gone back to, links may be cut from the beginning.
+/// Records manual delivery and cut links at the start of a trace. A restored mark may have both.
 void EtcdCluster::recordInitialLinks()
 {
     const auto &names = state().names();
@@ -331,13 +337,17 @@ void EtcdCluster::handleIntercepted(InterceptedMessage intercepted)
         (void)intercepted.forward();
         return;
     }
-    if (!member(*to).proxy) // it has opened a stream
+    // A receiver without a proxy was not started by Flotilla. It is running nevertheless, because
+    // it has opened the stream that carries this message.
+    if (!member(*to).proxy)
         m_recorder.recordExternalStart(*to);
     const std::uint32_t id = m_recorder.recordSent(intercepted.message);
     m_traffic.enqueue(id, *from, *to, std::move(intercepted));
 }
 
-/// Requests such as a lease's keep-alive do not name their sender, but their connection belongs to its process.
+/// Returns true if a cut link blocks the connection that `dialler` has opened to the member
+/// `dialled`. Requests such as a lease's keep-alive do not name their sender, so the sender is then
+/// identified by the process that owns the connection.
 bool EtcdCluster::isLinkCut(NodeId dialled, DiallerIdentity &dialler, bool isStream) const
 {
     const LinkTable &links = m_traffic.links();

@@ -27,23 +27,27 @@
 
 namespace flotilla {
 
-/// A cluster of unmodified etcd members on this computer, with Flotilla between them.
+/// Runs a cluster of unmodified etcd members on this computer, with proxies that intercept their
+/// Raft messages.
 ///
-/// It is told to sinks as a trace. Needs an event loop; all of it is in one thread.
+/// The run is reported to the sinks as a trace. The cluster lives in one thread, which needs an
+/// event loop.
 class EtcdCluster : public QObject {
     Q_OBJECT
 
 public:
-    /// Refused if there is no such program, or the timers are none that etcd accepts.
+    /// Creates a cluster without starting it. Returns an error if, for example, the etcd program is
+    /// missing or etcd does not accept the timers.
     static Result<std::unique_ptr<EtcdCluster>> make(EtcdOptions options);
     ~EtcdCluster() override;
 
-    /// It must outlive the cluster. begin() is called when the members have begun, and again by goBack().
+    /// Adds a receiver of the trace, which must outlive the cluster. The sink's begin() is called
+    /// when the members have started, and again after each restoreMark().
     void addSink(TraceSink *sink) { m_recorder.addSink(sink); }
-    /// Starts the members. Emits began() or failed().
+    /// Starts the members. Later emits started() or failed().
     void start();
 
-    /// Returns the run so far; to be called after began().
+    /// Returns the state of the run so far. Call this only after started().
     [[nodiscard]] const TraceFold &state() const { return m_recorder.state(); }
     [[nodiscard]] Instant now() const { return std::max(m_clock.now(), m_recorder.now()); }
     [[nodiscard]] std::uint32_t sentCount() const { return m_recorder.sentCount(); }
@@ -53,14 +57,15 @@ public:
         return !m_hasTraceBegun || (m_clock.isStopped() && m_suspendAwakeMembersTimer.isActive())
                || !m_membersBeingKilled.empty() || !m_startingMembers.empty();
     }
-    /// Returns an event that did not fit those before it; nothing if all fitted.
+    /// Describes the first event that contradicted the earlier events and was left out of the
+    /// trace. Returns nothing if there was no such event.
     [[nodiscard]] const std::optional<std::string> &firstInconsistency() const
     {
         return m_recorder.firstInconsistency();
     }
-    /// True until all steps of a change of members are done or refused.
+    /// True while a membership change is in progress: it is neither complete nor given up.
     [[nodiscard]] bool isChangingMembers() const { return !m_membershipChange.steps.empty(); }
-    /// Returns 0 if the member's port on 127.0.0.1 is not known.
+    /// Returns the member's client port on 127.0.0.1, or 0 if it is not known.
     [[nodiscard]] quint16 clientPort(NodeId id) const { return m_members[id.value].clientPort; }
     [[nodiscard]] std::uint64_t memberId(NodeId id) const
     {
@@ -70,51 +75,62 @@ public:
     {
         return m_members[id.value].folder;
     }
-    /// Returns the version and the options in force: "etcd 3.4.23, heartbeat 100 ms, ..".
+    /// Describes etcd's version and the current options: "etcd 3.4.23, heartbeat 100 ms, ..".
     [[nodiscard]] QString versionAndOptionsWords() const;
-    /// Returns the command line of a client: `etcdctl --endpoints ..`.
+    /// Returns a command line that connects a client to the cluster: `etcdctl --endpoints ..`.
     [[nodiscard]] QString clientCommand() const;
-    /// Returns the member that clients ask: the leader, or any that is up.
+    /// Returns the member to send requests to: the leader, or else a voter that is up. Falls back
+    /// to the first server.
     [[nodiscard]] NodeId memberToAsk() const;
     [[nodiscard]] RaftOptions raftOptions() const;
     [[nodiscard]] const QString &dataFolder() const { return m_dataFolder->path(); }
-    /// Returns the messages that are neither passed on nor dropped.
+    /// Returns the traffic shaper, which holds the link settings and the queued messages.
     [[nodiscard]] const TrafficShaper &traffic() const { return m_traffic; }
 
-    /// Returns why real members cannot do that; nothing if they can.
+    /// Returns why real members do not support the action or the change of options, or nothing if
+    /// they support it.
     [[nodiscard]] static std::optional<std::string> whyUnsupported(const Action &action);
     [[nodiscard]] static std::optional<std::string> whyUnsupported(const OptionsChange &change);
-    /// Returns the options after a change that is not refused.
+    /// Returns `options` with `change` applied. whyUnsupported() must have accepted the change.
     [[nodiscard]] static EtcdOptions optionsAfter(EtcdOptions options, const OptionsChange &change);
-    /// Refused if that cannot be done now. Its effects come later: isBusy().
+    /// Starts an action, or returns an error if the action is not possible now. The action may
+    /// finish later; see isBusy().
     Result<Done> apply(const Action &action);
-    /// Holds one message, or those of a link.
+    /// Holds back the queued message `id`. The second overload holds or releases all messages of a
+    /// link.
     void hold(std::uint32_t id);
     void hold(TrafficShaper::Link link, bool held);
 
-    /// Sets the members' time per wall-clock time: 0 stops them, 1 and more is real time.
+    /// Sets the members' speed relative to the wall clock: 0 stops them, and 1 or more is real
+    /// time.
     void setSpeed(double speed);
-    /// Stops all members, passes on the message that is due next, and lets its receiver run for some milliseconds.
+    /// Stops all members, forwards the next due message, and lets its receiver run for a few
+    /// milliseconds. If no message is due before the next tick, gives all members a tick instead.
     void step();
 
-    /// Keeps what the members have on their disks, to go back to.
+    /// Saves a mark: a named copy of the members' data folders, the link settings and the options.
+    /// restoreMark() returns to that state.
     Result<Done> saveMark(const QString &name);
-    /// Restarts all members as they were at a mark; messages in flight are lost. Emits began(): a new trace begins.
+    /// Restarts the members from the mark `name`; messages in flight are lost. Later emits
+    /// started(), and a new trace begins.
     Result<Done> restoreMark(const QString &name);
 
 Q_SIGNALS:
     void started();
-    /// Emitted after each event of the trace, but for a result that its client's next call follows. The cluster must not be changed in it.
+    /// Emitted after each event of the trace, except between a client's result and that client's
+    /// next queued command. Slots must not change the cluster.
     void eventRecorded();
-    /// Emitted if the members do not begin; text: why, and what to do.
+    /// Emitted if the members fail to start. `text` says why, and what to do.
     void failed(const QString &text);
-    /// Emitted when a member ends that was neither killed nor removed. reason: in its own words.
+    /// Emitted when a member exits although it was neither killed nor removed. `reason` is normally
+    /// taken from the member's log output.
     void memberEndedUnexpectedly(const QString &member, const QString &reason);
-    /// Emitted when etcd has refused an action that apply() had taken; text: with etcd's reason.
+    /// Emitted when an action fails after apply() has accepted it. `text` includes the reason,
+    /// which usually comes from etcd.
     void actionFailedLater(const QString &text);
     /// Emitted for each line of a member's log output.
     void outputLineRead(const flotilla::OutputLine &line);
-    /// Emitted for bytes that could not be read, and were passed on untouched.
+    /// Emitted when a proxy could not decode some bytes, and has forwarded them unchanged.
     void decodeFailed(const QString &text);
 
 private:
@@ -123,7 +139,8 @@ private:
         std::optional<NodeId> at;
     };
     struct EtcdClient {
-        std::optional<NodeId> at; ///< the member that it was told to ask
+        /// The member that the client was asked to use; empty to use memberToAsk().
+        std::optional<NodeId> at;
         std::uint64_t commandCount = 0;
         std::deque<QueuedCommand> queue;
         bool isBusy = false;
@@ -134,9 +151,12 @@ private:
         Instant at;
         EntryCatalog catalog;
         std::vector<Member::Identity> identities;
-        NodeSet unstarted; ///< servers that are no members, or have never started
+        /// The servers that are not started on a restore, because they were not members or had
+        /// never run.
+        NodeSet unstarted;
     };
-    /// A change of members. etcd takes one request at a time.
+    /// A membership change in progress. It is split into steps, because etcd accepts one change
+    /// request at a time.
     struct MembershipChange {
         enum class Kind { Remove, WipeData, Add, AddLearner, Start, Promote };
         struct Step {
@@ -145,14 +165,15 @@ private:
         };
 
         std::deque<Step> steps;
-        bool isSent = false;                            ///< the request of the first step
-        std::optional<Instant> temporarilyRefusedSince; ///< for a reason that passes
+        bool isSent = false; ///< True if the request for steps.front() has been sent.
+        /// When etcd first refused the current step for a temporary reason; empty if it has not.
+        std::optional<Instant> temporarilyRefusedSince;
         Instant notBefore;
     };
 
     EtcdCluster(EtcdOptions options, EtcdProgram program, std::unique_ptr<EtcdDataFolder> files);
     Member &addMember(const std::string &name);
-    /// Gives a member its ports and its proxy.
+    /// Chooses free client and peer ports for the member, and starts the member's proxy.
     Result<Done> setUpPortsAndProxy(NodeId id);
     [[nodiscard]] QStringList etcdArgumentsOf(NodeId id) const;
     void startProcess(NodeId id);
@@ -194,7 +215,8 @@ private:
     Result<Done> transfer(const act::Transfer &transfer);
     Result<Done> restartWithOptions(const act::Set &set);
     void sendNextCommand(NodeId client);
-    /// True right after the result of a client that has more to send. It must not look done then.
+    /// True if a client has received a result and has more commands queued. Observers must not
+    /// mistake that client for idle.
     [[nodiscard]] bool isClientBetweenCommands() const;
     template <typename Do>
     Result<Done> forMatchingMessages(const Action &action, const Match &match, Do act);
@@ -211,10 +233,11 @@ private:
     TrafficShaper m_traffic;
     MemberRequests m_requests;
     std::deque<Member> m_members;
-    EntryCatalog m_catalogAtTraceStart; ///< that the next trace begins with
-    NodeSet m_serversDownAtTraceStart;  ///< servers that are down when it begins
+    EntryCatalog m_catalogAtTraceStart; ///< The catalog with which the next trace begins.
+    NodeSet m_serversDownAtTraceStart;  ///< The servers that are down when the next trace begins.
     MembershipChange m_membershipChange;
-    std::vector<InterceptedMessage> m_messagesBeforeTrace; ///< messages from before the run begins
+    /// The messages that were intercepted before the trace began.
+    std::vector<InterceptedMessage> m_messagesBeforeTrace;
     std::map<NodeId, EtcdClient> m_clients;
     QMap<QString, SavedMark> m_marks;
     QTimer m_pollTimer;
@@ -222,13 +245,16 @@ private:
     QElapsedTimer m_timeSinceStart;
     std::set<NodeId> m_membersBeingKilled;
     std::set<NodeId> m_startingMembers;
-    std::set<NodeId> m_toRestartAfterKill; ///< killed, to be started with other options
+    /// The members that were killed in order to restart them with new options.
+    std::set<NodeId> m_toRestartAfterKill;
     unsigned m_pollCount = 0;
-    unsigned m_restoreCount = 0; ///< counts how often a mark was gone back to
+    /// The number of restores. Callbacks compare it to ignore replies from before a restore.
+    unsigned m_restoreCount = 0;
     bool m_hasTraceBegun = false;
-    Instant m_traceStartTime; ///< of the mark that was gone back to
-    // Below real time:
-    NodeSet m_awakeMembers; ///< the members that run at the moment
+    Instant m_traceStartTime; ///< The time of the restored mark; zero before the first restore.
+    // The following fields are used for pausing, stepping and slow motion.
+    /// The members that may run at the moment, although the speed is below real time.
+    NodeSet m_awakeMembers;
     Instant m_nextTick;
     QTimer m_tickTimer;
     QTimer m_suspendAwakeMembersTimer;

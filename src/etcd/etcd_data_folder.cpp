@@ -12,7 +12,8 @@ namespace flotilla {
 
 namespace {
 
-/// The servers may write until they have ended.
+/// A shell script that deletes a folder when standard input is closed. It retries, because the
+/// servers may write files until they have exited.
 constexpr const char *kFolderCleanupScript = R"(trap "" INT HUP TERM
 read -r _
 for try in 1 2 3 4 5 6 7 8 9 10; do
@@ -97,7 +98,8 @@ Result<Done> EtcdDataFolder::copy(const QString &from, const QString &to)
         const QString copy = to + u'/' + source.relativeFilePath(path);
         if (each.fileInfo().isDir()) {
             QDir().mkpath(copy);
-            QFile::setPermissions(copy, each.fileInfo().permissions()); // etcd insists on them
+            // etcd checks the permissions of its folders.
+            QFile::setPermissions(copy, each.fileInfo().permissions());
             continue;
         }
         QDir().mkpath(QFileInfo(copy).path());

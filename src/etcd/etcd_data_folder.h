@@ -11,11 +11,12 @@
 
 namespace flotilla {
 
-/// The folder that a cluster's members keep their files in. A temporary one is removed with this object, or after
-/// Flotilla has crashed.
+/// The folder in which a cluster's members keep their files. A temporary folder is deleted when
+/// this object is destroyed, or after Flotilla has crashed.
 class EtcdDataFolder {
 public:
-    /// folder: new or empty, and kept; "": a temporary one.
+    /// Uses `folder`, which must be new or empty and is kept after the run. If `folder` is "",
+    /// creates a temporary folder.
     static Result<std::unique_ptr<EtcdDataFolder>> make(const QString &folder);
     ~EtcdDataFolder();
     EtcdDataFolder(const EtcdDataFolder &) = delete;
@@ -25,14 +26,17 @@ public:
 
     [[nodiscard]] const QString &path() const { return m_path; }
 
-    /// Replaces `to` by a copy of the folder `from`. Blocks of zeros, which etcd reserves, take no space in it.
+    /// Replaces `to` with a copy of the folder `from`. The files are copied sparsely, because etcd
+    /// preallocates large blocks of zeros.
     static Result<Done> copy(const QString &from, const QString &to);
 
 private:
     explicit EtcdDataFolder(QString path) : m_path(std::move(path)) {}
 
     QString m_path;
-    QProcess m_cleanupShell; ///< of a temporary folder, when its input ends
+    /// A shell that deletes the temporary folder when its standard input is closed. It is not
+    /// started for a folder that is kept.
+    QProcess m_cleanupShell;
 };
 
 } // namespace flotilla

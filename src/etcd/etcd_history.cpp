@@ -53,7 +53,8 @@ void EtcdHistory::take(const Event &event, const Names &names)
         m_timelineSink.setOptions(m_cluster.raftOptions());
 }
 
-/// A message that was passed on is drawn at its receiver until that answers.
+/// Returns when a message will arrive, or nothing if it is held. For a message that was already
+/// forwarded, returns the current time, so it is drawn at its receiver until the receiver answers.
 std::optional<Instant> EtcdHistory::arrivalTimeOf(std::uint32_t id) const
 {
     const auto &queued = m_cluster.traffic().queued();

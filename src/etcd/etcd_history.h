@@ -12,7 +12,7 @@
 
 namespace flotilla {
 
-/// What the window keeps of one branch of a run on etcd: timeline, list of events, violations and trace file.
+/// Records one branch of a run on etcd: its timeline, event list, violations and trace file.
 class EtcdHistory final : public TraceSink {
 public:
     EtcdHistory(const EtcdCluster &cluster, int branch);
@@ -20,13 +20,13 @@ public:
 
     void begin(const TraceHeader &header) override;
     void take(const Event &event, const Names &names) override;
-    /// Checks the state after the last event.
+    /// Checks the safety properties in the state after the last event.
     void look() { m_checker.look(); }
 
     void addOutput(const OutputLine &line);
 
     [[nodiscard]] Timeline timeline();
-    /// Returns the last lines of the members' output, by their time.
+    /// Returns the most recent lines of the members' log output, sorted by time.
     [[nodiscard]] std::shared_ptr<const std::vector<std::shared_ptr<const OutputLine>>> output();
     Result<Done> saveTrace(const QString &fileName);
 
@@ -40,10 +40,12 @@ private:
     TimelineSink m_timelineSink;
     TraceChecker m_checker;
     QFile m_traceFile;
-    QString m_traceWriteError; ///< "": the file has all events
+    /// The first error in writing the trace file; empty if there was no error.
+    QString m_traceWriteError;
     TraceWriter m_writer;
     std::vector<std::shared_ptr<const OutputLine>> m_output;
-    std::shared_ptr<const decltype(m_output)> m_cachedOutputCopy; ///< a copy; null after a change
+    /// The copy of m_output that output() returns; null after m_output has changed.
+    std::shared_ptr<const decltype(m_output)> m_cachedOutputCopy;
 };
 
 } // namespace flotilla

@@ -65,7 +65,7 @@ Result<Done> EtcdCluster::restoreMark(const QString &name)
         member.process.killAndWait();
         member.awaitsStatusReply = member.awaitsAppliedIndexReply = false;
         member.identity = i < mark->identities.size() ? mark->identities[i] : Member::Identity();
-        if (i >= mark->identities.size()) // it was created later
+        if (i >= mark->identities.size()) // The server was created after the mark.
             m_serversDownAtTraceStart.insert(Names::serverId(i));
     }
     m_traffic.clear();

@@ -12,11 +12,14 @@ namespace flotilla {
 
 namespace {
 
-/// etcd changes members only if they have been connected for 5 s, and promotes a learner that has caught up.
+/// How long to retry a membership request that etcd refuses for a temporary reason. etcd accepts a
+/// membership change only after the members have been connected for 5 s, and promotes a learner
+/// only after it has caught up.
 constexpr Duration kChangeRetryTimeout = Duration::seconds(12);
 constexpr Duration kChangeRetryInterval = Duration::millis(300);
 
-/// True of a refusal that has had no effect, and may end without the user's help.
+/// Returns true if etcd refused a request without any effect, and a later retry may succeed without
+/// the user's help.
 bool isTemporaryRefusal(const QString &reason)
 {
     return reason.contains(u"unhealthy cluster") || reason.contains(u"in sync with leader")
@@ -33,7 +36,9 @@ Configuration EtcdCluster::configuration() const
         ->members;
 }
 
-/// A member whose peer address is none of Flotilla's was added by another program.
+/// Returns the server for a member that a log entry adds. An unknown peer URL means that another
+/// program has added the member, so a new server is created. Returns nothing if that is not
+/// possible.
 std::optional<NodeId> EtcdCluster::serverForNewMember(const EntryCatalog::Identity &identity)
 {
     const QString url = QString::fromStdString(identity.peerUrl);
@@ -74,7 +79,9 @@ Result<Done> EtcdCluster::createServer(const act::CreateServer &create)
     return Done{};
 }
 
-/// Members that are down leave first, as etcd's manual advises; the others last, so that a majority stays.
+/// Plans the steps that lead to the configuration `wanted`. Learners and members that are down are
+/// removed first; etcd's manual advises this for members that are down. Running voters are removed
+/// last, so that a majority remains.
 Result<Done> EtcdCluster::changeMembers(const Action &action, const Configuration &wanted)
 {
     using enum MembershipChange::Kind;
@@ -110,7 +117,8 @@ Result<Done> EtcdCluster::changeMembers(const Action &action, const Configuratio
     return Done{};
 }
 
-/// etcd replaces a member that has lost its data by a new one.
+/// Plans the steps that replace a member that has lost its data. etcd requires removing the member
+/// and adding it again as a new one.
 Result<Done> EtcdCluster::rebuild(NodeId id)
 {
     using enum MembershipChange::Kind;
@@ -175,7 +183,7 @@ void EtcdCluster::continueMembershipChange()
     const MembershipChange::Step step = m_membershipChange.steps.front();
     Result<Done> done = Done{};
     if (step.kind == MembershipChange::Kind::WipeData && member(step.server).process.isRunning()) {
-        killProcess(step.server); // it has not learned of its removal
+        killProcess(step.server); // The member has not learned of its removal.
     } else if (step.kind == MembershipChange::Kind::WipeData) {
         done = wipe(step.server);
     } else if (step.kind == MembershipChange::Kind::Start) {

@@ -10,22 +10,27 @@
 
 namespace flotilla {
 
-/// How a cluster of real etcd members begins.
+/// The options with which a cluster of real etcd members is started.
 struct EtcdOptions {
-    QString program = QStringLiteral("etcd"); ///< a path, or a name to be found in PATH
-    std::vector<std::string> names;           ///< of the members: 1, 3, 5 or 7
+    /// The etcd executable: a path, or a name to look up in PATH.
+    QString program = QStringLiteral("etcd");
+    std::vector<std::string> names; ///< The names of the 1, 3, 5 or 7 initial members.
     Duration heartbeat = Duration::millis(100);
-    Duration electionTimeout =
-        Duration::millis(1000); ///< the shortest; members choose up to twice that
+    /// The shortest election timeout. Members choose a random timeout of up to twice this value.
+    Duration electionTimeout = Duration::millis(1000);
     bool preVote = false;
-    std::optional<std::uint32_t> snapshotCount;             ///< nothing: etcd's default
-    std::optional<std::uint32_t> entriesKeptBehindSnapshot; ///< nothing: etcd's default
-    std::uint64_t seed = 1; ///< of the delays and losses of messages
-    Duration delay;         ///< of each message between members
-    QString dataFolder;     ///< new or empty, and kept; "": a temporary one
+    /// etcd's --snapshot-count; empty for etcd's default.
+    std::optional<std::uint32_t> snapshotCount;
+    /// The number of log entries kept behind a snapshot; empty for etcd's default.
+    std::optional<std::uint32_t> entriesKeptBehindSnapshot;
+    std::uint64_t seed = 1; ///< The seed for random message delays and losses.
+    Duration delay;         ///< The delay of each message between members.
+    /// The folder for the members' data. It must be new or empty, and is kept after the run. If
+    /// this string is empty, a temporary folder is used.
+    QString dataFolder;
 };
 
-/// Files in PEM format; "": none.
+/// The paths of the PEM files for a TLS connection. An empty path means that the file is not used.
 struct CertificateFiles {
     QString caCertificate;
     QString certificate;

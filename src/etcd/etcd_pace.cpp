@@ -7,7 +7,7 @@ namespace flotilla {
 
 namespace {
 
-/// How long a stopped member is continued: enough to handle its messages.
+/// How long a stopped member runs when it is woken: long enough to handle its messages.
 constexpr std::chrono::milliseconds kAwakeDuration{8};
 
 } // namespace
@@ -23,8 +23,9 @@ void EtcdCluster::setSpeed(double speed)
     stopOrResumeMembers();
 }
 
-/// etcd's Raft counts ticks, one per heartbeat interval. A member that was stopped for longer gets a single tick, so
-/// each time that it is continued counts as one interval.
+/// Wakes all members briefly, which gives each one Raft tick. etcd ticks once per heartbeat
+/// interval, and a member that was stopped for longer still gets a single tick. Each wake-up
+/// therefore counts as one interval.
 void EtcdCluster::tickMembers()
 {
     wakeMembers(NodeSet::first(m_members.size()));
@@ -66,7 +67,8 @@ void EtcdCluster::step()
         return tickMembers();
     }
     m_clock.set(std::max(later, next->second.due));
-    // A leader sends heartbeats whenever it is continued. One at a time, their replies would pile up.
+    // A leader sends heartbeats whenever it is woken, so the replies would pile up if each step
+    // forwarded just one. Also forward the receiver's due heartbeats and heartbeat replies.
     const NodeId to = next->second.to;
     std::vector<std::uint32_t> ids{next->first};
     for (const auto &[id, other] : queued) {

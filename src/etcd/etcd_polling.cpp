@@ -6,7 +6,8 @@
 
 namespace flotilla {
 
-/// Some of what members do, no message shows.
+/// Reads the members' log output and requests their status, because some state changes appear in no
+/// message. Also expires pending messages and continues a membership change.
 void EtcdCluster::poll()
 {
     constexpr unsigned kPollsPerStatus = 4;
@@ -55,7 +56,8 @@ void EtcdCluster::requestStatus(NodeId id)
     m_requests.requestStatus(clientPort(id), take);
 }
 
-/// A member that Flotilla has not started tells the others its client address.
+/// Looks up the client port of a member that Flotilla has not started. That member publishes its
+/// client address in the cluster's member list.
 void EtcdCluster::requestClientPort(NodeId id)
 {
     const auto take = [this, id, run = m_restoreCount](const MemberReply &reply) {

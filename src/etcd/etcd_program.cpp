@@ -39,7 +39,7 @@ Result<QString> findEtcdExecutable(const QString &program)
     const bool isPath = program.contains(u'/');
     QString found =
         QStandardPaths::findExecutable(isPath ? QFileInfo(program).absoluteFilePath() : program);
-#ifdef Q_OS_MACOS // the Finder starts programs without these in PATH
+#ifdef Q_OS_MACOS // Programs started from the Finder lack Homebrew's folders in PATH.
     if (found.isEmpty() && !isPath)
         found = QStandardPaths::findExecutable(
             program, {QStringLiteral("/opt/homebrew/bin"), QStringLiteral("/usr/local/bin")});
@@ -56,7 +56,7 @@ QProcessEnvironment memberEnvironment()
     for (const char *name : {"TZ", "GOMAXPROCS", "ETCD_UNSUPPORTED_ARCH"})
         if (qEnvironmentVariableIsSet(name))
             environment.insert(QLatin1StringView(name), qEnvironmentVariable(name));
-    // An empty environment would mean that of Flotilla.
+    // Always set PATH, because QProcess replaces an empty environment with Flotilla's own.
     environment.insert(QStringLiteral("PATH"),
                        qEnvironmentVariable("PATH", QStringLiteral("/usr/bin:/bin")));
     return environment;

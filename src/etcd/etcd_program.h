@@ -10,22 +10,26 @@
 
 namespace flotilla {
 
-/// An etcd server on this computer.
+/// An etcd server executable on this computer.
 struct EtcdProgram {
-    QString path; ///< absolute
+    QString path; ///< The absolute path of the executable.
     QString version;
 
-    /// Finds a program and asks it for its version. Refused unless it is etcd 3.4 or later.
+    /// Finds `program` and asks it for its version. Returns an error unless it is etcd 3.4 or
+    /// later.
     [[nodiscard]] static Result<EtcdProgram> inspect(const QString &program);
-    /// Returns the flags for these options. Refused if this version does not accept them.
+    /// Returns the command-line flags for `options`, or an error if this version of etcd does not
+    /// accept the options.
     [[nodiscard]] Result<QStringList> flagsFor(const EtcdOptions &options) const;
 };
 
-/// Returns the absolute path of a program. A name without a slash is looked for in PATH and in Homebrew's folders.
+/// Returns the absolute path of `program`. A name without a slash is looked up in PATH, and on
+/// macOS also in Homebrew's folders.
 [[nodiscard]] Result<QString> findEtcdExecutable(const QString &program);
-/// Refused if etcd does not accept these timers.
+/// Returns an error if etcd does not accept the heartbeat interval or the election timeout.
 [[nodiscard]] Result<Done> checkEtcdTimers(const EtcdOptions &options);
-/// Returns the few variables that members get. Others could name a configuration file, a data folder or a proxy.
+/// Returns the minimal environment in which members run. Other variables are left out, because they
+/// could point etcd to a configuration file, a data folder or a proxy.
 [[nodiscard]] QProcessEnvironment memberEnvironment();
 
 } // namespace flotilla

@@ -16,7 +16,7 @@ bool isOneOf(const Action &action)
 constexpr const char *kTcpOrderReason =
     "members talk over TCP, which neither copies nor reorders messages";
 
-/// Returns why real members cannot do what an action asks for.
+/// A visitor that returns why real members do not support an action, or nothing if they do.
 struct UnsupportedReason {
     using Reason = std::optional<std::string>;
 
@@ -105,7 +105,8 @@ std::optional<std::string> EtcdCluster::whyUnsupported(const Action &action)
     return std::visit(UnsupportedReason{}, static_cast<const AnyAct &>(action));
 }
 
-/// An option that says what etcd does anyway is accepted.
+/// Checks each option in `change`. An option that etcd cannot set is still accepted if its value
+/// matches what etcd does anyway.
 std::optional<std::string> EtcdCluster::whyUnsupported(const OptionsChange &change)
 {
     const auto &timeout = change.electionTimeout;

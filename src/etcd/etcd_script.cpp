@@ -7,7 +7,7 @@ namespace flotilla {
 
 namespace {
 
-/// The set-up line that has this word, or the first line.
+/// Returns the first set-up line that contains `word`, or else the script's first statement.
 const Statement &setUpLineWith(const Script &script, const char *word)
 {
     const auto found =
@@ -63,7 +63,7 @@ std::optional<std::string> whyUnsupported(const Statement &statement)
         statement.what);
 }
 
-/// Returns what is wrong with a line, as FILE:LINE: the line: why.
+/// Returns an error about a statement, in the form "FILE:LINE: statement: why".
 Error statementError(const Script &script, const Statement &statement, const std::string &why)
 {
     return {QStringLiteral("%1:%2: %3: ")
@@ -100,7 +100,8 @@ Result<EtcdOptions> etcdOptionsOf(const Script &script)
     for (const Statement &statement : script.statements)
         if (const auto why = whyUnsupported(statement))
             return statementError(script, statement, *why);
-    // The paper's timers are too short for etcd; a scenario without timers gets etcd's own.
+    // The Raft paper's timers are too short for etcd, so a scenario that sets no timers gets etcd's
+    // defaults.
     EtcdOptions options;
     options.names = setup.names().servers;
     options.seed = setup.seed;

@@ -6,8 +6,8 @@
 
 namespace flotilla {
 
-/// Returns how the members of a scenario's cluster are started. Refused, with the line and the reason, if anything in
-/// the scenario does not apply to real members.
+/// Returns the options for starting a scenario's cluster on etcd. If real members do not support
+/// something in the scenario, returns an error with the line and the reason.
 [[nodiscard]] Result<EtcdOptions> etcdOptionsOf(const Script &script);
 
 } // namespace flotilla

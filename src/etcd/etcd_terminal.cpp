@@ -15,7 +15,8 @@ QString base64Text(const QByteArray &bytes)
     return QString::fromLatin1(bytes.toBase64());
 }
 
-/// Returns "key = value", or the key of a deleted one.
+/// Formats a key-value pair from etcd as "key = value". Returns just the key if the pair has no
+/// value, as after a deletion.
 QString keyValueWords(const QJsonValue &pair)
 {
     const auto text = [&](QStringView field) {
@@ -29,13 +30,14 @@ QJsonObject keyRange(QByteArray key, bool isPrefix)
 {
     QJsonObject range{{QStringLiteral("key"), base64Text(key)}};
     if (isPrefix) {
-        ++key.back(); // UTF-8 has no byte 0xff
+        ++key.back(); // This cannot overflow, because UTF-8 has no byte 0xff.
         range[u"range_end"] = base64Text(key);
     }
     return range;
 }
 
-/// People write the id of a lease in hexadecimal, the gateway in decimal. Returns "" if it is none.
+/// Converts a lease id from base `from` to base `to`, or returns "" if `id` is not a number. Users
+/// write lease ids in hexadecimal, while etcd's JSON gateway uses decimal.
 QString convertLeaseId(const QString &id, int from, int to)
 {
     bool ok = false;

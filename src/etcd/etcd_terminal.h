@@ -13,7 +13,8 @@ class EtcdTerminal : public QObject {
     Q_OBJECT
 
 public:
-    /// Sends a command to a member's client port. Its reply, or what is wrong with the line, is printed.
+    /// Parses `line` and sends the command to the member with the client port `port`. Emits
+    /// printed() with the reply, or with a usage text if the line is invalid.
     void runCommand(const QString &line, quint16 port);
 
 Q_SIGNALS:
@@ -29,7 +30,7 @@ private:
 
     MemberRequests m_requests;
     quint16 m_port = 0;
-    QPointer<MemberCall> m_watch; ///< a new watch ends it
+    QPointer<MemberCall> m_watch; ///< The running watch, if any. A new watch replaces it.
 };
 
 } // namespace flotilla

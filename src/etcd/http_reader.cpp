@@ -68,7 +68,8 @@ std::string_view HttpHead::field(std::string_view name) const
     return {};
 }
 
-/// With its end.
+/// Removes the next line from the buffer and returns it, including its CRLF. Returns nothing if the
+/// line is incomplete.
 std::optional<std::string> HttpReader::takeLine()
 {
     const std::size_t end = m_buffer.find(kLineEnd);
@@ -94,7 +95,7 @@ std::optional<HttpReader::Piece> HttpReader::nextHead()
     if (end == std::string::npos) {
         if (m_buffer.size() <= kMostHeadBytes)
             return std::nullopt;
-        m_state = State::Passthrough; // it is no HTTP: passed on as it is
+        m_state = State::Passthrough; // This is not HTTP, so stop parsing.
         return takeBytes(m_buffer.size());
     }
     Piece piece = takeBytes(end + 4);
@@ -144,7 +145,7 @@ std::optional<HttpReader::Piece> HttpReader::next()
     }
     auto text = takeLine();
     if (!text && m_buffer.size() > kMostHeadBytes)
-        m_state = State::Passthrough; // it is no HTTP: passed on as it is
+        m_state = State::Passthrough; // This is not HTTP, so stop parsing.
     if (!text)
         return std::nullopt;
     Piece piece;

@@ -8,40 +8,41 @@
 
 namespace flotilla {
 
-/// The first lines of an HTTP request or response.
+/// The start line and the header fields of an HTTP request or response.
 struct HttpHead {
-    std::string startLine; ///< its first line: "GET /version HTTP/1.1", "HTTP/1.1 200 OK"
+    std::string startLine; ///< For example "GET /version HTTP/1.1" or "HTTP/1.1 200 OK".
     std::string headerFieldLines;
 
     /// Returns the method and the path of a request.
     [[nodiscard]] std::string_view method() const;
     [[nodiscard]] std::string_view path() const;
-    /// Returns a response's status, or 0.
+    /// Returns the status code of a response, or 0 if the start line has no status code.
     [[nodiscard]] int status() const;
-    /// Returns a field's value, or "". name: in any case.
+    /// Returns the value of the header field `name` (case-insensitive), or "" if it is missing.
     [[nodiscard]] std::string_view field(std::string_view name) const;
 };
 
-/// Takes one direction of an HTTP/1.1 connection apart, as it comes.
+/// Parses one direction of an HTTP/1.1 connection incrementally, as its bytes arrive.
 class HttpReader {
 public:
     static constexpr std::size_t kMostHeadBytes = std::size_t{64} * 1024;
 
     struct Piece {
-        std::string raw;              ///< the bytes as they came
-        std::optional<HttpHead> head; ///< the piece is a head
-        std::string body;             ///< a part of the body, without what chunks add
-        bool isLastOfMessage = false; ///< of the request or response
+        std::string raw;              ///< The bytes as they were received.
+        std::optional<HttpHead> head; ///< Set if this piece is the head of a request or response.
+        std::string body; ///< A part of the body, without the framing of chunked encoding.
+        bool isLastOfMessage = false; ///< True for the last piece of a request or response.
     };
 
     explicit HttpReader(bool readsResponses) : m_readsResponses(readsResponses) {}
 
     void add(std::string_view bytes) { m_buffer += bytes; }
-    /// Returns nothing if more bytes are needed.
+    /// Returns the next piece, or nothing if more bytes are needed.
     [[nodiscard]] std::optional<Piece> next();
 
 private:
-    /// Where the next byte belongs.
+    /// The part of a request or response that the next byte belongs to. In Passthrough, all further
+    /// bytes are returned as body, without parsing.
     enum class State { Head, SizedBody, ChunkSize, ChunkData, ChunkEnd, Trailer, Passthrough };
 
     [[nodiscard]] std::optional<Piece> nextHead();
@@ -51,7 +52,8 @@ private:
     bool m_readsResponses;
     std::string m_buffer;
     State m_state = State::Head;
-    std::uint64_t m_bodyOrChunkBytesLeft = 0; ///< of the body, or of a chunk
+    std::uint64_t m_bodyOrChunkBytesLeft =
+        0; ///< The bytes still missing from the current body or chunk.
 };
 
 } // namespace flotilla

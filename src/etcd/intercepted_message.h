@@ -7,31 +7,36 @@
 
 namespace flotilla {
 
-/// A Raft message on its way between two members, which Flotilla has received and not yet passed on.
+/// A Raft message between two members that a proxy has received and not yet forwarded.
 struct InterceptedMessage {
     WireMessage message;
-    /// Sends it on, as it came. Returns false if its connection is gone.
+    /// Forwards the message to its receiver. Returns false if its connection has been closed.
     std::function<bool()> forward;
-    /// Is called if it will never be passed on, and gives the sender the answer that it waits for. isCut: the
-    /// sender sees a broken connection instead.
+    /// Discards the message, and gives the sender the HTTP response that it is waiting for, if any.
+    /// If `isLinkCut` is true or the message is a snapshot, a waiting sender sees a broken
+    /// connection instead.
     std::function<void(bool isLinkCut)> discard;
 };
 
-/// Who has opened a connection to a member.
+/// Identifies the dialler: the process that has opened a connection to a member's proxy.
 struct DiallerIdentity {
     std::uint16_t fromPort = 0;
     std::uint16_t toPort = 0;
-    std::uint64_t memberId = 0;   ///< as its request says; 0: it does not
-    std::optional<NodeId> server; ///< once it was looked up; no server's id: it is no member
+    /// The etcd member id in the dialler's HTTP request; 0 if the request does not name one.
+    std::uint64_t memberId = 0;
+    /// The server that has opened the connection; empty until it has been looked up. Holds an id
+    /// for which isServer() is false if the dialler is not a member.
+    std::optional<NodeId> server;
 };
 
-/// Gets what a proxy receives.
+/// The callbacks through which a proxy hands over Raft messages and asks about cut links.
 struct ProxyCallbacks {
     std::function<void(InterceptedMessage)> onMessage;
-    /// Bytes that cannot be read and are passed on untouched: where they were, and why.
+    /// Called when bytes cannot be decoded, with a text that says where and why. The proxy forwards
+    /// those bytes unchanged.
     std::function<void(const std::string &)> onDecodeError;
-    /// Returns true if a cut link keeps bytes other than Raft messages from passing. isStream: they only flow to the
-    /// dialler.
+    /// Returns true if a cut link blocks the connection's data other than Raft messages. If
+    /// `isStream` is true, the data flows only to the dialler, so only that direction counts.
     std::function<bool(DiallerIdentity &, bool isStream)> isLinkCut;
 };
 

@@ -12,12 +12,13 @@
 
 namespace flotilla {
 
-/// One server of a cluster on this computer, whether etcd has it as a member or not.
+/// One server of a local etcd cluster, whether or not it is currently in etcd's member list.
 struct Member {
-    /// The part that a mark keeps.
+    /// The server's identity in etcd. EtcdCluster::saveMark() saves it.
     struct Identity {
-        std::uint64_t id = 0;   ///< its latest in etcd; 0: it has not been added yet
-        bool isFounder = false; ///< that id is one of the new cluster
+        /// The server's latest etcd member id; 0 if it has not been added yet.
+        std::uint64_t id = 0;
+        bool isFounder = false; ///< True if `id` belongs to a member of the initial cluster.
     };
 
     Member(std::string memberName, const QString &dataFolder)
@@ -29,14 +30,16 @@ struct Member {
     std::string name;
     QString folder;
     Identity identity;
-    QString peerUrl;        ///< that the other members know: the proxy's, if there is one
-    quint16 clientPort = 0; ///< 0: not known
+    /// The peer URL that the other members use. It points to the proxy, if there is a proxy.
+    QString peerUrl;
+    quint16 clientPort = 0; ///< 0 if the port is not known.
     quint16 peerPort = 0;
-    std::unique_ptr<PeerProxy>
-        proxy; ///< null if another program has added it, until Flotilla starts it
+    /// The proxy for the peer port. If another program has added the member, this is null until
+    /// Flotilla starts the member.
+    std::unique_ptr<PeerProxy> proxy;
     MemberProcess process;
     MemberOutput output;
-    bool awaitsStatusReply = false; ///< and has not replied
+    bool awaitsStatusReply = false;
     bool awaitsAppliedIndexReply = false;
 };
 

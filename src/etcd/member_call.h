@@ -15,27 +15,32 @@
 
 namespace flotilla {
 
-/// How a request to a member has ended.
+/// The result of an HTTP request to a member.
 struct MemberReply {
-    bool wasSent = false; ///< false: the member has certainly not seen the request
-    int status = 0;       ///< of HTTP; 0: there was no whole reply
+    bool wasSent = false; ///< If false, the member has certainly not seen the request.
+    int status = 0;       ///< The HTTP status code; 0 if there was no complete reply.
     QByteArray body;
-    QString failure; ///< why there was no whole reply
+    QString failure; ///< Says why there was no complete reply; otherwise empty.
 
     [[nodiscard]] bool isOk() const { return status == 200; }
     [[nodiscard]] QJsonObject json() const;
-    /// Returns etcd's own words for an error, or else what happened to the connection.
+    /// Returns why the request failed: etcd's error message, the HTTP status, or the connection
+    /// failure.
     [[nodiscard]] QString reason() const;
 };
 
-/// One HTTP request to a port of 127.0.0.1, on a connection of its own. It deletes itself after finished().
+/// One HTTP request to a port of 127.0.0.1, on its own connection. The object deletes itself after
+/// finished().
 ///
-/// QNetworkAccessManager would send a request again when its connection closes, and let it wait behind others.
+/// QNetworkAccessManager is not used, because it resends a request when the connection closes, and
+/// queues requests behind each other.
 class MemberCall : public QObject {
     Q_OBJECT
 
 public:
-    /// body: makes it a POST. patience: 0 for a stream, which may stay silent, and whose body is not kept.
+    /// Sends a POST request if `body` is given, and otherwise a GET request. A `timeout` of 0 makes
+    /// the call a stream: it never times out, and the body of a successful reply is emitted by
+    /// received() instead of being stored.
     MemberCall(quint16 port, const QByteArray &path, const std::optional<QJsonObject> &body,
                std::chrono::milliseconds timeout, QObject *parent);
     ~MemberCall() override;

@@ -10,7 +10,7 @@
 
 namespace flotilla {
 
-/// The time of a run on real members. It slows down and stops together with them.
+/// The clock of a run on real etcd members. It slows down and stops when the members do.
 class MemberClock {
 public:
     MemberClock() { m_wallTimeSinceBase.start(); }
@@ -21,10 +21,11 @@ public:
                + Duration{std::llround(static_cast<double>(m_wallTimeSinceBase.nsecsElapsed())
                                        / 1000 * m_speed)};
     }
-    /// Returns its time per wall-clock time, 0 to 1.
+    /// Returns the clock's speed relative to the wall clock, from 0 (stopped) to 1.
     [[nodiscard]] double speed() const { return m_speed; }
     [[nodiscard]] bool isStopped() const { return m_speed <= 0; }
-    /// Returns the wall-clock time until it shows this time, at most an hour. It must not be stopped.
+    /// Returns the wall-clock time until this clock reaches `at`, at most one hour. The clock must
+    /// not be stopped.
     [[nodiscard]] std::chrono::milliseconds wallTimeUntil(Instant at) const
     {
         const double millis = static_cast<double>((at - now()).micros) / 1000 / m_speed;

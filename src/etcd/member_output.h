@@ -13,12 +13,12 @@ namespace flotilla {
 /// One line of a member's log output.
 struct MemberOutputLine {
     OutputLine::Level level = OutputLine::Level::Info;
-    QDateTime time; ///< invalid if the line has none
-    QString text;   ///< its message, followed by its fields as key=value
+    QDateTime time; ///< Invalid if the line has no timestamp.
+    QString text;   ///< The log message, followed by its fields as key=value.
     QString raw;
-    QString exitReason; ///< if the member ends with this line: why; else ""
+    QString exitReason; ///< The error message if this line reports a fatal error; otherwise empty.
 
-    /// Reads a line of JSON. Any other line, such as one of a Go panic, is kept as text.
+    /// Parses a JSON log line. Any other line, such as part of a Go panic, is kept as plain text.
     [[nodiscard]] static MemberOutputLine parse(const QByteArray &bytes);
 };
 
@@ -30,17 +30,18 @@ public:
     [[nodiscard]] const QString &file() const { return m_file; }
     /// Returns the whole lines that were written since the last call.
     [[nodiscard]] std::vector<MemberOutputLine> readNewLines();
-    /// Forgets what was written so far. To be called before each start of the member.
+    /// Skips the output written so far, and clears the exit reason. Call this before each start of
+    /// the member.
     void skipToEnd();
-    /// Returns why the member has ended, in its own words, by the lines that were read.
+    /// Returns why the member has exited, according to the lines that readNewLines() has read.
     [[nodiscard]] QString exitReason() const;
 
 private:
     QString m_file;
     qint64 m_readOffset = 0;
-    QString m_exitReason;       ///< of the first line that has one
-    QString m_firstNonJsonLine; ///< the first line that is no JSON
-    QString m_exitStatusLine;   ///< "exit status 1"
+    QString m_exitReason;       ///< The first exit reason found in the output.
+    QString m_firstNonJsonLine; ///< The first line that is not JSON.
+    QString m_exitStatusLine;   ///< For example "exit status 1".
 };
 
 } // namespace flotilla

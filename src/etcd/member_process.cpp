@@ -13,7 +13,8 @@ namespace flotilla {
 
 namespace {
 
-/// Runs a server and says its number. Standard input ends when Flotilla does; then the server is killed.
+/// A shell script that starts a server and prints its process id. The script kills the server when
+/// standard input is closed, which also happens when Flotilla exits or crashes.
 constexpr const char *kMemberWrapperScript = R"(log=$1; shift
 exec 3<&0
 "$@" </dev/null >>"$log" 2>&1 3<&- &
@@ -34,7 +35,8 @@ MemberProcess::MemberProcess()
 {
     m_wrapperShell.setProcessEnvironment(memberEnvironment());
 #ifdef Q_OS_UNIX
-    m_wrapperShell.setChildProcessModifier([] { ::setsid(); }); // Ctrl+C is for Flotilla alone
+    m_wrapperShell.setChildProcessModifier(
+        [] { ::setsid(); }); // Keeps Ctrl+C from reaching the server.
 #endif
     connect(&m_wrapperShell, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
         if (error == QProcess::FailedToStart)
@@ -62,7 +64,7 @@ MemberProcess::~MemberProcess()
 void MemberProcess::killAndWait()
 {
     const QSignalBlocker silence(this);
-    m_wrapperShell.closeWriteChannel(); // which kills the server
+    m_wrapperShell.closeWriteChannel(); // This makes the script kill the server.
     if (m_wrapperShell.state() != QProcess::NotRunning)
         m_wrapperShell.waitForFinished(kMemberExitTimeoutMillis);
 }

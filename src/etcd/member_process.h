@@ -13,11 +13,12 @@ namespace flotilla {
 
 #if defined(Q_OS_UNIX) && QT_CONFIG(process)
 inline constexpr bool kPlatformCanRunEtcd = true;
-#else // it could not be made sure there that members end with Flotilla, and none can be stopped
+#else // On other systems, members cannot be paused, and might outlive Flotilla.
 inline constexpr bool kPlatformCanRunEtcd = false;
 #endif
 
-/// An etcd server that Flotilla has started. It ends when Flotilla does, however that ends.
+/// An etcd server process that Flotilla has started. The process is killed when Flotilla exits,
+/// even if Flotilla crashes.
 class MemberProcess : public QObject {
     Q_OBJECT
 
@@ -25,32 +26,33 @@ public:
     MemberProcess();
     ~MemberProcess() override;
 
-    /// logFile: gets what the server writes; the server runs in its folder. Emits began() or ended().
+    /// Starts the server in the folder of `logFile`, and appends its output to that file. Later
+    /// emits started(), or ended() if the start fails.
     void start(const QString &program, const QStringList &arguments, const QString &logFile);
-    /// Kills it and waits for its end, without a signal.
+    /// Kills the server and waits until it has exited. Does not emit ended().
     void killAndWait();
-    /// Returns 0 if it does not run.
+    /// Returns the server's process id, or 0 if the server is not running.
     [[nodiscard]] qint64 pid() const { return m_pid; }
     [[nodiscard]] bool isRunning() const { return m_pid != 0; }
     [[nodiscard]] bool isStopped() const { return m_isStopped; }
-    /// Ends it at once, also if it is stopped. Emits ended().
+    /// Sends SIGKILL, which also kills a stopped server. ended() is emitted later.
     void kill();
-    /// Stops all its threads, until goOn().
+    /// Suspends the server with SIGSTOP, until resume() is called.
     void stop();
     void resume();
-    /// Returns why it could not be started at all; else "".
+    /// Returns why the wrapper shell could not be started, or "" if there was no such error.
     [[nodiscard]] QString shellStartError() const;
 
 Q_SIGNALS:
-    /// Emitted when the server has begun, and could be stopped or killed.
+    /// Emitted when the server's process id is known, so that the server can be stopped or killed.
     void started();
     void ended();
 
 private:
     void sendSignal(int number) const;
 
-    QProcess m_wrapperShell; ///< the server's parent
-    qint64 m_pid = 0;        ///< of the server; 0: it does not run
+    QProcess m_wrapperShell; ///< The wrapper shell, which is the server's parent process.
+    qint64 m_pid = 0;        ///< The server's process id; 0 if it is not running.
     bool m_isStopped = false;
 };
 

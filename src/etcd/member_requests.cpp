@@ -10,7 +10,8 @@ namespace flotilla {
 namespace {
 
 constexpr std::chrono::seconds kMemberGetTimeout{5};
-/// Longer than any member's own: what it answers is known, what we give up is not.
+/// The timeout for POST requests. It is longer than a member's own timeouts, so that the member
+/// answers first. If Flotilla gave up first, the outcome of the request would be unknown.
 constexpr std::chrono::seconds kMemberPostTimeout{120};
 
 std::uint64_t memberIdFromJson(const QJsonValue &hex)
@@ -34,7 +35,7 @@ QJsonObject putRequestBody(const Call &call)
             {QStringLiteral("value"), base64(call.value)}};
 }
 
-/// If the key has the expected value, or none where "" is expected.
+/// Builds an etcd compare-and-swap. An expected value of "" means that the key must not exist.
 QJsonObject casRequestBody(const Call &call)
 {
     QJsonObject compare{{QStringLiteral("key"), base64(call.key)},
@@ -63,8 +64,8 @@ QString callResultValue(const Call &call, const QJsonObject &answer)
         QByteArray::fromBase64(found[QStringLiteral("value")].toString().toLatin1()));
 }
 
-/// True of gRPC's InvalidArgument, PermissionDenied and Unauthenticated. After any other error, also "database space
-/// exceeded", the write may have been applied.
+/// Returns true for the gRPC errors InvalidArgument, PermissionDenied and Unauthenticated. After
+/// any other error, even "database space exceeded", a write may have been applied.
 bool isDefiniteRefusal(const MemberReply &reply)
 {
     const int code = reply.status == 0 ? 0 : reply.json().value(u"code").toInt();
@@ -118,8 +119,9 @@ void MemberRequests::requestStatus(quint16 port, const ReplyHandler &done)
     get(port, "/debug/vars", done);
 }
 
-/// "applied" of /debug/vars counts entries that were only handed to the store. The metrics are larger than the
-/// status, but need no login.
+/// Reads the index from the maintenance status, because "applied" in /debug/vars also counts
+/// entries that were merely handed to the store. If that request is refused, falls back to
+/// /metrics, which is larger but needs no login.
 void MemberRequests::requestAppliedIndex(quint16 port,
                                          const std::function<void(std::uint64_t)> &done)
 {

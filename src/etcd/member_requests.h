@@ -17,30 +17,36 @@
 
 namespace flotilla {
 
-/// Returns what `/debug/vars` says of Raft; an error if it says nothing of it.
+/// Parses the Raft status in a `/debug/vars` response. Returns an error if the response has no Raft
+/// status.
 [[nodiscard]] Result<MemberStatus> parseMemberStatus(const QByteArray &vars);
 
-/// What became of a put, get or cas.
+/// The result of a client's put, get or compare-and-swap.
 struct CallResult {
-    Outcome outcome = Outcome::Unknown; ///< Fail only if it has certainly had no effect
-    std::string value;       ///< the value, or "ok" and "no" as Flotilla's store; else the reason
-    bool isAnswered = false; ///< by the member, be it with an error
+    /// Fail is used only if the call has certainly had no effect.
+    Outcome outcome = Outcome::Unknown;
+    /// On success, the value that a get has read, or "ok" for a write, or "no" for a
+    /// compare-and-swap that did not match, as in Flotilla's own key-value store. On failure, the
+    /// reason.
+    std::string value;
+    bool isAnswered = false; ///< True if the member replied, even with an error.
     bool wasSent = false;
 };
 
-/// Requests to the client ports of members on this computer. Each is sent at most once.
+/// Sends requests to the client ports of local members. Each request is sent at most once.
 class MemberRequests : public QObject {
     Q_OBJECT
 
 public:
     using ReplyHandler = std::function<void(const MemberReply &)>;
 
-    /// Sends `GET /debug/vars`, for readMemberStatus().
+    /// Sends `GET /debug/vars`, for parseMemberStatus().
     void requestStatus(quint16 port, const ReplyHandler &done);
-    /// done: gets the last entry that the member has applied to its store; 0 if it does not say.
+    /// Asks the member for the index of the last entry that it has applied to its store. Calls
+    /// `done` with that index, or with 0 if the member does not report it.
     void requestAppliedIndex(quint16 port, const std::function<void(std::uint64_t)> &done);
     void call(quint16 port, const Call &call, const std::function<void(const CallResult &)> &done);
-    /// Sends any request of etcd's JSON gateway. path: what follows /v3/.
+    /// Posts `body` to etcd's JSON gateway. `path` is the part of the URL after /v3/.
     void post(quint16 port, const char *path, const QJsonObject &body, const ReplyHandler &done);
 
 private:

@@ -7,7 +7,8 @@
 
 namespace flotilla {
 
-/// What a member says of itself when it is asked (raft.status in /debug/vars). Members are named by their ids.
+/// The Raft status that a member reports ("raft.status" in /debug/vars). `id`, `vote`, `leaderId`
+/// and the keys of the maps are etcd member ids.
 struct MemberStatus {
     std::uint64_t id = 0;
     std::uint64_t term = 0;
@@ -16,9 +17,10 @@ struct MemberStatus {
     std::uint64_t applied = 0;
     std::uint64_t leaderId = 0;
     Role role = Role::Follower;
-    std::map<std::uint64_t, std::uint64_t>
-        matchIndex; ///< of a leader: the last entry that each member has
-    std::map<std::uint64_t, std::uint64_t> nextIndex; ///< of a leader: nextIndex of each member
+    /// A leader's matchIndex for each member; empty if the member is not a leader.
+    std::map<std::uint64_t, std::uint64_t> matchIndex;
+    /// A leader's nextIndex for each member; empty if the member is not a leader.
+    std::map<std::uint64_t, std::uint64_t> nextIndex;
 };
 
 } // namespace flotilla

@@ -60,7 +60,8 @@ PeerConnection::PeerConnection(QTcpSocket *dialler, quint16 port, const ProxyCal
     m_targetSocket->connectToHost(QHostAddress::LocalHost, port);
 }
 
-/// A member that is gone is gone for both sides; its last messages may still be on their way.
+/// Closes the other socket when one side has disconnected. If the target has disconnected, the
+/// dialler's socket stays open until all intercepted messages are forwarded or discarded.
 void PeerConnection::closeWhenDone()
 {
     const bool diallerIsGone = m_diallerSocket->state() == QAbstractSocket::UnconnectedState;
@@ -112,7 +113,8 @@ void PeerConnection::handleRequestPiece(HttpReader::Piece piece)
         interceptPostedMessage();
 }
 
-/// As with TCP, a request over a cut link waits until the link is healed or its sender gives up.
+/// Forwards the held request bytes, or retries later if the link is cut. As with TCP, the request
+/// waits until the link is healed or its sender gives up.
 void PeerConnection::forwardHeldRequest()
 {
     if (m_callbacks.isLinkCut(m_diallerIdentity, m_requestKind == RequestKind::Stream))
@@ -121,7 +123,8 @@ void PeerConnection::forwardHeldRequest()
         write(m_targetSocket, std::exchange(m_heldRequestBytes, {}));
 }
 
-/// Has the message decided on. What is passed on or refused later than its connection lives is lost.
+/// Hands a message to the callback ProxyCallbacks::onMessage, to be forwarded or discarded later.
+/// The message is lost if the dialler has disconnected by then.
 void PeerConnection::handMessageToCallback(WireMessage message, std::function<bool()> forward,
                                            std::function<void(bool)> discard)
 {
@@ -169,7 +172,8 @@ void PeerConnection::interceptPostedMessage()
     });
 }
 
-/// The message is at the beginning, the database follows.
+/// Intercepts the MsgSnap of a snapshot request once the message is complete. The request's body
+/// consists of an 8-byte length, the message, and then the database.
 void PeerConnection::interceptSnapshot()
 {
     constexpr std::size_t kLength = 8;
@@ -192,7 +196,8 @@ void PeerConnection::interceptSnapshot()
         return;
     }
     m_isSnapshotHandedOver = true;
-    // Nothing more is read until it is decided; then the sender sees a broken connection, or goes on.
+    // Stop reading until the message is forwarded or discarded. The upload then continues, or the
+    // sender sees a broken connection.
     disconnect(m_diallerSocket, &QTcpSocket::readyRead, this, &PeerConnection::readRequests);
     m_diallerSocket->setReadBufferSize(HttpReader::kMostHeadBytes);
     const auto goOn = [this, forward] {
@@ -245,7 +250,7 @@ void PeerConnection::readStream(const std::string &bytes)
             std::move(message),
             [this, frame = *std::move(frame), stream = m_streamCount] {
                 if (!m_streamWriter || stream != m_streamCount)
-                    return false; // it has ended
+                    return false; // The frame's stream has ended.
                 writeHttpChunkToDialler(m_streamWriter->write(frame));
                 return true;
             },
@@ -258,7 +263,9 @@ void PeerConnection::readStream(const std::string &bytes)
     writeHttpChunkToDialler(m_streamReader->takeUndecodedBytes());
 }
 
-/// A stream has three heartbeats within etcd's read timeout of 5 s. Not every version ends a silent stream itself.
+/// Forwards a stream's own heartbeat, unless the link is cut. Three heartbeats span etcd's read
+/// timeout of 5 s, so the connection is closed when three in a row are dropped. Some versions of
+/// etcd would keep a silent stream open.
 void PeerConnection::forwardStreamHeartbeat(const std::string &bytes)
 {
     m_droppedStreamHeartbeats =

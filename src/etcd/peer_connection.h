@@ -15,21 +15,23 @@
 
 namespace flotilla {
 
-/// A connection that one member has opened to another one, with Flotilla in between.
+/// Proxies one TCP connection that an etcd member (the dialler) has opened to another member (the
+/// target).
 ///
-/// Raft messages go to a ProxyCallbacks, which decides when they are passed on. All else is passed on at once,
-/// or as soon as the link is not cut.
-/// It deletes itself when both ends are closed.
+/// Raft messages are handed to the callback ProxyCallbacks::onMessage, which decides when to
+/// forward them. Other data is forwarded at once; on a cut link, requests wait and stream
+/// heartbeats are dropped. The object deletes itself when the dialler's socket is closed.
 class PeerConnection : public QObject {
     Q_OBJECT
 
 public:
-    /// dialler: connected. port: of the member that it wants, on this computer.
+    /// Takes ownership of the connected socket `dialler`, and connects to the target member, which
+    /// listens on `port` on localhost.
     PeerConnection(QTcpSocket *dialler, quint16 port, const ProxyCallbacks &callbacks,
                    QObject *parent);
 
 private:
-    /// What the dialler's request is about.
+    /// The kinds of HTTP request that a dialler sends.
     enum class RequestKind { Other, Stream, Message, Snapshot };
 
     void readRequests();
@@ -54,17 +56,24 @@ private:
     HttpReader m_responseReader{true};
     HttpHead m_requestHead;
     DiallerIdentity m_diallerIdentity;
-    std::string m_heldRequestBytes; ///< of a request without a message, while the link is cut
+    /// The bytes of a request without a Raft message, held back while the link is cut.
+    std::string m_heldRequestBytes;
     QTimer m_heldRequestRetryTimer;
-    int m_droppedStreamHeartbeats = 0; ///< heartbeats of the stream, since the link was cut
+    int m_droppedStreamHeartbeats =
+        0; ///< The number of stream heartbeats dropped since the link was cut.
     RequestKind m_requestKind = RequestKind::Other;
-    std::string m_rawRequest;            ///< of a request with a message, which waits
-    std::string m_requestBody;           ///< its body
-    bool m_isForwardingSnapshot = false; ///< the rest of a snapshot is passed on as it comes
-    bool m_isSnapshotHandedOver = false; ///< its message has been handed to the taker
-    int m_undecidedMessageCount = 0;     ///< messages that are neither passed on nor refused
-    unsigned m_streamCount = 0;          ///< that it has carried
-    std::optional<PeerStreamReader> m_streamReader; ///< of a stream
+    /// The received bytes of a request that carries a Raft message and is not yet forwarded.
+    std::string m_rawRequest;
+    std::string m_requestBody; ///< The body of the request in m_rawRequest.
+    /// True while the rest of a snapshot request is forwarded as it arrives.
+    bool m_isForwardingSnapshot = false;
+    /// True once the MsgSnap of the current request has been passed to handMessageToCallback().
+    bool m_isSnapshotHandedOver = false;
+    /// The number of messages passed to handMessageToCallback() that are not yet forwarded or discarded.
+    int m_undecidedMessageCount = 0;
+    unsigned m_streamCount = 0; ///< The number of streams that have been opened on this connection.
+    /// Parses the response of a stream request; empty while no stream is open.
+    std::optional<PeerStreamReader> m_streamReader;
     std::optional<PeerStreamWriter> m_streamWriter;
 };
 

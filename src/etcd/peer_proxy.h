@@ -10,15 +10,17 @@
 
 namespace flotilla {
 
-/// Stands in front of a member's peer port: the other members connect to it instead.
+/// A TCP proxy for one member's peer port. The other members connect to the proxy instead of the
+/// member.
 class PeerProxy : public QObject {
     Q_OBJECT
 
 public:
-    /// taker: must not be called before all that it uses exists.
+    /// Stores `callbacks`. Everything that they use must exist before the first connection arrives.
     explicit PeerProxy(ProxyCallbacks callbacks) : m_callbacks(std::move(callbacks)) {}
 
-    /// Listens on a port of 127.0.0.1, and passes on to the member's port. port: 0 for a free one.
+    /// Listens on `port` of 127.0.0.1 (0 chooses a free port), and forwards each connection to
+    /// `memberPort`.
     Result<Done> listen(quint16 memberPort, quint16 port = 0);
     [[nodiscard]] quint16 port() const { return m_server.serverPort(); }
 

@@ -8,10 +8,11 @@ namespace {
 
 constexpr std::size_t kNumberBytes = 8;
 
-/// The first byte of a frame of "msgapp".
+/// The kind of a frame in the "msgapp" stream, as given by the frame's first byte.
 enum class AppendFrameKind : std::uint8_t { Heartbeat = 0, Short = 1, Long = 2 };
 
-/// The index that the next short message goes on from.
+/// Returns the index of the message's last entry, or its previous index if it has no entries. The
+/// next short MsgApp continues from that index.
 std::uint64_t lastIndexOf(const WireMessage &message)
 {
     return message.entries.empty() ? message.index : message.entries.back().index;
@@ -19,12 +20,12 @@ std::uint64_t lastIndexOf(const WireMessage &message)
 
 } // namespace
 
-/// A frame that is being read.
+/// The read position within the frame that is being decoded.
 struct PeerStreamReader::FrameCursor {
-    std::string_view bytes;   ///< from the frame's first byte on
-    std::size_t streamOffset; ///< of that byte in the stream
+    std::string_view bytes;   ///< The buffered bytes, starting at the frame's first byte.
+    std::size_t streamOffset; ///< The offset of the frame's first byte in the stream.
     std::size_t consumed = 0;
-    bool isComplete = true; ///< so far
+    bool isComplete = true; ///< False once a read has lacked bytes or exceeded the size limit.
     std::optional<DecodeError> decodeError = {};
 
     [[nodiscard]] std::string_view take(std::uint64_t count)

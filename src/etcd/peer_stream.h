@@ -10,39 +10,43 @@
 
 namespace flotilla {
 
-/// The two streams that each member opens to each other one.
+/// The two kinds of long-lived HTTP stream that each member opens to every other member.
 enum class PeerStreamKind {
-    Append, ///< "msgapp": MsgApp only, in a short form where it can be
-    Message ///< "message": all others
+    Append, ///< The "msgapp" stream: carries MsgApp, in a short form where possible.
+    Message ///< The "message" stream: carries the other message types, except MsgSnap.
 };
 
-/// A message of a stream, or a heartbeat of the stream itself.
+/// One frame of a stream: a Raft message, or a heartbeat that keeps the stream alive.
 struct PeerFrame {
-    std::string bytes;                  ///< as they were sent
-    std::optional<WireMessage> message; ///< nothing: a heartbeat of the stream
-    bool isShortFormAppend = false;     ///< parts of it follow from the frame before
+    std::string bytes;                  ///< The frame's bytes as they were sent.
+    std::optional<WireMessage> message; ///< Empty if the frame is a stream heartbeat.
+    /// True for a short MsgApp, whose term and index follow from the previous message.
+    bool isShortFormAppend = false;
 };
 
-/// Takes the bytes of a stream apart.
+/// Splits the bytes of a stream into frames.
 ///
-/// Bytes that it cannot read end that: from then on rest() has all that comes.
+/// Decoding stops for good at the first invalid frame. That frame and all later bytes are then
+/// available from takeUndecodedBytes().
 class PeerStreamReader {
 public:
-    /// A longer frame is not read.
+    /// The size limit of a frame. A longer frame is a decode error.
     static constexpr std::size_t kMostFrameBytes = std::size_t{64} * 1024 * 1024;
 
-    /// from, to: members' ids, which short messages leave out.
+    /// Creates a reader for a stream from member `from` to member `to` (etcd member ids). The
+    /// reader needs these ids because short MsgApp frames omit them.
     PeerStreamReader(PeerStreamKind kind, std::uint64_t from, std::uint64_t to)
         : m_kind(kind), m_from(from), m_to(to)
     {
     }
 
     void add(std::string_view bytes) { m_buffer += bytes; }
-    /// Returns nothing if no further frame is complete, or can be read (misfit()).
+    /// Returns the next frame, or nothing if it is incomplete or invalid (see decodeError()).
     [[nodiscard]] std::optional<PeerFrame> next();
-    /// Returns why the stream cannot be read; its place counts from the stream's first byte.
+    /// Returns the error that stopped decoding, if any. Its offset counts from the start of the
+    /// stream.
     [[nodiscard]] const std::optional<DecodeError> &decodeError() const { return m_decodeError; }
-    /// Takes what has come and cannot be read.
+    /// Removes and returns the buffered bytes that have not been decoded.
     [[nodiscard]] std::string takeUndecodedBytes();
 
 private:
@@ -57,15 +61,17 @@ private:
     std::uint64_t m_from;
     std::uint64_t m_to;
     std::string m_buffer;
-    std::size_t m_consumedBytes = 0;       ///< of m_bytes
-    std::size_t m_bufferStartInStream = 0; ///< place of m_bytes in the stream
+    std::size_t m_consumedBytes = 0;       ///< The number of bytes of m_buffer that are decoded.
+    std::size_t m_bufferStartInStream = 0; ///< The offset of m_buffer in the stream.
     std::uint64_t m_previousAppendTerm = 0;
     std::uint64_t m_previousAppendLastIndex = 0;
     std::optional<DecodeError> m_decodeError;
 };
 
-/// Puts messages into a stream. After a message was left out, or another one came in between, a short one would be
-/// read wrongly; it is written in its long form then.
+/// Produces the bytes to send for each forwarded frame of a stream.
+///
+/// A short MsgApp depends on the previous message. If messages were dropped or reordered, the
+/// receiver would misread a short MsgApp, so the writer uses the long form instead.
 class PeerStreamWriter {
 public:
     explicit PeerStreamWriter(PeerStreamKind kind) : m_kind(kind) {}

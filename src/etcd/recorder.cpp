@@ -20,7 +20,8 @@ what::Remark noteOf(const std::string &text)
     return note;
 }
 
-/// Returns why a log has rejected entries that follow on one. etcd's own hint does not say it.
+/// Returns the conflict hint for a log that has rejected the entries after `previous`. etcd's own
+/// hint does not contain this information.
 Conflict conflictAt(const Log &log, Index previous)
 {
     return log.has(previous) ? Conflict{log.firstIndexOfTermAt(previous), log.termAt(previous)}
@@ -67,7 +68,8 @@ std::optional<NodeId> Recorder::serverOfMemberId(std::uint64_t memberId) const
                                                         : std::optional(found->second);
 }
 
-/// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (Figure 2).
+/// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to
+/// follower" (Figure 2).
 void Recorder::adoptHigherTerm(Status &status, std::uint64_t term)
 {
     if (term <= status.currentTerm.value)
@@ -135,15 +137,16 @@ std::optional<Message> Recorder::toTraceMessage(const WireMessage &wire, NodeId 
             append.entries.push_back(m_catalog.toLogEntry(entry));
         return with(std::move(append));
     }
-    case WireType::
-        Heartbeat: { // it names no entry; its receiver has what it is told to be committed
+    // A heartbeat names no log entry. Use its commit index as the previous index, because the
+    // receiver is known to have that entry.
+    case WireType::Heartbeat: {
         const Index commit = toIndex(wire.commit);
         return with(AppendEntries{commit, server(from).log.termAt(commit), {}, commit});
     }
     case WireType::AppResp:
         if (wire.reject)
             return with(AppendEntriesReply{false, {}, conflictAt(server(from).log, index)});
-        // Index 0 tells a leader that its term is over.
+        // etcd answers with index 0 to inform a leader that its term is over.
         return with(AppendEntriesReply{index.value != 0, index, {}});
     case WireType::HeartbeatResp:
         return with(AppendEntriesReply{true, server(from).status.commitIndex, {}});
@@ -175,7 +178,8 @@ std::uint32_t Recorder::recordSent(const WireMessage &wire)
         && !m_catalog.add({wire.index, wire.logTerm}, wire.entries, m_callbacks.resolveServer)
         && logOnDisk(*from))
         m_catalog.add({wire.index, wire.logTerm}, wire.entries, m_callbacks.resolveServer);
-    if (!server(*from).up || isExternal(*from)) // its last messages may come out after its end
+    // A member's last messages may be intercepted after it has exited.
+    if (!server(*from).up || isExternal(*from))
         return m_nextUntracedMessageId++;
     const bool namesNextTerm = wire.type == WireType::Vote || wire.type == WireType::PreVote;
     const bool isPromise = wire.type == WireType::PreVoteResp && !wire.reject;
@@ -207,15 +211,18 @@ std::uint32_t Recorder::recordSent(const WireMessage &wire)
 void Recorder::inferSenderState(NodeId from, const WireMessage &wire)
 {
     if (wire.term < server(from).status.currentTerm.value)
-        return; // a later message has come first, on another connection
+        return; // A later message has overtaken this one on another connection.
     if (wire.type == WireType::Vote || wire.type == WireType::PreVote) {
         const Status &known = server(from).status;
-        // A run may begin with a member that has saved its vote for itself, and is not known as a candidate.
+        // A trace may begin with a member that has saved its vote for itself, but is not yet
+        // recorded as a candidate.
         const bool hasStood =
             known.votedFor == from && (known.role != Role::Follower || server(from).leader);
         const bool isKnown =
             wire.term == known.currentTerm.value && (hasStood || wire.type == WireType::PreVote);
-        if (isKnown) // from its request to another member, or its status
+        // The election is already known from a request to another member, or from the sender's
+        // status.
+        if (isKnown)
             return;
         inferCandidateLog(from, wire);
     }
@@ -276,7 +283,9 @@ bool Recorder::beginsPreVoteRound(NodeId from, const WireMessage &preVote)
     return isNew;
 }
 
-/// known: what it knew to be committed when it came to lead.
+/// Records that `leader` has won the election for `term`, unless that is already recorded.
+/// `knownCommit` is the commit index in the message that revealed the leader, or 0 without such a
+/// message. The recorded event raises the leader's commit index to it, within the known log.
 void Recorder::inferLeader(NodeId leader, std::uint64_t term, Index knownCommit)
 {
     Status status = server(leader).status;
@@ -294,7 +303,7 @@ void Recorder::inferLeader(NodeId leader, std::uint64_t term, Index knownCommit)
     recordEvent(leader, &status, what::BecomeLeader{});
 }
 
-/// A leader's peers are the other members of its committed configuration.
+/// Sets the leader's peers in `status` to the other members of its committed configuration.
 void Recorder::updateLeaderPeers(NodeId leader, Status &status) const
 {
     const auto members = server(leader).log.membersAt(status.commitIndex);
@@ -307,7 +316,8 @@ void Recorder::updateLeaderPeers(NodeId leader, Status &status) const
     status.peers = peers;
 }
 
-/// The leader has what it sends. What it did not send is on its disk.
+/// Records the entries in an AppendEntries as part of the leader's log. Earlier entries that no
+/// message has shown are read from the leader's disk.
 void Recorder::inferSentEntries(NodeId leader, const WireMessage &wire)
 {
     inferLeaderEntries(leader, toIndex(wire.index));
@@ -316,7 +326,9 @@ void Recorder::inferSentEntries(NodeId leader, const WireMessage &wire)
             recordProposal(leader, m_catalog.toLogEntry(entry));
 }
 
-/// A leader commits only entries of its own term (§5.4.2), and all before them.
+/// Advances the leader's commit index to `upTo`, if that entry is from the leader's current term
+/// and inferExternalMembersEntries() succeeds. Entries of earlier terms are committed only together with such an
+/// entry (§5.4.2).
 void Recorder::commit(NodeId leader, Index upTo)
 {
     Status status = server(leader).status;

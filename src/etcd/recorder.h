@@ -20,57 +20,67 @@
 
 namespace flotilla {
 
-/// Tells what real etcd members do as events of a trace.
+/// Records what real etcd members do as the events of a trace.
 ///
-/// Members do not report their steps. What they send shows them: an answer shows that a message was handled and
-/// how, an AppendEntries shows its leader's log and commit index. So a message stays in flight until it is answered.
+/// Members do not report their steps, so the recorder infers the steps from their messages. An
+/// answer shows that a request was handled, and how. An AppendEntries shows the leader's log and
+/// commit index. A request therefore stays in flight in the trace until it is answered.
 class Recorder {
 public:
-    /// Messages that a trace cannot show get ids from here on.
+    /// The first id for messages that are left out of the trace.
     static constexpr std::uint32_t kFirstUntracedMessageId = 1U << 31U;
 
     struct Callbacks {
         std::function<Instant()> now;
         std::function<Result<DiskState>(NodeId)> disk;
-        std::function<void()> onEventRecorded;              ///< is called after each event
-        EntryCatalog::NewMemberResolver resolveServer = {}; ///< may call created()
+        std::function<void()> onEventRecorded; ///< Called after each recorded event.
+        /// Finds the server for a newly added member. It may call recordCreated().
+        EntryCatalog::NewMemberResolver resolveServer = {};
     };
 
     explicit Recorder(Callbacks callbacks) : m_callbacks(std::move(callbacks)) {}
 
-    /// It must outlive the recorder.
+    /// Adds a receiver of the trace, which must outlive the recorder.
     void addSink(TraceSink *sink) { m_sinks.push_back(sink); }
-    /// header: without servers. disks: the state in which the servers begin, in the order of their names.
+    /// Begins a new trace. `header.servers` must be empty; it is filled from `disks`, which holds
+    /// each server's initial state in the order of the server names.
     void begin(TraceHeader header, EntryCatalog catalog, const std::vector<DiskState> &disks);
     void setHeartbeatInterval(Duration interval) { m_heartbeatInterval = interval; }
     [[nodiscard]] const EntryCatalog &catalog() const { return m_catalog; }
 
     /// Returns the time of the last event.
     [[nodiscard]] Instant now() const { return m_lastEventTime; }
-    /// The run so far.
+    /// Returns the state of the run so far.
     [[nodiscard]] const TraceFold &state() const { return *m_traceState; }
-    /// Returns nothing for an id that no member of this cluster has.
+    /// Returns the server that has or had this etcd member id, or nothing if the id is unknown.
     [[nodiscard]] std::optional<NodeId> serverOfMemberId(std::uint64_t memberId) const;
     [[nodiscard]] std::uint32_t sentCount() const { return m_traceState->lastId(); }
-    /// Returns an event that did not fit those before it, and was left out; nothing if all fitted.
+    /// Describes the first event that contradicted the earlier events and was left out of the
+    /// trace. Returns nothing if there was no such event.
     [[nodiscard]] const std::optional<std::string> &firstInconsistency() const
     {
         return m_firstInconsistency;
     }
 
-    /// A member has sent a message. Returns the message's id.
+    /// Records that a member has sent a message, and the state changes that the message reveals.
+    /// Returns the message's id, which is at least kFirstUntracedMessageId if the trace omits the
+    /// message.
     std::uint32_t recordSent(const WireMessage &wire);
-    /// The message has been passed on to its receiver.
+    /// Notes that message `id` has been forwarded to its receiver.
     void recordForwarded(std::uint32_t id);
     void recordDropped(std::uint32_t id, DropReason reason);
 
-    /// Adds a server that is down. Returns nothing if there is no room.
+    /// Adds a server that is down, and returns its id. Returns nothing if the trace cannot take
+    /// another server.
     std::optional<NodeId> recordCreated(const std::string &name);
-    /// The member has ended. If its disk cannot be read, it keeps the state that was known.
+    /// Records that the member is down, with the state that is on its disk. If the disk cannot be
+    /// read, the member keeps its last known state.
     void recordCrash(NodeId member);
-    /// True if a member that is down has less on its disk than when it ended.
+    /// True if the disk of a member that is down lacks committed entries or the term that the
+    /// member had.
     [[nodiscard]] bool hasLostData(NodeId member) const;
-    /// A member runs that Flotilla has not started: its disk and the messages that it sends are not known.
+    /// Records that a member is running although Flotilla has not started it. The recorder sees
+    /// neither the disk of such an external member nor the messages that it sends.
     void recordExternalStart(NodeId member);
     [[nodiscard]] bool isExternal(NodeId member) const
     {
@@ -79,26 +89,31 @@ public:
     void recordRestart(NodeId member);
     void recordPause(NodeId member);
     void recordResume(NodeId member);
-    /// text: the action in the scenario language.
     void recordAction(const Action &action);
     void recordNote(const std::string &text);
-    /// asked: when the member was asked.
+    /// Records the changes that a polled status reveals. `requestedAt` is when the status request
+    /// was sent.
     void recordStatus(NodeId member, const MemberStatus &status, Instant requestedAt);
-    /// The member has said that it has applied all entries up to one.
+    /// Records that the member has applied the entries up to `upTo`, as far as they are known to be
+    /// committed.
     void recordApplied(NodeId member, Index upTo);
-    /// The member has written a line of output, which may say that it ignored a message.
+    /// Examines a line of the member's log output. If the line says that the member ignored a vote
+    /// request, records that request as received.
     void recordOutputLine(NodeId member, const QString &line);
-    /// Tells of messages that their receivers have passed over in silence. To be called several times a second.
+    /// Resolves forwarded messages that have been unanswered for too long. A message counts as
+    /// handled if it explains new entries on the receiver's disk, and otherwise as dropped. Call
+    /// this several times per second.
     void expireUnconfirmedDeliveries();
 
-    /// Returns a client's id; it is none if there are too many.
+    /// Returns the id of the client `name`, and adds the client if it is new. If there are too many
+    /// clients, isClient() is false for the returned id.
     NodeId addClient(const std::string &name) { return m_traceState->client(name); }
-    /// A client sends a command to a member.
+    /// Records that `client` sends `command` to `member`.
     void recordClientRequest(NodeId client, const CommandPtr &command, NodeId member);
     void recordClientResult(NodeId client, const CallResult &result);
 
 private:
-    /// A message that was passed on, and whose handling does not show yet.
+    /// A message that was forwarded, without any evidence yet that its receiver has handled it.
     struct UnconfirmedDelivery {
         std::uint32_t id = 0;
         NodeId from;
@@ -106,15 +121,18 @@ private:
         Instant since;
     };
     using UnconfirmedDeliveries = std::vector<UnconfirmedDelivery>;
-    /// A client's command without an answer.
+    /// A client's request that has not been answered yet.
     struct OpenClientRequest {
-        std::uint32_t id = 0; ///< of its message
+        std::uint32_t id = 0; ///< The id of the request's message in the trace.
         NodeId member;
-        std::string words;       ///< as its entry has them; kReadIndexCommand for a read
-        Index commitIndexAtSend; ///< when it was sent
+        /// The command as it appears in a log entry; kReadIndexCommand for a read.
+        std::string words;
+        /// The highest commit index of any server when the request was sent.
+        Index commitIndexAtSend;
     };
 
-    /// The requests of a pre-candidate, one to each other member.
+    /// One round of pre-vote requests, in which a pre-candidate sends one request to each other
+    /// member.
     struct PreVoteRound {
         std::uint64_t term = 0;
         Instant since;
@@ -124,7 +142,8 @@ private:
     static void adoptHigherTerm(Status &status, std::uint64_t term);
 
     [[nodiscard]] static bool expectsAnswer(WireType type);
-    /// While the result lives, events get the same time: they are one step of a member.
+    /// Returns a scope guard. All events recorded during its lifetime get the same timestamp,
+    /// because they belong to one step of a member.
     [[nodiscard]] QScopedValueRollback<bool> sameTimestampScope();
     bool recordEvent(NodeId node, const Status *status, EventBody body);
     [[nodiscard]] const ServerView &server(NodeId id) const
@@ -134,9 +153,11 @@ private:
     [[nodiscard]] std::optional<Message> toTraceMessage(const WireMessage &wire, NodeId from,
                                                         NodeId to) const;
 
-    // What a message shows of its sender.
+    // These functions infer the sender's state from a message.
     void inferSenderState(NodeId from, const WireMessage &wire);
-    /// Returns false for a request of the round before, which may come out after the round has ended.
+    /// Adds a pre-vote request to the sender's round, and returns true if the request begins a new
+    /// round. Rounds are tracked because a request may be intercepted after its round has ended,
+    /// and must not count as a new timeout then.
     bool beginsPreVoteRound(NodeId from, const WireMessage &preVote);
     void inferLeader(NodeId leader, std::uint64_t term, Index knownCommit);
     void recordElectionStart(NodeId member, Status &status, std::uint64_t term);
@@ -144,8 +165,9 @@ private:
     void commit(NodeId leader, Index upTo);
     void updateLeaderPeers(NodeId leader, Status &status) const;
 
-    // recorder_answers.cpp: what an answer shows of the message that it answers.
-    /// Returns true if it answers a snapshot.
+    // recorder_answers.cpp: infers from an answer how the request was handled.
+    /// Records the pending requests from `requester` that `answer` shows `member` to have handled.
+    /// Returns true if `answer` is the response to a snapshot.
     bool inferHandledRequests(NodeId member, NodeId requester, const WireMessage &answer);
     [[nodiscard]] UnconfirmedDeliveries::iterator
     findAnsweredRequest(NodeId member, NodeId requester, const WireMessage &answer);
@@ -154,14 +176,15 @@ private:
     void recordEntriesStored(NodeId member, const UnconfirmedDelivery &request, Status status);
     void recordSnapshotInstalled(NodeId member, const UnconfirmedDelivery &request, Status status);
     void recordHandledWithoutAnswer(NodeId member, const UnconfirmedDelivery &message);
-    /// Tells a message as handled if its entries are in the log on the member's disk. Returns false otherwise.
+    /// Records `message` as handled if it explains new entries in `saved`, the log on the member's
+    /// disk. Returns true if the message was recorded.
     bool recordHandledIfOnDisk(NodeId member, const UnconfirmedDelivery &message, const Log &saved);
     [[nodiscard]] bool bringsNewTerm(NodeId member, const WireMessage &wire) const;
     void inferHandledUpToTerm(NodeId member, std::uint64_t term);
 
-    // recorder_logs.cpp: what a disk shows.
+    // recorder_logs.cpp: infers log entries that no message has shown.
     [[nodiscard]] std::optional<Log> logOf(const DiskState &disk);
-    /// Returns nothing if the member's log is not known.
+    /// Returns the log on the member's disk, or nothing if that log is not known.
     [[nodiscard]] std::optional<Log> logOnDisk(NodeId member);
     void recordProposal(NodeId leader, const Entry &entry);
     void inferLeaderEntries(NodeId leader, Index upTo);
@@ -169,10 +192,11 @@ private:
     void inferCandidateLog(NodeId member, const WireMessage &request);
     void inferEntriesFromDisk(NodeId member, const Log &saved);
     void injectMissingEntries(NodeId member, Index upTo, const Log &source, NodeId from, Term term);
-    /// Returns false if it is not known which majority has these committed entries.
+    /// Infers which external members must have the entries of `log` up to the index `committed`.
+    /// Returns false if it remains unknown which majority has these entries.
     bool inferExternalMembersEntries(const Log &log, Index committed, Term term);
 
-    // recorder_status.cpp: what a status shows.
+    // recorder_status.cpp: infers changes from a polled status.
     void inferRoleFromStatus(NodeId member, const MemberStatus &status);
     void inferLeaderProgress(NodeId leader, const MemberStatus &status,
                              const MemberStatus &earlier);
@@ -180,7 +204,8 @@ private:
                                const MemberStatus &earlier);
 
     // recorder_clients.cpp
-    /// The member does something that a request with these words asks for, so it has received that.
+    /// Records that `member` has received a client's open request for the command `words`, if there
+    /// is such a request. Called when the member acts on that command.
     void inferRequestReceived(NodeId member, std::string_view words);
     void inferWriteApplied(const OpenClientRequest &request);
 
@@ -194,12 +219,14 @@ private:
     std::map<Term, NodeId> m_leaderByTerm;
     NodeSet m_founders;
     NodeSet m_externalMembers;
-    std::map<NodeId, OpenClientRequest> m_openRequestByClient; ///< by client
-    std::array<MemberStatus, kMaxServers>
-        m_lastPolledStatus; ///< the last of each member since its start
-    std::map<std::uint32_t, WireMessage> m_notYetForwarded;     ///< sent and not passed on yet
-    std::vector<UnconfirmedDeliveries> m_unconfirmedByReceiver; ///< by receiver
-    std::vector<Instant> m_lastEventTimeByMember;               ///< by member: its last event
+    std::map<NodeId, OpenClientRequest>
+        m_openRequestByClient; ///< The unanswered request of each client.
+    /// Each member's last polled status since its latest start.
+    std::array<MemberStatus, kMaxServers> m_lastPolledStatus;
+    /// The messages that were sent but not yet forwarded, by id.
+    std::map<std::uint32_t, WireMessage> m_notYetForwarded;
+    std::vector<UnconfirmedDeliveries> m_unconfirmedByReceiver;
+    std::vector<Instant> m_lastEventTimeByMember;
     std::array<PreVoteRound, kMaxServers> m_preVoteRounds;
     std::uint64_t m_eventCount = 0;
     std::uint32_t m_nextUntracedMessageId = kFirstUntracedMessageId;

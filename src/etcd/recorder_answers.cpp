@@ -9,11 +9,12 @@ namespace flotilla {
 
 namespace {
 
-/// A member has saved what it got within this time.
+/// A member is expected to save the entries that it receives within this time.
 constexpr Duration kDiskSaveTimeout = Duration::millis(200);
-/// A request for a vote is answered at once, or not at all.
+/// How long to wait for the answer to a vote request. A member answers such a request at once or
+/// not at all.
 constexpr Duration kVoteAnswerTimeout = Duration::seconds(2);
-/// A member that runs answers within this time, or its connection has lost the message.
+/// If a running member has not answered within this time, its connection has lost the message.
 constexpr Duration kMemberAnswerTimeout = Duration::seconds(10);
 
 Index lastAppendedIndex(const WireMessage &append)
@@ -21,7 +22,7 @@ Index lastAppendedIndex(const WireMessage &append)
     return {static_cast<std::uint32_t>(append.index + append.entries.size())};
 }
 
-/// Whether a log has all entries that a message brings.
+/// Returns true if `log` has all the entries in `append`, or has compacted them.
 bool hasEntries(const Log &log, const WireMessage &append)
 {
     return std::all_of(append.entries.begin(), append.entries.end(), [&](const WireEntry &entry) {
@@ -37,14 +38,16 @@ bool asksForVote(WireType type)
 
 } // namespace
 
-/// A term is never guessed: the member may have ignored the message, or its connection lost it.
+/// Returns true if the message would raise the member's term. The recorder waits for evidence of
+/// the new term, because the member may have ignored the message or never received it.
 bool Recorder::bringsNewTerm(NodeId member, const WireMessage &wire) const
 {
     const bool isPromise = wire.type == WireType::PreVoteResp && !wire.reject;
     return wire.term > server(member).status.currentTerm.value && !isPromise;
 }
 
-/// The member has reached a term, so it has handled the answers that told it of that term.
+/// Uses evidence that the member has reached `term`. Pending messages that expect no answer are
+/// recorded as handled, unless they would raise the member's term beyond `term`.
 void Recorder::inferHandledUpToTerm(NodeId member, std::uint64_t term)
 {
     if (server(member).paused)
@@ -100,7 +103,7 @@ void Recorder::expireUnconfirmedDeliveries()
     for (const ServerView &member : m_traceState->servers()) {
         UnconfirmedDeliveries &pending = m_unconfirmedByReceiver[member.id.value];
         for (const UnconfirmedDelivery &message : std::exchange(pending, {})) {
-            // An answer to a member that has ended never shows.
+            // If the sender has crashed since it sent the message, no answer will be seen.
             const bool isOrphan =
                 m_traceState->inFlight().at(message.id).sent < server(message.from).downSince;
             const Duration patience = isOrphan                         ? kDiskSaveTimeout
@@ -117,7 +120,7 @@ void Recorder::expireUnconfirmedDeliveries()
     }
 }
 
-/// etcd's Raft says in its log when it ignores a request for a vote, and why.
+/// Matches the log lines in which etcd's Raft says that it ignored a vote request, and why.
 void Recorder::recordOutputLine(NodeId member, const QString &line)
 {
     static const QRegularExpression kLease(
@@ -153,7 +156,8 @@ void Recorder::recordHandledWithoutAnswer(NodeId member, const UnconfirmedDelive
     const bool isOfTerm = wire.term == status.currentTerm.value;
     const bool isVote = wire.type == WireType::VoteResp && !wire.reject && isOfTerm
                         && status.role == Role::Candidate;
-    // The vote that completes a majority ends the election, although that shows only later.
+    // Stop counting at a majority. The deciding vote ends the election, even though the evidence
+    // for that comes later.
     if ((isVote || (isPromise && status.role == Role::PreCandidate))
         && !isMajorityOf(server(member).members, status.votesGranted))
         status.votesGranted.insert(message.from);
@@ -167,7 +171,9 @@ void Recorder::recordHandledWithoutAnswer(NodeId member, const UnconfirmedDelive
     recordReceive(member, message.id, status);
 }
 
-/// Messages of a stream are handled in their order, so those before it have been handled too, or were lost.
+/// Finds the request that `answer` responds to, and records it as handled. A stream delivers its
+/// messages in order, so the answer also resolves the earlier pending requests of that stream.
+/// Those requests were either handled or lost.
 bool Recorder::inferHandledRequests(NodeId member, NodeId requester, const WireMessage &answer)
 {
     UnconfirmedDeliveries &pending = m_unconfirmedByReceiver[member.value];
@@ -182,7 +188,8 @@ bool Recorder::inferHandledRequests(NodeId member, NodeId requester, const WireM
     if (found != pending.end()) {
         const auto isOther = [&, id = found->id,
                               type = found->wire.type](const UnconfirmedDelivery &other) {
-            // etcd sends one answer to AppendEntries that it handles together, so one without news may get none.
+            // etcd sends one answer for several AppendEntries that it handles together, so an
+            // AppendEntries without new entries may get no answer.
             const Log &log = server(member).log;
             const bool isNoNews =
                 type == WireType::Heartbeat && other.wire.type == WireType::App
@@ -197,7 +204,7 @@ bool Recorder::inferHandledRequests(NodeId member, NodeId requester, const WireM
         for (const UnconfirmedDelivery &request : requests)
             recordAnsweredRequest(member, request, answer);
     }
-    // Entries that it acknowledges it has, however they came.
+    // The member has the entries that it acknowledges, even if no recorded message carried them.
     if (answer.type == WireType::AppResp && !answer.reject)
         inferLogFromLeader(member, toIndex(answer.index), requester, {answer.term});
     return isSnapshot;
@@ -223,11 +230,13 @@ Recorder::findAnsweredRequest(NodeId member, NodeId requester, const WireMessage
     };
     if (answer.type == WireType::VoteResp) {
         consider(WireType::Vote, ofTerm);
-    } else if (answer.type == WireType::PreVoteResp) { // a rejection has its sender's term
+    } else if (answer.type == WireType::PreVoteResp) {
+        // A rejection carries the rejecting member's term, so it matches any pre-vote request.
         consider(WireType::PreVote, [&](const UnconfirmedDelivery &request) {
             return answer.reject || ofTerm(request);
         });
-    } else if (answer.type == WireType::HeartbeatResp) { // the answers to old ones were lost
+    } else if (answer.type == WireType::HeartbeatResp) {
+        // Prefer a recent heartbeat, because the answers to old heartbeats were probably lost.
         consider(WireType::Heartbeat, [&](const UnconfirmedDelivery &request) {
             return m_lastEventTime - request.since < m_heartbeatInterval * 2;
         });
@@ -241,18 +250,20 @@ Recorder::findAnsweredRequest(NodeId member, NodeId requester, const WireMessage
                    && (answer.reject ? request.wire.index : lastAppendedIndex(request.wire).value)
                           == answer.index;
         });
-        consider(WireType::App,
-                 [&](const UnconfirmedDelivery &request) { // it begins before the commit index
-                     return ofTerm(request) && !answer.reject && request.wire.index < answer.index
-                            && toIndex(answer.index) == server(member).status.commitIndex;
-                 });
+        // An AppendEntries that begins before the member's commit index is answered with that
+        // index.
+        consider(WireType::App, [&](const UnconfirmedDelivery &request) {
+            return ofTerm(request) && !answer.reject && request.wire.index < answer.index
+                   && toIndex(answer.index) == server(member).status.commitIndex;
+        });
         consider(WireType::App, older);
         consider(WireType::Heartbeat, older);
     }
     return found;
 }
 
-/// The answer shows the member's term, and whether it agreed. It may be the answer to a later request.
+/// Records how `member` handled `request`. `answer` shows the member's term and whether the member
+/// agreed, but it may be the answer to a later request.
 void Recorder::recordAnsweredRequest(NodeId member, const UnconfirmedDelivery &request,
                                      const WireMessage &answer)
 {
@@ -290,8 +301,8 @@ void Recorder::recordAnsweredRequest(NodeId member, const UnconfirmedDelivery &r
         recordDropped(request.id, DropReason::Unanswered);
 }
 
-/// "4. Append any new entries not already in the log. 5. .. set commitIndex = min(leaderCommit, index of last new
-/// entry)" (Figure 2, AppendEntries).
+/// "4. Append any new entries not already in the log. 5. .. set commitIndex = min(leaderCommit,
+/// index of last new entry)" (Figure 2, AppendEntries).
 void Recorder::recordEntriesStored(NodeId member, const UnconfirmedDelivery &request, Status status)
 {
     const WireMessage &wire = request.wire;
@@ -310,8 +321,8 @@ void Recorder::recordEntriesStored(NodeId member, const UnconfirmedDelivery &req
     recordReceive(member, request.id, status);
 }
 
-/// "If existing log entry has same index and term as snapshot's last included entry, retain log entries following it";
-/// else "discard the entire log" (Figure 13).
+/// "If existing log entry has same index and term as snapshot's last included entry, retain log
+/// entries following it"; else "discard the entire log" (Figure 13).
 void Recorder::recordSnapshotInstalled(NodeId member, const UnconfirmedDelivery &request,
                                        Status status)
 {

@@ -35,8 +35,9 @@ void Recorder::inferRequestReceived(NodeId member, std::string_view words)
         recordReceive(member, found->second.id, status);
 }
 
-/// A member answers a write when it has applied it. Its entry is the first such one that was not committed before, or
-/// a later one.
+/// Records the commit and the application of a successful write, because a member answers a write
+/// only after applying it. The write's entry is taken to be the first matching entry that was
+/// uncommitted when the request was sent. The real entry may be a later one.
 void Recorder::inferWriteApplied(const OpenClientRequest &request)
 {
     const ServerView &member = server(request.member);
@@ -57,7 +58,8 @@ void Recorder::inferWriteApplied(const OpenClientRequest &request)
         recordApplied(member.id, at);
 }
 
-/// Where nothing else has shown when the request arrived, that is told together with the answer.
+/// Records the result of the client's open request. If the request's arrival has not been recorded
+/// yet, it is recorded together with the answer.
 void Recorder::recordClientResult(NodeId client, const CallResult &result)
 {
     const auto step = sameTimestampScope();

@@ -17,7 +17,8 @@ std::optional<Log> Recorder::logOf(const DiskState &disk)
     return log;
 }
 
-/// Of a member that Flotilla has not started: the entries that its status says it has.
+/// Reads the log from the member's disk. The disk of an external member (one that Flotilla has not
+/// started) cannot be read, so that member's log is derived from its last status.
 std::optional<Log> Recorder::logOnDisk(NodeId member)
 {
     if (!isExternal(member)) {
@@ -54,7 +55,8 @@ void Recorder::inferLeaderEntries(NodeId leader, Index upTo)
         recordProposal(leader, saved->at(next));
 }
 
-/// The member's log equals that of a term's leader up to an entry.
+/// Uses evidence that the member's log matches the log of `leader`, the leader of `term`, up to
+/// `upTo`. Records the entries that the member lacks in the trace.
 void Recorder::inferLogFromLeader(NodeId member, Index upTo, NodeId leader, Term term)
 {
     const ServerView &known = server(member);
@@ -67,7 +69,8 @@ void Recorder::inferLogFromLeader(NodeId member, Index upTo, NodeId leader, Term
         injectMissingEntries(member, upTo, *saved, leader, term);
 }
 
-/// A request for votes names its sender's last entry.
+/// Reads a candidate's log from its disk if the trace lacks the last entry that its vote request
+/// names.
 void Recorder::inferCandidateLog(NodeId member, const WireMessage &request)
 {
     const Index last = toIndex(request.index);
@@ -76,7 +79,8 @@ void Recorder::inferCandidateLog(NodeId member, const WireMessage &request)
             inferEntriesFromDisk(member, saved->prefix(last));
 }
 
-/// Entries on a member's disk that no message has shown: a leader's own, or those of the leader of their term.
+/// Records the entries on a member's disk that no message has shown. A leader has appended them
+/// itself; any other member has received them from the leader of their term.
 void Recorder::inferEntriesFromDisk(NodeId member, const Log &saved)
 {
     const ServerView &known = server(member);
@@ -85,7 +89,8 @@ void Recorder::inferEntriesFromDisk(NodeId member, const Log &saved)
             recordProposal(member, saved.at(next));
         return;
     }
-    // Their leader is unknown only if the member is a founder that has made its first entries again.
+    // Start with an arbitrary sender, in case no leader is known. That happens, for example, if an
+    // initial member has recreated its first entries.
     NodeId from = Names::serverId((member.value + 1U) % m_traceState->servers().size());
     const Term term = std::max(saved.lastTerm(), known.status.currentTerm);
     for (const auto &[ofTerm, leader] : m_leaderByTerm)
@@ -97,7 +102,8 @@ void Recorder::inferEntriesFromDisk(NodeId member, const Log &saved)
     injectMissingEntries(member, saved.lastIndex(), saved, from, saved.lastTerm());
 }
 
-/// Entries whose message was not seen. The trace has a made-up message for them.
+/// Extends the member's log with the entries of `source` up to `upTo`. The real message was not
+/// seen, so the trace gets an injected AppendEntries from the server `from`.
 void Recorder::injectMissingEntries(NodeId member, Index upTo, const Log &source, NodeId from,
                                     Term term)
 {
@@ -116,15 +122,16 @@ void Recorder::injectMissingEntries(NodeId member, Index upTo, const Log &source
     status.lastLogIndex = upTo;
     status.lastLogTerm = source.termAt(upTo);
     const std::uint32_t id = m_traceState->lastId() + 1;
-    const auto step = sameTimestampScope(); // it is received when it is made up
+    const auto step = sameTimestampScope(); // Inject and receive the message at the same time.
     if (recordEvent(
             member, nullptr,
             what::Inject{id, makeMessage(from, member, status.currentTerm, std::move(append))}))
         recordReceive(member, id, status);
 }
 
-/// The answers of members that Flotilla has not started are not seen. If a majority needs all of them, all have the
-/// entries.
+/// Infers the entries of external members (those that Flotilla has not started), whose answers the
+/// recorder does not see. If the commit of an entry needs all of them for a majority, then they all
+/// have that entry.
 bool Recorder::inferExternalMembersEntries(const Log &log, Index committed, Term term)
 {
     if (m_externalMembers.empty())
@@ -155,7 +162,8 @@ void Recorder::recordCrash(NodeId member)
 {
     const ServerView &known = server(member);
     const auto disk = m_callbacks.disk(member);
-    // A folder that was deleted under a running member does not show what that had saved.
+    // If the data folder was deleted while the member was running, the disk does not show what the
+    // member had saved.
     const bool isThere = disk && (disk->lastIndex() > 0 || known.log.lastIndex() == Index{});
     const auto saved = isThere && !isExternal(member) ? logOf(*disk) : std::nullopt;
     for (const UnconfirmedDelivery &message :

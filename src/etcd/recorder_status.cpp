@@ -4,8 +4,9 @@
 
 namespace flotilla {
 
-/// A status may be ahead of messages that are still to be read, and these say more. So all but a change of role is
-/// taken from it only if the status before agrees.
+/// A status may be ahead of messages that are still to be read, and those messages give more
+/// detail. Most changes are therefore recorded only if the previous status agrees. The exceptions
+/// are a new role other than leader, and the leader of a single-member cluster.
 void Recorder::recordStatus(NodeId member, const MemberStatus &status, Instant requestedAt)
 {
     const ServerView &known = server(member);
@@ -34,7 +35,7 @@ void Recorder::recordStatus(NodeId member, const MemberStatus &status, Instant r
 void Recorder::inferRoleFromStatus(NodeId member, const MemberStatus &status)
 {
     const ServerView &known = server(member);
-    if (seeksVotes(status.role)) // its requests may not show
+    if (seeksVotes(status.role)) // The member's vote requests may never be seen.
         if (const auto saved = logOnDisk(member); saved && saved->lastTerm().value <= status.term)
             inferEntriesFromDisk(member, *saved);
     Status now = known.status;
@@ -58,7 +59,8 @@ void Recorder::inferRoleFromStatus(NodeId member, const MemberStatus &status)
         recordEvent(member, &now, what::Persisted{});
 }
 
-/// A leader without running peers sends no messages.
+/// Records a leader's election, new entries, matchIndex and commit index from its status. This is
+/// needed because a leader without running peers sends no messages.
 void Recorder::inferLeaderProgress(NodeId leader, const MemberStatus &status,
                                    const MemberStatus &earlier)
 {
@@ -94,7 +96,8 @@ void Recorder::inferLeaderProgress(NodeId leader, const MemberStatus &status,
     commit(leader, toIndex(earlier.commit));
 }
 
-/// The messages of a leader that Flotilla has not started are not seen, nor are answers to one that is down.
+/// Records a member's vote, entries and commit index from its status. This is needed because the
+/// recorder sees neither the messages of an external leader nor answers to a leader that is down.
 void Recorder::inferFollowerProgress(NodeId member, const MemberStatus &status,
                                      const MemberStatus &earlier)
 {

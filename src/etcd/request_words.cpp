@@ -9,7 +9,8 @@ namespace flotilla {
 
 namespace {
 
-/// Fields of etcd's InternalRaftRequest, other than its header and its number.
+/// The kinds of request whose contents are decoded. Each value is the request's field number in
+/// etcd's InternalRaftRequest.
 enum class RequestField : std::uint8_t { V2 = 2, Range = 3, Put = 4, Delete = 5, Txn = 6 };
 
 const char *requestKindName(std::uint64_t field)
@@ -43,7 +44,8 @@ const char *requestKindName(std::uint64_t field)
     return found == kWords.end() ? "request" : found->second;
 }
 
-/// The fields of a part by number; of a repeated one the last.
+/// Returns the fields of a protobuf message by field number. For a repeated field, the last
+/// occurrence is kept.
 std::map<std::uint64_t, WireField> wireFieldsByNumber(std::string_view bytes)
 {
     std::map<std::uint64_t, WireField> byNumber;
@@ -53,7 +55,8 @@ std::map<std::uint64_t, WireField> wireFieldsByNumber(std::string_view bytes)
     return byNumber;
 }
 
-/// A part of what the fields were read from.
+/// Returns the bytes of field `number`, or an empty view if the field is missing. The view points
+/// into the buffer that `fields` was read from.
 std::string_view fieldBytesView(const std::map<std::uint64_t, WireField> &fields,
                                 std::uint64_t number)
 {
@@ -72,16 +75,18 @@ std::string putWords(std::string_view bytes)
     return callText({Call::Kind::Put, fieldBytesCopy(put, 1), fieldBytesCopy(put, 2), {}});
 }
 
-/// A request of etcd 2, by which members still tell of themselves: "PUT /0/version".
+/// Describes an etcd v2 request, such as "PUT /0/version". Members still use v2 requests to publish
+/// information about themselves.
 std::string v2RequestWords(const std::map<std::uint64_t, WireField> &request)
 {
     return fieldBytesCopy(request, 2) + ' ' + fieldBytesCopy(request, 3);
 }
 
-/// A transaction with one comparison of a value and one put is a `cas`.
+/// Describes a transaction. One equality comparison plus one put of the same key is shown as a
+/// `cas` command, and anything else as "txn".
 std::string txnWords(std::string_view bytes)
 {
-    constexpr std::uint64_t kValue = 3; // what the comparison is about
+    constexpr std::uint64_t kValue = 3; // The comparison target VALUE in etcd's protocol.
     std::size_t parts = 0;
     WireFieldReader counted(bytes);
     while (counted.next())
@@ -102,7 +107,8 @@ std::string txnWords(std::string_view bytes)
                      fieldBytesCopy(compare, 7)});
 }
 
-/// No longer than a command may be.
+/// Shortens a command of more than 4096 bytes to that length. The shortened text ends with the
+/// original size.
 std::string truncatedCommand(std::string text)
 {
     constexpr std::size_t kMostTextBytes = 4096;
@@ -118,10 +124,11 @@ std::string truncatedCommand(std::string text)
 std::string requestWords(std::string_view data)
 {
     const auto fields = wireFieldsByNumber(data);
-    if (fieldBytesCopy(fields, 3).starts_with('/')) // without an envelope
+    // A v2 request that is not wrapped in an InternalRaftRequest.
+    if (fieldBytesCopy(fields, 3).starts_with('/'))
         return truncatedCommand(v2RequestWords(fields));
     for (const auto &[number, field] : fields) {
-        if (!field.isBytes || number == 100) // its header
+        if (!field.isBytes || number == 100) // Field 100 is the request's header.
             continue;
         const std::string_view bytes = field.bytes;
         switch (static_cast<RequestField>(number)) {
@@ -147,7 +154,7 @@ Entry toLogEntry(const WireEntry &entry)
     static const char *const kChanges[] = {"member add", "member remove", "member update",
                                            "member add as learner"};
     if (entry.data.empty() && entry.type == 0)
-        return {{entry.term}, nullptr}; // of a new leader
+        return {{entry.term}, nullptr}; // The no-op entry of a new leader.
     if (entry.type == 0)
         return {{entry.term}, makeCommand(requestWords(entry.data))};
     if (entry.type == 2)

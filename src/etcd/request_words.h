@@ -8,10 +8,11 @@
 
 namespace flotilla {
 
-/// Returns an entry as Flotilla's logs have it. Its command is the request in words: "put x 1", "delete x",
-/// "lease grant" …; of etcd's own ones "member add", "PUT /0/version".
+/// Converts an etcd log entry to a Flotilla log entry. The command is a readable form of the
+/// request, such as "put x 1", "delete x" or "lease grant". etcd's internal entries get commands
+/// such as "member add" or "PUT /0/version".
 [[nodiscard]] Entry toLogEntry(const WireEntry &entry);
-/// Returns the command of an entry with that data.
+/// Returns a readable command for the encoded etcd request in an entry's `data`.
 [[nodiscard]] std::string requestWords(std::string_view data);
 
 } // namespace flotilla

@@ -11,7 +11,7 @@ namespace {
 qint64 ownerByProc(const QByteArray &table, quint16 fromPort, quint16 toPort,
                    const QList<qint64> &pids)
 {
-    constexpr qsizetype kInodeColumn = 7; // counted from the remote address
+    constexpr qsizetype kInodeColumn = 7; // Counted from the column of the remote address.
     const auto hex = [](quint16 port) {
         return QByteArray::number(port, 16).toUpper().rightJustified(4, '0');
     };

@@ -4,7 +4,8 @@
 
 namespace flotilla {
 
-/// Returns which of these processes has opened the TCP connection between two ports of 127.0.0.1; 0 if none has.
+/// Returns the process among `pids` that has opened the TCP connection from `fromPort` to `toPort`
+/// on 127.0.0.1, or 0 if no such process is found.
 [[nodiscard]] qint64 socketOwnerPid(quint16 fromPort, quint16 toPort, const QList<qint64> &pids);
 
 } // namespace flotilla

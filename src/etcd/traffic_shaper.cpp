@@ -37,7 +37,7 @@ void TrafficShaper::enqueue(std::uint32_t id, NodeId from, NodeId to,
         queued.due = Instant::never();
         return;
     }
-    // A link keeps its order.
+    // A random delay must not let a message overtake an earlier one on the same link.
     Instant &last = m_lastDueByLink[link];
     queued.due = last = std::max(queued.due, last);
     if (queued.due <= now && !m_clock.isStopped())

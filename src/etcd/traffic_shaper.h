@@ -18,7 +18,8 @@
 
 namespace flotilla {
 
-/// Decides when each message between members is passed on: at once, after a delay, or when it is released.
+/// Decides when each message between members is forwarded: at once, after a delay, or when it is
+/// released. Drops messages on cut or lossy links.
 class TrafficShaper : public QObject {
     Q_OBJECT
 
@@ -27,9 +28,9 @@ public:
         NodeId from;
         NodeId to;
         InterceptedMessage intercepted;
-        Instant due; ///< never: it is held
+        Instant due; ///< When to forward the message; Instant::never() while it is held.
     };
-    using Link = std::pair<NodeId, NodeId>; ///< from, to
+    using Link = std::pair<NodeId, NodeId>; ///< The sender and the receiver.
 
     struct Listener {
         std::function<void(std::uint32_t id)> forwarded;
@@ -38,29 +39,34 @@ public:
 
     TrafficShaper(const MemberClock &clock, Listener listener, std::uint64_t seed);
 
-    /// A message has come. id: higher than those before.
+    /// Forwards, queues or drops a new message, according to the settings of its link. `id` should
+    /// be higher than the earlier ids, because due messages are forwarded in the order of their
+    /// ids.
     void enqueue(std::uint32_t id, NodeId from, NodeId to, InterceptedMessage intercepted);
 
-    /// Cuts, delays and loses. With setManual(true), all messages from now on are held.
+    /// Returns the link settings: cuts, delays and loss rates. After setManual(true), all new
+    /// messages are held.
     [[nodiscard]] LinkTable &links() { return m_links; }
     [[nodiscard]] const LinkTable &links() const { return m_links; }
-    /// To be called after a change of links(): messages of links that were cut are dropped.
+    /// Drops the queued messages whose links are cut. Call this after a change to links().
     void dropOnCutLinks();
-    /// Holds the messages of a link from now on, or releases them.
+    /// Holds the queued and future messages of `link`, or releases them if `held` is false.
     void hold(Link link, bool held);
     [[nodiscard]] const std::set<Link> &heldLinks() const { return m_heldLinks; }
-    /// To be called when the clock has changed its speed. While it is stopped, only release() passes messages on.
+    /// Sets the timer for the next due message. Call this when the clock's speed has changed. While
+    /// the clock is stopped, messages are forwarded only by release() and releaseAll().
     void updateTimer();
 
-    /// Returns what is neither passed on nor dropped, by id.
+    /// Returns the messages that are neither forwarded nor dropped yet, by id.
     [[nodiscard]] const std::map<std::uint32_t, QueuedMessage> &queued() const { return m_queued; }
     void hold(std::uint32_t id);
     void release(std::uint32_t id);
     void drop(std::uint32_t id, DropReason reason);
     void delay(std::uint32_t id, Duration by);
-    /// Sends on all that is held; what comes later is delayed as its link says.
+    /// Forwards all held messages. Later messages are still treated according to their link's
+    /// settings.
     void releaseAll();
-    /// Lets go of all messages without a word.
+    /// Forgets all queued messages and held links, without notifying the senders or the listener.
     void clear();
 
 private:
@@ -71,7 +77,7 @@ private:
     Listener m_listener;
     LinkTable m_links;
     std::map<std::uint32_t, QueuedMessage> m_queued;
-    std::map<Link, Instant> m_lastDueByLink; ///< due time of each link's last message
+    std::map<Link, Instant> m_lastDueByLink; ///< The due time of each link's latest message.
     std::set<Link> m_heldLinks;
     QTimer m_timer;
     std::mt19937_64 m_random;

@@ -14,7 +14,8 @@ namespace {
 
 constexpr std::size_t kMostWatchFeedLines = 10'000;
 
-/// Returns 0, which is not drawn, for an index that is too large for the timeline.
+/// Converts an etcd log index for display. Returns 0, which is not drawn, if the index is too large
+/// for the timeline.
 Index shownIndex(std::uint64_t index)
 {
     return {index <= std::numeric_limits<std::int32_t>::max() ? static_cast<std::uint32_t>(index)
@@ -197,7 +198,8 @@ void WatchBackend::recordServerChange(const ServerView &now)
     m_recorder->endTurn(m_eventCount);
 }
 
-/// With the time of day, for a comparison with the members' own output.
+/// Adds a line about the server's state to the event list. The line includes the time of day, so
+/// that users can compare it with the members' own logs.
 void WatchBackend::addServerFeedLine(const ServerView &server)
 {
     const Status &status = server.status;

@@ -13,10 +13,12 @@
 
 namespace flotilla {
 
-/// An etcd cluster elsewhere: read only, and known by its members' status alone.
+/// The back end that watches an existing etcd cluster. It is read-only, and shows the status that
+/// the members report.
 ///
-/// RunSource::settings: "endpoints" (client addresses with commas between them), and the PEM files "authority",
-/// "certificate" and "key". A scenario cannot name them, because the user has to confirm each address.
+/// It reads these RunSource::settings: "endpoints" (comma-separated client addresses), and the PEM
+/// files "authority", "certificate" and "key". A scenario cannot set them, because the user has to
+/// confirm each address.
 class WatchBackend final : public Backend {
     Q_OBJECT
 
@@ -55,15 +57,18 @@ private:
     [[nodiscard]] RunFacts facts() const;
 
     ClusterWatch m_watch;
-    std::map<std::uint64_t, NodeId> m_serversByMemberId; ///< of all members that have ever replied
+    /// The server for each etcd member id that has ever replied.
+    std::map<std::uint64_t, NodeId> m_serversByMemberId;
     Names m_names;
     ClusterView m_view;
     std::vector<RaftOptions> m_options;
-    std::optional<TimelineRecorder> m_recorder; ///< empty until all members have replied or failed
-    std::optional<Chronicler> m_chronicler;     ///< likewise
+    /// Empty until all members have replied or failed, and at least one has replied.
+    std::optional<TimelineRecorder> m_recorder;
+    std::optional<Chronicler> m_chronicler; ///< Created together with m_recorder.
     std::deque<FeedLine> m_feed;
     std::uint64_t m_eventCount = 0;
-    std::size_t m_unreportedFeedLineCount = 0; ///< at the end of the feed
+    /// The number of lines at the end of m_feed that report() has not delivered yet.
+    std::size_t m_unreportedFeedLineCount = 0;
     QElapsedTimer m_clock;
 };
 

@@ -41,7 +41,8 @@ std::string statusFailure(int status, const QByteArray &body)
         .arg(std::to_string(status), QString::fromUtf8(body.left(100)).simplified().toStdString());
 }
 
-/// TLS 1.3 refuses a client after the handshake, which can look like any broken connection.
+/// Explains a failed https request. With TLS 1.3, a server rejects a client certificate after the
+/// handshake, so a rejection can look like any other broken connection.
 std::string tlsFailure(const QNetworkReply &reply)
 {
     const QString cause = reply.errorString();

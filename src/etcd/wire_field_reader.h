@@ -8,34 +8,37 @@
 
 namespace flotilla {
 
-/// Why bytes cannot be read, and where they stand.
+/// Says why some bytes cannot be decoded, and where the problem is.
 struct DecodeError {
-    std::size_t at = 0; ///< of the first byte that does not fit
+    std::size_t at = 0; ///< The offset of the field, number or frame that is invalid.
     std::string why;
 
     bool operator==(const DecodeError &) const = default;
 };
 
-/// A field of a protobuf message: a number, or bytes.
+/// One field of a protobuf message. It holds either a varint (`value`) or a byte string (`bytes`).
 struct WireField {
     std::uint64_t number = 0;
     bool isBytes = false;
     std::uint64_t value = 0;
-    std::string_view bytes; ///< as long as the message's bytes last
-    std::size_t at = 0;     ///< where the field begins
-    std::size_t payloadOffset = 0;
+    /// Points into the message's buffer, and is valid as long as that buffer is.
+    std::string_view bytes;
+    std::size_t at = 0;            ///< The offset of the field's first byte.
+    std::size_t payloadOffset = 0; ///< The offset of the first byte of `bytes`.
 };
 
 /// Reads the fields of a protobuf message in their order.
 class WireFieldReader {
 public:
-    /// at: the place of the first byte, for misfits.
+    /// Prepares to read `bytes`. `offset` is their position in the enclosing data, and is added to
+    /// the offsets in fields and errors.
     explicit WireFieldReader(std::string_view bytes, std::size_t offset = 0)
         : m_bytes(bytes), m_baseOffset(offset)
     {
     }
 
-    /// Returns nothing at the end, and if the rest cannot be read (misfit()).
+    /// Returns the next field. Returns nothing at the end of the message, or if the remaining bytes
+    /// are invalid; decodeError() then says why.
     [[nodiscard]] std::optional<WireField> next();
     [[nodiscard]] const std::optional<DecodeError> &decodeError() const { return m_decodeError; }
 
@@ -49,11 +52,11 @@ private:
     std::optional<DecodeError> m_decodeError;
 };
 
-/// Appends a field that is a number, or bytes.
+/// Appends the protobuf field with this field number to `out`, as a varint or as a byte string.
 void appendField(std::string &out, std::uint32_t number, std::uint64_t value);
 void appendField(std::string &out, std::uint32_t number, std::string_view bytes);
 
-/// A number of 8 bytes, the highest first.
+/// Reads the first 8 bytes of `bytes` as a big-endian number.
 [[nodiscard]] std::uint64_t readBigEndian(std::string_view bytes);
 void appendBigEndian(std::string &out, std::uint64_t value);
 

@@ -8,7 +8,8 @@ namespace flotilla {
 
 namespace {
 
-/// Reads the fields that a part of a message may have; the first that does not fit ends it.
+/// Reads the fields of a protobuf message or submessage, and checks their types. Reading stops at
+/// the first invalid field.
 class CheckedFieldReader {
 public:
     CheckedFieldReader(std::string_view bytes, std::size_t offset) : m_fields(bytes, offset) {}
@@ -49,7 +50,8 @@ public:
         if (!m_decodeError)
             m_decodeError = {m_field.at, "field " + std::to_string(m_field.number) + " " + why};
     }
-    /// Takes over what does not fit in a part of this part.
+    /// Returns the submessage that was decoded from the current field. If decoding failed, keeps
+    /// the error and returns an empty value.
     template <typename Part>
     [[nodiscard]] Part part(std::variant<Part, DecodeError> read)
     {
@@ -81,7 +83,7 @@ std::variant<WireIndexAndTerm, DecodeError> readSnapshotMetadata(const WireField
     CheckedFieldReader part(from.bytes, from.payloadOffset);
     while (part.next())
         switch (part.field().number) {
-        case 1: // conf_state, which the log has too
+        case 1: // conf_state is skipped, because the log has the same information.
             break;
         case 2:
             part.readValue(snapshot.index);
@@ -102,7 +104,7 @@ std::variant<WireIndexAndTerm, DecodeError> readSnapshot(const WireField &from)
     while (part.next())
         if (part.field().number == 2)
             snapshot = part.part(readSnapshotMetadata(part.field()));
-        else if (part.field().number != 1) // data
+        else if (part.field().number != 1) // Field 1 is the snapshot's data, which is skipped.
             part.fail("of a snapshot is unknown");
     return part.result(snapshot);
 }
@@ -162,7 +164,7 @@ std::variant<WireMessage, DecodeError> readWireMessage(std::string_view bytes, s
 {
     WireMessage message;
     CheckedFieldReader part(bytes, offset);
-    std::uint64_t type = 0; // which etcd never sends: a message without a type is refused
+    std::uint64_t type = 0; // etcd never sends type 0, so 0 means that the type is missing.
     while (part.next())
         switch (part.field().number) {
         case 1:
@@ -206,7 +208,7 @@ std::variant<WireMessage, DecodeError> readWireMessage(std::string_view bytes, s
         case 12:
             part.readValue(message.context);
             break;
-        case 13: // a vote and responses, for the member's own use
+        case 13: // Fields 13 (vote) and 14 (responses) are internal to a member, and are skipped.
         case 14:
             break;
         default:

@@ -28,24 +28,26 @@ enum class WireType : std::uint8_t {
     PreVote = 17,
     PreVoteResp = 18
 };
-/// Returns etcd's name of it: "MsgApp", "MsgHeartbeatResp" …
+/// Returns etcd's name for the message type, such as "MsgApp", or "" if the type is unknown.
 [[nodiscard]] const char *wireTypeName(WireType type);
 
-/// Returns an index of a cluster that Flotilla has started, whose logs are short.
+/// Narrows etcd's 64-bit log index to Flotilla's 32-bit Index. This is safe for clusters that
+/// Flotilla has started, because their logs are short.
 [[nodiscard]] inline Index toIndex(std::uint64_t index)
 {
     return {static_cast<std::uint32_t>(index)};
 }
 
 struct WireEntry {
-    std::uint64_t type = 0; ///< 0 normal, 1 and 2: a change of the configuration
+    std::uint64_t type = 0; ///< 0 for a normal entry; 1 or 2 for a configuration change.
     std::uint64_t term = 0;
     std::uint64_t index = 0;
-    std::string data; ///< etcd's request
+    std::string data; ///< The encoded etcd request or configuration change.
 
     bool operator==(const WireEntry &) const = default;
 };
 
+/// The index and term of a log entry, such as the last entry that a snapshot includes.
 struct WireIndexAndTerm {
     std::uint64_t index = 0;
     std::uint64_t term = 0;
@@ -56,14 +58,14 @@ struct WireIndexAndTerm {
 /// A Raft message as etcd's members send it.
 struct WireMessage {
     WireType type = WireType::App;
-    std::uint64_t to = 0; ///< the member's id
+    std::uint64_t to = 0; ///< The receiver's etcd member id.
     std::uint64_t from = 0;
     std::uint64_t term = 0;
     std::uint64_t logTerm = 0;
     std::uint64_t index = 0;
     std::vector<WireEntry> entries;
     std::uint64_t commit = 0;
-    WireIndexAndTerm snapshot; ///< of MsgSnap
+    WireIndexAndTerm snapshot; ///< The last entry that the snapshot in a MsgSnap includes.
     bool reject = false;
     std::uint64_t rejectHint = 0;
     std::string context;
@@ -71,13 +73,13 @@ struct WireMessage {
     bool operator==(const WireMessage &) const = default;
 };
 
-/// Reads a message. at: the place of its first byte, for misfits. Fields and types that etcd does not send are
-/// refused.
+/// Decodes a protobuf Raft message. Unknown fields and message types are errors. `offset` is the
+/// position of `bytes` in the enclosing data, and is added to the offset in an error.
 [[nodiscard]] std::variant<WireMessage, DecodeError> readWireMessage(std::string_view bytes,
                                                                      std::size_t offset = 0);
 [[nodiscard]] std::variant<WireEntry, DecodeError> readWireEntry(std::string_view bytes,
                                                                  std::size_t offset = 0);
-/// Returns a message's bytes.
+/// Encodes a message in etcd's protobuf format.
 [[nodiscard]] std::string encodeForWire(const WireMessage &message);
 [[nodiscard]] std::string encodeForWire(const WireEntry &entry);
 
