@@ -8,12 +8,13 @@
 
 namespace flotilla {
 
-/// A line of the scenario language, taken apart.
+/// A line of the scenario language, split into its verb, positional words and name=value options.
 struct ActionLine {
     using Option = std::pair<std::string, std::string>;
 
     std::string verb;
-    std::vector<std::string> words; ///< those that follow, without their quotes
+    /// The positional words after the verb, with their quotes removed.
+    std::vector<std::string> words;
     std::vector<Option> options;
 
     explicit ActionLine(std::string_view line)

@@ -21,13 +21,13 @@ std::string withAllReplaced(std::string text, std::string_view old, std::string_
     return text;
 }
 
-/// Of "S1,S2".
+/// Turns "S1,S2" into "S1, S2".
 std::string withSpacesAfterCommas(const std::string &list)
 {
     return withAllReplaced(list, ",", ", ");
 }
 
-/// Of "150ms..300ms".
+/// Turns "150ms..300ms" into "150 ms – 300 ms". A range with equal ends becomes a single duration.
 std::string readableDurations(std::string times)
 {
     if (const auto dots = times.find("..");
@@ -73,7 +73,7 @@ allSettingChangesWords(const ActionLine &line,
     return changes.empty() ? phrase("Action", "change nothing") : listWords(changes);
 }
 
-/// Names the messages that a match selects.
+/// Names the messages that the filter options of `line` select, such as "messages from S1".
 std::string selectedMessagesNoun(const ActionLine &line)
 {
     const std::string ids = line.option("id");
@@ -212,7 +212,8 @@ std::string diskActionWords(const ActionLine &line)
                          : phrase("Action", "%1 on %2").arg(changes, listWords(line.words));
 }
 
-/// whole: the line, since a call is not quoted.
+/// Describes a `propose`, `submit` or `call` action; returns "" for other verbs. `rawLine` is the
+/// unparsed line, which is needed because the command of a `call` is not quoted.
 std::string commandActionWords(const ActionLine &line, std::string_view rawLine)
 {
     if (line.verb == "propose")
@@ -289,7 +290,8 @@ std::string settingValueWords(const std::string &name, const std::string &value)
 {
     if (name != "loss" && name != "dup" && name != "reorder")
         return readableDurations(value);
-    // The point is moved in the text, since the C library reads numbers by the user's locale.
+    // Multiply by 100 by moving the decimal point in the text, because the C library would parse a
+    // fraction according to the user's locale.
     const std::size_t point = std::min(value.find('.'), value.size());
     std::string digits = value.substr(std::min(point + 1, value.size()));
     digits.resize(std::max<std::size_t>(digits.size(), 2), '0');
@@ -338,7 +340,7 @@ std::string briefActionWords(std::string_view line)
 
 std::string refusalReason(std::string_view line, std::string message)
 {
-    // Translations have punctuation of their own.
+    // The message may be translated, so the searches below also accept full-width punctuation.
     const auto find = [&message](std::initializer_list<std::string_view> marks,
                                  std::size_t from = 0) {
         std::pair<std::size_t, std::size_t> first{std::string::npos, 0};

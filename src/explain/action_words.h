@@ -7,24 +7,28 @@ namespace flotilla {
 
 struct ActionLine;
 
-/// Returns the name that the window has for an option, or else the option's own.
+/// Returns the noun that the window uses for the option `name`, such as "the election timeout".
+/// Returns `name` itself if the option is unknown.
 [[nodiscard]] std::string settingNoun(const std::string &name);
-/// Returns "30 %" or "150 ms – 300 ms".
+/// Formats the value of the option `name` for display, such as "30 %" or "150 ms – 300 ms".
 [[nodiscard]] std::string settingValueWords(const std::string &name, const std::string &value);
-/// Returns "the link between S1 and S2" for a `link` or a `net` line that names one.
+/// Returns "the link between S1 and S2", or "the link from S1 to S2" if it is one-way. `line` must
+/// be a `link` or `net` line that names two endpoints.
 [[nodiscard]] std::string linkNoun(const ActionLine &line);
 
-/// Returns an action in the user's words and language, to follow "You", "Action:" or "Undo:". For
-/// `link S1 S2 down` that is "cut the link between S1 and S2".
+/// Describes an action in the user's language, as a phrase that can follow "You", "Action:" or
+/// "Undo:". For `link S1 S2 down`, it returns "cut the link between S1 and S2".
 ///
-/// line: as traces and stored branches have it (actionText). Any other text is returned unchanged.
+/// `line` is the action as actionText() writes it into traces and stored branches. Text that is not
+/// a known action is returned as it is.
 [[nodiscard]] std::string actionWords(std::string_view line);
 
-/// As actionWords(), but settings are only counted if a caption has no room for them.
+/// Describes an action like actionWords(), but replaces a list of settings that is too long for a
+/// caption with their number, as in "change 4 settings".
 [[nodiscard]] std::string briefActionWords(std::string_view line);
 
-/// Returns the reason for which an action was refused, without the commands and the advice that are
-/// meant for the author of a scenario. line: the action, as for actionWords().
+/// Extracts from the error `message` the reason why the action `line` was refused. Removes the
+/// scenario commands and the advice that are meant for the author of a scenario.
 [[nodiscard]] std::string refusalReason(std::string_view line, std::string message);
 
 } // namespace flotilla

@@ -31,7 +31,8 @@ Argument::Group storedEntryGroup(NodeSet servers, Term term, Index at)
     return {servers, term, phrase("Argument", "stored entry %1").arg(numeral(at))};
 }
 
-/// Returns a majority that stands alone, with its count. label: has %1 for "3 of 5".
+/// Returns a group for `majority` whose label includes its tally. The placeholder %1 in `label` is
+/// replaced with a text such as "3 of 5".
 Argument::Group groupWithTally(const Majority &majority, const Phrase &label)
 {
     return {majority.servers, majority.term,
@@ -48,14 +49,16 @@ Argument::Group voteTallyGroup(const Majority &votes)
     return groupWithTally(votes, phrase("Argument", "%1 votes"));
 }
 
-/// A group that was asked for may be of another term than the headline, so it names its own.
+/// Appends the group's term to its label. A group that the user asked about may belong to another
+/// term than the one in the headline.
 Argument::Group withTermInLabel(Argument::Group group)
 {
     group.label = phrase("Argument", "%1 in term %2").arg(group.label, numeral(group.term));
     return group;
 }
 
-/// True of an action of the view's own time that the view is still before.
+/// True if the fact is a failure, a recovery or a client's request that has the same timestamp as
+/// `view` but is not reflected in `view` yet.
 bool isActionAfterView(const StoryFact &one, const ClusterView &view)
 {
     if (one.at != view.now)
@@ -71,7 +74,8 @@ bool logReachesIndex(const ClusterView &view, NodeId server, Index at)
     return view.server(server) != nullptr && view.server(server)->log.lastIndex() >= at;
 }
 
-/// While later entries wait, the label says which one is committed.
+/// Returns the group for a commit that has just happened. If the leader's log has later entries,
+/// the label names the entry that was committed.
 Argument::Group recentCommitGroup(const Majority &copies, const fact::Committed &commit,
                                   const ServerView &leader)
 {
@@ -85,7 +89,8 @@ Argument::Group recentCommitGroup(const Majority &copies, const fact::Committed 
             .arg(talliesWords(talliesOf(copies.members, copies.servers)), numeral(commit.index))};
 }
 
-/// Returns the majority of the last decision, until a step begins that does not follow from it.
+/// Returns one group for the majority of the most recent election or commit. Returns no group once
+/// kStepStaysOpenFor has passed, or once a step has begun that does not follow from that decision.
 std::vector<Argument::Group> recentMajorityGroups(const ClusterView &view, const Timeline &timeline)
 {
     std::vector<Argument::Group> groups;
@@ -94,13 +99,14 @@ std::vector<Argument::Group> recentMajorityGroups(const ClusterView &view, const
         if (view.now - one.at >= kStepStaysOpenFor)
             return false;
         const auto *appended = one.as<fact::Appended>();
-        // The next command is under way, even if one step tells it together with the last answer.
+        // Detect the next command even if it shares a step with the answer to the previous command.
         const bool isNextCommand =
             appended ? appended->entry.type == fact::EntrySummary::Type::Command
                            && logReachesIndex(view, one.who, appended->entry.index)
                      : one.as<fact::SentCommand>() && !isActionAfterView(one, view);
         hasNextCommand = hasNextCommand || isNextCommand;
-        // The commit of a change of members begins its next part.
+        // These facts follow from the decision. That includes appending an entry that is not a
+        // command, because committing a membership change starts the change's next phase.
         const bool follows =
             one.as<fact::Answered>() || one.as<fact::Violated>()
             || (appended && appended->entry.type != fact::EntrySummary::Type::Command);
@@ -110,7 +116,8 @@ std::vector<Argument::Group> recentMajorityGroups(const ClusterView &view, const
         const auto majority = majorityOfDecision(one);
         const auto *commit = one.as<fact::Committed>();
         const ServerView *leader = view.server(one.who);
-        // The view may be of an earlier event of the same time.
+        // The view may show an earlier event with the same timestamp, before this decision was
+        // made.
         if (!majority || leader == nullptr || leader->status.currentTerm != majority->term
             || (commit ? leader->status.commitIndex < commit->index : !leader->leads()))
             return !commit || majority;
@@ -137,7 +144,8 @@ void addVoterNotes(Argument &argument, const Timeline &timeline, const ClusterVi
     });
 }
 
-/// True until a leader's election has had its effect: its first entry is committed, or all follow it.
+/// True until `leader` has committed an entry of its own term. If its log has no such entry, true
+/// until all peers that it can reach have begun to follow it.
 bool isNewLeader(const ClusterView &view, const ServerView &leader, ServerOptions options)
 {
     const Term term = leader.status.currentTerm;
@@ -167,7 +175,8 @@ void addCurrentVoteNotes(Argument &argument, const ClusterView &view, ServerOpti
     }
 }
 
-/// Adds the old and the new voters, with how many of each agree to the election or the next entry.
+/// Adds a group each for the old and the new voters. The labels count how many of them have voted
+/// for the current candidate, or else have confirmed the leader's next entry to commit.
 void addJointConsensusGroups(Argument &argument, const ClusterView &view)
 {
     const ServerView *leader = view.leader();
@@ -188,7 +197,8 @@ void addJointConsensusGroups(Argument &argument, const ClusterView &view)
     argument.groups.back().isHypothetical = true;
 }
 
-/// Returns the majority that has the fewest servers of this one.
+/// Returns a majority of `voters` that overlaps `stored` as little as possible. Within the overlap,
+/// the server `avoided` is chosen last.
 NodeSet leastOverlappingMajority(NodeSet voters, NodeSet stored, NodeId avoided)
 {
     NodeSet chosen = voters - stored;
@@ -266,7 +276,8 @@ void addMissingEntryEvidence(Argument &argument, const Timeline &timeline, std::
         argument.sentence = phrase("Argument", "None of its voters had stored that entry.");
 }
 
-/// Returns the answer that fits no order of the calls, or nullptr. Those before it were right.
+/// Returns the call of `violation` that was answered last, or nullptr if no call was answered. Its
+/// answer is the one that breaks linearizability; the earlier answers were consistent.
 const CalledSpan *lastAnsweredCallOf(const Violation &violation)
 {
     const CalledSpan *last = nullptr;
@@ -301,7 +312,8 @@ Argument argumentOfLeader(const Timeline &timeline, std::uint64_t moment, NodeId
     if (const auto votes =
             electionMajorityOf(timeline, moment, leader, server->status.currentTerm)) {
         argument.groups = {withTermInLabel(voteTallyGroup(*votes))};
-        for (const ServerView &voter : view.servers) // also those whose vote came too late to count
+        // This includes the voters whose vote arrived too late to be counted.
+        for (const ServerView &voter : view.servers)
             if (voter.id != leader && voter.status.currentTerm == votes->term
                 && voter.status.votedFor == leader)
                 argument.notes.push_back({voter.id, votedForWords(view, leader)});

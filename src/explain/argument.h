@@ -10,18 +10,22 @@
 
 namespace flotilla {
 
-/// What the stage draws besides the state: the sets of servers that decide, and what they share.
-/// Its texts are in the user's language.
+/// Annotations that are drawn over the cluster to explain a decision or a violation: groups of
+/// servers, notes beside servers, and framed log entries. All texts are in the user's language.
 struct Argument {
+    /// A set of servers that is drawn as one labelled group, usually a majority.
     struct Group {
         NodeSet servers;
-        Term term; ///< its colour; 0 for none
+        /// The term that gives the group its colour; 0 for a neutral colour.
+        Term term;
         std::string label;
-        bool isHypothetical = false; ///< it may come about, and has not
+        /// True if the group has not decided anything yet, such as the voters of a future election
+        /// or the holders of an uncommitted entry.
+        bool isHypothetical = false;
 
         bool operator==(const Group &) const = default;
     };
-    /// A few words at a server, such as "voted S3".
+    /// A short text that is drawn beside a server, such as "voted S3".
     struct Note {
         NodeId server;
         std::string text;
@@ -29,7 +33,7 @@ struct Argument {
 
         bool operator==(const Note &) const = default;
     };
-    /// An index in a server's log. NodeId{} is the row of leader_logs.db.
+    /// A log entry to frame. If `server` is NodeId{}, the entry is in the row of leader_logs.db.
     struct Cell {
         NodeId server;
         Index index;
@@ -40,30 +44,40 @@ struct Argument {
     std::vector<Group> groups = {};
     std::vector<Note> notes = {};
     std::vector<Cell> cells = {};
-    NodeSet stressed = {};         ///< servers and clients on which it turns
-    bool isBroken = false;         ///< what is stressed contradicts each other
-    bool isShownByDefault = false; ///< nobody has asked for it
-    std::string sentence = {};     ///< says what two groups show; may be empty
+    /// The servers and clients to highlight, because the explanation depends on them.
+    NodeSet stressed = {};
+    /// True if the annotations show a violation. The highlights then use the alarm colour.
+    bool isBroken = false;
+    /// True for the default annotations of argumentOfState(), which are shown without being asked
+    /// for.
+    bool isShownByDefault = false;
+    /// A sentence that says what follows from two groups; may be empty.
+    std::string sentence = {};
 
     [[nodiscard]] bool isEmpty() const { return *this == Argument{}; }
     bool operator==(const Argument &) const = default;
 };
 
-/// Returns the votes and the majority that matter in a state: of a running election, of joint
-/// consensus, or of an election or commit that has just happened. timeline: may be null; only it
-/// knows the last two.
+/// Returns the default annotations of a cluster state: the votes of a current election, and either
+/// the two voter sets of joint consensus or the majority of a recent election or commit. `timeline`
+/// may be null; recent elections and commits are then left out.
 [[nodiscard]] Argument argumentOfState(const ClusterView &view, const Timeline *timeline,
                                        std::span<const RaftOptions> options = {});
-/// Returns the majority that has elected a server, if it leads at that moment.
+/// Returns annotations that show the majority that elected `leader`. They are empty if that server
+/// is not a leader at `moment`, or if the timeline lacks its election.
 [[nodiscard]] Argument argumentOfLeader(const Timeline &timeline, std::uint64_t moment,
                                         NodeId leader);
-/// Returns the servers that have an entry of a server's log; of a committed one, its majority.
+/// Returns annotations that show which servers hold the entry at index `at` of the log of `server`.
+/// For a committed entry, they show the majority that committed it.
 [[nodiscard]] Argument argumentOfEntry(const Timeline &timeline, std::uint64_t moment,
                                        NodeId server, Index at);
-/// Returns why a committed entry is safe: its majority, that of a later election, and the servers
-/// in both. It is empty if a rule is off, a disk is unsafe or the members have changed.
+/// Returns annotations that show why the committed entry at index `at` is safe: the majority that
+/// stored it, the majority of a later election (real or hypothetical), and the servers in both.
+/// They are empty if the commit is unknown, a rule is off, a server saves only to its cache, the
+/// members have changed, or a violation has occurred.
 [[nodiscard]] Argument argumentOfSafety(const Timeline &timeline, std::uint64_t moment, Index at);
-/// Returns the things that contradict each other, as far as the history has them.
+/// Returns annotations that show the votes, majorities or entries that contradict each other in
+/// `violation`, as far as `timeline` still has them.
 [[nodiscard]] Argument argumentOfViolation(const Timeline &timeline, const Violation &violation);
 
 } // namespace flotilla

@@ -8,13 +8,15 @@
 
 namespace flotilla {
 
-/// Why a client's command has not reached a leader yet, in the user's language.
+/// A headline that explains why a client's command has not reached a leader yet. Both texts are in
+/// the user's language.
 struct ClientWait {
     std::string title;
     std::string detail;
 };
 
-/// Returns the wait of the first client that has one: for its timer, or for a second or third server.
+/// Explains the wait of the first client that is waiting for its retry timer, being redirected, or
+/// resending its command. Returns nothing if there is no such client.
 [[nodiscard]] std::optional<ClientWait> firstClientWaitOf(const ClusterView &view,
                                                           ServerOptions options);
 

@@ -9,7 +9,7 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the nextIndex with which a leader has begun its term.
+/// Returns the value to which `leader` initialised nextIndex when it was elected.
 Index initialNextIndexOf(const ServerView &leader)
 {
     const Log &log = leader.log;
@@ -25,7 +25,8 @@ bool hasMessageBetween(const ClusterView &view, NodeId one, NodeId other)
     });
 }
 
-/// True from the request until the end of the election, unless a term or another vote decides.
+/// True if the log comparison decides whether `voter` votes for `candidate`, from the sending of
+/// the RequestVote until the election ends. False if the term or an earlier vote decides instead.
 bool isVoteDecidedByLogs(const ClusterView &view, const ServerView &candidate,
                          const ServerView &voter)
 {
@@ -86,7 +87,7 @@ std::vector<Argument::Cell> entriesDecidingVotes(const ClusterView &view)
             }
     }
     std::vector<Argument::Cell> cells;
-    compared.forEach([&](NodeId id) { // an empty log has its first cell framed
+    compared.forEach([&](NodeId id) { // For an empty log, the first cell is framed.
         cells.push_back({id, std::max(view.server(id)->log.lastIndex(), Index{1})});
     });
     return cells;

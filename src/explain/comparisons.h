@@ -7,22 +7,26 @@
 
 namespace flotilla {
 
-// The entries that Raft compares at one time, for the stage to frame.
+// Finds the log entries that Raft is comparing in a cluster state, so that the drawing can frame
+// them.
 
-/// A leader looks for the last entry that a follower's log shares with its own (§5.3).
+/// One attempt of a leader to find the last entry that a follower's log shares with its own (§5.3).
 struct LogProbe {
     NodeId follower;
-    Index prevLogIndex; ///< prevLogIndex: the index before nextIndex
+    /// The index being compared: the leader's nextIndex for the follower, minus one.
+    Index prevLogIndex;
+    /// True if the follower's log passes the consistency check at prevLogIndex.
     bool matches = false;
 
     bool operator==(const LogProbe &) const = default;
 };
 
-/// Returns the repairs that a leader has under way. A follower that only lacks the newest entries
-/// needs none.
+/// Returns a probe for each follower whose log `leader` is currently repairing. A follower that
+/// only lacks the newest entries needs no repair.
 [[nodiscard]] std::vector<LogProbe> logProbesOf(const ClusterView &view, const ServerView &leader);
 
-/// Returns the last entries of candidates and voters where they differ and decide a vote (§5.4.1).
+/// Returns the entries that decide a vote in a current election (§5.4.1): the last log entry of the
+/// candidate and that of the voter. A pair is included only if the two logs end differently.
 [[nodiscard]] std::vector<Argument::Cell> entriesDecidingVotes(const ClusterView &view);
 
 } // namespace flotilla

@@ -9,7 +9,8 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the first index of a log that a later log lacks, or else the index behind its end.
+/// Returns the first index at which `after` lacks the entry of the earlier log `before`. If no
+/// entry was lost, returns the index after the last entry of `before`.
 Index firstLostIndexOf(const Log &before, const Log &after)
 {
     Index kept = std::min(after.lastIndex(), before.lastIndex());
@@ -18,7 +19,8 @@ Index firstLostIndexOf(const Log &before, const Log &after)
     return kept.next();
 }
 
-/// Returns the entries that the last change of each running server's log has removed, if it is new.
+/// Returns, for each running server, the entries that the last change of its log has removed, if
+/// that change is recent.
 std::vector<LostEntries> overwrittenEntriesOf(const ClusterView &view, const Timeline &timeline)
 {
     constexpr std::int64_t kRecentMicros = 100'000;
@@ -27,7 +29,8 @@ std::vector<LostEntries> overwrittenEntriesOf(const ClusterView &view, const Tim
     const std::uint64_t begin =
         std::max(timeline.lastUpTo(Instant{view.now.micros - kRecentMicros}),
                  end - std::min(end, kMostMomentsSearched));
-    // This runs for every frame. A log that ended in its server's present term can only have grown.
+    // This function runs for every frame, so rule out servers cheaply first. A log whose last entry
+    // already had the server's current term can only have grown.
     std::vector<ServerView> before = timeline.at(begin).servers;
     std::erase_if(before, [&](const ServerView &was) {
         const ServerView *is = view.server(was.id);
@@ -37,7 +40,7 @@ std::vector<LostEntries> overwrittenEntriesOf(const ClusterView &view, const Tim
     std::vector<LostEntries> all;
     if (before.empty())
         return all;
-    NodeSet done; // their logs are those of the view
+    NodeSet done; // The servers whose log has reached the state that it has in `view`.
     timeline.forEachView(begin + 1, end, [&](const Moment &, const ClusterView &then) {
         for (ServerView &was : before) {
             const ServerView &next = *then.server(was.id);
@@ -82,7 +85,8 @@ std::vector<LostEntries> lostEntriesOf(const ClusterView &view, const Timeline &
     for (const ServerView &server : view.servers) {
         if (server.up || !server.disk)
             continue;
-        // It may have got its last entries in the microsecond of its crash.
+        // Scan all moments of the crash's microsecond, because the server may have received its
+        // last entries within that microsecond.
         LostEntries lost{server.id, {}, {}};
         timeline.forEachView(timeline.lastUpTo(Instant{server.downSince.micros - 1}),
                              timeline.lastUpTo(server.downSince) + 1,

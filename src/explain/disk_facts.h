@@ -9,40 +9,44 @@ namespace flotilla {
 
 class Timeline;
 
-/// How far an entry of a server's log has come on its way to the disk.
+/// How far a log entry has progressed from a server's memory to its disk.
 enum class EntryPlace {
     Disk,
-    Cache,  ///< it survives a crash, but no power failure
-    Saving, ///< in the save that is in progress
-    Memory, ///< it waits for the next save
+    Cache,  ///< Survives a crash, but not a power failure.
+    Saving, ///< Part of the save that is in progress.
+    Memory, ///< Waits for the next save.
 };
 
 [[nodiscard]] EntryPlace placeOf(const ServerView &server, Index at);
-/// True if a save of some server ends in the cache, which Raft does not allow.
+/// True if at least one server saves only to its cache and flushes later, which Raft does not
+/// allow.
 [[nodiscard]] bool savesToCache(const ClusterView &view);
 
-/// The entries that a server had when it went down, and that its file lacks. Of a server that is
-/// up: the entries that a leader has just overwritten.
+/// Log entries that a server has lost. For a server that is down, they are the entries that it had
+/// when it failed and that its file lacks. For a server that is up, they are the entries that a
+/// leader has just overwritten.
 struct LostEntries {
     NodeId server;
     Index firstLostIndex;
-    Log logBeforeLoss; ///< they reach to its end
+    /// The server's log before the loss. The lost entries run from firstLostIndex to its end.
+    Log logBeforeLoss;
 
     bool operator==(const LostEntries &) const = default;
 };
 
-/// Returns the losses of the servers that are down and have a DiskView, and the entries that were
-/// overwritten in the last 100 ms.
+/// Returns the entries lost by servers that are down and have a DiskView, and the entries that were
+/// recently overwritten on running servers. The search for overwritten entries goes back 100 ms of
+/// run time, but at most 256 moments.
 [[nodiscard]] std::vector<LostEntries> lostEntriesOf(const ClusterView &view,
                                                      const Timeline &timeline);
 
-// These are defined with the event list's words, in words_disk.cpp.
+// The following functions are defined in words_disk.cpp, with the other texts about disks.
 
 /// Returns "entry 3" or "entries 3 to 5".
 [[nodiscard]] std::string diskEntriesWords(Index first, Index last);
-/// Names what one place holds and another one lacks: "term 2, its vote and entry 7".
+/// Lists the state that `now` holds and `old` lacks, such as "term 2, its vote and entry 7".
 [[nodiscard]] std::string newContentWords(const DiskContent &old, const DiskContent &now);
-/// Returns a clause such as "its file is gone".
+/// Describes the damage to a server's file in a clause such as "its file is gone".
 [[nodiscard]] std::string fileDamageWords(const FileDamage &damage);
 
 } // namespace flotilla

@@ -82,7 +82,7 @@ private:
     {
         return reachableServersOf(server.id, m_view.servers, m_view.links);
     }
-    /// Returns the running voters that have a majority within reach.
+    /// Returns the running voters that can exchange messages with a majority.
     [[nodiscard]] NodeSet votersReachingQuorum() const
     {
         return m_runningServers & serversWhere([this](const ServerView &server) {
@@ -121,8 +121,9 @@ private:
         return std::nullopt;
     }
 
-    /// Returns the running candidates of the newest term, beyond the leader's, that can reach a
-    /// majority. If no server leads or can be elected, those count that could win with all links up.
+    /// Returns the running candidates that can reach a majority and have a higher term than the
+    /// leader. If their terms differ, only those of the newest term are returned. If there is no
+    /// leader and no voter can reach a majority, all links are assumed to be up.
     [[nodiscard]] NodeSet newestCandidates() const
     {
         NodeSet candidates;
@@ -162,7 +163,9 @@ private:
                 rivalCandidatesDetail(candidates)};
     }
 
-    /// In joint consensus, the line has room for only one pair of counts.
+    /// Describes the votes of a single candidate and any obstacle to its election. In joint
+    /// consensus an obstacle replaces the votes, because the line has room for only one pair of
+    /// counts.
     [[nodiscard]] std::string singleCandidateDetail(const ServerView &candidate) const
     {
         std::string obstacle =
@@ -193,7 +196,8 @@ private:
                    : phrase("Headline", "A candidate leads once it has the votes of a majority.");
     }
 
-    /// True if the server has reached the candidate's term, and the candidate cannot get its vote.
+    /// True if `voter` has reached the candidate's term, and `candidate` cannot get its vote.
+    /// Returns false while any rule is off.
     [[nodiscard]] bool refusesVote(const ServerView &voter, const ServerView &candidate) const
     {
         const Term term = candidate.status.currentTerm;
@@ -231,7 +235,8 @@ private:
     [[nodiscard]] std::string voteCountWords(const ServerView &candidate) const
     {
         const std::vector<Tally> votes = talliesFor(candidate, candidate.status.votesGranted);
-        if (candidate.status.votesGranted.empty()) // another program has not reported them
+        // A recorded program may not report its votes.
+        if (candidate.status.votesGranted.empty())
             return phrase("Headline", "It needs the votes of a majority.");
         if (isRefusedByTooMany(candidate))
             return phrase("Headline", "It has %1 votes. Too many servers refuse theirs, so it gets "
@@ -253,7 +258,8 @@ private:
         return {};
     }
 
-    /// Says why the servers that can take part are too few for this server.
+    /// Explains why `server` lacks a majority: too few servers are running, or too few are
+    /// reachable.
     [[nodiscard]] std::string missingQuorumWords(const ServerView &server) const
     {
         const bool areTooFew = !isQuorumFor(server, m_runningServers);
@@ -319,15 +325,17 @@ private:
 
     struct LeaderProgress {
         std::string fact;
-        std::string outlook;         ///< may be empty
-        bool isAllCommitted = false; ///< all entries of the leader are committed
+        std::string outlook; ///< A second sentence that follows `fact`; may be empty.
+        /// True if all entries in the leader's log are committed.
+        bool isAllCommitted = false;
     };
 
     [[nodiscard]] LeaderProgress leaderProgress() const
     {
         const ServerView &leader = *m_leader;
         const Log &log = leader.log;
-        // Committed entries are a prefix of a log.
+        // Binary search for the first uncommitted entry; the committed entries are a prefix of the
+        // log.
         Index open = std::max(leader.status.commitIndex.next(), log.firstIndex());
         for (Index end = log.lastIndex().next(); open < end;) {
             const Index middle{open.value + (end.value - open.value) / 2};
@@ -336,16 +344,19 @@ private:
             else
                 end = middle;
         }
-        // The leader counts copies from the first entry of its own term on (§5.4.2).
+        // The leader counts replicas only for entries of its own term, so skip older entries
+        // (§5.4.2).
         if (log.has(open) && log.termAt(open) != leader.status.currentTerm)
             open = log.lastTerm() == leader.status.currentTerm
                        ? log.firstIndexOfTermAt(log.lastIndex())
                        : log.lastIndex();
         if (log.has(open))
             return progressOfEntry(open);
-        if (log.lastIndex() == Index{}) // the first lesson has no logs yet
+        // Do not mention entries: the first lesson has not introduced logs yet.
+        if (log.lastIndex() == Index{})
             return {allCommittedWords(), {}, true};
-        if (lastCommitted(m_view) < log.lastIndex()) // a rule is off
+        // This can happen only if a rule is off.
+        if (lastCommitted(m_view) < log.lastIndex())
             return {phrase("Headline", "Its snapshot goes beyond its commitIndex."), {}};
         return {phrase("Headline", "All its entries are committed."), allCommittedWords(), true};
     }
@@ -358,7 +369,8 @@ private:
             talliesFor(leader, serversWhere([&](const ServerView &server) {
                            return server.log.mayHold(at, leader.log.hashAt(at));
                        }));
-        // A scenario's filler, such as x10 in entry 10, says nothing, and its cell may not show it.
+        // Do not name a scenario's filler command, such as x10 in entry 10. It means nothing to the
+        // user, and the entry's cell may not show it.
         const bool isFiller = entry.command && !entry.fromClient() && !entry.value().empty()
                               && entry.value().substr(1) == std::to_string(at.value);
         const std::string fact =
@@ -446,7 +458,8 @@ private:
         if (!behind.empty())
             return phrase("Headline", "%1 servers do not have them all yet.")
                 .arg(numeral(behind.size()));
-        // The timers and links of other programs are not known.
+        // Mention heartbeats only if they are certain to restart every follower's timer. The timers
+        // and links of other Raft programs are unknown.
         const NodeSet following = serversWhere([&](const ServerView &other) {
             return other.status.currentTerm <= leader.status.currentTerm && canAct(other, m_options)
                    && m_view.links.traits(leader.id, other.id).loss == 0 && !m_view.links.isManual()
@@ -458,7 +471,8 @@ private:
         return {};
     }
 
-    /// False if the script or the history may keep these timers from starting the next election.
+    /// True if the timers of `servers` will start the next election. False if the script may act
+    /// before they expire, or if the timeline shows that something else happens first.
     [[nodiscard]] bool timersStartNextElection(NodeSet servers) const
     {
         const Instant due = firstServerOf(servers).timer.due;
@@ -478,7 +492,7 @@ private:
         });
     }
 
-    /// There is neither a leader nor a candidate that could win.
+    /// Returns the headline for a cluster that has neither a leader nor a candidate that could win.
     [[nodiscard]] Headline noLeaderHeadline() const
     {
         const std::string title = phrase("Headline", "There is no leader.");
@@ -511,7 +525,7 @@ private:
         }
         const std::string rule =
             phrase("Headline", "The first server whose election timer expires asks for votes.");
-        if (first == nullptr) // the timers of other programs are not known
+        if (first == nullptr) // No timer is known, as with other Raft programs.
             return {title, rule};
         const NodeSet together = side & serversWhere([first](const ServerView &s) {
                                      return s.timer.due == first->timer.due;
@@ -537,15 +551,18 @@ private:
 
     const ClusterView &m_view;
     const std::vector<RaftOptions> &m_options;
-    const Timeline *m_timeline; ///< may be null
+    const Timeline *m_timeline; ///< May be null.
     Instant m_scriptActsAt;
-    const ServerView *m_workingLeader; ///< may be null
-    const ServerView *m_leader; ///< that one, or else the one of the newest term; may be null
-    NodeSet m_runningServers;   ///< up and not paused
-    NodeSet m_leaders;          ///< that are up
+    /// The leader that can work with a majority; null if there is none.
+    const ServerView *m_workingLeader;
+    /// The working leader, or else the leader of the newest term; null if there is no leader.
+    const ServerView *m_leader;
+    NodeSet m_runningServers; ///< The servers that are up and not paused.
+    NodeSet m_leaders;        ///< The servers that are up and in the leader role.
 };
 
-/// Says what a failure has taken: right after it, and as long as no server leads. Returns "" otherwise.
+/// Describes the entries that servers have lost by going down. Returns "" unless a loss is recent
+/// or the cluster has no leader.
 std::string entryLossWords(const ClusterView &view, std::vector<LostEntries> losses)
 {
     std::erase_if(losses, [&](const LostEntries &lost) { return view.server(lost.server)->up; });
@@ -597,13 +614,14 @@ Headline headlineOf(const ClusterView &view, const std::vector<RaftOptions> &opt
         headline.argument = argumentOfState(view, timeline, options);
         return headline;
     }
-    constexpr std::size_t kMostDetailBytes = 140; // bytes
+    constexpr std::size_t kMostDetailBytes = 140;
     const std::string fact = asSentence(violationWords(*fresh));
     Argument argument = timeline != nullptr ? argumentOfViolation(*timeline, *fresh) : Argument{};
     std::string detail = fact;
+    // If both additions fit, `argument.sentence` wins, because it describes what is drawn.
     for (const std::string &more :
          {timeline != nullptr ? storyOf(*timeline, *fresh).summary : std::string(),
-          argument.sentence}) // it wins, since it speaks of what is drawn
+          argument.sentence})
         if (std::string both = followedBy(fact, more);
             !more.empty() && both.size() <= kMostDetailBytes)
             detail = std::move(both);

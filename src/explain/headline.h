@@ -16,24 +16,33 @@ class Timeline;
 /// The state of a cluster in plain words, in the user's language: who leads, and what it takes to
 /// make progress. Both texts are plain text, and may contain a user's command.
 struct Headline {
-    std::string title;     ///< one short sentence; "" for a cluster without voters
-    std::string detail;    ///< one or two sentences; may be empty
-    bool isBroken = false; ///< it tells of a violation
-    /// Shown in the logs, since the state alone does not tell them.
+    std::string title;     ///< One short sentence; "" for a cluster without voters.
+    std::string detail;    ///< One or two sentences; may be empty.
+    bool isBroken = false; ///< True if the headline reports a violation.
+    /// Lost entries to draw in the log table. They come from the history, since the cluster state
+    /// no longer contains them.
     std::vector<LostEntries> losses = {};
     Argument argument = {};
-    bool isWaitingForTimer = false; ///< the detail names the timer that everything waits for
-    /// The text that is the caption of a bookmark, and so gets a flag.
+    /// True if the headline describes a wait for an election timer, or a client's wait for a
+    /// leader.
+    bool isWaitingForTimer = false;
+    /// Says which text shows a bookmark's caption, and is therefore drawn with a flag icon: the
+    /// title, or the note about the playback pace.
     enum class Flag { None, Title, PaceNote };
     Flag flag = Flag::None;
 
     bool operator==(const Headline &) const = default;
 };
 
-/// options: by server; empty if they are not known. violations: of the run. A violation is the
-/// headline for 20 ms from the time at which it happened; with a timeline, the detail also sums up its story.
-/// Losses are known only with a timeline. It predicts nothing that the rest of the timeline
-/// contradicts, and nothing from scriptActsAt on.
+/// Returns the headline that describes `view`. `options` has the options of each server, or is
+/// empty if they are unknown. `violations` are those of the whole run; a violation takes over the
+/// headline for 20 ms of run time after it has happened.
+///
+/// `timeline` may be null. With a timeline, the headline also includes lost entries and the cause
+/// of a violation, and it avoids predicting an election that the rest of the timeline contradicts.
+///
+/// `scriptActsAt` is the earliest time at which a script may act. The headline does not predict
+/// which server starts an election at or after that time.
 [[nodiscard]] Headline headlineOf(const ClusterView &view,
                                   const std::vector<RaftOptions> &options = {},
                                   const std::vector<Violation> &violations = {},

@@ -12,7 +12,8 @@ namespace flotilla {
 namespace {
 
 constexpr std::size_t kFewestOtherRuns = 100;
-/// Luck is as rare as one run in so many, and changes the time by at least this part of the median.
+/// A wait counts as lucky or unlucky if it is among the most extreme 1/N of the runs, and differs
+/// from the median by more than 1/N of the median. This constant is N.
 constexpr int kLuckThresholdDivisor = 10;
 
 void forEachFactDuring(const Timeline &timeline, const Wait &wait,
@@ -93,7 +94,8 @@ std::string leaderWaitReason(const Timeline &timeline, const Wait &wait)
     return firstDefeat;
 }
 
-/// A client's timeout costs more than a redirect.
+/// Explains a client's wait by its first timeout, or else by its first redirect. The timeout is
+/// preferred because it costs more time.
 std::string clientWaitReason(const Timeline &timeline, const Wait &wait)
 {
     const Names &names = timeline.names();
@@ -126,7 +128,7 @@ std::string waitLengthExplanationWords(const Timeline &timeline, const Wait &wai
 
 std::string luckVerdictWords(const Wait &wait, const Distribution &otherRuns, Duration timeLimit)
 {
-    // A run that was given up may have ended before a longer wait of the user's.
+    // If the user's wait exceeds the time limit, an abandoned run may have been faster or slower.
     if (otherRuns.runs() < kFewestOtherRuns
         || (wait.length > timeLimit && otherRuns.notReached() > 0))
         return {};

@@ -7,11 +7,13 @@
 
 namespace flotilla {
 
-/// Says whether a wait was usual, lucky or unlucky among other runs from its cause. Returns "" if
-/// they are too few to tell. patience: the time after which they were given up.
+/// Returns a sentence that calls `wait` usual, lucky or unlucky, compared with `otherRuns`. Those
+/// runs were replayed from the same cause, and abandoned if they took longer than `timeLimit`.
+/// Returns "" if there are too few other runs, or if the time limit prevents a comparison.
 [[nodiscard]] std::string luckVerdictWords(const Wait &wait, const Distribution &otherRuns,
                                            Duration timeLimit);
-/// Says what decided the length of a wait. Returns "" if the story has no reason.
+/// Returns a sentence about what determined the length of `wait`, such as a split vote. Returns ""
+/// if the run's story shows no reason.
 [[nodiscard]] std::string waitLengthExplanationWords(const Timeline &timeline, const Wait &wait);
 
 } // namespace flotilla

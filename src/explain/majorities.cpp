@@ -21,7 +21,7 @@ std::optional<Majority> majorityOfDecision(const StoryFact &decision)
 std::optional<Majority> electionMajorityOf(const Timeline &timeline, std::uint64_t moment,
                                            NodeId leader, Term term)
 {
-    constexpr int kMostElectionsSearched = 32; // that are looked through
+    constexpr int kMostElectionsSearched = 32;
     std::optional<Majority> votes;
     auto won = timeline.previous(moment + 1, Mark::Leader);
     for (int i = 0; won && !votes && i < kMostElectionsSearched; ++i) {
@@ -38,7 +38,7 @@ std::optional<Majority> electionMajorityOf(const Timeline &timeline, std::uint64
 
 NodeSet verifiedVotersOf(const Timeline &timeline, const Majority &votes)
 {
-    constexpr int kMostFactsSearched = 4096; // that are looked through
+    constexpr int kMostFactsSearched = 4096;
     NodeSet unseen = votes.servers - only(votes.leader);
     int facts = 0;
     timeline.story().forEachBackFrom(votes.moment, [&](const StoryFact &one) {

@@ -9,30 +9,35 @@ namespace flotilla {
 
 struct StoryFact;
 
-/// The servers whose answers have made a decision, as a run's story has them.
+/// The servers whose replies decided an election or a commit, as recorded in the run's story.
 struct Majority {
     NodeSet servers;
-    Configuration members;    ///< by which they were counted; without learners
-    NodeId leader;            ///< that has counted them
-    Term term;                ///< of that leader
-    std::uint64_t moment = 0; ///< of the decision
+    /// The configuration against which the servers were counted, without learners.
+    Configuration members;
+    NodeId leader;            ///< The leader that counted the replies.
+    Term term;                ///< The term of `leader`.
+    std::uint64_t moment = 0; ///< The moment of the election or commit.
 };
 
-/// Returns nothing unless the fact is an election or a commit whose majority is known.
+/// Returns the majority behind `decision`. Returns nothing if the fact is neither an election nor a
+/// commit, or if its majority is unknown.
 [[nodiscard]] std::optional<Majority> majorityOfDecision(const StoryFact &decision);
-/// Returns the votes with which a server has won a term, up to a moment. It is empty if the history
-/// lacks them, as for a leader that a scenario has preset.
+/// Returns the majority that elected `leader` in `term`, at or before `moment`. Returns nothing if
+/// the recent history lacks that election, as for a leader that a scenario has preset.
 [[nodiscard]] std::optional<Majority>
 electionMajorityOf(const Timeline &timeline, std::uint64_t moment, NodeId leader, Term term);
-/// Returns those of an election's majority that the story shows to have given their vote. A leader
-/// may have counted others, such as for a reply of an older term.
+/// Returns the servers of `votes` that really voted for its leader according to the story,
+/// including the leader itself. A faulty leader may have counted others, for example from a reply
+/// of an older term.
 [[nodiscard]] NodeSet verifiedVotersOf(const Timeline &timeline, const Majority &votes);
-/// Returns the servers that have voted for more than one of a term's leaders, and were counted.
+/// Returns the servers that voted for more than one leader of `term`, and were counted by these
+/// leaders, at or before `moment`.
 [[nodiscard]] NodeSet doubleVotersOf(const Timeline &timeline, std::uint64_t moment, Term term);
-/// Returns the copies with which a leader has first committed an index, up to a moment.
+/// Returns the majority with which index `at` was first committed. Returns nothing if that commit
+/// is unknown or comes after `moment`.
 [[nodiscard]] std::optional<Majority> commitMajorityOf(const Timeline &timeline,
                                                        std::uint64_t moment, Index at);
-/// Returns a leader and those that have confirmed to it that they have an index.
+/// Returns `leader` and the peers whose matchIndex on that leader is at least `at`.
 [[nodiscard]] NodeSet confirmedHoldersOf(const ServerView &leader, Index at);
 
 } // namespace flotilla

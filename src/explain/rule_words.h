@@ -6,10 +6,12 @@
 
 namespace flotilla {
 
-/// A rule that can be disabled, in the user's language.
+/// The texts that describe a Raft rule that can be turned off, in the user's language.
 struct RuleWords {
     std::string name;
-    std::string says; ///< the rule, and the guarantee that depends on it
+    /// The statement of the rule, and the guarantee that depends on it.
+    std::string says;
+    /// The place in the Raft paper, such as "§5.2" or "Figure 2".
     std::string section;
 };
 

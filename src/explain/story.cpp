@@ -56,7 +56,7 @@ public:
         const News caption = fault ? newsOf(*fault, m_timeline) : News();
         const WhyStep kept = fault ? whyStepOf(m_timeline, *fault) : WhyStep();
         ViolationStory story{followedBy(caption.title, caption.detail), disabledRuleSteps()};
-        // The oldest steps make room, but not the one at fault.
+        // If there are too many steps, drop the oldest ones, but keep the step that is to blame.
         std::size_t count = story.steps.size() + steps.size() + 1;
         for (WhyStep &step : steps) {
             const bool isFault = step.moment == kept.moment && step.text == kept.text;
@@ -78,7 +78,8 @@ public:
     }
 
 private:
-    using StepSelection = std::vector<const StoryStep *>; ///< into m_storySteps, in order
+    /// Pointers into m_storySteps, oldest first.
+    using StepSelection = std::vector<const StoryStep *>;
 
     template <typename Body>
     [[nodiscard]] static const StoryStep *lastStepWith(const StepSelection &selection)
@@ -93,7 +94,8 @@ private:
     [[nodiscard]] StepSelection relevantSteps() const
     {
         StepSelection selected;
-        NodeSet losers; // whose restart is still to be told
+        // The servers whose failure is selected, and whose recovery has not been seen yet.
+        NodeSet losers;
         const StoryStep *election = nullptr;
         for (const StoryStep &storyStep : m_storySteps) {
             const NodeId who = storyStep.first().who;
@@ -159,7 +161,8 @@ private:
         return !storyStep.find<fact::Stored>() && !storyStep.find<fact::CaughtUp>();
     }
 
-    /// True for what the server at fault does to its log, in the event that shows the violation.
+    /// True if the step changes a culprit's log or commitIndex at the moment of a violation that
+    /// concerns log entries.
     [[nodiscard]] bool isCulpritsFinalLogChange(const StoryStep &storyStep) const
     {
         return storyStep.first().moment == m_violationMoment && isCulprit(storyStep.first().who)
@@ -169,7 +172,9 @@ private:
                    || storyStep.find<fact::Stored>() || storyStep.find<fact::CaughtUp>());
     }
 
-    /// Adds the last deed that each rule forbids, unless such a deed is told already.
+    /// Adds the last breach of each rule to `selected`, unless `selected` already has a breach of
+    /// that rule. Rules that only ensure progress are skipped if the violation concerns a server,
+    /// an entry or client calls.
     void addLastBreaches(StepSelection &selected) const
     {
         RuleSet shown;
@@ -205,7 +210,8 @@ private:
         }
     }
 
-    /// Returns a step for each of the first few rules that are off, at the time since which it is.
+    /// Returns a step for each of the first few rules that are off at the violation. Each step is
+    /// placed at the moment at which its rule was turned off.
     [[nodiscard]] std::vector<WhyStep> disabledRuleSteps() const
     {
         constexpr std::size_t kMostRules = 3;
@@ -235,10 +241,12 @@ private:
 
     const Timeline &m_timeline;
     const Violation &m_violation;
-    std::uint64_t m_violationMoment; ///< the violation's moment
+    std::uint64_t m_violationMoment;
     ViolationFocus m_focus;
     std::vector<StoryStep> m_storySteps;
-    NodeSet m_culprits; ///< of two leaders, the servers that have voted for both
+    /// The servers to blame: for two leaders of one term, those that voted for both; otherwise the
+    /// server that the violation names, if any.
+    NodeSet m_culprits;
 };
 
 } // namespace
@@ -256,7 +264,8 @@ std::vector<WhyStep> lossStoryOf(const Timeline &timeline, std::uint64_t moment,
             holders.insert(server.id);
     if (view.isMajority(holders) && (!view.leader() || holders.contains(view.leader()->id)))
         return {};
-    // Another entry may be deleted at the same index.
+    // Check that the server really held this entry, since a deletion at the same index may remove
+    // another entry.
     const auto losesIt = [&](const StoryStep &storyStep) {
         if (!concernsEntry(storyStep, at) || storyStep.first().moment == timeline.first()
             || !(storyStep.find<fact::LostState>() || storyStep.find<fact::DeletedEntries>()))

@@ -12,7 +12,8 @@ namespace flotilla {
 
 namespace {
 
-/// Returns what the title of a caption leaves to the picture; "" if there is nothing.
+/// Returns a sentence with the details that a caption's title leaves to the drawing, such as the
+/// servers that were counted. Returns "" if there are no such details.
 std::string detailsOmittedByTitle(const StoryFact &storyFact, const Names &names)
 {
     if (const auto majority = majorityOfDecision(storyFact))

@@ -9,18 +9,20 @@
 
 namespace flotilla {
 
-/// Returns each deed up to a moment as a step of its own, also the asides. After the deed come the
-/// facts that say which rule it breaks and what it loses. Only the latest moments are looked at.
+/// Returns the story's facts up to the moment `last` as one step per fact, including facts that get
+/// no caption. Violations are left out, and so are companion facts (see StoryFact::isSupporting()).
+/// The exceptions are companions about a breached rule or lost state, which join the step of the
+/// fact that they accompany. Only the last 20,000 moments are read.
 [[nodiscard]] std::vector<StoryStep> ungroupedStepsUpTo(const Timeline &timeline,
                                                         std::uint64_t last);
 
-/// True if a deed appends, stores, commits, deletes or loses the entry at an index.
+/// True if `step` appends, stores, commits, deletes or loses the entry at index `at`.
 [[nodiscard]] bool concernsEntry(const StoryStep &step, Index at);
 
-/// True if a server gives its vote to a candidate whose log is less up to date than its own.
+/// True if, in `step`, a server votes for a candidate whose log is less up to date than its own.
 [[nodiscard]] bool isVoteForOlderLog(const StoryStep &step);
 
-/// Returns the title of a deed's caption, and what a violation may turn on.
+/// Returns the title of the step's caption, followed by the details that may explain a violation.
 [[nodiscard]] std::string ungroupedStepWords(const StoryStep &step, const Timeline &timeline);
 
 } // namespace flotilla

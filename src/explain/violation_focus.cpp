@@ -67,7 +67,7 @@ ViolationFocus focusFromArguments(const Violation &violation, const Names &names
     return {};
 }
 
-/// Returns the first index up to `last` at which a log differs from another one; else `last`.
+/// Returns the first index before `last` at which `log` and `other` differ, or else `last`.
 Index firstMismatchUpTo(const Log &log, const Log &other, Index last)
 {
     for (Index at = std::max(log.firstIndex(), other.firstIndex()); at < last; at = at.next())
@@ -82,7 +82,7 @@ ViolationFocus violationFocusOf(const Violation &violation, const Names &names,
                                 const ClusterView &view)
 {
     ViolationFocus focus = focusFromArguments(violation, names);
-    // "The entries up to 7 differ" is told by the first one that does.
+    // For a violation such as "the entries up to 7 differ", focus on the first entry that differs.
     const ServerView *server = view.server(focus.server);
     const bool isOfPrefix = violation.kind == ViolationKind::OtherEntriesCommitted
                             || violation.kind == ViolationKind::LogsDiffer

@@ -7,14 +7,15 @@
 
 namespace flotilla {
 
-/// What a violation is about, read from its arguments.
+/// The server, term and log indexes that a violation concerns, taken from its arguments.
 struct ViolationFocus {
     NodeId server = {};
-    Term term = {}; ///< of the election that matters; 0 if none does
+    /// The term of the election concerned; 0 if no election is concerned.
+    Term term = {};
     std::vector<Index> indexes = {};
 };
 
-/// view: right after the violation.
+/// Returns the focus of `violation`. `view` is the cluster state right after the violation.
 [[nodiscard]] ViolationFocus violationFocusOf(const Violation &violation, const Names &names,
                                               const ClusterView &view);
 

@@ -19,17 +19,22 @@ namespace {
 
 constexpr std::size_t kMostViolationArguments = 5;
 
-/// The sentences of a kind of violation; %1 … %5 are its arguments.
+/// The sentence templates for one kind of violation. %1 … %5 stand for the violation's arguments.
 struct ViolationSentences {
-    const char *inTrace = nullptr;       ///< has the arguments in their order
-    std::optional<Phrase> inWindow = {}; ///< empty if the window shows the traced sentence
+    /// The English sentence for traces. Its placeholders must appear in ascending order, so that
+    /// matchPlaceholders() can recover the arguments.
+    const char *inTrace = nullptr;
+    /// The translated sentence for the window; empty if the window shows the trace's sentence.
+    std::optional<Phrase> inWindow = {};
 };
 
 ViolationSentences sentencesOf(ViolationKind kind)
 {
     switch (kind) {
     case ViolationKind::TwoLeaders:
-        return {"%1 and %2 both lead term %3", // the first one may have stepped down or crashed
+        // The window uses the past tense, because the first leader may have stepped down or
+        // crashed.
+        return {"%1 and %2 both lead term %3",
                 phrase("Violation", "%1 and %2 were both elected in term %3")};
     case ViolationKind::SecondVoteSent:
         return {"%1 votes for %2 in term %3, and has voted for %4 in that term",
@@ -167,7 +172,8 @@ std::string tracedCallsText(const Violation &violation)
     return arguments[0] + " was " + tracedCommand(arguments[1]) + " before; " + text;
 }
 
-/// Names the answer that came last, and the earlier call that it contradicts if there is one.
+/// Describes a violation of linearizability by the call that was answered last. If that call is a
+/// read, also names the earlier call that it contradicts, if there is one.
 std::string contradictionWords(const std::vector<CalledSpan> &calls)
 {
     const auto lastAnswered = [&calls](const auto &fits) {
@@ -204,7 +210,8 @@ std::string contradictionWords(const std::vector<CalledSpan> &calls)
              plainText(commandLabel(last->command).substr(0, 40)));
 }
 
-/// Returns what stands in the text where the pattern has its places.
+/// Matches `text` against `pattern`, and returns the substrings at the placeholders %1, %2, … in
+/// order of appearance. Returns nothing if the text does not match.
 std::optional<std::vector<std::string>> matchPlaceholders(std::string_view text,
                                                           std::string_view pattern)
 {
@@ -282,7 +289,8 @@ std::string propertySubject(const std::string &property)
 std::string violatedWords(const Violation &violation)
 {
     if (violation.kind == ViolationKind::RuleBroken && violation.arguments.size() > 1)
-        return phrase("Violation", "This %1").arg(violation.arguments[1]); // "costs progress"
+        // The second argument completes the sentence, for example with "costs progress".
+        return phrase("Violation", "This %1").arg(violation.arguments[1]);
     const std::string subject = propertySubject(violation.property);
     return subject.empty()
                ? phrase("Violation", "the rule “%1” is violated").arg(violation.property)

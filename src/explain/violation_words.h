@@ -7,25 +7,32 @@
 
 namespace flotilla {
 
-/// Returns the English sentence of traces and of the command line. It is part of their format.
+/// Returns the English sentence that describes `violation` in traces and on the command line. Its
+/// wording is part of those formats.
 [[nodiscard]] std::string violationSentence(const Violation &violation);
-/// Returns the sentence for the window, in the user's language.
+/// Returns the sentence that describes `violation` in the window. It is in the user's language if
+/// the kind of violation has a translated wording; otherwise it is violationSentence().
 [[nodiscard]] std::string violationWords(const Violation &violation);
-/// Returns the name that the window has for one of kSafetyProperties; "" for any other.
+/// Returns the translated name that the window shows for one of kSafetyProperties. Returns "" for
+/// any other property.
 [[nodiscard]] std::string propertyTitle(const std::string &property);
-/// Returns that name as the subject of a sentence: in quotes, unless it is a noun.
+/// Returns propertyTitle() for use as the subject of a sentence. The title is put in quotes, unless
+/// it is a property of Figure 3 or Linearizability.
 [[nodiscard]] std::string propertySubject(const std::string &property);
-/// Returns "Election Safety is violated", or, of a recorded program, "the rule “…” is violated".
+/// Returns a clause that names the violated property, such as "Election Safety is violated", or
+/// "the rule “…” is violated" for a property without a title. For a rule that a recorded program
+/// breaks, it names the consequence instead, as in "This costs progress".
 [[nodiscard]] std::string violatedWords(const Violation &violation);
-/// Returns a call with its result: `get x = "3"`.
+/// Formats a client's call with its result, such as `get x = "3"`.
 [[nodiscard]] std::string calledWords(const CalledSpan &call);
 /// Returns a sentence that says what was not checked, and why.
 [[nodiscard]] std::string uncheckedWords(const Unchecked &gap);
-/// Writes the field "unchecked": a list of objects with "property" and "text".
+/// Writes `gaps` as the JSON field "unchecked": a list of objects with "property" and "text".
 void writeUnchecked(JsonWriter &json, const std::vector<Unchecked> &gaps);
 
-/// Returns the violation of a trace's line, which has the sentence only. The kind is Other unless
-/// the window has its own words for the sentence.
+/// Reconstructs a violation from a trace line, which stores only the property and the English
+/// sentence. The kind and arguments are recovered if the window has its own wording for that
+/// sentence; otherwise the kind is Other.
 [[nodiscard]] Violation violationInTrace(const std::string &property, const std::string &sentence);
 
 } // namespace flotilla

@@ -32,7 +32,9 @@ void WhyTeller::tell(std::uint64_t moment, const why::Saving &subject)
         causeOfHeld(moment, subject.server, held, step);
 }
 
-/// Persistent state is "updated on stable storage before responding to RPCs" (Figure 2).
+/// Adds a step for the save that `server` has in progress, and returns that step, or `leadsTo` if
+/// there is no save. Persistent state is "updated on stable storage before responding to RPCs"
+/// (Figure 2).
 std::size_t WhyTeller::saving(At at, NodeId server, std::size_t leadsTo)
 {
     const ServerView &now = after(at, server);
@@ -77,7 +79,7 @@ bool WhyTeller::waitedForSave(At left, const Passage &passage, std::size_t leads
     return true;
 }
 
-/// Tells what made the oldest of these messages.
+/// Adds the steps that caused the oldest of the messages in `held`, which wait for a save.
 void WhyTeller::causeOfHeld(At at, NodeId server, const HeldMessages &held, std::size_t leadsTo)
 {
     if (full())
@@ -100,7 +102,8 @@ void WhyTeller::causeOfHeld(At at, NodeId server, const HeldMessages &held, std:
 void WhyTeller::silenceOfDisks(At at, const ServerView &waiting, std::size_t leadsTo)
 {
     const TimerView &timer = waiting.timer;
-    // A stall that has ended by now may have used up most of the timeout.
+    // Also look at the middle of the timeout, because a blocking save that has ended by now may
+    // have used up most of it.
     const At halfway =
         timer.due.isNever()
             ? at

@@ -6,8 +6,9 @@
 
 namespace flotilla {
 
-/// "If a server receives a RequestVote RPC within the minimum election timeout of hearing from a current
-/// leader, it does not update its term or grant its vote" (§6).
+/// Explains why a server ignored a RequestVote; returns false if it did not ignore the request. "If
+/// a server receives a RequestVote RPC within the minimum election timeout of hearing from a
+/// current leader, it does not update its term or grant its vote" (§6).
 bool WhyTeller::ignored(At at, const Passage &passage, std::size_t leadsTo)
 {
     const Message &message = *passage.message;
@@ -65,7 +66,7 @@ bool WhyTeller::turnedAway(At at, const Passage &passage, std::size_t leadsTo)
     return isRemoved;
 }
 
-/// What a server would have done with a request for its vote.
+/// Explains a server's answer to a pre-vote request: whether it would grant a real vote, and why.
 void WhyTeller::preVoted(At at, const Passage &passage, std::size_t leadsTo)
 {
     const Message &message = *passage.message;
@@ -91,7 +92,8 @@ void WhyTeller::preVoted(At at, const Passage &passage, std::size_t leadsTo)
         asked(*sent, message.from, step);
 }
 
-/// It asks before it stands, so that a server that can't win disturbs nobody.
+/// Explains why `server` started a pre-vote. A server asks before it starts an election, so that a
+/// server that cannot win does not disrupt the others.
 void WhyTeller::asked(At at, NodeId server, std::size_t leadsTo)
 {
     const auto asks = [&](const ClusterView &view) {

@@ -3,8 +3,9 @@
 
 namespace flotilla {
 
-/// "If existing log entry has same index and term as snapshot's last included entry, retain log entries
-/// following it"; else "discard the entire log" (Figure 13, §7).
+/// Explains how a follower handled a chunk of a snapshot. "If existing log entry has same index and
+/// term as snapshot's last included entry, retain log entries following it"; else "discard the
+/// entire log" (Figure 13, §7).
 void WhyTeller::handled(At at, const Passage &passage, const InstallSnapshot &chunk,
                         std::size_t leadsTo)
 {
@@ -27,7 +28,8 @@ void WhyTeller::handled(At at, const Passage &passage, const InstallSnapshot &ch
     sent(at, passage, chunk, step);
 }
 
-/// "The leader must occasionally send snapshots to followers that lag behind" (§7).
+/// Explains why a leader sent its snapshot. "The leader must occasionally send snapshots to
+/// followers that lag behind" (§7).
 void WhyTeller::sent(At at, const Passage &passage, const InstallSnapshot &chunk,
                      std::size_t leadsTo)
 {

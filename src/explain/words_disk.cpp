@@ -91,7 +91,8 @@ Words::Line Words::say(const what::Flush &)
                                            .arg(newContentWords(before->flushed, before->saved))};
 }
 
-/// Only one more waiting message is told; the other changes are told with their causes.
+/// Returns a line only if the number of messages that wait for a save has grown. Other changes of
+/// the disk are described by the events that cause them.
 Words::Line Words::say(const what::DiskChange &change)
 {
     if (heldMessageCount(change.disk) <= heldMessageCount(m_known[m_node.value].disk))

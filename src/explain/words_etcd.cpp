@@ -45,7 +45,7 @@ bool Words::sayOfEtcd(const Event &event, Line &said)
                             .arg(name(message.from), reply->value));
         const auto *vote = std::get_if<RequestVoteReply>(&message.body);
         if (vote != nullptr && vote->voteGranted && !m_now->votesGranted.contains(message.from))
-            return true; // it came after the majority, and has no line
+            return true; // A vote that arrives after the election is won gets no line.
         const auto *append = std::get_if<AppendEntries>(&message.body);
         const bool fits =
             receive.verdict == Verdict::Appended || receive.verdict == Verdict::Replaced;
@@ -54,7 +54,8 @@ bool Words::sayOfEtcd(const Event &event, Line &said)
             return tell(FeedKind::Replication,
                         phrase("Words", "answers AppendEntries from %1, but stores no entry")
                             .arg(name(message.from)));
-        return std::holds_alternative<ClientRequest>(message.body); // what it does with it is told
+        // A received client request gets no line; the following events show how it is handled.
+        return std::holds_alternative<ClientRequest>(message.body);
     };
     const auto ofReturn = [&](const what::Return &answer) {
         if (answer.outcome == Outcome::Ok || answer.value.empty())
@@ -64,7 +65,7 @@ bool Words::sayOfEtcd(const Event &event, Line &said)
                                            : phrase("Words", "does not know the result of %1: %2"))
                                           .arg(commandWords(answer.command), answer.value));
     };
-    // A note about a member begins with its name.
+    // A remark that begins with a member's name is attributed to that member.
     const auto ofRemark = [&](const what::Remark &remark) {
         const std::size_t blank = remark.text.find(' ');
         const auto about = m_names->find(remark.text.substr(0, blank));
@@ -74,10 +75,10 @@ bool Words::sayOfEtcd(const Event &event, Line &said)
         m_before = &m_known[m_node.value].status;
         return tell(FeedKind::Fault, remark.text.substr(blank + 1));
     };
-    const auto ofAct = [](const what::Act &act) { // it starts nothing, and the new server is told
-        return act.text.starts_with("create ");
-    };
-    const auto ofLeader = [&](const what::BecomeLeader &) { // not every vote may have been seen
+    // A `create` action gets no line: it starts no process, and the Create event has its own line.
+    const auto ofAct = [](const what::Act &act) { return act.text.starts_with("create "); };
+    // Leave out the vote count if fewer votes than a majority were observed.
+    const auto ofLeader = [&](const what::BecomeLeader &) {
         return m_known[m_node.value].votesGranted.size() < majorityOf(m_voters.size())
                && tell(
                    FeedKind::Election,
@@ -90,7 +91,8 @@ bool Words::sayOfEtcd(const Event &event, Line &said)
         return m_now->lastLogIndex == Index{}
                && tell(FeedKind::Network, phrase("Words", "starts without data"));
     };
-    const auto ofCrash = [&](const what::Crash &) { // it was killed, or has ended by itself
+    // Say "is down", because the member may have been killed or may have exited on its own.
+    const auto ofCrash = [&](const what::Crash &) {
         return tell(FeedKind::Fault, phrase("Words", "is down"));
     };
     const auto ofStatus = [&](const what::Persisted &) {

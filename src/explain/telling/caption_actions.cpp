@@ -43,7 +43,8 @@ std::string settingSentence(const ActionLine &line, const ActionLine::Option &op
         phrase("News", "%1 is now %2.").arg(settingNoun(name), settingValueWords(name, value)));
 }
 
-/// The last option is told, and whom it concerns, or that there are more.
+/// Returns the caption of an action that changes settings. The title describes the last option. The
+/// detail names the affected servers or link, or else says that further settings change.
 News settingNews(const ActionLine &line)
 {
     News news{settingSentence(line, line.options.back())};
@@ -73,7 +74,7 @@ News timerActionNews(const ActionLine &line)
                 .arg(listWords({line.words.begin() + 1, line.words.end()}), by)};
 }
 
-/// Tells an action without an author.
+/// Returns the caption of a script's action. The caption does not say who has performed the action.
 News scriptedActionNews(const ActionLine &line)
 {
     if (line.verb == "timers" || line.verb == "settle" || line.verb == "advance")
@@ -98,7 +99,7 @@ News scriptedActionNews(const ActionLine &line)
     return settingNews(line);
 }
 
-/// Says what is at stake where no other fact shows it.
+/// Returns a sentence on the effect of an action that no other fact shows, or "".
 std::string actionEffectWords(const fact::GenericAction &acted, const ActionLine &line)
 {
     if (acted.kind == fact::GenericAction::Kind::Forgery)

@@ -6,11 +6,12 @@ namespace flotilla {
 
 namespace {
 
-/// shown: as of shownCommand().
+/// Returns advice if a command that was stored as plain text looks like a mistyped key-value call;
+/// otherwise "". `shown` is the result of shownCommand().
 std::string spellingAdviceFor(const std::string &shown)
 {
     return shown.size() > 2 && shown.starts_with('"') && shown.ends_with('"')
-                   && !hasEllipsis(shown) // advice would repeat the ellipsis
+                   && !hasEllipsis(shown) // The advice would include the ellipsis.
                ? spellingAdvice(shown.substr(1, shown.size() - 2))
                : std::string();
 }
@@ -99,7 +100,8 @@ std::string CaptionWriter::queuedCommandsWords(const fact::Answered &answered) c
         .arg(durationWords(answered.latency), durationWords(queued));
 }
 
-/// Advice comes last, since it ends with a line to type.
+/// Returns the caption of an answer. Any advice comes last, because it ends with a line for the
+/// user to type.
 News CaptionWriter::captionFor(const fact::Answered &answered) const
 {
     News news = resultCaptionOf(answered);

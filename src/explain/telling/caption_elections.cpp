@@ -6,7 +6,8 @@
 
 namespace flotilla {
 
-/// Says why the last election of a candidate of this step has failed; "" if that is not known.
+/// Returns a sentence on why the candidate's previous election failed. Returns "" if there is no
+/// reason to give, or if the step has several candidates.
 std::string CaptionWriter::electionDefeatWords() const
 {
     using Reason = fact::NotElected::Reason;
@@ -46,7 +47,7 @@ std::string CaptionWriter::electionDefeatWords() const
     return {};
 }
 
-/// No candidate of the step can exchange messages with a majority.
+/// Returns the reason for a step whose candidates cannot exchange messages with a majority.
 std::string CaptionWriter::unreachableWords(const fact::StartedElection &last) const
 {
     const auto isReceived = [](const StoryFact *each) {
@@ -135,8 +136,8 @@ std::string CaptionWriter::voteRefusalWords(const StoryFact &refusal) const
     return {};
 }
 
-/// Returns the refusal of a candidate that explains the most, or nullptr. As in "Why?", that is
-/// the first one that the logs have decided.
+/// Returns the most instructive refusal that `candidate` got in this step, or nullptr. As in
+/// "Why?", that is the first refusal because of an outdated log; failing that, the last refusal.
 const StoryFact *CaptionWriter::refusalOf(NodeId candidate) const
 {
     using Answer = fact::Voted::Answer;
@@ -170,7 +171,7 @@ std::string CaptionWriter::lostVoteWords() const
     return {};
 }
 
-/// Only this candidate gets votes in the step.
+/// Returns the caption's detail for a step in which `candidate` is the only server that gets votes.
 std::string CaptionWriter::grantedVoteWords(NodeId candidate) const
 {
     if (std::string lost = lostVoteWords(); !lost.empty())
@@ -317,7 +318,8 @@ News CaptionWriter::captionFor(const fact::Yielded &yielded) const
     return news;
 }
 
-/// Adds what the former leader has done with the message that deposed it.
+/// Extends the caption of a step-down by what the former leader then did with the message that
+/// deposed it, such as voting or storing entries.
 News CaptionWriter::withActionAfterStepDown(News steppingDown) const
 {
     const auto caption = [&](const Phrase &title, const std::string &object,
@@ -342,8 +344,9 @@ News CaptionWriter::withActionAfterStepDown(News steppingDown) const
                 followedBy(reason.empty() ? steppingDown.detail : reason,
                            matchesLeaderLog ? phrase("News", "%1 has caught up.").arg(actorName())
                                             : std::string());
-            if (deleted->committedCopyIndex
-                != Index{}) // that reason names neither the leader nor its term
+            // If a copy of the command is committed, the detail may name neither the leader nor its
+            // term, so the title does.
+            if (deleted->committedCopyIndex != Index{})
                 return {phrase("News", "%1 steps down for %2 of term %3, and deletes %4.")
                             .arg(actorName(), name(deleted->leader),
                                  numeral(m_step.find<fact::Yielded>()->newTerm), nounOf(*deleted)),

@@ -7,10 +7,12 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the loss that matters most.
+/// Names the most important state that a server has lost: its entries, or else its vote or term.
 std::string lostStateNoun(const fact::LostState &lostState)
 {
-    if (lostState.lostUpToIndex != Index{}) // the saved log may have older entries in their place
+    // The log need not have become shorter, because the saved log may have older entries in place
+    // of the lost ones. In that case, name only the last lost entry.
+    if (lostState.lostUpToIndex != Index{})
         return diskEntriesWords(std::min(lostState.lastIndex.next(), lostState.lostUpToIndex),
                                 lostState.lostUpToIndex);
     return (lostState.lostTerm == lostState.term ? phrase("News", "its vote of term %1")
@@ -18,7 +20,8 @@ std::string lostStateNoun(const fact::LostState &lostState)
         .arg(numeral(lostState.lostTerm));
 }
 
-/// Returns the server that a new partition separates from all others, if that is all it does.
+/// Returns the single server that a new partition separates from all others. Returns an empty set
+/// for any other partition, or if that server alone is a majority.
 NodeSet isolatedServerOf(const fact::NetworkChange &network)
 {
     if (network.sides.size() != 2 || network.cutLinkCount == 0)
@@ -30,7 +33,8 @@ NodeSet isolatedServerOf(const fact::NetworkChange &network)
 
 } // namespace
 
-/// Says what the servers of this step have lost, if anything.
+/// Returns a sentence on the state that the servers of this step have lost, or "" if they have lost
+/// nothing.
 std::string CaptionWriter::lostStateWords() const
 {
     using Cause = fact::LostState::Cause;
@@ -122,7 +126,7 @@ std::string CaptionWriter::titleOf(const fact::Health &health) const
     return title(phrase("News", "%1 restarts."), phrase("News", "%1 restart."));
 }
 
-/// Says what a crash or a power failure means for the others.
+/// Returns a sentence on what a crash or a power failure means for the other servers, or "".
 std::string CaptionWriter::crashEffectWords(const fact::Health &health) const
 {
     const auto *lastCommand = m_step.find<fact::LeadersLastCommand>();
@@ -248,7 +252,8 @@ std::string CaptionWriter::noLeaderWords(const fact::FailedRetries &failedRetrie
         .arg(name(failedRetries.serverLackingReplies));
 }
 
-/// Each title stays true if the try that has just begun succeeds.
+/// Returns the title of a summary step. The wording stays true even if the try that has just begun
+/// succeeds.
 std::string CaptionWriter::titleOf(const fact::FailedRetries &failedRetries) const
 {
     using Cause = fact::FailedRetries::Cause;
@@ -264,7 +269,8 @@ std::string CaptionWriter::titleOf(const fact::FailedRetries &failedRetries) con
         return phrase("News", "No candidate can win.");
     if (failedRetries.cause != Cause::CutOff && failedRetries.cause != Cause::LeaderExists)
         return phrase("News", "No candidate has won yet.");
-    // The step counts the tries of all contacts, also of those that begin later.
+    // Name all servers on the candidate's side of the partition, because the step also counts the
+    // tries of those that start an election later.
     if (failedRetries.cause == Cause::CutOff
         && failedRetries.candidates != failedRetries.reachableServers
         && !failedRetries.reachesElectableServer)

@@ -101,7 +101,8 @@ News CaptionWriter::captionFor(const fact::Stored &stored) const
             reasonOf(stored)};
 }
 
-/// Of more voters than a caption can name, it names those that have changed.
+/// Returns a sentence on the voters after a membership change. If there are too many to name, it
+/// names only the added or removed voters.
 std::string CaptionWriter::votersWords(const fact::Committed &commit) const
 {
     if (commit.resultingVoters == commit.formerVoters)
@@ -116,8 +117,8 @@ std::string CaptionWriter::votersWords(const fact::Committed &commit) const
              listWords(commit.formerVoters - commit.resultingVoters, m_names));
 }
 
-/// Says what a committed configuration changes. If the title names another entry of the same
-/// commit, the configuration is named first.
+/// Returns a sentence on what a committed configuration changes. If the title names another entry
+/// of the same commit, the text first says that the configuration is committed too.
 std::string CaptionWriter::configChangeWords(const fact::Committed &commit) const
 {
     using Type = fact::EntrySummary::Type;
@@ -151,7 +152,7 @@ std::string CaptionWriter::reasonOf(const fact::Committed &commit) const
         && commit.quorum.newVoters.empty())
         return phrase("News", "%1 are enough, even with %2 down.")
             .arg(count, names(commit.downVoters));
-    if (m_step.find<fact::Appended>() != nullptr) // after the joint configuration
+    if (m_step.find<fact::Appended>() != nullptr) // The joint configuration was just committed.
         return followedBy(phrase("News", "%1 confirmed it.").arg(count),
                           phrase("News", "%1 appends the new one.").arg(actorName()));
     const bool isWritten =
@@ -242,7 +243,7 @@ std::string conflictHintWords(const fact::LoweredNextIndex &lowered, const std::
         return {};
     if (lowered.to != lowered.conflictHintIndex) {
         if (lowered.conflictHintTerm == Term{} || lowered.to == lowered.matchIndex.next())
-            return {}; // matchIndex has stopped the leader
+            return {}; // The leader went back only as far as matchIndex allows.
         return phrase("News",
                       "%1 has hinted at term %2, which ends at entry %3 in the leader's log.")
             .arg(follower, numeral(lowered.conflictHintTerm), numeral(lowered.to.previous()));
@@ -293,7 +294,7 @@ News CaptionWriter::captionFor(const fact::DeletedEntries &deleted) const
     if (caughtUpServers == m_actors && hasOneActor() && deleted.committedCopyIndex != Index{}
         && deleted.leader.isServer())
         return {
-            phrase("News", "%1 deletes %2 and catches up with %3.") // the reason names no leader
+            phrase("News", "%1 deletes %2 and catches up with %3.") // The detail names no leader.
                 .arg(actorName(), nounOf(deleted), name(deleted.leader)),
             reasonOf(deleted)};
     const Phrase title =

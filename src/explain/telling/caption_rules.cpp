@@ -6,7 +6,8 @@ namespace flotilla {
 
 namespace {
 
-/// Returns a clause on what the server does. Its places are the other server, the term and the index.
+/// Returns a clause that says how a server breaks the rule. In it, %1 is the other server, %2 the
+/// term and %3 the index.
 Phrase breachClause(const fact::RuleBreach &breach)
 {
     Phrase forgotten = phrase("News", "it has forgotten its vote for %1");
@@ -62,7 +63,8 @@ Phrase breachClause(const fact::RuleBreach &breach)
 
 } // namespace
 
-/// Names the server that is meant, unless the title is about that server alone.
+/// Returns the sentence "A rule is off: …". It names the server that breaks the rule, unless the
+/// title already makes that clear, or the breach applies to all servers of the step.
 std::string CaptionWriter::ruleBreachWords(const fact::RuleBreach &breach) const
 {
     NodeId last;
@@ -100,7 +102,8 @@ News CaptionWriter::captionFor(const fact::Violated &violated)
     if (violation.kind == ViolationKind::LeaderLacksEntries && !violation.arguments.empty())
         return {title, phrase("News", "%1 was elected without all committed entries.")
                            .arg(violation.arguments[0])};
-    // The same action may destroy further copies after the check has counted them.
+    // Do not say how many servers have the entry, because the same action may destroy further
+    // copies after the check has counted them.
     if (violation.kind == ViolationKind::CommittedOnMinority && violation.arguments.size() > 1)
         return {title, phrase("News", "Entry %1 counts as committed, but no majority has it.")
                            .arg(violation.arguments[1])};

@@ -9,24 +9,29 @@
 
 namespace flotilla {
 
-/// Returns a command, "the no-op", "the joint configuration" or "entry 7".
+/// Returns how a caption names `entry`: by its command, or as "the no-op", "the joint
+/// configuration", "entry 7" and so on.
 [[nodiscard]] std::string nounOf(const fact::EntrySummary &entry);
-/// The same, but it names the learners that the entry adds.
+/// Returns how a caption names `entry`. For an entry that adds learners, the text includes their
+/// names.
 [[nodiscard]] std::string nounOf(const fact::EntrySummary &entry, const Names &names);
-/// Returns a command, or "entries 2 to 4".
+/// Returns how a caption names the deleted entries: a single command by its text, and others as in
+/// "entries 2 to 4".
 [[nodiscard]] std::string nounOf(const fact::DeletedEntries &deleted);
-/// Returns "3 of 5" for these servers, or one such count for each set of voters.
+/// Returns how many voters of `quorum` are in `some`, such as "3 of 5". During joint consensus,
+/// there is one count for each set of voters.
 [[nodiscard]] std::string countWords(const fact::Quorum &quorum, NodeSet some);
 
-/// Returns the sentence about a follower's hint; "" if the leader has used none.
+/// Returns a sentence about the conflict hint in the reply of `follower`, or "" if the leader has
+/// not used a hint.
 [[nodiscard]] std::string conflictHintWords(const fact::LoweredNextIndex &lowered,
                                             const std::string &follower);
 
-/// some: must not be empty.
+/// Returns the server with the lowest id in `some`, which must not be empty.
 [[nodiscard]] NodeId firstServerOf(NodeSet some);
 
-/// Finds the caption of a step: its deed, and at most one reason. It needs no state of the
-/// run, so the step may be ahead of the timeline.
+/// Writes the caption of a step: a title that says what happened, and a detail with at most one
+/// reason. It reads no cluster state, so the step may lie beyond the end of the timeline.
 class CaptionWriter {
 public:
     CaptionWriter(const StoryStep &step, const Timeline &timeline, Telling captionOptions);
@@ -37,16 +42,19 @@ private:
     static constexpr std::size_t kMostNamedServers = 4;
 
     [[nodiscard]] const std::string &name(NodeId id) const { return m_names.of(id); }
-    /// Returns "S1, S2 and S3", or "7 servers".
+    /// Returns a list such as "S1, S2 and S3", or a count such as "7 servers" for more than
+    /// kMostNamedServers.
     [[nodiscard]] std::string names(NodeSet some) const;
-    /// As names(), or these words if they are all servers but one, and more than two.
+    /// Returns `allOthers` if `some` has more than two servers and includes all servers but one.
+    /// Otherwise returns names().
     [[nodiscard]] std::string namesOrAllOthers(NodeSet some, const Phrase &allOthers) const;
     [[nodiscard]] std::string actorNames() const { return names(m_actors); }
     [[nodiscard]] std::string followerNames() const;
     [[nodiscard]] bool hasNonVoters(const fact::Quorum &quorum) const;
-    /// Returns countWords(), followed by "voters" if the run has a server that is no voter.
+    /// Returns countWords(), followed by "voters" if the run has a server that is not a voter.
     [[nodiscard]] std::string serverCountWords(const fact::Quorum &quorum, NodeSet some) const;
-    /// Returns the sentence about the candidates that give up in this step; "" if there are none.
+    /// Returns a sentence about the candidates that give up in this step, or "" if no candidate
+    /// does.
     [[nodiscard]] std::string concessionWords() const;
     [[nodiscard]] const std::string &actorName() const { return name(m_titleFacts.back()->who); }
     [[nodiscard]] bool hasOneActor() const { return m_actors.size() <= 1; }
@@ -54,15 +62,16 @@ private:
     {
         return hasOneActor() ? one : several;
     }
-    /// True if this is the first step of its kind, in a run in which the general rules hold.
+    /// True if the caption should state a general rule of Raft. It does so in the first step of its
+    /// kind, provided that the general rules hold in this run.
     [[nodiscard]] bool statesGeneralRule() const
     {
         return m_titleFacts.front()->captionDepth == StoryFact::CaptionDepth::WithGeneralRule;
     }
-    /// Returns a general rule if teaches(), and else "".
+    /// Returns `words` if statesGeneralRule() is true, and otherwise "".
     [[nodiscard]] std::string onlyIfStatingGeneralRule(std::string words) const;
 
-    /// A companion has no title.
+    /// Returns an empty caption. This overload catches supporting facts, which have no title.
     [[nodiscard]] static News captionFor(const auto &) { return {}; }
 
     // caption_elections.cpp
@@ -76,7 +85,8 @@ private:
     [[nodiscard]] std::string reasonOf(const fact::Elected &elected) const;
     [[nodiscard]] std::string reasonOf(const fact::Yielded &yielded) const;
     [[nodiscard]] News withActionAfterStepDown(News steppingDown) const;
-    /// True if the caption says that an action has caused the election. A lesson only arranges it.
+    /// True if the caption should say that an action has forced the timeout. Lessons force timeouts
+    /// only to set up their scene, so their captions omit this.
     [[nodiscard]] bool mentionsForcedTimeout(const fact::StartedElection &candidacy) const
     {
         return candidacy.cause == fact::StartedElection::Cause::Action && m_hasBuiltInServers
@@ -111,7 +121,7 @@ private:
     [[nodiscard]] static std::string reasonOf(const fact::FailedConsistencyCheck &refused);
     [[nodiscard]] std::string configChangeWords(const fact::Committed &commit) const;
     [[nodiscard]] std::string votersWords(const fact::Committed &commit) const;
-    /// Returns the servers of the step whose new entries are not saved yet.
+    /// Returns the servers in this step whose new entries are not saved yet.
     [[nodiscard]] NodeSet serversStillSaving() const;
     [[nodiscard]] std::string storedEntriesTitle(const std::string &what) const;
 
@@ -137,7 +147,7 @@ private:
     [[nodiscard]] std::string noLeaderWords(const fact::FailedRetries &failedRetries) const;
     [[nodiscard]] std::string lostStateWords() const;
     [[nodiscard]] std::string majorityOutlookWords() const;
-    /// Says why no majority can work. `outlook` must lack one.
+    /// Returns a sentence on why no majority can work. `outlook.lacksMajority()` must be true.
     [[nodiscard]] std::string noMajorityWords(const fact::MajorityOutlook &outlook) const;
     [[nodiscard]] std::string titleOf(const fact::FailedRetries &failedRetries) const;
     [[nodiscard]] std::string reasonOf(const fact::FailedRetries &failedRetries) const;
@@ -154,10 +164,12 @@ private:
     const StoryStep &m_step;
     const Timeline &m_timeline;
     const Names &m_names;
-    std::size_t m_serverCount; ///< when the step began
-    bool m_hasBuiltInServers;  ///< the servers are the built-in ones, whose reasons are known
+    std::size_t m_serverCount; ///< The number of servers when the step began.
+    bool m_hasBuiltInServers;  ///< True for Flotilla's own servers, whose reasons are known.
     Telling m_captionOptions;
-    std::vector<const StoryFact *> m_titleFacts; ///< of the deed, in order
+    /// The step's captioned facts of the same kind as its title fact, in order.
+    std::vector<const StoryFact *> m_titleFacts;
+    /// The servers that act in m_titleFacts.
     NodeSet m_actors;
 };
 

@@ -124,11 +124,12 @@ News newsOfUndo(const std::string &action, std::size_t furtherCommands)
     return news;
 }
 
-/// The rate of subtitles is 17 characters a second. A Chinese character takes about as long as two.
+/// Uses the usual rate of subtitles, 17 characters per second. A Chinese character takes about
+/// twice as long.
 double readingSeconds(const std::string &title, const std::string &detail,
                       const std::vector<std::string> &knownTexts)
 {
-    constexpr std::size_t kRecognisedCharacters = 21; // characters, with the opening quote
+    constexpr std::size_t kRecognisedCharacters = 21; // This includes the opening quote.
     std::string text = title + detail;
     for (const std::string &message : knownTexts) {
         const std::string beginning = beginningOf(message, kRecognisedCharacters);
@@ -144,7 +145,7 @@ double readingSeconds(const std::string &title, const std::string &detail,
     double seconds = kReactionSeconds;
     for (const char letter : text) {
         const auto byte = static_cast<unsigned char>(letter);
-        if (byte >= 0xe3) // in UTF-8, the first byte of a character from U+3000 on
+        if (byte >= 0xe3) // In UTF-8, such a byte begins a character from U+3000 on.
             seconds += 1 / kChinesePerSecond;
         else if (byte < 0x80 || byte >= 0xc0)
             seconds += 1 / kLatinPerSecond;

@@ -12,59 +12,76 @@ namespace flotilla {
 
 struct StoryStep;
 
-/// A caption: what a step of a run did, and why, in the user's language. Both texts are plain text.
+/// A caption: what happened in a step of a run and why, or a notice such as "Undone: …". Both texts
+/// are plain text in the user's language.
 struct News {
-    std::string title = {};         ///< "" if the headline is to tell the state
-    std::string detail = {};        ///< may be empty
-    std::size_t steps = 0;          ///< of the story, that have been told so far
-    bool isStep = false;            ///< it is the caption of the last of them
-    bool precedesViolation = false; ///< a violation of the same time has yet to be told
-    bool isFastForward = false;     ///< it stands for several steps of a lesson
+    std::string title = {};  ///< Empty if the headline should describe the cluster state instead.
+    std::string detail = {}; ///< The second line, usually the reason; may be empty.
+    std::size_t steps = 0;   ///< The number of story steps whose captions have been shown so far.
+    /// True if this is the caption of step number `steps` - 1, and not a notice.
+    bool isStep = false;
+    /// True if a violation at the same moment has a later step, so that the headline must not show
+    /// the violation yet.
+    bool precedesViolation = false;
+    /// True if this caption replaces several steps that a lesson skips through.
+    bool isFastForward = false;
     bool isUndo = false;
 
     bool operator==(const News &) const = default;
 };
 
-/// What a caption depends on besides its run.
+/// The options that affect a caption's wording, apart from the run itself.
 struct Telling {
-    bool isLedgerBehind = false; ///< leader_logs.db could not be written, so no caption says it was
-    bool isScriptYours = false;  ///< the reader has written the actions of the script
-    bool isLesson = false; ///< or an exercise; it arranges timeouts, and explains older entries
+    /// True if leader_logs.db may lack rows, for example because it is locked or cannot be written.
+    /// Captions then do not claim that a commit is in that file.
+    bool isLedgerBehind = false;
+    /// True if the reader has written the script, so that a caption may say "You drop …".
+    bool isScriptYours = false;
+    /// True in a lesson, that is, a script with pages. Captions then omit that a timeout was
+    /// forced, and leave it to the lesson to explain why a new leader cannot commit an entry of an
+    /// older term.
+    bool isLesson = false;
 
     bool operator==(const Telling &) const = default;
 };
 
 [[nodiscard]] News newsOf(const StoryStep &step, const Timeline &timeline,
                           Telling captionOptions = {});
-/// Returns the caption of the last step up to a moment, unless that is too long before a time.
+/// Returns the caption of the last step that has begun by `moment`. The title is empty if that step
+/// is no longer shown at the time `now` (see stepShownAt()).
 [[nodiscard]] News newsAt(const Timeline &timeline, std::uint64_t moment, Instant now,
                           Telling captionOptions = {});
-/// Returns a caption as a still picture has it, without the deeds that come after a moment.
+/// Returns `news` for a view that is paused at `moment`: the caption leaves out the facts of its
+/// step that happen later.
 [[nodiscard]] News newsSoFar(News news, const Timeline &timeline, std::uint64_t moment,
                              Telling captionOptions = {});
-/// Returns news for a single event that is a part of no step, such as a heartbeat. They are empty
-/// for all other moments.
+/// Returns a caption for an event that belongs to no step, such as the sending, arrival or loss of
+/// a heartbeat. Returns an empty caption for other moments.
 [[nodiscard]] News newsOfRoutine(const Timeline &timeline, std::uint64_t moment);
-/// Returns what Raft is for, as the first sentence of a new cluster.
+/// Returns the first caption of a new cluster, which says what Raft is for.
 [[nodiscard]] News introductoryNews();
-/// Returns the caption under which a part of a lesson passes quickly. what: may be empty.
+/// Returns the caption that is shown while a lesson fast-forwards. `description` becomes the
+/// detail; if it is empty, a default text is used.
 [[nodiscard]] News newsOfFastForward(const std::string &description);
-/// Returns the caption of an action of the user. action: in the scenario language.
+/// Returns the caption of a user's action. `action` is written in the scenario language.
 [[nodiscard]] News newsOfAction(const std::string &action);
-/// Returns the caption of a command that waits behind its client's unanswered one.
+/// Returns the caption of a command that is queued because its client's previous command is
+/// unanswered.
 [[nodiscard]] News newsOfQueuedCommand(const std::string &command, const std::string &client);
-/// furtherCommands: that were sent with it, and are undone too.
+/// Returns the caption for undoing `action`. `furtherCommands` is the number of other commands that
+/// were sent together with it, and are undone too.
 [[nodiscard]] News newsOfUndo(const std::string &action, std::size_t furtherCommands = 0);
 
-/// Returns the seconds that it takes to read two lines while watching the stage. known: the
-/// messages in them, which people recognise by their beginning.
+/// Returns the seconds that it takes to read a caption while watching the stage. `knownTexts` are
+/// the commands and values in the caption. Only their beginnings count, since readers recognise
+/// them from those.
 [[nodiscard]] double readingSeconds(const std::string &title, const std::string &detail,
                                     const std::vector<std::string> &knownTexts = {});
-/// Returns the commands and values of a step, as its caption has them.
+/// Returns the commands and values in the facts of `step`, shortened as in its caption.
 [[nodiscard]] std::vector<std::string> commandTextsOf(const StoryStep &step);
 
-/// Returns the headline of a state with these news in place of its texts. A violation stays, once
-/// its turn has come.
+/// Returns `headline` with its texts replaced by those of `news`, unless `news` is empty. The
+/// headline of a violation is kept, unless News::precedesViolation is set.
 [[nodiscard]] Headline withNews(Headline headline, const News &news);
 
 } // namespace flotilla

@@ -19,7 +19,8 @@ Phrase appendAndConfirmWords(bool isSaving)
                     : phrase("News", "So it appends %1, and confirms.");
 }
 
-/// Returns "3 of 5" for the smallest majority, or one such count for each set of voters.
+/// Returns the size of the smallest majority, such as "3 of 5". During joint consensus, there is
+/// one count for each set of voters.
 std::string majoritySizeWords(const fact::Quorum &quorum)
 {
     std::vector<Tally> tallies = quorum.tallies({});
@@ -28,7 +29,8 @@ std::string majoritySizeWords(const fact::Quorum &quorum)
     return talliesWords(tallies);
 }
 
-/// Lists the conditions of one fact. The names of the paper's variables are not translated.
+/// A visitor that adds the question and the conditions of one fact to a StepChecks. The names of
+/// the paper's variables are not translated.
 class CheckLister {
 public:
     CheckLister(const StoryFact &fact, const Timeline &timeline, StepChecks &checks)
@@ -38,7 +40,7 @@ public:
             m_disabledRules = timeline.options(fact.moment)[fact.who.value].broken;
     }
 
-    void operator()(const auto &) {} // its sentence is the whole reason
+    void operator()(const auto &) {} // For other facts, the caption is the whole answer.
 
     void operator()(const fact::StartedElection &it)
     {
@@ -317,7 +319,7 @@ private:
     {
         m_checks.lines.push_back({Kind::Consequence, std::move(text), std::move(values), section});
     }
-    /// rule: the note is left out while it is off.
+    /// Adds a remark, unless `rule` is given and is disabled on this server.
     void addNote(std::string text, std::optional<Rule> rule = {})
     {
         if (!rule || !m_disabledRules.contains(*rule))
@@ -354,7 +356,9 @@ private:
     RuleSet m_disabledRules;
 };
 
-/// A vote that the logs have decided is the best example. Next is a granted one, as in the title.
+/// Rates how well a fact serves as the example of its step; higher is better. Votes that the
+/// comparison of logs has decided rank highest. Other granted votes come next, since the title is
+/// about them.
 int exampleScore(const StoryFact &one)
 {
     using Answer = fact::Voted::Answer;
@@ -366,7 +370,9 @@ int exampleScore(const StoryFact &one)
     return vote->lastLogIndex > vote->candidateLogIndex ? 2 : 1;
 }
 
-/// Returns the first of the best examples of a step's deed, so that it stays while others join.
+/// Returns the fact of `step` that "Why?" explains. Among equally good examples it normally picks
+/// the first, so that the choice stays the same while more servers join the step. Among commits it
+/// picks the last.
 const StoryFact &exampleFactOf(const StoryStep &step)
 {
     const StoryFact &titleFact = step.titleFact();
@@ -377,7 +383,8 @@ const StoryFact &exampleFactOf(const StoryStep &step)
         if (first == nullptr || exampleScore(one) > exampleScore(*first))
             first = &one;
     }
-    // If all votes are refused, the title is about the last one.
+    // If all votes are refused, and none because of the candidate's log, the caption is about the
+    // last refusal.
     return first == nullptr || (titleFact.as<fact::Voted>() && exampleScore(*first) == 0)
                ? titleFact
                : *first;
@@ -404,11 +411,12 @@ StepChecks checksOf(const StoryStep &step, const Timeline &timeline)
     const StoryFact &example = exampleFactOf(step);
     StepChecks checks{{}, {}, example.moment, example.who};
     const auto *breach = step.find<fact::RuleBreach>();
-    // The conditions are those of our servers, for a real message.
+    // The conditions apply only to the built-in servers, and not to forged messages or broken
+    // rules.
     if (timeline.traits() == ServerTraits{}
         && example.captionDepth != StoryFact::CaptionDepth::TitleOnly && breach == nullptr) {
         std::visit(CheckLister(example, timeline, checks), example.body);
-        // A former leader handles the message as a follower.
+        // After stepping down, the server handles the message as a follower. Explain that too.
         const auto nextMainFact = std::ranges::find_if(step.facts, [](const StoryFact &one) {
             return one.isCaptioned() && !one.isSupporting() && !one.as<fact::Yielded>();
         });

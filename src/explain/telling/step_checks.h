@@ -10,25 +10,29 @@ namespace flotilla {
 
 struct StoryStep;
 
-/// The conditions that a server has checked in a step, in the user's language.
+/// The answer to "Why?" for a step: the conditions that a server has checked, and their
+/// consequences. The texts are in the user's language.
 struct StepChecks {
     struct Line {
         enum class Kind { Satisfied, NotSatisfied, Consequence, Note };
 
         Kind kind = Kind::Note;
         std::string text;
-        std::string values = {};  ///< "term 1, currentTerm 1"; may be empty
-        std::string section = {}; ///< of the paper, as in WhyStep
+        /// The compared values, such as "term 1, currentTerm 1"; may be empty.
+        std::string values = {};
+        std::string section = {}; ///< The section of the Raft paper, such as "§5.2"; may be empty.
     };
 
     std::string title;
     std::vector<Line> lines;
-    std::uint64_t moment = 0; ///< of the event that is explained
-    NodeId who = {};          ///< whose event it is; NodeId{} if it is about the cluster
+    std::uint64_t moment = 0; ///< The moment of the event that is explained.
+    /// The server or client of that event; NodeId{} if it is about the whole cluster.
+    NodeId who = {};
 };
 
 [[nodiscard]] StepChecks checksOf(const StoryStep &step, const Timeline &timeline);
-/// Explains why an idle leader, whose log ends in an older term, has not committed all of it.
+/// Explains why an idle leader has not committed its last entry, which is from an older term.
+/// `isCommitted` is true if an earlier leader has committed that entry.
 [[nodiscard]] StepChecks checksOfOlderTermEntry(const ServerView &leader, std::uint64_t moment,
                                                 bool isCommitted);
 /// Explains what the heartbeats of an idle leader are for.

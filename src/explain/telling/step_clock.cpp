@@ -12,7 +12,8 @@ namespace {
 
 constexpr std::size_t kViolationDetailCharacters = 140;
 
-/// A fast-forward moves for this share of its caption's time, so that its result is seen under it too.
+/// The share of its caption's reading time during which a fast-forward moves. For the rest, its
+/// result is visible under the same caption.
 constexpr double kFastForwardMotionShare = 0.7;
 constexpr double kShortestFastForwardSeconds = 1;
 
@@ -27,7 +28,8 @@ double secondsOf(Duration length)
     return static_cast<double>(length.micros) / 1e6;
 }
 
-/// A message of 10 ms gets 1.2 s, a round of heartbeats 2.7 s, and a long wait 5 s.
+/// Returns the seconds in which to play `distance` of run time. A message delay of 10 ms takes 1.2
+/// s, a heartbeat interval of 50 ms takes 2.7 s, and a long wait at most 5 s.
 double motionSeconds(Duration distance)
 {
     constexpr double kLongestFlight = 3.2;
@@ -36,7 +38,9 @@ double motionSeconds(Duration distance)
     return std::clamp(secondsOf(distance) / kNormalSpeed / 2, flight, kLongestWait);
 }
 
-/// Messages of a program that runs in real time take 0.1 ms, and its heartbeats are 100 ms apart.
+/// Returns the seconds in which to play the `distance` between two moments of a recording. The
+/// range is narrow, because a real program's messages take 0.1 ms while its heartbeats are 100 ms
+/// apart.
 double momentSeconds(Duration distance)
 {
     return distance == Duration{} ? 0 : std::clamp(secondsOf(distance) / kNormalSpeed, 0.25, 0.8);
@@ -50,7 +54,7 @@ StepClock::HeadlineText StepClock::headlineTextOf(const Timeline &timeline, Stor
         step = stepAsKnownAt(timeline, std::move(step), m_nextLessonPagePoint->moment);
     const News news = newsOf(step, timeline);
     const std::size_t steps = step.number + 1;
-    // The headline of a violation may add its summary.
+    // Allow extra reading time for a violation, whose headline may add a summary.
     const std::string detail = step.first().as<fact::Violated>()
                                    ? std::string(kViolationDetailCharacters, ' ')
                                    : news.detail;
@@ -99,7 +103,8 @@ void StepClock::forgetAim()
     m_isShownStepFinal = false;
 }
 
-/// A caption that was made without the look-ahead may lack servers that will join its step.
+/// Updates the shown caption from the timeline `ahead`, once after each forgetAim(). A caption that
+/// was made without looking ahead may lack servers that join its step later.
 void StepClock::updateShownStep(const Timeline &ahead)
 {
     if (std::exchange(m_isShownStepFinal, true) || !m_shownHeadline.step
@@ -124,7 +129,7 @@ std::optional<StepClock::HeadlineText> StepClock::headlineTextAt(const Timeline 
     const std::uint64_t moment = end.place.moment;
     const ClusterView view = ahead.at(moment);
     const Headline state = headlineOf(view, ahead.options(moment), {}, &ahead);
-    std::vector<std::string> known; // the headline may name an open entry
+    std::vector<std::string> known; // The headline may name an uncommitted command.
     if (const ServerView *leader = view.leader())
         for (const Index at : {leader->status.commitIndex.next(), leader->log.lastIndex()})
             if (leader->log.has(at))
@@ -147,7 +152,7 @@ StepEnd StepClock::endAdjustedForFastForwards(const Timeline &ahead, StoryPlace 
     if (m_shownHeadline.fastForward != next->from) {
         if (auto early = endBefore(ahead, from, end, next->from))
             return *std::move(early);
-        // Who has picked one of its steps in Events gets the others too.
+        // If the user has jumped to a step inside the fast-forward, Step shows its other steps too.
         if (gait == Gait::Step && from.steps > ahead.story().stepsUpTo(next->from.moment))
             return end;
         const BranchPoint start = from.point() < next->from ? next->from : from.point();
@@ -228,7 +233,8 @@ void StepClock::read(double seconds)
 
 bool StepClock::hurries() const
 {
-    constexpr double kHurried = 4 * kNormalSpeed; // a usual election timeout stays below it
+    // The wait for an ordinary election timeout stays below this speed.
+    constexpr double kHurried = 4 * kNormalSpeed;
     return m_moveTarget && !m_moveTarget->fastForward && !m_showsEachMoment
            && secondsOf(m_moveTarget->place.at - m_moveStartRunTime) > kHurried * m_moveSeconds;
 }

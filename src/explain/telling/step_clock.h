@@ -8,62 +8,74 @@
 
 namespace flotilla {
 
-/// The place of the normal pace among the speeds, which are run time per wall-clock time. Below
-/// real time, a speed of twice this plays each step twice as fast.
+/// The speed setting at which steps play at their normal pace. Speeds are run time per wall-clock
+/// time. Below real time, doubling the speed plays each step twice as fast.
 inline constexpr double kNormalSpeed = 1.0 / 50;
-/// At a constant speed above this, steps are too short to read, and the headline tells the state.
+/// The highest constant speed at which captions are shown. Above it, steps are too short to read,
+/// and the headline describes the cluster state.
 inline constexpr double kFastestTold = 1.0 / 20;
 
-/// What a lesson adds to the steps of its run.
+/// The parts of a lesson that affect playback: its fast-forwards, and the page at which to stop.
 struct LessonPacing {
     std::span<const FastForward> fastForwards = {};
-    std::optional<BranchPoint> page = {}; ///< the next one
+    /// The position of the lesson's next page; empty if playback need not stop at a page.
+    std::optional<BranchPoint> page = {};
 };
 
-/// Moves the run's time through one step after another, each at one steady speed, and has the text
-/// of the headline meanwhile. In Play, a text stays until it has been read. The live run, the
-/// history and animations share it. Its seconds are those of the normal pace.
+/// Paces playback step by step. It advances the run's time to one StepEnd after another, each at a
+/// constant speed, and holds the caption to show meanwhile. In Play, a caption stays long enough to
+/// be read. The live run, the history and exported animations all use this class. Its seconds are
+/// wall-clock seconds at the normal pace.
 class StepClock {
 public:
-    /// Shows the text of a place that was not planned. page: the next one of a lesson.
+    /// Discards the planned movement, and shows the caption that belongs to `place`. `page` is the
+    /// position of a lesson's next page, if there is one.
     void jumpTo(const Timeline &timeline, StoryPlace place, std::optional<BranchPoint> page = {});
-    /// Shows a text that is no step. If it is empty, the headline tells the state.
+    /// Shows a caption that belongs to no step. If it is empty, the headline describes the cluster
+    /// state.
     void showNotice(News notice);
-    /// Shows the end of a fast-forward, with its caption.
+    /// Discards the planned movement, shows the caption of `fastForward`, and counts all steps up
+    /// to its end as shown.
     void jumpTo(const Timeline &timeline, const FastForward &fastForward);
-    /// The future has changed, so the next plan may correct the caption.
+    /// Discards the planned movement. Call it when the future of the run has changed; the next
+    /// aim() may then correct the caption.
     void forgetAim();
 
-    /// Returns an end, or else the way to the next fast-forward or through it, if that comes first.
+    /// Returns `end` if it comes before the next fast-forward. Otherwise returns the start of that
+    /// fast-forward, or its end if playback is ready to enter it.
     [[nodiscard]] StepEnd
     endAdjustedForFastForwards(const Timeline &ahead, StoryPlace from, StepEnd end, Gait gait,
                                std::span<const FastForward> fastForwards) const;
-    /// Plans the way to an end. ahead: the run up to that end at least. fastest: run time per second
-    /// that it must not exceed; 0 for no limit.
+    /// Plans the movement from the time `from` to `end`. The timeline `ahead` must reach at least
+    /// to `end`. `maxSpeed` limits the run time per second; 0 means no limit.
     void aim(const Timeline &ahead, Instant from, const StepEnd &end, Gait gait,
              double maxSpeed = 0);
-    /// Plans the way to the next end in a recorded run, or to `until` if that comes first. There,
-    /// Play waits for the reader.
+    /// Plans the movement to the next StepEnd in a recorded run, or to `until` if that comes first.
+    /// In Play, the movement to `until` lasts until the caption has been read. If `pacing` has a
+    /// page, that page is the limit instead of `until`.
     void aimWithin(const Timeline &timeline, std::uint64_t moment, Instant from, Instant until,
                    Gait gait, double maxSpeed = 0, const LessonPacing &pacing = {});
-    /// Gives each moment of a recorded run a time in which the eye can follow it.
+    /// Sets whether Play moves through a recorded run moment by moment, slowly enough to follow
+    /// each event.
     void setShowsEachMoment(bool shows) { m_showsEachMoment = shows; }
-    /// Returns the end that it is on its way to, or has reached.
+    /// Returns the target of the current or completed movement; empty if no movement is planned.
     [[nodiscard]] const std::optional<StepEnd> &end() const { return m_moveTarget; }
 
-    /// Moves on for at most so many seconds, and returns those that it has not needed.
+    /// Advances the planned movement by up to `seconds`. Returns the seconds that are left over if
+    /// it has reached its end, and otherwise 0.
     double pass(double seconds);
-    /// Counts time in which the run stood still.
+    /// Counts `seconds` towards the caption's reading time, without advancing the run's time.
     void read(double seconds);
     [[nodiscard]] Instant now() const;
-    /// Returns the moment of a recorded run that is due by now, or the one so far if that is later.
+    /// Returns the moment of `timeline` that the movement has reached, but at least `earliest`.
     [[nodiscard]] std::uint64_t momentIn(const Timeline &timeline, std::uint64_t earliest) const;
     [[nodiscard]] bool hasArrived() const
     {
         return m_moveTarget && m_elapsedMoveSeconds >= m_moveSeconds;
     }
     [[nodiscard]] bool isUnderWay() const { return m_moveTarget && !hasArrived(); }
-    /// True if it passes a long wait much faster than its usual pace, and no caption says so.
+    /// True if the current movement skips through a long wait much faster than the normal pace, and
+    /// no fast-forward caption says so.
     [[nodiscard]] bool hurries() const;
     [[nodiscard]] double readingLeft() const { return m_readingSecondsLeft; }
 
@@ -73,13 +85,15 @@ public:
     [[nodiscard]] News news(const Timeline &timeline, Telling captionOptions = {}) const;
 
 private:
-    /// Without a step or a notice, the headline tells the state.
+    /// What the headline shows: a step's caption or a notice. If both are empty, it describes the
+    /// cluster state.
     struct HeadlineText {
         std::size_t steps = 0;
         std::optional<StoryStep> step = {};
         News notice = {};
-        double seconds = 0;                          ///< that it takes to read
-        std::optional<BranchPoint> fastForward = {}; ///< its beginning, if the notice is about one
+        double seconds = 0; ///< The time that it takes to read the text.
+        /// The start of the fast-forward, if `notice` is the caption of one.
+        std::optional<BranchPoint> fastForward = {};
     };
 
     [[nodiscard]] HeadlineText headlineTextOf(const Timeline &timeline, StoryStep step) const;
@@ -91,8 +105,11 @@ private:
 
     HeadlineText m_shownHeadline;
     std::optional<HeadlineText> m_nextHeadline;
-    std::optional<BranchPoint> m_nextLessonPagePoint; ///< no caption tells what comes after it
-    bool m_isShownStepFinal = false; ///< the text is of a step that was known to its end
+    /// The position of a lesson's next page. Captions leave out the facts after it.
+    std::optional<BranchPoint> m_nextLessonPagePoint;
+    /// True if the shown caption has been compared with the complete step since the last
+    /// forgetAim().
+    bool m_isShownStepFinal = false;
     bool m_showsEachMoment = false;
     double m_readingSecondsLeft = 0;
 

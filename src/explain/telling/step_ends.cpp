@@ -9,10 +9,10 @@ namespace flotilla {
 
 namespace {
 
-/// In Play, a caption stays until the next one unless that is so much later.
+/// In Play, a caption stays until the next step, unless that step begins at least this much later.
 constexpr Duration kLongestCaptionGap = Duration::seconds(1);
 
-/// True if a leader has just sent heartbeats, and nobody waits for a commit or an election.
+/// True if a leader sends heartbeats at `moment`, while no client, commit or election is pending.
 bool beginsIdleRound(const Timeline &timeline, const Moment &moment)
 {
     const ClusterView view = timeline.at(moment.number);
@@ -34,7 +34,8 @@ bool beginsIdleRound(const Timeline &timeline, const Moment &moment)
         .empty();
 }
 
-/// Returns the first or the last idle round among moments without a step.
+/// Returns the first heartbeat round of an idle leader between the moments `from` and `to`, or the
+/// last such round if `wantsLast` is set. Rounds before the time `earliest` are ignored.
 std::optional<Moment> idleRoundIn(const Timeline &timeline, std::uint64_t from, std::uint64_t to,
                                   Instant earliest, bool wantsLast)
 {
@@ -50,7 +51,7 @@ std::optional<Moment> idleRoundIn(const Timeline &timeline, std::uint64_t from, 
     return found == timers.end() ? std::nullopt : std::optional(*found);
 }
 
-/// Rounds that change nothing keep their caption for as long as they last.
+/// True if `step` summarises failed retries. Its caption stays for as long as the retries continue.
 bool isSummaryStep(const std::optional<StoryStep> &step)
 {
     return step && step->first().as<fact::FailedRetries>();
@@ -67,7 +68,8 @@ std::optional<StoryStep> lastStepOf(const Timeline &timeline, StoryPlace place)
     return place.steps > 0 ? stepNumbered(timeline, place.steps - 1) : std::nullopt;
 }
 
-/// In Play, the way ends after the deeds of the step's first instant, so no result is told early.
+/// Returns the end of the movement that shows `step`. In Play, the movement ends after the facts
+/// with the step's first timestamp, so that the next step's result is not shown early.
 StepEnd endForStep(const Timeline &timeline, const StoryStep &step, StoryPlace from, Gait gait)
 {
     const StoryFact *last = &step.first();
@@ -114,7 +116,7 @@ StoryStep stepAsKnownAt(const Timeline &timeline, StoryStep step, std::uint64_t 
     while (step.facts.size() > 1 && step.last().moment > moment)
         step.facts.pop_back();
     if (step.failedTries > 0 && timeline.story().stepsUpTo(moment) <= step.number + 1)
-        step.failedTries = 0; // they are counted once they are over
+        step.failedTries = 0; // The count appears only once the next step has begun.
     return step;
 }
 
@@ -123,7 +125,7 @@ std::optional<StoryStep> stepShownAt(const Timeline &timeline, StoryPlace place)
     auto step = lastStepOf(timeline, place);
     if (!step || isSummaryStep(step))
         return step;
-    // An action may move the time, so its moment is later than its facts.
+    // An action may advance the time, so that its moment has a later timestamp than its facts.
     const bool isRightAfter =
         step->last().moment == place.moment && timeline.moment(place.moment).at >= place.at;
     if (place.at - step->last().at >= kStepStaysOpenFor && !isRightAfter)

@@ -11,90 +11,109 @@
 
 namespace flotilla {
 
-/// True if a run comes to one point before the other.
+/// True if a run reaches the point `one` before the point `other`.
 [[nodiscard]] inline bool operator<(const BranchPoint &one, const BranchPoint &other)
 {
     return one.moment != other.moment ? one.moment < other.moment : one.at < other.at;
 }
 
-/// As operator<, but a live run may rest a microsecond after the end of its step.
+/// Works like operator<, but ignores a difference of one microsecond, because a live run may pause
+/// that long after the end of a step.
 [[nodiscard]] inline bool isClearlyBefore(const BranchPoint &one, const BranchPoint &other)
 {
     return BranchPoint{one.moment, one.at + Duration{1}} < other;
 }
 
-/// How far a run has been told. One moment may have several steps.
+/// A playback position in a run's story. It includes a step count, because one moment may have
+/// several steps.
 struct StoryPlace {
     std::uint64_t moment = 0;
     Instant at;
-    std::size_t steps = 0; ///< whose captions have appeared
+    std::size_t steps = 0; ///< The number of steps whose captions have appeared.
 
     [[nodiscard]] BranchPoint point() const { return {moment, at}; }
     bool operator==(const StoryPlace &) const = default;
 };
 
-/// A part of a lesson that only prepares its point. It passes quickly under one caption.
+/// A part of a lesson that only sets up the interesting situation. It plays quickly, under a single
+/// caption.
 struct FastForward {
     BranchPoint from;
-    std::optional<BranchPoint> to; ///< empty until the run has got there
-    std::string caption;           ///< in the user's language; may be empty
+    std::optional<BranchPoint> to; ///< The end; empty until the run has reached it.
+    std::string caption;           ///< The description in the user's language; may be empty.
 
-    /// True if it has not ended by a point of the run.
+    /// True if the fast-forward has not yet ended at `point`.
     [[nodiscard]] bool endsAfter(const BranchPoint &point) const { return !to || point < *to; }
 };
 
-/// The end of one steady movement through a run.
+/// The point at which one constant-speed movement of playback ends, and what the headline shows on
+/// the way.
 struct StepEnd {
-    /// What the headline does on the way.
+    /// How the headline changes during the movement. It either keeps its text, or switches to a
+    /// step's caption, the cluster state, a fast-forward's caption, or the state at a lesson's
+    /// page.
     enum class Text { Stays, StaysUntilRead, TellsStep, TellsState, TellsFastForward, TellsPage };
 
     StoryPlace place;
     Text text = Text::Stays;
-    Instant headlineChangesAt = {}; ///< when it changes
-    bool isFinal = true;            ///< a longer timeline would have the same end
+    Instant headlineChangesAt = {}; ///< The run time at which the headline changes.
+    bool isFinal = true;            ///< True if a longer timeline would give the same end.
     std::optional<FastForward> fastForward = {};
 };
 
-/// Play moves from the first deed of a step to that of the next; Step moves from end to end.
+/// The playback mode. Play moves from the first fact of one step to the first fact of the next.
+/// Step moves from the end of one step to the end of the next.
 enum class Gait { Play, Step };
-/// Whether idle rounds of heartbeats are ends, or pass as one.
+/// Whether playback stops at each heartbeat round of an idle leader, or passes all such rounds in
+/// one movement.
 enum class IdleHeartbeatPacing { StopAtEach, PassAsOne };
 
-/// The search for an end looks at so many moments for rounds of heartbeats.
+/// The maximum number of moments that nextStepEnd() searches for heartbeat rounds.
 inline constexpr std::uint64_t kMostIdleMomentsSearched = 2000;
 
-/// True if a step tells something of a moment.
+/// True if `moment` has a captioned fact.
 [[nodiscard]] bool hasCaptionedFactAt(const Timeline &timeline, std::uint64_t moment);
-/// Returns the place right after a moment, with all of its steps told.
+/// Returns the position right after `moment`, with all steps that have begun by then counted as
+/// shown.
 [[nodiscard]] StoryPlace placeAfter(const Timeline &timeline, std::uint64_t moment, Instant at);
-/// Returns the place at which a step is complete. number: below RunStory::stepCount().
+/// Returns the position at which a step is complete. `number` must be less than
+/// RunStory::stepCount().
 [[nodiscard]] StoryPlace endOfStep(const Timeline &timeline, std::size_t number);
-/// Returns a step with only the deeds and rounds up to a moment. Its first fact always stays.
+/// Returns `step` as it is known at `moment`: without later facts, and without its retry count
+/// unless the next step has begun by then. The first fact is always kept.
 [[nodiscard]] StoryStep stepAsKnownAt(const Timeline &timeline, StoryStep step,
                                       std::uint64_t moment);
-/// Returns the last step that has been told at a place, unless the state has taken over since.
+/// Returns the step whose caption is shown at `place`. Returns nullopt if there is no step yet, or
+/// if the last step ended so long ago that the headline describes the cluster state.
 [[nodiscard]] std::optional<StoryStep> stepShownAt(const Timeline &timeline, StoryPlace place);
 
-/// Returns the first end after a place; nothing if the timeline has none. showsStep: the headline has the
-/// caption of the last step, so Step plays the rest of that one first.
+/// Returns the first StepEnd after `from`, or nullopt if the timeline has none. `showsStep` is true
+/// if the headline shows the last step's caption; Step then plays the rest of that step first.
 [[nodiscard]] std::optional<StepEnd> nextStepEnd(const Timeline &timeline, StoryPlace from,
                                                  Gait gait, IdleHeartbeatPacing rounds,
                                                  bool showsStep = true);
-/// Returns an end at a time before which no step begins.
+/// Returns a StepEnd at the time `at`. The caller must know that no step begins between `from` and
+/// `at`.
 [[nodiscard]] StepEnd endWithoutStep(const Timeline &timeline, StoryPlace from, Instant at);
-/// Returns the end at a page of a lesson, whose text is about the state.
+/// Returns the end at a lesson's page. There the headline describes the cluster state, because the
+/// page's text refers to it.
 [[nodiscard]] StepEnd stepEndAtLessonPage(const Timeline &timeline, const BranchPoint &page);
-/// Returns the number of steps that are told before a page. The page itself tells a violation of its moment.
+/// Returns the number of steps whose captions are shown before a lesson's page. A violation at the
+/// time of the page is not counted, because the page itself describes it.
 [[nodiscard]] std::size_t stepsBeforePage(const Timeline &timeline, const BranchPoint &page);
-/// Returns an end if it comes before a limit; a step that begins before the limit is cut off there.
+/// Returns `end` if it comes before `limit`, and otherwise nullopt. If `end` belongs to a step that
+/// has begun by `limit`, it is returned too, but cut off at `limit`.
 [[nodiscard]] std::optional<StepEnd> endBefore(const Timeline &timeline, StoryPlace from,
                                                StepEnd end, const BranchPoint &limit);
-/// Returns an end, or else the end at a stop if that comes first.
+/// Returns an end at `stop` if that comes before `end`; otherwise returns `end`. A fast-forward is
+/// never cut short.
 [[nodiscard]] StepEnd endByStop(const Timeline &timeline, StoryPlace from, const StepEnd &end,
                                 const BranchPoint &stop);
-/// Returns where Play has to stop for the first violation that is not among so many steps.
+/// Returns where Play has to stop for the first violation after the first `steps` steps, or nullopt
+/// if there is no such violation.
 [[nodiscard]] std::optional<StoryPlace> violationAfter(const Timeline &timeline, std::size_t steps);
-/// Returns the last end of a step before a place, or else the first moment of the timeline.
+/// Returns the last end of a step before `from`, or the first moment of the timeline if no step
+/// ends earlier.
 [[nodiscard]] StoryPlace previousStepEnd(const Timeline &timeline, StoryPlace from);
 
 } // namespace flotilla

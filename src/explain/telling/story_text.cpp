@@ -15,7 +15,8 @@ namespace flotilla {
 
 namespace {
 
-/// The asides at the end of a step do not move its time.
+/// Returns the time of the step's last captioned fact. Later uncaptioned facts do not affect the
+/// printed time.
 Instant lastCaptionedTime(const StoryStep &step)
 {
     return std::ranges::find_if(step.facts.rbegin(), step.facts.rend(), &StoryFact::isCaptioned)
