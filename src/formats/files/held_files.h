@@ -1,6 +1,6 @@
 #pragma once
 
-// Only a header, so that the library of pictures can use it too.
+// This file has no .cpp, so that flotilla_picture can use it without linking flotilla_run.
 
 #include "core/result.h"
 
@@ -26,15 +26,17 @@
 
 namespace flotilla {
 
-/// How long a file may be held by a virus scanner, an indexer or OneDrive. They open each file that
-/// was just written, and Windows cannot replace, rename or delete a file while it is open.
+/// How long to wait for a file that a virus scanner, an indexer or OneDrive has locked. These
+/// programs open every newly written file, and Windows cannot replace, rename or delete a file
+/// while it is open.
 #ifdef Q_OS_WIN
 inline constexpr std::chrono::milliseconds kFileLockTimeout{1500};
 #else
 inline constexpr std::chrono::milliseconds kFileLockTimeout{0};
 #endif
 
-/// Calls `attempt` until it returns true. Returns false if `patience` has passed since it first failed.
+/// Calls `attempt` until it returns true. Gives up and returns false once `timeout` has passed
+/// since the first failure.
 inline bool retryWhileLocked(const std::function<bool()> &attempt,
                              std::chrono::milliseconds timeout = kFileLockTimeout)
 {
@@ -59,8 +61,9 @@ inline bool retryWhileLocked(const std::function<bool()> &attempt,
     return {why.toStdString(), Fault::BadInput};
 }
 
-/// Waits until a file, or the names in a folder, are on the disk. Call it for a new copy before the
-/// only old one is deleted. Windows cannot sync a folder, and keeps the order of such changes.
+/// Flushes a file, or the entries of a folder, to disk (fsync). Call this for a new copy before
+/// deleting the only old copy. Does nothing on Windows, which cannot sync a folder but keeps such
+/// changes in order.
 inline void syncPath([[maybe_unused]] const QString &path)
 {
 #ifdef Q_OS_UNIX
@@ -71,10 +74,10 @@ inline void syncPath([[maybe_unused]] const QString &path)
 #endif
 }
 
-/// Returns why a file was not written, as a clause without a full stop.
+/// Returns the reason why writing `file` failed, as a clause without a full stop.
 [[nodiscard]] inline QString whyUnwritten(const QFileDevice &file)
 {
-#ifdef Q_OS_WIN // It says only "Access is denied", although the file and its folder are writable.
+#ifdef Q_OS_WIN // Windows only reports "Access is denied", although file and folder are writable.
     if (file.error() == QFileDevice::RenameError && QFileInfo::exists(file.fileName()))
         return QCoreApplication::translate(
             "Files", "another program probably has it open, and would have to close it first");
@@ -83,8 +86,10 @@ inline void syncPath([[maybe_unused]] const QString &path)
     return why.endsWith(u'.') ? why.chopped(1) : why;
 }
 
-/// Writes a file whole, or leaves it as it was. `write` returns false if it fails, and is called
-/// again if the file was held. The error has only the system's reason.
+/// Writes the file `name` atomically: after a failure, the old file is unchanged. `write` produces
+/// the content and returns false if it fails. `write` may be called several times if another
+/// program has locked the file. The error message is just the system's reason, without the file
+/// name.
 [[nodiscard]] inline Result<Done> saveFile(const QString &name,
                                            const std::function<bool(QSaveFile &)> &write)
 {
@@ -93,7 +98,7 @@ inline void syncPath([[maybe_unused]] const QString &path)
         QSaveFile file(name);
         // Before Qt 6.8.2, commit() ignores a failed flush (QTBUG-132332).
         const bool isWritten = file.open(QIODevice::WriteOnly) && write(file) && file.flush();
-#ifdef Q_OS_UNIX // It also ignores a failed sync, which is how a network share says that it is full.
+#ifdef Q_OS_UNIX // commit() also ignores a failed fsync, by which network shares report "full".
         if (isWritten && ::fsync(file.handle()) != 0
             && (errno == ENOSPC || errno == EDQUOT || errno == EIO)) {
             saved = fileError(qt_error_string(errno));
@@ -111,8 +116,9 @@ inline void syncPath([[maybe_unused]] const QString &path)
     return saveFile(name, [&](QSaveFile &file) { return file.write(content) == content.size(); });
 }
 
-/// Returns the number of the open file that a name such as "-", /dev/stdout or /dev/fd/3 means; else
-/// -1. The shell may have redirected it to a file, which must not be replaced.
+/// Returns the file descriptor that a name such as "-", /dev/stdout or /dev/fd/3 refers to, or -1
+/// for other names. The shell may have redirected the descriptor to a file, which must then be
+/// written in place and not replaced.
 [[nodiscard]] inline int fileDescriptorForName(const QString &name)
 {
     if (name == u"-")
@@ -130,7 +136,8 @@ inline void syncPath([[maybe_unused]] const QString &path)
     return -1;
 }
 
-/// Returns the path of the Windows device or pipe that a name such as NUL means; else "".
+/// Returns the path of the Windows device or pipe that a name such as NUL refers to. Returns "" for
+/// other names, and on other systems.
 [[nodiscard]] inline QString windowsDevicePathFor([[maybe_unused]] const QString &name)
 {
 #ifdef Q_OS_WIN
@@ -145,7 +152,7 @@ inline void syncPath([[maybe_unused]] const QString &path)
     return {};
 }
 
-/// True for the names of open files, and for pipes and devices.
+/// True if `name` refers to an open file descriptor, a pipe or a device.
 [[nodiscard]] inline bool isStream(const QString &name)
 {
     const QFileInfo file(name);
@@ -153,7 +160,8 @@ inline void syncPath([[maybe_unused]] const QString &path)
            || (file.exists() && !file.isFile() && !file.isDir());
 }
 
-/// Opens a file for writing in place. One that is open already is continued.
+/// Opens `file` for writing in place. If its name refers to an open file descriptor, such as
+/// /dev/stdout, writing continues on that descriptor.
 [[nodiscard]] inline bool openOutput(QFile &file)
 {
     if (const QString device = windowsDevicePathFor(file.fileName()); !device.isEmpty())
@@ -165,7 +173,8 @@ inline void syncPath([[maybe_unused]] const QString &path)
                           : file.open(descriptor, QIODevice::WriteOnly);
 }
 
-/// The same as saveFile() for a name that the user has given, which can be a stream.
+/// Writes to an output that the user has named. A regular file is saved with saveFile(); a stream
+/// (see isStream()) is written directly.
 [[nodiscard]] inline Result<Done> saveOrStream(const QString &name,
                                                const std::function<bool(QFileDevice &)> &write)
 {
@@ -182,13 +191,14 @@ inline void syncPath([[maybe_unused]] const QString &path)
     return saveOrStream(name, [&](QFileDevice &to) { return to.write(content) == content.size(); });
 }
 
-/// Returns the reason of a saveFile() that has failed.
+/// Returns the error message of a failed saveFile().
 [[nodiscard]] inline QString whyUnsaved(const Result<Done> &saved)
 {
     return QString::fromStdString(saved.error().message);
 }
 
-/// Copies a file with its permissions, as saveFile() does. QFile::copy() ignores a failed flush.
+/// Copies a file and its permissions, atomically like saveFile(). QFile::copy() is not used because
+/// it ignores a failed flush.
 [[nodiscard]] inline Result<Done> saveCopy(const QString &from, const QString &to)
 {
     constexpr qint64 kCopyChunkBytes = qint64{1} << 20;
@@ -199,20 +209,22 @@ inline void syncPath([[maybe_unused]] const QString &path)
         bool ok = source.seek(0);
         while (ok && !source.atEnd())
             ok = copy.write(source.read(kCopyChunkBytes)) > 0;
-        if (ok && copy.flush()) // some file systems have no permissions
+        // The result of setPermissions() is ignored, since some file systems have no permissions.
+        if (ok && copy.flush())
             copy.setPermissions(source.permissions() | QFile::WriteOwner);
         return ok;
     });
 }
 
-/// Returns the content of a file; nothing if it cannot be read.
+/// Returns the content of the file `name`, or an empty array if it cannot be read.
 [[nodiscard]] inline QByteArray bytesOfFile(const QString &name)
 {
     QFile file(name);
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
-/// Changes an INI file whole, or leaves it as it was. The error has only the reason.
+/// Applies `edit` to the INI file `name` atomically: after a failure, the old file is unchanged.
+/// The error message is just the reason, without `name`.
 [[nodiscard]] inline Result<Done> editIniFile(const QString &name,
                                               const std::function<void(QSettings &)> &edit)
 {
@@ -226,12 +238,14 @@ inline void syncPath([[maybe_unused]] const QString &path)
     edit(ini);
     const qsizetype keys = ini.allKeys().size();
     const bool isSynced = retryWhileLocked([&] {
-        QSettings attempt(draft, QSettings::IniFormat); // the status of an object never recovers
+        // Each attempt needs a new QSettings object, because an error status is never cleared.
+        QSettings attempt(draft, QSettings::IniFormat);
         attempt.sync();
         return attempt.status() != QSettings::AccessError;
     });
     const QByteArray content = bytesOfFile(draft);
-    // Before Qt 6.8.2, QSettings takes a file that a full disk has shortened for a success.
+    // Before Qt 6.8.2, QSettings reports success even if a full disk has truncated the file.
+    // Counting the values that were written detects this.
     qsizetype values = 0;
     for (const QByteArray &line : content.left(content.lastIndexOf('\n') + 1).split('\n'))
         values += line.contains('=') ? 1 : 0;
@@ -240,19 +254,19 @@ inline void syncPath([[maybe_unused]] const QString &path)
     return saveFile(name, content);
 }
 
-/// Returns true if the file is gone, also if there was none.
+/// Deletes a file, retrying while it is locked. Returns true if it was deleted or did not exist.
 inline bool removeFile(const QString &name)
 {
     return retryWhileLocked([&] { return QFile::remove(name) || !QFile::exists(name); });
 }
 
-/// Returns true if the folder is gone with all its content.
+/// Deletes a folder recursively, retrying while it is locked. Returns true if the folder is gone.
 inline bool removeFolder(const QString &path)
 {
     return retryWhileLocked([&] { return QDir(path).removeRecursively(); });
 }
 
-/// Renames a file or a folder. Returns false if that fails.
+/// Renames a file or a folder, retrying while it is locked. Returns false on failure.
 inline bool renamePath(const QString &from, const QString &to)
 {
     return retryWhileLocked([&] { return QDir().rename(from, to); });

@@ -5,8 +5,8 @@
 
 namespace flotilla {
 
-/// True for what the Finder, the Explorer and archivers put into folders without being asked.
-/// path: relative to such a folder, with slashes.
+/// True for the metadata files that Finder, Explorer and archivers add to folders, such as
+/// .DS_Store. `path` is relative to the folder, and uses forward slashes.
 [[nodiscard]] inline bool isSystemClutter(const QString &path)
 {
     static const QRegularExpression clutter(
@@ -15,7 +15,8 @@ namespace flotilla {
     return path.contains(clutter);
 }
 
-/// Returns the name of the file that iCloud has replaced by this placeholder; "" for any other file.
+/// Returns the real file name for an iCloud placeholder: "a.txt" for ".a.txt.icloud". Returns "" if
+/// `name` is not a placeholder.
 [[nodiscard]] inline QString fileInCloud(const QString &name)
 {
     const QLatin1StringView suffix(".icloud");

@@ -52,10 +52,10 @@ bool containsPattern(const QString &text, const char *expression)
         QRegularExpression(QLatin1StringView(expression), QRegularExpression::MultilineOption));
 }
 
-/// Text whose lines are JSON objects, or that is one.
+/// Classifies a text that begins like JSON: as a trace, another program's log, or other JSON.
 KnownFile classifyJsonFile(const QString &text)
 {
-    // "ev" and "seq" are in every line of a trace, and the header has the schema.
+    // Every event line of a trace has "ev" and "seq", and its header line has "schema".
     if (containsPattern(text, "\\A\\s*\\{[^\\n]*\"(schema\"\\s*:\\s*\"flotilla|ev\"|seq\")"))
         return {FileType::Trace, {}};
     if (containsPattern(
@@ -97,7 +97,7 @@ KnownFile classifyTextFile(const QString &text)
     if (containsPattern(text, "\\A[^\\n,;\\t]+([,;\\t])[^\\n]*\\n[^\\n,;\\t]+\\1"))
         return {FileType::Foreign,
                 translatedFileKind(QT_TRANSLATE_NOOP("FileKind", "a table (CSV)"))};
-    return {FileType::Scenario, {}}; // its parser says what is wrong with it
+    return {FileType::Scenario, {}}; // The scenario parser will report what is wrong.
 }
 
 } // namespace

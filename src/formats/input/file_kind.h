@@ -5,28 +5,36 @@
 
 namespace flotilla {
 
-/// What a file is, by what it begins with.
+/// The type of a file, as detected from its first bytes. A HandIn holds a student's answers to an
+/// assignment; Foreign is any format that is not Flotilla's.
 enum class FileType { Empty, Scenario, Trace, Assignment, HandIn, Foreign };
 
+/// The result of detecting a file's type.
 struct KnownFile {
     FileType kind = FileType::Empty;
-    QString name; ///< as in "a picture (PNG)"; "" for a scenario, a trace and an empty file
+    /// A description for error messages, such as "a picture (PNG)". It is "" for a scenario, a
+    /// trace and an empty file.
+    QString name;
 };
 
-/// How much of a file has to be seen.
+/// The number of bytes at the start of a file that are needed to detect its type.
 inline constexpr qint64 kSniffedBytes = 4096;
 
-/// begin: the first kSniffedBytes of a file, in any encoding, or all of it.
+/// Detects the type of a file from its first kSniffedBytes bytes (the whole file if it is shorter).
+/// Text may be in any encoding that TextInput reads.
 [[nodiscard]] KnownFile kindOf(QByteArrayView firstBytes);
 
-/// Returns the same for a file on the disk; it is Empty if it cannot be read.
+/// Detects the type of the file `fileName`. An unreadable file counts as FileType::Empty.
 [[nodiscard]] KnownFile kindOfFile(const QString &fileName);
 
-/// Returns what to say of a file that was opened as a scenario or as a trace and is something else;
-/// "" if it may be one.
+/// Returns the error message for a file that was opened as a scenario but has another type. Returns
+/// "" if the file may be a scenario.
 [[nodiscard]] QString whyNotScenario(const QString &fileName, const KnownFile &file);
+/// Returns the error message for a file that was opened as a trace but has another type. Returns ""
+/// if the file may be a trace.
 [[nodiscard]] QString whyNotTrace(const QString &fileName, const KnownFile &file);
-/// Returns the error for a folder in the place of a scenario or a trace; "" for anything else.
+/// Returns an error message if `name` is a folder, for callers that expect a scenario or trace
+/// file. Returns "" otherwise.
 [[nodiscard]] QString whyNotFile(const QString &name);
 
 } // namespace flotilla

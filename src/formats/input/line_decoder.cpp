@@ -11,7 +11,8 @@ namespace {
 
 constexpr QByteArrayView kUtf8ByteOrderMark("\xef\xbb\xbf", 3);
 
-/// Returns nothing while further bytes can change the answer.
+/// Detects the encoding of a stream from its first bytes. Returns std::nullopt while more input
+/// could still change the answer.
 std::optional<QStringConverter::Encoding> encodingOfStream(QByteArrayView firstBytes,
                                                            bool isWholeStream)
 {
@@ -22,15 +23,17 @@ std::optional<QStringConverter::Encoding> encodingOfStream(QByteArrayView firstB
             isPlain && firstBytes.size() >= 2 && !kUtf8ByteOrderMark.startsWith(firstBytes);
         return isWholeStream || isKnown ? std::optional(guess) : std::nullopt;
     }
-    // A message may contain a NUL, so UTF-16 without a mark has to show in two characters. Only a
-    // comment may continue in any script.
+    // UTF-8 input may contain a NUL, so UTF-16 without a byte-order mark is accepted only if both
+    // of the first two characters look like UTF-16. A leading # is enough, because a comment may
+    // continue with non-Latin characters.
     const bool isSure = QStringConverter::encodingForData(firstBytes)
                         || firstBytes.first(2).contains('#')
                         || encodingOf(firstBytes.sliced(2)) == guess;
     return isSure ? guess : QStringConverter::Utf8;
 }
 
-/// PowerShell's >> appends UTF-16 to any file. One NUL may be part of a message.
+/// True if a line of a UTF-8 stream looks like UTF-16, which PowerShell's >> appends to any file. A
+/// single NUL is not enough evidence, since it may be part of the user's text.
 bool looksLikeUtf16(QByteArrayView line)
 {
     return line.startsWith("\xff\xfe") || line.startsWith("\xfe\xff")
@@ -93,7 +96,8 @@ std::optional<InputLine> LineDecoder::next()
     }
     if (m_hasEnded && m_lineStart < m_buffer.size())
         return takeLineUpTo(m_buffer.size());
-    // No code unit takes less than a byte of UTF-8. A mark and a CR do not count.
+    // Each code unit becomes at least one byte of UTF-8, so the line is known to be too long before
+    // it is decoded. A byte-order mark and a CR do not count towards the limit.
     m_isSkippingLongLine = (m_searchPosition - m_lineStart) / m_encodedLineEnding.size()
                            > kMaxInputLine + kUtf8ByteOrderMark.size() + 1;
     return m_isSkippingLongLine ? std::optional(InputLine{{}, InputLine::Flaw::TooLong})
@@ -112,7 +116,7 @@ bool LineDecoder::detectEncoding()
 
 bool LineDecoder::advanceSearchTo(QByteArrayView encodedChar)
 {
-    // In UTF-16, the same bytes can be the halves of two other characters.
+    // Skip unaligned matches: in UTF-16, they are the halves of two other characters.
     qsizetype at = m_buffer.indexOf(encodedChar, m_searchPosition);
     while (at >= 0 && at % encodedChar.size() != 0)
         at = m_buffer.indexOf(encodedChar, at + 1);
@@ -126,7 +130,7 @@ InputLine LineDecoder::takeLineUpTo(qsizetype end)
 {
     QByteArray text = m_buffer.sliced(m_lineStart, end - m_lineStart);
     m_lineStart = m_searchPosition = std::min(end + m_encodedLineEnding.size(), m_buffer.size());
-    // Each line may begin with a mark, since files may have been joined.
+    // Any line may begin with a byte-order mark, since the input may be concatenated files.
     if (m_encoding != QStringConverter::Utf8) {
         QStringDecoder decode(m_encoding);
         const QString wide = text.isEmpty() ? QString() : QString(decode(text));
@@ -135,7 +139,7 @@ InputLine LineDecoder::takeLineUpTo(qsizetype end)
             return {{}, InputLine::Flaw::BrokenCharacter};
         text = wide.toUtf8();
     } else {
-        // The second byte of a line feed in UTF-16 begins the next line.
+        // A UTF-16LE line feed has two bytes. Its second byte, a NUL, ends up in the next line.
         const bool continues = m_lastLineHadMixedEncodings && text.startsWith('\0');
         if (continues)
             text.remove(0, 1);

@@ -9,7 +9,7 @@
 
 namespace flotilla {
 
-/// The most bytes of UTF-8 in a line of standard input.
+/// The maximum length of a line on standard input, in bytes of UTF-8.
 inline constexpr qsizetype kMaxInputLine = qsizetype{4} << 20;
 
 /// One line of a stream.
@@ -17,46 +17,53 @@ struct InputLine {
     enum class Flaw : std::uint8_t {
         None,
         TooLong,
-        BrokenCharacter, ///< it has half a character of UTF-16 or UTF-32
-        MixedEncodings,  ///< it is UTF-16, in a stream that began as UTF-8
+        BrokenCharacter, ///< The line has an incomplete UTF-16 or UTF-32 character.
+        MixedEncodings,  ///< The line is UTF-16, but the stream began as UTF-8.
     };
 
-    /// Without its end; empty if there is a flaw. UTF-8 passes unchecked, and others become UTF-8.
+    /// The line in UTF-8, without its line ending; empty if `flaw` is set. UTF-8 input is not
+    /// validated, and other encodings are converted.
     QByteArray text;
     Flaw flaw = Flaw::None;
 
-    /// Returns the flaw in words, with the way out; "" if there is none.
+    /// Returns an error message that describes `flaw` and how to fix it, or "" for Flaw::None.
     [[nodiscard]] QString flawWords() const;
 };
 
-/// Splits a stream into lines, in the encodings of TextInput. The pieces may have any size.
+/// Splits a byte stream into lines, in any encoding that TextInput reads. The input may arrive in
+/// chunks of any size.
 ///
-/// A line ends at LF, and loses one CR before it. Any other CR is data, unless the stream ends
-/// without any LF.
+/// A line ends at LF, and one CR before the LF is removed. Any other CR is data, except in a stream
+/// that ends without containing any LF: there, CR ends the lines.
 class LineDecoder {
 public:
-    /// Takes the next piece. Call next() until it returns nothing, to keep the memory bounded.
+    /// Appends a chunk of input. Afterwards, call next() until it returns std::nullopt, so that the
+    /// buffer stays bounded.
     void add(QByteArrayView bytes);
-    /// Notes the end of the stream, whose last line may lack its end.
+    /// Marks the end of the stream, so that next() also returns a last line without a line ending.
     void end() { m_hasEnded = true; }
     [[nodiscard]] bool hasEnded() const { return m_hasEnded; }
-    /// Returns the next line; nothing until it is whole, or known to be too long.
+    /// Returns the next line, or std::nullopt until that line is complete or known to be too long.
     [[nodiscard]] std::optional<InputLine> next();
 
 private:
     [[nodiscard]] bool detectEncoding();
-    /// Moves m_searched to the next character with this code, and returns false if there is none.
+    /// Advances m_searchPosition to the next occurrence of `encodedChar`, a character in the
+    /// stream's encoding. Returns false if the buffer has no further occurrence.
     [[nodiscard]] bool advanceSearchTo(QByteArrayView encodedChar);
     [[nodiscard]] InputLine takeLineUpTo(qsizetype end);
 
     QByteArray m_buffer;
-    qsizetype m_lineStart = 0;      ///< of the current line in m_bytes
-    qsizetype m_searchPosition = 0; ///< that line has no end before this place
+    qsizetype m_lineStart = 0; ///< The offset of the current line in m_buffer.
+    /// The offset in m_buffer up to which the current line is known to have no line ending.
+    qsizetype m_searchPosition = 0;
     QStringConverter::Encoding m_encoding = QStringConverter::Utf8;
-    QByteArray m_encodedLineEnding; ///< in that encoding; empty until it is known
+    /// The line-ending character in m_encoding; empty until the encoding is known.
+    QByteArray m_encodedLineEnding;
     bool m_isLineEndFinal = false;
-    bool m_lastLineHadMixedEncodings = false; ///< the line before
-    bool m_isSkippingLongLine = false;        ///< it has been returned as too long
+    bool m_lastLineHadMixedEncodings = false; ///< The previous line was Flaw::MixedEncodings.
+    /// The current line has been reported as too long, and its remainder is being discarded.
+    bool m_isSkippingLongLine = false;
     bool m_hasEnded = false;
 };
 

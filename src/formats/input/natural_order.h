@@ -6,7 +6,8 @@
 
 namespace flotilla {
 
-/// Sorts names by the value of their numbers: S2 before S10. QCollator does so only in some locales and systems.
+/// Sorts `names` so that embedded numbers compare by value: S2 before S10. QCollator does this only
+/// in some locales and on some systems.
 inline void sortNaturally(QStringList &names)
 {
     const auto padded = [](QString name) {

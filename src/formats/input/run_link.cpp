@@ -12,7 +12,7 @@ namespace flotilla {
 
 namespace {
 
-/// The packages register its scheme with the desktop.
+/// The base of desktop links. The installation packages register the flotilla:// URL scheme.
 const QString kDesktopAddress = QStringLiteral("flotilla://open/");
 const QString kLessonQueryKey = QStringLiteral("lesson");
 const QString kPageQueryKey = QStringLiteral("page");
@@ -21,12 +21,13 @@ const QString kRunQueryKey = QStringLiteral("run");
 const QString kLogsQueryKey = QStringLiteral("logs");
 const QString kTimeQueryKey = QStringLiteral("at");
 
-/// A link that somebody has joined by hand may be longer than ours; what is behind it has an end nevertheless.
+/// The longest link that parseLink() accepts. Links that users assemble themselves may exceed
+/// kMostLinkLength, but the data to decompress must still be bounded.
 constexpr qsizetype kMostParsedLinkLength = 8 * kMostLinkLength;
 constexpr qint64 kMicrosPerSecond = 1'000'000;
 constexpr auto kLinkBase64Options = QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals;
 
-/// In seconds, such as "1.28431".
+/// Formats `at` in seconds, such as "1.28431".
 QString secondsText(Instant at)
 {
     return QString::fromStdString(withoutZeros(inSeconds(at, 6)));
@@ -49,7 +50,7 @@ Result<std::optional<Instant>> timeInQuery(const QUrlQuery &query)
         Instant{match.captured(1).toLongLong() * kMicrosPerSecond + fraction.toLongLong()});
 }
 
-/// A number from 1 up; nothing if it is none.
+/// Returns the value of `key` if it is a positive integer, otherwise std::nullopt.
 std::optional<int> positiveNumberInQuery(const QUrlQuery &query, const QString &key)
 {
     bool isNumber = false;
@@ -101,7 +102,8 @@ Result<QString> unpackLinkText(const QString &packed)
                                   "the whole link again, to its last letter"));
     const auto bytes = QByteArray::fromBase64Encoding(
         packed.toLatin1(), kLinkBase64Options | QByteArray::AbortOnBase64DecodingErrors);
-    // Shorter than the length and the checksum that each has, it is not worth Qt's warning.
+    // Valid data has at least a length prefix (4 bytes) and zlib's header and checksum (6 bytes).
+    // Shorter data is rejected here, so that qUncompress() prints no warning.
     constexpr qsizetype kLeastCompressedBytes = 4 + 6;
     if (!bytes || bytes.decoded.size() < kLeastCompressedBytes)
         return damaged;

@@ -10,40 +10,42 @@
 
 namespace flotilla {
 
-/// A lesson that comes with the program; number and page count from 1.
+/// A link to a built-in lesson. `number` and `page` count from 1.
 struct LinkedLesson {
     int number = 1;
     int page = 1;
     bool operator==(const LinkedLesson &) const = default;
 };
-/// A scenario that comes with the program, played up to a time.
+/// A link to a built-in scenario, which is played up to the time `at`.
 struct LinkedBuiltInScenario {
     QString name;
-    std::optional<Instant> at; ///< empty: it has not begun
+    std::optional<Instant> at; ///< If empty, the scenario opens at its start.
     bool operator==(const LinkedBuiltInScenario &) const = default;
 };
-/// A saved run, as text in the scenario language, shown at a time.
+/// A link that contains a saved run, written in the scenario language.
 struct LinkedRun {
     QString scenario;
-    std::optional<Instant> at; ///< empty: its end
+    std::optional<Instant> at; ///< The time to show; if empty, the end of the run.
     bool operator==(const LinkedRun &) const = default;
 };
-/// A table of logs, as text.
+/// A link that contains a table of logs, as text.
 struct LinkedLogTable {
     QString text;
     bool operator==(const LinkedLogTable &) const = default;
 };
 using LinkTarget = std::variant<LinkedLesson, LinkedBuiltInScenario, LinkedRun, LinkedLogTable>;
 
-/// Longer links are cut by some programs that pass them on.
+/// The maximum length of a generated link, in characters. Some programs truncate longer links.
 inline constexpr qsizetype kMostLinkLength = 8000;
 
-/// Returns true if a text is a web address or a flotilla:// address, or ends like a link to Flotilla.
+/// True if `text` is a web address or a flotilla:// address, or contains the fragment of a Flotilla
+/// link, such as "#lesson=".
 [[nodiscard]] bool isLink(const QString &text);
-/// Returns a link that opens the target. page: address of the web page that has the program; if it is empty,
-/// the link is a flotilla:// link for the desktop program. Refused if the link would be longer than kMostLinkLength.
+/// Returns a link that opens `target`. `pageUrl` is the address of the web page that hosts
+/// Flotilla; if it is empty, the result is a flotilla:// link for the desktop program. Fails if the
+/// link would be longer than kMostLinkLength.
 [[nodiscard]] Result<QString> linkTo(const LinkTarget &target, const QString &pageUrl);
-/// Returns what a link opens, whatever page it names.
+/// Parses the fragment of `link` and returns its target. The address before the # is ignored.
 [[nodiscard]] Result<LinkTarget> parseLink(const QString &link);
 
 } // namespace flotilla

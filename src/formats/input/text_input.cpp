@@ -10,7 +10,7 @@ QStringConverter::Encoding encodingOf(QByteArrayView firstBytes)
 {
     if (const auto marked = QStringConverter::encodingForData(firstBytes))
         return *marked;
-    // Every text begins with an ASCII character, which has one byte that is not zero.
+    // Input is assumed to begin with an ASCII character, which in UTF-16 has exactly one zero byte.
     if (firstBytes.size() >= 2 && firstBytes[0] != 0 && firstBytes[1] == 0)
         return QStringConverter::Utf16LE;
     if (firstBytes.size() >= 2 && firstBytes[0] == 0 && firstBytes[1] != 0)
@@ -38,7 +38,8 @@ std::optional<QByteArray> utf8Of(const QByteArray &bytes)
 {
     TextInput input;
     QByteArray text = input.decode(bytes);
-    // What has no end yet is no character either.
+    // An odd byte count means that the last character is incomplete, which the decoder would not
+    // report as an error.
     const bool isWhole = input.isUtf8() || (!input.hasError() && bytes.size() % 2 == 0);
     return isWhole ? std::optional(std::move(text)) : std::nullopt;
 }

@@ -9,38 +9,40 @@
 
 namespace flotilla {
 
-/// Returns the encoding of a text that begins with these bytes.
+/// Detects the encoding of a text from its first bytes. The default is UTF-8.
 [[nodiscard]] QStringConverter::Encoding encodingOf(QByteArrayView firstBytes);
 
-/// Turns the text that people and programs hand in into UTF-8, piece by piece: scenarios, traces
-/// and settings.
+/// Converts input text, such as scenarios, traces and settings, to UTF-8 chunk by chunk.
 ///
-/// The first bytes tell the encoding: a byte-order mark, or the zeros of UTF-16 without one. Text in
-/// UTF-8 passes unchanged and unchecked, without its mark.
+/// The encoding is detected from the first bytes: a byte-order mark, or the zero bytes of UTF-16
+/// text without a mark. UTF-8 input is not validated, and only loses its byte-order mark.
 class TextInput {
 public:
-    /// Returns the next piece. A character that is cut off waits for the piece after it.
+    /// Converts the next chunk to UTF-8. A UTF-16 or UTF-32 character that is split between two
+    /// chunks is returned with the second chunk.
     [[nodiscard]] QByteArray decode(QByteArrayView bytes);
-    /// True if the text is in UTF-8, as far as it has been seen.
+    /// True if the input is UTF-8, or if no input has arrived yet.
     [[nodiscard]] bool isUtf8() const { return !m_decoder; }
-    /// True if something was no character of the text's encoding.
+    /// True if UTF-16 or UTF-32 input contained an invalid character.
     [[nodiscard]] bool hasError() const { return m_decoder && m_decoder->hasError(); }
 
 private:
     bool m_isEncodingKnown = false;
-    std::optional<QStringDecoder> m_decoder;          ///< of another encoding than UTF-8
-    QStringEncoder m_encoder{QStringConverter::Utf8}; ///< it keeps half of a surrogate pair
+    std::optional<QStringDecoder> m_decoder; ///< Empty if the input is UTF-8.
+    /// A member, because it carries half of a surrogate pair over to the next chunk.
+    QStringEncoder m_encoder{QStringConverter::Utf8};
 };
 
-/// Returns a whole text in UTF-8; nothing if it is damaged: half a character in UTF-16 or UTF-32.
+/// Converts a complete text to UTF-8. Returns std::nullopt if the text is UTF-16 or UTF-32 and has
+/// an incomplete character.
 [[nodiscard]] std::optional<QByteArray> utf8Of(const QByteArray &bytes);
 
-/// Returns the character that ends the lines of a whole text: LF (also behind a CR), or the CR of old
-/// Macs where there is no LF at all.
+/// Returns the line-ending character of a complete text: CR if the text has CRs but no LF (classic
+/// Mac OS), otherwise LF (also for CRLF).
 [[nodiscard]] char detectLineEndingChar(QByteArrayView utf8);
 
-/// Saves a file of settings as UTF-8 if an editor has left it in UTF-16, which QSettings can't read. A
-/// file that can't be read or written stays as it is.
+/// Rewrites a settings file as UTF-8 if an editor has saved it as UTF-16, which QSettings cannot
+/// read. The file stays unchanged if it cannot be read or written.
 void mendSettingsFile(const QString &fileName);
 
 } // namespace flotilla

@@ -2,7 +2,8 @@
 
 #include "formats/files/held_files.h"
 
-// Checks for other systems compile with the flags of this one, but without its headers.
+// The compile checks for other platforms use this platform's flags but not its headers, so
+// FLOTILLA_LIBZIP may be defined although zip.h is missing.
 #if defined(FLOTILLA_LIBZIP) && __has_include(<zip.h>)
 #define FLOTILLA_READS_ZIP
 #include <zip.h>
@@ -26,9 +27,10 @@ bool isZip(QByteArrayView firstBytes)
 namespace {
 
 constexpr zip_uint64_t kMegabyte = 1'000'000;
-constexpr int kMostZipDepth = 3; ///< the platform's zip, the student's, and a document in that
+/// Allows for a course platform's zip, a student's zip in it, and an office document in that zip.
+constexpr int kMostZipDepth = 3;
 
-/// What a zip may unpack to, together with the zips in it.
+/// The unpacked size of a zip, including its nested zips.
 struct UnpackedSize {
     zip_uint64_t bytes = 0;
     zip_uint64_t files = 0;
@@ -44,7 +46,7 @@ Error zipTooLargeError(const UnpackedSize &limit)
                           .arg(limit.files));
 }
 
-/// An open zip, with the memory that it is read from.
+/// An open zip archive and the memory behind it: a mapped `file`, or `bytes` for a nested zip.
 struct OpenZip {
     QFile file;
     QByteArray bytes;
@@ -66,7 +68,8 @@ struct OpenZip {
         return inputError(QStringLiteral("it is a damaged zip (%1); get the file again").arg(why));
     }
 
-    /// The sizes in a zip can be wrong, so the caller's limit is the only one that counts.
+    /// Reads up to `mostBytes` bytes of the member at `index`. The size that the zip declares is
+    /// not used here, because it can be wrong.
     [[nodiscard]] Result<QByteArray> read(zip_uint64_t index, zip_uint64_t mostBytes) const
     {
         const std::unique_ptr<zip_file_t, decltype(&zip_fclose)> member(
@@ -82,12 +85,12 @@ struct OpenZip {
     }
 };
 
-/// The files of a zip, and what they unpack to.
+/// The files of a zip, and their total unpacked size.
 struct ZipListing {
     std::vector<ZipMember> members;
     UnpackedSize unpacked;
 
-    /// Returns false if the limit is exceeded.
+    /// Adds `more` to the unpacked size. Returns false if the total exceeds `limit`.
     bool addWithinLimit(const UnpackedSize &more, const UnpackedSize &limit)
     {
         unpacked.bytes += std::min(more.bytes, limit.bytes + 1);
@@ -131,7 +134,7 @@ Result<ZipListing> listZip(const std::shared_ptr<OpenZip> &open, int depth)
             continue;
         if (const auto firstBytes = open->read(entry.index, kSignatureBytes);
             !firstBytes || !isZip(*firstBytes)) {
-            // One byte more reaches the end, where the checksum is compared.
+            // Ask for one extra byte, so that libzip reaches the end and verifies the checksum.
             listing.members.push_back(
                 {path, {}, [open, index = entry.index, size = entry.size + 1](qint64 mostBytes) {
                      return open->read(index, std::min(size, static_cast<zip_uint64_t>(mostBytes)));

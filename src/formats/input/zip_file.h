@@ -10,20 +10,22 @@
 
 namespace flotilla {
 
-/// A file in a zip, or in a zip within it.
+/// A file in a zip archive, or in another zip that is nested in the archive.
 struct ZipMember {
-    QString path; ///< with slashes, through inner zips: "Ada/work.zip/answers.txt"
-    QString
-        outermostNestedZipPath; ///< the path of the outermost inner zip that has it; "" if there is none
-    /// Returns at most so many bytes of its beginning, or why it cannot be read.
+    /// The path with forward slashes, including nested zips: "Ada/work.zip/answers.txt".
+    QString path;
+    /// The path of the outermost nested zip that contains the file; "" if the file is not nested.
+    QString outermostNestedZipPath;
+    /// Returns up to `mostBytes` bytes from the start of the file, or an error if it is unreadable.
     std::function<Result<QByteArray>(qint64 mostBytes)> read;
 };
 
-/// True if a file begins like a zip. Office documents are zips too.
+/// True if `firstBytes` begins with a zip signature. Office documents are zips too.
 [[nodiscard]] bool isZip(QByteArrayView firstBytes);
 
-/// Returns the files of a zip, without writing anything. An error, also that of an inner zip which
-/// is too large or too deep, says why without naming the file.
+/// Lists the files in the zip `fileName` and its nested zips, without writing to disk. A nested zip
+/// that is too large or too deep becomes one member whose read() fails. Error messages give the
+/// reason without the file name.
 [[nodiscard]] Result<std::vector<ZipMember>> membersOfZip(const QString &fileName);
 
 } // namespace flotilla

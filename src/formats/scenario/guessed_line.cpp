@@ -21,7 +21,8 @@ QString firstWordOfLine(const QString &line)
 
 QString submitAdvice(TypedLine typed, const Names &names)
 {
-    static const QRegularExpression external(QStringLiteral("^X\\d+$")); // they take no commands
+    // External clients (X1, X2, ...) do not take commands from a scenario.
+    static const QRegularExpression external(QStringLiteral("^X\\d+$"));
     QString client = typed.isKeyValueCommand() ? QString() : typed.takeClient(names);
     for (const std::string &name : names.clients)
         if (client.isEmpty() && !QString::fromStdString(name).contains(external))
@@ -33,7 +34,7 @@ QString submitAdvice(TypedLine typed, const Names &names)
                : QStringLiteral("Write: submit %1 %2").arg(client, text);
 }
 
-/// Returns the text of a line that is one text in quotes.
+/// Returns the content of `line` without its quotes if the whole line is one quoted string.
 std::optional<QString> textInQuotes(const QString &line)
 {
     const auto split = splitLine(line);
@@ -43,7 +44,7 @@ std::optional<QString> textInQuotes(const QString &line)
     return words->front().values[0].text;
 }
 
-/// Returns the servers of a line such as `kill -9 node 1, 2`.
+/// Returns the servers that a line such as `kill -9 node 1, 2` names.
 QStringList targetServersOf(const TypedLine &typed, const Names &names)
 {
     static const QRegularExpression between(QStringLiteral(R"([\s,]+)"));
@@ -226,13 +227,15 @@ QString adviceForGuess(const QString &line, const Names &names, const LineValida
     const QString unknown = QStringLiteral("\"%1\" is not a command. ").arg(firstWordOfLine(line));
     if (typed.verb == u"send" || typed.isKeyValueCommand())
         return unknown + submitAdvice(typed, names);
-    if (typed.isVerbOneOf("crash restart")) // the parser knows best what is wrong with these
+    // These are real commands, for which the parser's own error message is more precise.
+    if (typed.isVerbOneOf("crash restart"))
         return {};
     if (const QString advice = adviceForAdminCommand(typed, names); !advice.isEmpty())
         return unknown + advice;
     const QString write = unknown + QStringLiteral("Write: ");
     const QStringList meant = scenarioLinesMeantBy(typed, names, isValidLine);
-    if (meant == QStringList{QStringLiteral("restart leader")}) // a server that is down is none
+    // A crashed server is not the leader, so `restart leader` can never work.
+    if (meant == QStringList{QStringLiteral("restart leader")})
         return write + QStringLiteral("restart all");
     if (!meant.isEmpty() && std::ranges::all_of(meant, isValidLine))
         return write + meant.join(QStringLiteral(", and in the next line: "));

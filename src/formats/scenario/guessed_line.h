@@ -9,43 +9,49 @@
 
 namespace flotilla {
 
-/// A line as its first word, in lower case, and all that follows.
+/// A line that a user has typed, split into its first word (`verb`, in lower case) and the `rest`.
 struct TypedLine {
     explicit TypedLine(const QString &line);
 
-    /// Returns the rest as a client's command. It needs no quotes, and `x=1` means `put x 1`.
-    /// Of a call, it returns the whole line.
+    /// Returns `rest` as a command for a client to submit. Quotes are optional, and `x=1` means
+    /// `put x 1`. If `verb` is a key-value operation such as `put`, returns the whole line.
     [[nodiscard]] std::string clientCommand() const;
     /// True if the whole line is a command of the key-value store, such as `put x 1`.
     [[nodiscard]] bool isKeyValueCommand() const;
-    /// True if the rest is one text in quotes, and nothing else.
+    /// True if `rest` consists of exactly one quoted string.
     [[nodiscard]] bool isRestQuoted() const;
-    /// verbs: separated by spaces.
+    /// True if `verb` is in the space-separated list `verbs`.
     [[nodiscard]] bool isVerbOneOf(const char *verbs) const;
-    /// Removes a client's name from the beginning of the rest, and returns it; "" if there is none.
+    /// Removes a leading client name from `rest` and returns it. Returns "" if `rest` does not
+    /// begin with the name of a client.
     QString takeClient(const Names &names);
 
     QString verb;
     QString rest;
 };
 
-/// True for a line that the parser accepts at that place.
+/// A predicate that is true if the parser would accept a line at its current position in the
+/// script.
 using LineValidator = std::function<bool(const QString &)>;
 
-/// Returns `S2` for `2`, `s2` and `node2`, and a known name as it is; otherwise "".
+/// Returns the server that `word` means: `S2` for `2`, `s2` or `node2`. A known server or client
+/// name is returned unchanged. Returns "" if nothing matches.
 [[nodiscard]] QString serverMeantBy(const QString &word, const Names &names);
-/// Returns a line with such names in the options that take servers, such as `at=S2` for `at=2`.
+/// Applies serverMeantBy() to the options of `line` that take servers: `at=2` becomes `at=S2`.
 [[nodiscard]] QString normalizeServersInOptions(const QString &line, const Names &names);
-/// Returns a line with such names outside of its options, up to its first text in quotes.
+/// Applies serverMeantBy() to the arguments of `line`: `crash 2` becomes `crash S2`. Options, and
+/// everything from the first quote on, stay unchanged.
 [[nodiscard]] QString normalizeServerNames(const QString &line, const Names &names);
-/// Returns the lines that do what a guessed one asks for, such as `crash S1` and `crash S2` for
-/// `kill 1 2`; none if it is no known guess. A server that is unknown stays as it is written.
+/// Translates a command that users often guess into scenario lines: `kill 1 2` gives `crash S1` and
+/// `crash S2`. Unknown server names are kept as typed. Returns an empty list if `typed` is not a
+/// known guess.
 [[nodiscard]] QStringList scenarioLinesMeantBy(const TypedLine &typed, const Names &names,
                                                const LineValidator &isValidLine);
-/// Returns what to write for `add node`, `remove S2` and `snapshot`; "" for other lines.
+/// Returns advice on the correct syntax for a guessed membership or snapshot command, such as
+/// `add node`, `remove S2` or `snapshot`. Returns "" for other lines.
 [[nodiscard]] QString adviceForAdminCommand(const TypedLine &typed, const Names &names);
-/// Returns the error for a refused line that people guess, such as `kill S1`, with the line to
-/// write. Returns "" for any other.
+/// Returns an error message that suggests the correct command, if the rejected `line` is a common
+/// guess such as `kill S1`. Returns "" for other lines.
 [[nodiscard]] QString adviceForGuess(const QString &line, const Names &names,
                                      const LineValidator &isValidLine);
 

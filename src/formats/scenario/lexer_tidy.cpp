@@ -10,7 +10,8 @@ namespace flotilla {
 
 namespace {
 
-/// A mark that begins a text, the marks that end it, and those that end it if none of them does.
+/// An opening quotation mark and the marks that close it. `fallbackClosers` are tried if the line
+/// has no mark from `closers`.
 struct QuoteStyle {
     char16_t opener;
     std::u16string_view closers;
@@ -41,13 +42,15 @@ constexpr std::array<QuoteStyle, 20> kQuoteStyles{{
     {u'`', u"`'", kSingleQuotes},
 }};
 
-/// Characters that nobody sees: zero-width ones, directions, soft hyphens, byte-order marks.
+/// True for invisible characters: zero-width characters, direction marks, soft hyphens, byte-order
+/// marks and variation selectors.
 bool isInvisible(QChar c)
 {
     return c.category() == QChar::Other_Format || (c >= u'\ufe00' && c <= u'\ufe0f');
 }
 
-/// What the language has for a character of a word processor or an input method.
+/// Returns the scenario language's equivalent of a typographic or full-width character. Returns ""
+/// for an invisible character, and `c` itself if it needs no replacement.
 QString plainEquivalentOf(QChar c)
 {
     if (c.isSpace())
@@ -73,7 +76,8 @@ QString plainEquivalentOf(QChar c)
     }
 }
 
-/// A line in the characters of the language, and where each of them was typed.
+/// A copy of a line, without its comment, in which typographic characters are replaced by plain
+/// ones. It remembers the original column of each character, for error messages.
 class NormalizedLine {
 public:
     explicit NormalizedLine(const QString &line) : m_line(line)
@@ -114,7 +118,8 @@ private:
         }
     }
 
-    /// Within a word an apostrophe is one; a straight quote never belongs there.
+    /// Returns the quote style that opens at the current position, or nullptr. Inside a word, only
+    /// a straight double quote opens a string; other marks may be apostrophes there.
     [[nodiscard]] const QuoteStyle *openingQuote() const
     {
         const auto found = std::ranges::find(kQuoteStyles, currentChar(), &QuoteStyle::opener);
@@ -133,7 +138,8 @@ private:
         return QStringView(u" ,#{}").contains(after.front());
     }
 
-    /// Where the text ends that begins here; -1: nowhere.
+    /// Returns the position of the first of `marks` that closes the string at m_position, or -1.
+    /// Unless `anywhere` is set, the mark must be at the end of a word.
     [[nodiscard]] qsizetype findClosingQuote(std::u16string_view marks, bool anywhere) const
     {
         for (qsizetype at = m_position + 1; at < m_line.size(); ++at)
@@ -145,7 +151,7 @@ private:
         return -1;
     }
 
-    /// The text as it is, in straight quotes.
+    /// Copies the quoted string at m_position to the output, enclosed in straight double quotes.
     void copyQuotedText(const QuoteStyle &quotes)
     {
         qsizetype end = findClosingQuote(quotes.closers, quotes.opener == u'"');
@@ -177,8 +183,8 @@ private:
 
     const QString &m_line;
     qsizetype m_position = 0;
-    int m_column = 1;          ///< of m_at
-    int m_lastTakenColumn = 1; ///< of what is put
+    int m_column = 1;          ///< The original column of the character at m_position.
+    int m_lastTakenColumn = 1; ///< The original column of the character that was taken last.
     QString m_text;
     std::vector<int> m_originalColumns;
 };
@@ -203,7 +209,7 @@ bool isTimeUnitWord(const QString &text)
     return matches(text, unit);
 }
 
-/// Whether two words were one to their author.
+/// True if the author meant two adjacent words as one, as in `2 s` or `seed = 7`.
 bool belongTogether(const Word &left, const Word &right)
 {
     static const QRegularExpression sign(QStringLiteral("^(\\.\\.+|-|[<>=]=?|=[<>])$"));
@@ -215,17 +221,19 @@ bool belongTogether(const Word &left, const Word &right)
     if (left.isText() || isBrace(left) || isBrace(right) || right.option)
         return false;
     if (left.option && left.raw.endsWith(u','))
-        return true; // a list: `voters=S1, S2`
+        return true; // A list with spaces, as in `voters=S1, S2`.
     if (right.isText())
         return left.option && left.raw.endsWith(u'=');
-    const bool isCount = left.is(u"messages"); // `messages <= 10` has its blanks
+    // In `messages <= 10`, the space after `messages` is part of the syntax.
+    const bool isCount = left.is(u"messages");
     return (endsInNumber(left.raw) && isTimeUnitWord(right.raw))
            || (!isCount && (matches(right.raw, sign) || matches(right.raw, beginsWithSign)))
            || (!matches(left.raw, sign) && matches(left.raw, endsInSign))
            || (matches(left.raw, endsInDots) && right.raw.front().isLetterOrNumber());
 }
 
-/// The words that a piece of a line makes; column: where it was typed.
+/// Splits `piece`, a part of a line that begins at `column`, into words. Returns an empty list if
+/// the lexer rejects it.
 std::vector<Word> splitPieceAt(const QString &piece, int column)
 {
     auto split = splitLine(piece);
@@ -240,7 +248,8 @@ std::vector<Word> splitPieceAt(const QString &piece, int column)
     return std::move(*words);
 }
 
-/// `S1,` and `S1,S2` are names in a row, `1,5s` is a number; `leaders=1` is `leaders 1`.
+/// Splits a word that was meant as several words. `S1,` and `S1,S2` are lists of names, and
+/// `leaders=1` means `leaders 1`. A number with a decimal comma, such as `1,5s`, stays whole.
 std::vector<Word> splitCompoundWord(const Word &word)
 {
     static const QRegularExpression count(
@@ -262,6 +271,7 @@ std::vector<Word> splitCompoundWord(const Word &word)
     return words;
 }
 
+/// Joins the words that were meant as one word, and splits those that were meant as several.
 std::vector<Word> regroupWords(const std::vector<Word> &typed)
 {
     std::vector<Word> words;
@@ -278,7 +288,8 @@ std::vector<Word> regroupWords(const std::vector<Word> &typed)
             words.push_back(word);
     }
     const QString verb = words.empty() ? QString() : words.front().raw.toLower();
-    const bool hasOptions = verb == u"set" || verb == u"cluster"; // inflight=8 is one of them
+    // In `set` and `cluster` lines, `inflight=8` is an option and must not be split.
+    const bool hasOptions = verb == u"set" || verb == u"cluster";
     std::vector<Word> result;
     for (const Word &word : words)
         if (hasOptions && word.key == u"inflight")

@@ -9,11 +9,11 @@
 
 namespace flotilla {
 
-/// Splits a line that can't be read as it stands, as its author meant it: with the quotes, blanks,
-/// dashes and full-width characters of word processors, web pages and input methods, and with blanks
-/// and commas where people put them (`2 s`, `seed = 7`, `S1, S2`).
+/// Splits a line into words leniently, for lines that the parser rejects as written. It accepts the
+/// quotes, spaces, dashes and full-width characters of word processors, web pages and input
+/// methods, and extra spaces and commas (`2 s`, `seed = 7`, `S1, S2`).
 ///
-/// Texts in quotes stay as they are. Columns are those of the line as it was typed.
+/// The content of quoted strings stays unchanged. Column numbers refer to the line as typed.
 [[nodiscard]] std::variant<std::vector<Word>, Complaint> splitAsMeant(const QString &line);
 
 } // namespace flotilla

@@ -7,7 +7,8 @@ namespace flotilla {
 
 namespace {
 
-/// Each has a digit as its key, and all fit on a page.
+/// With at most this many answers, each answer can have a digit as its shortcut key, and all
+/// answers fit on one page.
 constexpr std::size_t kMostAnswerOptions = 9;
 
 } // namespace

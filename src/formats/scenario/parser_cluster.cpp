@@ -9,7 +9,8 @@ namespace flotilla {
 
 namespace {
 
-/// `three`; of one, the name and the number mean as many servers.
+/// Returns the value of a number word from "two" to "fifteen". "one" is left out, because
+/// `cluster one` gives one server whether the word is a name or a number.
 std::optional<qsizetype> spelledOutNumber(const QString &text)
 {
     static const QStringList words =
@@ -47,7 +48,7 @@ std::vector<Parser::Option> Parser::raftOptions(OptionsChange &change)
                                   std::uint32_t most = kMostEntries) {
         return into(place, &Parser::count, least, most);
     };
-    // The words are in the order of the enumerators.
+    // `words` lists the option's possible values in the order of the enumerators.
     const auto enumInto = [this]<typename Enum>(std::optional<Enum> &place, const char *words) {
         return [this, &place, words](const Word &option) {
             int position = 0;
@@ -114,8 +115,8 @@ Parser::Option Parser::seedOption(std::optional<std::uint64_t> &seed)
             }};
 }
 
-/// `3`, `S1-S5` or `2..4`, alone in the line: the servers that are meant, "S1" and so on. Nothing if
-/// the word is a name.
+/// Expands a count or a range, such as `3`, `S1-S5` or `2..4`, into server names ("S1", "S2", ...).
+/// Returns std::nullopt if `word` is an ordinary name.
 std::optional<QStringList> Parser::countedServers(const Value &word)
 {
     static const QRegularExpression range(
@@ -141,15 +142,16 @@ std::optional<QStringList> Parser::countedServers(const Value &word)
     return names;
 }
 
-/// Puts the servers that are meant in place of words that are names only as written (`cluster 3`), or says
-/// how to write what is meant.
+/// Handles words in a `cluster` line that are probably not meant as server names. A count or range
+/// (`cluster 3`) is replaced in `given` by the servers that it means. Other such words cause an
+/// error that shows the correct syntax. With Naming::AsWritten, the words are only recorded.
 void Parser::readAsMeant(std::vector<Value> &given, const std::vector<Option> &options)
 {
     const auto isDoubtful = [&](const Value &word) {
         m_doubtfulNames.insert(word.text);
         return m_naming == Naming::AsMeant;
     };
-    // `3 servers` says what `3` says.
+    // `cluster 3 servers` means the same as `cluster 3`.
     static const QStringList nouns{QStringLiteral("servers"), QStringLiteral("server"),
                                    QStringLiteral("nodes"), QStringLiteral("node")};
     const bool isAlone = given.size() == 1 || (given.size() == 2 && nouns.contains(given[1].text));
@@ -189,13 +191,14 @@ void Parser::readAsMeant(std::vector<Value> &given, const std::vector<Option> &o
     }
 }
 
-/// The servers that stand before the first option.
+/// Reads the server names that precede the first option of a `cluster` line.
 bool Parser::readClusterNames(const std::vector<Option> &options)
 {
     std::vector<Value> given;
     for (; !atEnd() && !here().option; ++m_at)
         given.push_back(valueOf(here()));
-    // A recorded run names every option, and its servers by their names.
+    // A line with at least this many options is assumed to come from a recorded run, whose server
+    // names are literal.
     constexpr std::size_t kOptionsOfRecording = 9;
     if (m_words.size() - m_at < kOptionsOfRecording)
         readAsMeant(given, options);

@@ -10,7 +10,7 @@ namespace {
 
 using LineBody = decltype(Statement::what);
 
-/// Returns the action of a line; nullptr if it has none.
+/// Returns the action of a line, or nullptr if the line has no action.
 line::Do *actionOfLine(LineBody &body)
 {
     auto *answer = std::get_if<line::Answer>(&body);
@@ -31,8 +31,8 @@ std::span<Condition> conditionsOfLine(LineBody &body)
         body);
 }
 
-/// Makes one body, in which the leader is looked up, of what a line says for each server that may lead.
-/// joined: one of these bodies.
+/// Merges `bodies`, the parse results of one line for each possible leader, into one statement that
+/// looks up the leader when it is played. `joined` is a copy of one of these results.
 LineBody mergeLeaderVariants(LineBody joined, std::vector<Result<LineBody>> &bodies, LeaderRef who)
 {
     if (auto *query = std::get_if<line::Query>(&joined))
@@ -43,7 +43,7 @@ LineBody mergeLeaderVariants(LineBody joined, std::vector<Result<LineBody>> &bod
             act->byLeader.push_back(body ? Result<Action>(actionOfLine(*body)->action)
                                          : body.error());
     }
-    // A condition is the same for all servers but in the one that it names.
+    // The variants of a condition differ only in the server that they name.
     const std::span<Condition> conditions = conditionsOfLine(joined);
     for (std::size_t i = 0; i < conditions.size(); ++i) {
         auto all = std::make_shared<std::vector<Condition>>();
@@ -56,8 +56,8 @@ LineBody mergeLeaderVariants(LineBody joined, std::vector<Result<LineBody>> &bod
 
 } // namespace
 
-/// Reads the words of a line; of one that names the leader, once for each server that may lead when it
-/// is played.
+/// Parses the words of a line. A line that uses the word `leader` is parsed once per server,
+/// because the leader is not known until the line is played.
 Parser::Reading Parser::readWords(const std::vector<Word> &words)
 {
     const Names names = m_names;
@@ -90,7 +90,8 @@ Parser::Reading Parser::readWords(const std::vector<Word> &words)
     return m_complaint ? std::nullopt : Reading(mergeLeaderVariants(**good, bodies, who));
 }
 
-/// Returns the server that this reading of the line takes for the leader (readWords).
+/// Parses `leader` or `leader@TERM`, and returns the server that the current pass of readWords()
+/// assumes to be the leader.
 std::optional<NodeId> Parser::leader(const Value &value)
 {
     static const QStringList setUp{QStringLiteral("cluster"), QStringLiteral("preset"),
@@ -114,7 +115,7 @@ std::optional<NodeId> Parser::leader(const Value &value)
             QStringLiteral(
                 "a line can have \"leader\" only once: write the name of the other server"));
     m_leader = who;
-    m_begun = true; // no server leads before
+    m_begun = true; // There is no leader before the run begins, so this line ends the set-up.
     return m_leads;
 }
 

@@ -33,7 +33,7 @@ Parser::Reading Parser::readLook()
     const bool isEntry = what.startsWith(u"entry.") && what.section(u'.', 1, 1).toUInt() > 0
                          && (what.count(u'.') == 1 || what.section(u'.', 2).toUInt() > 0);
     bool known = word->isPlain() && (isKnown(what) || panels.contains(what) || isRule || isEntry);
-    // Names may hold dashes themselves, so each of them may be the link's.
+    // A link is written `S1-S2`, but names may contain dashes too, so try splitting at each dash.
     for (qsizetype dash = what.indexOf(u'-'); !known && dash >= 0;
          dash = what.indexOf(u'-', dash + 1))
         known = isKnown(what.left(dash)) && isKnown(what.mid(dash + 1));

@@ -7,18 +7,18 @@ namespace flotilla {
 
 namespace {
 
-/// These words mean something where a server's name could stand.
+/// Keywords that can appear in place of a server's name, and so cannot be used as names.
 const QStringList kReservedNames{QStringLiteral("leader"), QStringLiteral("all"),
                                  QStringLiteral("none"), QStringLiteral("not")};
 constexpr qsizetype kMaxNameLength = 32;
 
-/// Names that look the same are the same, whichever keys they were typed with.
+/// Normalizes `name` (Unicode NFKC), so that names that look the same compare equal.
 QString canonicalName(const QString &name)
 {
     return name.normalized(QString::NormalizationForm_KC);
 }
 
-/// Letters and digits of any script, - and _.
+/// True if `name` has 1 to kMaxNameLength characters: letters and digits of any script, - and _.
 bool isValidEndpointName(const QString &name)
 {
     const auto characters = name.toUcs4();
@@ -79,7 +79,8 @@ bool Parser::isEndpointName(const Value &value) const
            || (!value.quoted && m_names.find(canonicalName(value.text).toStdString()).has_value());
 }
 
-/// A server is named once, or as itself and as the leader.
+/// Adds `server` to `servers`. A duplicate is an error, unless the line uses the word `leader`,
+/// which may stand for a server that is also listed by name.
 bool Parser::addOnce(std::vector<NodeId> &servers, NodeId server, const Value &value)
 {
     if (std::find(servers.begin(), servers.end(), server) == servers.end())

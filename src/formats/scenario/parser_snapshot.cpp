@@ -6,7 +6,8 @@
 
 namespace flotilla {
 
-/// `S1+S2+S3`, in joint consensus `S1+S2/S2+S3`, learners behind a ~.
+/// Parses a cluster configuration: `S1+S2+S3`, or `S1+S2/S2+S3` in joint consensus. Learners follow
+/// a tilde, as in `S1+S2~S3`.
 std::optional<Configuration> Parser::members(const Value &value)
 {
     Configuration read;
@@ -27,8 +28,8 @@ std::optional<Configuration> Parser::members(const Value &value)
     return isRead ? std::optional(read) : std::nullopt;
 }
 
-/// `sessions=-,C1.3,S1+S2`: of each entry the client and the number of its command, the members that it says,
-/// or a dash for neither.
+/// Parses a list such as `sessions=-,C1.3,S1+S2`. Each value is a client and its command number,
+/// the members of a configuration entry, or a dash for an entry that has neither.
 bool Parser::readSessions(const Word &word, Sessions &sessions)
 {
     for (const Value &value : word.values) {
@@ -66,7 +67,8 @@ bool Parser::readSessions(const Word &word, Sessions &sessions)
 
 std::vector<Parser::Option> Parser::snapshotOptions(SnapshotWords &words)
 {
-    // A key and a value can each be as long as a command, and twice that in quotes.
+    // In `holds=`, the key and the value can each be as long as a command, and escaping can double
+    // their length.
     constexpr std::size_t kMostHoldsTextBytes = 5 * kMaxCommandBytes;
     const auto part = [&words](const char *name, auto read) {
         return Option{QString::fromLatin1(name), [&words, read](const Word &option) {
@@ -114,7 +116,7 @@ std::optional<SnapshotPtr> Parser::snapshotOf(const SnapshotWords &words)
     for (std::size_t i = 0; i < words.answered.size(); ++i)
         state.sessions[words.answered[i].first] = {words.answered[i].second, words.answers[i]};
     const auto [term, index] = *words.last;
-    // This is the record of a snapshot that `inject` made up without bytes.
+    // A recorded run uses this form for a snapshot that `inject` created without any data.
     if (words.logHash == 0U && state.values.all().empty() && state.sessions.empty()
         && words.members.voters.empty())
         return readSnapshot(index, term, {});

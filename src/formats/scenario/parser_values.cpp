@@ -11,10 +11,10 @@ namespace flotilla {
 
 namespace {
 
-/// Some 35 years.
+/// The longest duration that is accepted, about 35 years.
 constexpr double kLongestDurationMicros = 0x1p50;
 
-/// `1.5` or `1,5`.
+/// Parses a non-negative number with a decimal point or a decimal comma: `1.5` or `1,5`.
 std::optional<double> parseDecimalNumber(QString text)
 {
     text.replace(u',', u'.');
@@ -28,14 +28,15 @@ std::optional<double> parseDecimalNumber(QString text)
     return ok ? std::optional(value) : std::nullopt;
 }
 
-/// `1,500` is 1.5 to some and 1500 to others.
+/// True for a number such as `1,500`, which means 1.5 in some countries and 1500 in others.
 bool hasAmbiguousComma(const QString &digits)
 {
     static const QRegularExpression thousands(QStringLiteral("^[1-9]\\d{0,2}(,\\d{3})+$"));
     return thousands.match(digits).hasMatch();
 }
 
-/// Microseconds in a unit of time; nothing if there is no such unit.
+/// Returns the number of microseconds in `unit`, or std::nullopt if the unit is unknown. An empty
+/// unit means milliseconds.
 std::optional<double> microsPerUnit(const QString &unit)
 {
     static const QHash<QString, double> units = [] {
@@ -60,7 +61,8 @@ const Value *Parser::single(const Word &option)
 {
     if (option.values.size() == 1)
         return &option.values[0];
-    // The comma of `1,5` is a decimal point.
+    // The lexer splits `1,5` into two values. In a leniently split line, the comma is a decimal
+    // comma, so the values are joined again.
     const bool isNumber = std::ranges::all_of(option.values, [](const Value &v) {
         return !v.quoted && !v.text.isEmpty() && v.text.front() >= u'0' && v.text.front() <= u'9';
     });
@@ -174,7 +176,8 @@ std::optional<Duration> Parser::duration(const Value &value)
 
 std::optional<std::pair<Duration, Duration>> Parser::range(const Value &value)
 {
-    // `150-300ms`, `150...300ms`: the unit is that of both. In `150..300ms` each has its own.
+    // In `150-300ms` and `150...300ms`, the unit applies to both ends. In `150..300ms`, each end
+    // has its own unit.
     static const QRegularExpression dashed(
         QStringLiteral("^([\\d.,]*\\d)([^\\d.,-]*)(?:-|~|\\.{3,})(\\d[\\d.,]*)(\\D*)$"));
     QString low = value.text;

@@ -13,13 +13,15 @@ namespace flotilla {
 
 namespace {
 
-/// True for kBookmarkHere, with any spaces, and also before a further comment.
+/// True if `comment` has the marker "# here" (kBookmarkHere). The spacing may differ, and another
+/// comment may follow the marker.
 bool hasHereMarker(const QString &comment)
 {
     return comment.section(u'#', 1, 1).trimmed() == u"here" || comment.endsWith(kBookmarkHere);
 }
 
-/// True if a line has a comment that Save run does not write.
+/// True if `line` has a comment by the user, that is, one that Flotilla does not write when it
+/// saves a run.
 bool hasUserComment(const QString &line, const std::optional<Statement> &statement)
 {
     if (!statement)
@@ -28,7 +30,8 @@ bool hasUserComment(const QString &line, const std::optional<Statement> &stateme
     return line.count(u'#') > statement->text.count(u'#') + (marksPlace ? 1 : 0);
 }
 
-/// In every version, `shortest` writes a title, all options, and a numbered comment for each move.
+/// True if `script` was written by `flotilla-cli explore --shortest`. Every version of that command
+/// writes a title, all options, and a numbered comment for each move.
 bool isOutputOfShortest(const Script &script, const QByteArray &text)
 {
     const std::vector<Statement> &lines = script.statements;
@@ -36,14 +39,17 @@ bool isOutputOfShortest(const Script &script, const QByteArray &text)
            && lines[1].text.contains(u" splitTerms=") && text.contains("\n# 1. ");
 }
 
-/// A bookmark with only a time follows the actions of that time, and a file relies on that where it
-/// names the time. After a `run until` it names none, so the order of its lines decides.
+/// Pins bookmarks to their position in the script (sets `isHere`) if they follow a `run until` and
+/// share their time with an action. Lessons are left unchanged.
+///
+/// An unpinned bookmark comes after all actions at its time, and scripts that give the time with
+/// `at` rely on this. After a `run until` no time is given, so the order of the lines decides.
 void anchorBookmarksNearActions(std::vector<Statement> &lines)
 {
     if (std::ranges::any_of(lines, &Statement::is<line::Say, line::Try>))
         return;
     bool isTimeNamed = true;
-    bool hasAction = false; // in this instant
+    bool hasAction = false; // True if an action was seen since time last advanced.
     std::vector<line::Bookmark *> ofInstant;
     for (Statement &statement : lines) {
         if (statement.is<line::At, line::RunUntil>())
@@ -61,7 +67,7 @@ void anchorBookmarksNearActions(std::vector<Statement> &lines)
     }
 }
 
-/// Reads the lines of a file, whose text is in UTF-8.
+/// Parses `text`, the UTF-8 content of the file `fileName`, line by line.
 Result<Script> parseScriptLines(const QString &fileName, const QByteArray &text,
                                 const ScenarioLimits &limits, Parser &parser)
 {
@@ -133,7 +139,8 @@ Result<Script> parseScript(const QString &fileName, const QByteArray &bytes,
     auto script = parseScriptLines(fileName, *text, limits, parser);
     if (script || !parser.hasDoubtfulName())
         return script;
-    // `cluster 3` means three servers, unless the file has a use for a server called 3.
+    // `cluster 3` normally means three servers. Since that failed, try again with literal names, in
+    // case the file refers to a server called "3".
     Parser literal(fileName, Naming::AsWritten);
     auto asWritten = parseScriptLines(fileName, *text, limits, literal);
     return asWritten && literal.usesDoubtfulName() ? std::move(asWritten) : std::move(script);

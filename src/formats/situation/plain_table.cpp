@@ -17,10 +17,12 @@ bool setPlainNumber(std::optional<std::uint32_t> &number, const QString &digits)
     return isFirst && isNumber;
 }
 
-/// Adds an entry or a value to a row. Returns false if the word is neither.
+/// Adds `word` to `row`, as a log entry or as a value such as term=2. Returns false if the word is
+/// neither.
 bool addPlainWord(Row &row, const QString &word, const Names &names)
 {
-    // Longer numbers may be a digit for each term, and "1:t2" may be an index and a term.
+    // Ambiguous entries are rejected: "112" could be three one-digit terms, and "1:t2" could be an
+    // index and a term.
     static const QRegularExpression entry(uR"(^([1-9]\d?)(?::(?![tT]\d+$)([A-Za-z][\w=]*))?$)"_s);
     const QString key = word.section(u'=', 0, 0);
     const QString value = word.section(u'=', 1);
@@ -46,7 +48,7 @@ bool addPlainWord(Row &row, const QString &word, const Names &names)
 std::optional<Situation> readStrictLogTable(const QString &text)
 {
     static const QRegularExpression comment(uR"((?:^| )(?:#(?!\d)|//).*)"_s);
-    // "Q1:" begins a question.
+    // "Q1:" is not accepted as a server name, because it usually numbers a question.
     static const QRegularExpression name(
         uR"(^(?i)(?!q\d)(?:[a-z]\d{0,3}|(?:server|node|peer)\d{1,3}):$)"_s);
     Situation logs;

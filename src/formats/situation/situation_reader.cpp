@@ -18,20 +18,22 @@ namespace flotilla::situation {
 
 namespace {
 
-// The editor reads its text after every keystroke.
+// These limits keep parsing fast, because the editor parses its text after every keystroke.
 constexpr qsizetype kMostTableLines = 1'000;
 constexpr qsizetype kLongestTableLine = 10'000;
 
 bool isTooLong(const QString &text)
 {
     const QList<QStringView> lines = QStringView(text).split(u'\n');
-    const bool isScenario = text.contains(u"preset "); // whose other lines are not read
+    // A scenario is exempt from the line count, since only `cluster` and `preset` lines are read.
+    const bool isScenario = text.contains(u"preset ");
     return text.size() > kMostTableTextLength || (lines.size() > kMostTableLines && !isScenario)
            || std::ranges::any_of(lines,
                                   [](QStringView line) { return line.size() > kLongestTableLine; });
 }
 
-/// True for logs such as "1 2 3" and "1 2 4", which may have no terms at all.
+/// True if the numbers may be indexes instead of terms, as in a table with the logs "1 2 3" and "1
+/// 2 4". The numbers must rise strictly in every log, and in steps of 1 in a longest log.
 bool termsLookLikeIndexes(const Situation &logs)
 {
     const auto repeatsOrFalls = [](const Row &row) {
@@ -45,7 +47,8 @@ bool termsLookLikeIndexes(const Situation &logs)
            && std::ranges::any_of(logs.rows, hasNoJump);
 }
 
-/// Takes the terms for indexes. The true terms are unknown, unless the server is in term 1.
+/// Reinterprets the terms in `logs` as indexes. The real terms are then unknown (0), unless the
+/// server is in term 1.
 Situation withTermsAsIndexes(Situation logs)
 {
     for (Row &row : logs.rows) {
@@ -62,7 +65,8 @@ Situation withTermsAsIndexes(Situation logs)
     return logs;
 }
 
-/// True if terms fall in most logs. A question about impossible logs seldom has so many faults.
+/// True if the terms decrease in more than half of the logs. This suggests a misreading, because an
+/// exercise about impossible logs rarely has so many faults.
 bool termsDecreaseInMostLogs(const Situation &logs)
 {
     const NodeSet falling = logs.where([](Row row) {
@@ -72,7 +76,7 @@ bool termsDecreaseInMostLogs(const Situation &logs)
     return 2 * falling.size() > logs.rows.size();
 }
 
-/// Reads the table in a text, and says what it has left out.
+/// Parses the table of logs in a text, and reports which parts of the text it skipped.
 class SituationReader {
     Q_DECLARE_TR_FUNCTIONS(SituationReader)
 
@@ -123,7 +127,8 @@ public:
 private:
     static constexpr qsizetype kMostLinesNamed = 8;
 
-    /// True if the text has indexes beside its terms, or calls them terms.
+    /// True if the numbers are clearly terms: the text also gives indexes, or labels the numbers as
+    /// terms.
     [[nodiscard]] bool identifiesTerms(const QList<ClassifiedWord> &words) const
     {
         static const auto label =
@@ -157,7 +162,9 @@ private:
             reading.doubts << tr("The numbers fall in most logs, so they may not all be terms.");
     }
 
-    /// A title is harmless, and so is a remark without a number or a role.
+    /// Adds a message to `reading` for skipped lines, and another for ignored remarks. Each message
+    /// goes to ParsedSituation::doubts, or to ParsedSituation::notes in the harmless cases: title
+    /// lines above the table, and remarks without a number or a state such as "leader".
     void reportUnreadLines(ParsedSituation &reading) const
     {
         static const auto word = caselessPattern(QStringLiteral(R"(\p{L}+|\d)"));
@@ -187,7 +194,8 @@ private:
                 << tr("Remarks are not read: line %1.").arg(lineNumbersText(remarks));
     }
 
-    /// A verdict on the other rows would be a verdict on a part of the table.
+    /// Returns an error if the text may have rows that were not recognized, or a second table.
+    /// Carrying on would give a verdict on only a part of the table.
     [[nodiscard]] std::optional<TableError> incompleteTableError() const
     {
         if (m_table.suspectedRow)
@@ -207,7 +215,7 @@ private:
         return 1 + before.count(u'\n') + before.count(u'\r') - before.count(u"\r\n");
     }
 
-    /// Returns "2, 5, 6".
+    /// Returns the line numbers of `spans` as a list such as "2, 5, 6", cut after kMostLinesNamed.
     [[nodiscard]] QString lineNumbersText(QList<Span> spans) const
     {
         std::ranges::sort(spans, {}, &Span::at);
@@ -260,7 +268,7 @@ bool isSurelyLogTable(const QString &text)
         return false;
     const FoundTable table = findTable(text);
     const auto isLog = [&](const TableLine &row) {
-        // Commands begin with the same word again and again, and servers do not.
+        // A first word that repeats is a command's verb, since each server has just one row.
         const bool isVerb = !row.name.isEmpty() && !row.hasColon
                             && std::ranges::count(table.rows, row.name, &TableLine::name) > 1;
         return row.firstStrayWord() == nullptr && !isVerb

@@ -12,55 +12,61 @@ namespace flotilla::situation {
 
 struct Demonstration;
 
-/// Longer texts are refused.
+/// The maximum length of a text that readSituation() accepts, in characters.
 inline constexpr qsizetype kMostTableTextLength = 100'000;
 
-/// A situation, and what its reader had to assume or skip.
+/// The result of parsing a table of logs: the situation, and what the parser assumed or skipped.
 struct ParsedSituation {
-    /// A second reading that fits the text.
+    /// A second interpretation that also fits the text.
     struct Alternative {
         Situation situation;
-        QString chosenNotation; ///< a few words on each of the two
+        QString chosenNotation; ///< A short description of the notation that the parser chose.
+        /// A short description of the notation that gives this alternative.
         QString alternativeNotation;
     };
 
     Situation situation;
-    QStringList doubts = {}; ///< reasons why these may not be the logs that the text means
-    QStringList notes = {};  ///< on what else was skipped or left out
-    /// The first of all these that is about a skipped line, or about added or dropped entries.
+    QStringList doubts = {}; ///< Warnings that `situation` may differ from what the author meant.
+    QStringList notes = {};  ///< Harmless messages about text that was skipped or left out.
+    /// The first doubt or note about a skipped line or about added, dropped or renumbered entries;
+    /// empty if the table was taken as written.
     QString firstAlterationMessage = {};
     std::optional<Alternative> alternative = {};
 
-    /// Adds a doubt or a note that can be the alteration.
+    /// Adds `text` to `doubts` or `notes`, and stores it in `firstAlterationMessage` if that is still
+    /// empty.
     void addAlterationMessage(const QString &text, bool isDoubt);
 };
 
-/// A word of a text, and its meaning to the reader.
+/// The position of a word in the input text, and the role that the parser gave it.
 struct ClassifiedWord {
     enum class Role { Name, Term, Index, Command, Value, Heading, Problem };
 
     qsizetype at = 0;
     qsizetype size = 0;
     Role role = Role::Problem;
-    std::uint32_t term = 0; ///< of the entry that it belongs to
+    std::uint32_t term = 0; ///< The term of the log entry that the word is part of, otherwise 0.
 };
 
-/// Reads a table of logs in any notation of resources/docs/situations.md. words: gets the words
-/// that were read, or else the one that the error is about.
+/// Parses a table of logs in any notation of resources/docs/situations.md. If `words` is given, it
+/// receives the recognized words, or the offending word if the error has one.
 [[nodiscard]] Result<ParsedSituation> readSituation(const QString &text,
                                                     QList<ClassifiedWord> *words = nullptr);
-/// True if a text is meant as a table of logs, even if it cannot be read.
+/// True if `text` looks like a table of logs, even if readSituation() would reject it.
 [[nodiscard]] bool isTable(const QString &text);
-/// True if it has rows that no list of messages would have.
+/// True if `text` is a table of logs that cannot be mistaken for a list of client commands. This is
+/// stricter than isTable().
 [[nodiscard]] bool isSurelyLogTable(const QString &text);
-/// Returns the text of a file in any encoding, or of standard input for "-".
+/// Reads and decodes the text file `fileName`, or standard input for "-". Fails if the input is
+/// unreadable, binary, or too large for a table of logs.
 [[nodiscard]] Result<QString> loadText(const QString &fileName);
 
-// readSituation() reads both of these back.
+// These two functions format a situation as plain text and as a Markdown table. readSituation() can
+// parse both formats.
 [[nodiscard]] QString textOf(const Situation &situation);
 [[nodiscard]] QString markdownOf(const Situation &situation);
 
-/// Returns a run in the scenario language.
+/// Returns `run` as a script in the scenario language.
 [[nodiscard]] QString scenarioOf(const Demonstration &run);
 
 } // namespace flotilla::situation

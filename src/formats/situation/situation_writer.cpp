@@ -18,7 +18,8 @@ QString cellText(const Cell &cell)
     const QString term = cell.term == 0 ? QStringLiteral("?") : QString::number(cell.term);
     const QString command = QString::fromStdString(cell.command);
     static const auto number = caselessPattern(QStringLiteral("^t?\\d+$"));
-    const bool isNumber = command.contains(number); // in 2:40 it could be taken for the term
+    // A numeric command is quoted, because the 40 in 2:40 could be read as the term.
+    const bool isNumber = command.contains(number);
     return command.isEmpty()
                ? term
                : term + (isNumber ? QStringLiteral(":'%1'") : QStringLiteral(":%1")).arg(command);
@@ -30,7 +31,8 @@ QString markdownCell(QString text)
     return text.replace(markup, QStringLiteral(R"(\\1)"));
 }
 
-/// Returns the names of the values that a row can have, each with its text or "".
+/// Returns the name and text of each value that can follow a log, such as term and votedFor. The
+/// text is "" if `row` does not have the value.
 QList<std::pair<QString, QString>> valuesOf(const Situation &situation, const Row &row)
 {
     const auto number = [](std::optional<std::uint32_t> value) {
@@ -65,7 +67,8 @@ QString textOf(const Situation &situation)
         QString line = (QString::fromStdString(row.name) + u':').leftJustified(nameWidth);
         for (const Cell &cell : row.log)
             line += u' ' + cellText(cell);
-        // Without these signs, "alice:" could be a title, and "112" three terms.
+        // Avoid ambiguous output. An empty log gets a dash, since "alice:" alone could be a title.
+        // A single large term gets brackets, since "112" could be three terms.
         if (row == Row{row.name} && !isTypicalServerName(QString::fromStdString(row.name)))
             line += QStringLiteral(" -");
         if (situation.longestLogLength() == 1 && row.termAt(1) > 99

@@ -10,7 +10,8 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-/// Returns the text in plain characters and without markup. Every character keeps its place.
+/// Returns `text` with Unicode variants normalized, and with Markdown, HTML and LaTeX markup
+/// blanked out. All characters keep their offsets.
 Span plainTextWithoutMarkup(QString text)
 {
     static const auto markup = caselessPattern(
@@ -23,7 +24,8 @@ Span plainTextWithoutMarkup(QString text)
         if (text[i].unicode() < 0x80)
             continue;
         const QString plain = QString(text[i]).normalized(QString::NormalizationForm_KC);
-        // The raised digit of S₁ is part of the name, but that of 1² is no part of the term.
+        // The subscript in S₁ is part of the name, but the superscript in 1² is not part of the
+        // term.
         const bool isRaised =
             text[i].category() == QChar::Number_Other && i > 0 && text[i - 1].isDigit();
         if (plain.size() == 1 && !isRaised)
@@ -39,7 +41,8 @@ Span plainTextWithoutMarkup(QString text)
     return all;
 }
 
-/// Where one line has "[1:put a] [1:get b]", each pair of brackets holds one command in all lines.
+/// Replaces the spaces in bracketed commands by underscores, so that "[1:put a]" is one entry. This
+/// applies to the whole text if any line has two such entries, as in "[1:put a] [1:get b]".
 void joinCommandWords(QString &text)
 {
     static const auto entry = caselessPattern(
@@ -53,7 +56,8 @@ void joinCommandWords(QString &text)
                      match.captured(1).replace(u' ', u'_'));
 }
 
-/// A dash before a number is a missing entry. Where every log begins with one, it is a bullet.
+/// Blanks out the leading dashes if every log begins with one, because they are then list bullets.
+/// Otherwise, a dash before a number marks a missing entry.
 void eraseDashBullets(Span &text)
 {
     static const auto dash = caselessPattern(uR"((?m)^\h*+-(?=\h++\d))"_s);
@@ -63,7 +67,7 @@ void eraseDashBullets(Span &text)
         text.blankOut(dash);
 }
 
-/// Returns the names of a line such as "cluster 3" or "cluster a b c seed=2".
+/// Returns the server names that a line such as "cluster 3" or "cluster a b c seed=2" declares.
 QStringList clusterNames(const QString &line)
 {
     static const auto counted =
@@ -78,7 +82,7 @@ QStringList clusterNames(const QString &line)
     return names;
 }
 
-/// Returns the servers of a scenario; none if the text has no preset.
+/// Returns one row per server if `text` is a scenario with `preset` lines, otherwise an empty list.
 QList<TableLine> presetRows(const Span &text)
 {
     static const auto preset = caselessPattern(uR"((?m)^\W*?preset\h+((\S+).*))"_s);
@@ -105,7 +109,8 @@ QList<TableLine> presetRows(const Span &text)
     return std::ranges::any_of(rows, &TableLine::hasColon) ? rows : QList<TableLine>();
 }
 
-/// Returns the parts of a line such as "Given S1: 1 2; S2: 1", or else the whole line.
+/// Splits a line that has several servers, such as "Given S1: 1 2; S2: 1", before each server's
+/// name. Any other line is returned whole.
 QList<Span> splitLineByServer(const Span &line)
 {
     static const auto start = caselessPattern(
@@ -124,10 +129,12 @@ QList<Span> splitLineByServer(const Span &line)
 /// How clearly a line is the row of a server.
 enum class RowConfidence {
     NotARow,
-    Weak, ///< only among lines of its own kind: "1 1 2", "alice 1 2", "alice:"
+    /// A row only if the other rows have the same style. Examples: "1 1 2", "alice 1 2", "alice:".
+    Weak,
     Strong,
 };
 
+/// True if the label of `line` says that its numbers are not terms, as in "nextIndex: 3 4".
 bool listsNonLogNumbers(const TableLine &line)
 {
     static const auto other = caselessPattern(
@@ -137,7 +144,8 @@ bool listsNonLogNumbers(const TableLine &line)
     return !isServer && line.source.text.left(line.head.end() - line.source.at).contains(other);
 }
 
-/// True if a line is skipped for its name alone, although a server may have it: "data-a: 1 1".
+/// True if `line` has a well-formed log and a name that a server could have, but that name may keep
+/// the line from being recognized as a row: "data-a: 1 1".
 bool isLogWithSuspectName(const TableLine &line)
 {
     static const auto noServer =
@@ -159,7 +167,8 @@ RowConfidence rowConfidenceOf(const TableLine &line)
         || (!line.hasNameOrRole() && !indexRemarkOf(line.source).text.isEmpty())
         || (line.hasMultiWordHead && !(isUsual && line.hasColon)))
         return RowConfidence::NotARow;
-    if (line.firstStrayWord()) { // a row, so that the word is named in the error
+    // A line with an unreadable word can still count as a row, so that the error names that word.
+    if (line.firstStrayWord()) {
         const bool isMeant = line.items.front().isEntry()
                                  ? isUsual || (line.hasColon && line.hasNameOrRole())
                                  : isUsual && line.hasColon && !line.hasMultiWordHead
@@ -188,7 +197,7 @@ RowConfidence rowConfidenceOf(const TableLine &line)
     return isUsual || (line.hasColon && !isBare) ? RowConfidence::Strong : RowConfidence::Weak;
 }
 
-/// True if a line that is no row has something like a log in it.
+/// True if `line`, which is not a row, contains something that looks like a log.
 bool mayBeLog(const TableLine &line)
 {
     static const auto listed = caselessPattern(
@@ -196,7 +205,7 @@ bool mayBeLog(const TableLine &line)
     static const auto run = caselessPattern(
         uR"((?<![\w.§/:-])(?<entry>t?\d+(?:[/:.-]\w+)?+)(?<next>[\s,;|\[\](){}"]++(?&entry)))"
         uR"((?:(?&next)|\s*[\])}]|[\s.,;|"]*$)|\[\d+\]\s*$|^\W*\d+\s+(?:\S\s|\S$))"
-        // A heading that is not understood, whose column of terms would be taken for entries.
+        // This matches an unrecognized heading, whose currentTerm column would be read as entries.
         uR"(|\d\s*[,;|\t]\s*(?:current[ _]?)?(?:term|voted|commit)\w*\s*(?:[,;|\t]|$))"_s);
     Span text = line.source;
     text.blankOut(listed);
@@ -206,7 +215,8 @@ bool mayBeLog(const TableLine &line)
                }));
 }
 
-/// Returns a remark with a number for each entry of its row: "1:a 2:b (terms 1, 1)".
+/// Returns a remark of `row` that has one number per entry, and so may be the real log:
+/// "1:a 2:b (terms 1, 1)". Returns std::nullopt if there is no such remark.
 std::optional<Span> logInRemarks(const TableLine &row)
 {
     static const auto run = caselessPattern(uR"(\b(?<entry>t?\d+\b)(?:[\s,;\[\]]+(?&entry))+)"_s);
@@ -247,7 +257,7 @@ public:
             if (m_table.rows.isEmpty() && !m_table.suspectedRow && !line.parsed.hasMultiWordHead
                 && !line.parsed.items.isEmpty()
                 && line.parsed.items.front().mayBeTermJoinedToCommand())
-                m_table.rows << line.parsed; // so that the error names the word
+                m_table.rows << line.parsed; // Treat it as a row, so that the error names the word.
         return std::move(m_table);
     }
 
@@ -255,7 +265,7 @@ private:
     struct Line {
         TableLine parsed;
         RowConfidence confidence = RowConfidence::NotARow;
-        bool followsBlankLine = false; ///< a blank line is before it
+        bool followsBlankLine = false;
         bool isComment = false;
         std::optional<Heading> heading = {};
     };
@@ -277,14 +287,16 @@ private:
         static const auto rule =
             caselessPattern(uR"(^(?=.*\S.*\S)[\s|+:=_\x{2500}-\x{257F}-]{3,}$)"_s);
         static const auto markdownRule = caselessPattern(uR"(^[\s|:]*-+[\s:]*\|[\s|:-]*$)"_s);
-        // Where one line has "term: 1 1 2", this word is the label of a log in all lines.
+        // If any line looks like "term: 1 1 2", then "term" labels a log throughout the text, and
+        // is blanked out.
         static const auto termLabel = caselessPattern(
             uR"((?m)^[^\p{L}\d\n]*(?:(?:\p{L}|\p{L}+\h?\d+)\h+(?=term:))?\K\b(?:term|任期)\b(?!\h*=))"_s);
         static const auto termsAfterLabel =
             caselessPattern(termLabel.pattern() + uR"(\h*:?[\h\[|,]*t?\d+[\h,|\[\]]+t?\d)"_s);
         if (text.text.contains(termsAfterLabel))
             text.blankOut(termLabel);
-        // Where one line has "1,1 1,2", a comma between two numbers joins them in all lines.
+        // If any line looks like "1,1 1,2", then a comma between two numbers forms a pair
+        // throughout the text.
         static const auto pair = caselessPattern(uR"((?<![\d,])(\d+),(\d+)(?!,?\d))"_s);
         static const auto pairs = caselessPattern(pair.pattern() + uR"(\h+)"_s + pair.pattern());
         if (text.text.contains(pairs))
@@ -312,7 +324,8 @@ private:
         }
     }
 
-    /// Numbers that count up are indexes only above or below rows that have names.
+    /// Decides which of the possible headings are real. A line such as "1 2 3" could also be a log,
+    /// so it counts as a heading of indexes only directly above or below rows that have names.
     void findHeadings()
     {
         const auto first = std::ranges::find_if(m_lines, isNamedRow);
@@ -337,7 +350,8 @@ private:
         }
     }
 
-    /// Comments are left out, unless the table itself is in them.
+    /// Removes the comment lines from m_lines, except for headings. Does nothing if the table
+    /// itself is inside the comments.
     void dropComments()
     {
         const auto rows = [this](bool isComment) {
@@ -357,7 +371,8 @@ private:
         });
     }
 
-    /// After the table of a question come its words, and answers with numbers.
+    /// True if `line` is prose that follows a space-aligned table after a blank line. Parsing stops
+    /// there, because the question and answers of an exercise may contain numbers too.
     [[nodiscard]] bool endsTable(const Line &line) const
     {
         return m_heading && m_heading->separator == u' ' && line.followsBlankLine
@@ -373,7 +388,8 @@ private:
             m_table.headingCells << column.cell;
     }
 
-    /// Reads a table with a column for each server. Returns the number of lines below its heading.
+    /// Reads a table that has one column per server, if line `first` is its heading. Returns the
+    /// number of lines that were read below the heading, or 0 if there is no such table.
     qsizetype readServerColumns(qsizetype first)
     {
         if (!m_lines[first].heading || m_heading)
@@ -390,7 +406,8 @@ private:
         return last - first;
     }
 
-    /// Adds a line without a name to the row before it, if it belongs there.
+    /// Appends `line` to the last row if it has no name and continues that row. Returns true if the
+    /// line was appended.
     bool tryAppendToLastRow(const TableLine &line)
     {
         static const auto opening = caselessPattern(uR"([\[{])"_s);
@@ -403,7 +420,8 @@ private:
         const auto indexOf = [](const LogToken &item) {
             return item.kind == LogToken::Kind::Record ? item.fields.value(1).text.toUInt() : 0;
         };
-        // Within open brackets, lists of terms may be the logs of several servers.
+        // A line continues a row that has an unclosed bracket, unless the line has bracketed lists
+        // of its own. Those may be the logs of other servers.
         const bool isOpen = m_openBrackets > 0 && isTypicalServerName(row.name)
                             && std::ranges::none_of(line.items, [](const LogToken &item) {
                                    return item.openingBracketOffset >= 0;
@@ -441,10 +459,12 @@ private:
         m_candidates.append({line, rowConfidenceOf(line), followsBlankLine});
     }
 
-    /// The style of the lines that have entries.
+    /// Summarizes the style of the candidate rows that have entries.
     struct RowStatistics {
         int named = 0;
-        int strong = 0; ///< of the named ones; a leader may have a name among rows that have none
+        /// The number of named rows with RowConfidence::Strong. Neither this count nor `named`
+        /// includes a row called "leader", which may be the only named row in a table.
+        int strong = 0;
         int unnamed = 0;
         bool haveColons = false;
         bool haveUsualNames = false;
@@ -470,7 +490,7 @@ private:
         return all;
     }
 
-    /// True if a loose line is of the same kind as the other rows.
+    /// True if the weak candidate at index `at` has the same style as the other rows.
     [[nodiscard]] bool matchesOtherRows(qsizetype at, const RowStatistics &statistics) const
     {
         const TableLine &line = m_candidates[at].parsed;
@@ -494,7 +514,8 @@ private:
                && other.name.front().isUpper() == line.name.front().isUpper();
     }
 
-    /// True if a line only mentions a server: "S1 crashed" after the log of S1, or the title "Lab2".
+    /// True if `line` only mentions a server and is not its row. Examples are "S1 crashed" after
+    /// the log of S1, and a title such as "Lab2".
     [[nodiscard]] bool isMention(const TableLine &line) const
     {
         if (line.name.isEmpty() || line.entryCount() > (line.hasMultiWordHead ? 1 : 0))
@@ -516,10 +537,11 @@ private:
                       }));
     }
 
+    /// Sorts the candidates into m_table: as rows, suspected rows, skipped lines or adjacent lines.
     void classifyCandidates()
     {
         static const auto digit = caselessPattern(uR"(\d)"_s);
-        qsizetype inBlock = 0; // rows since the last other line
+        qsizetype inBlock = 0; // The number of consecutive rows so far.
         bool hadBlock = false;
         const RowStatistics statistics = collectRowStatistics();
         for (qsizetype i = 0; i < m_candidates.size() && m_table.rows.size() <= kMostRows; ++i) {
@@ -557,7 +579,7 @@ private:
         }
     }
 
-    /// True if a line ends with a number after a server that has no row: "and S4 has only 1".
+    /// True if `line` names a server that has no row, and ends with a number: "and S4 has only 1".
     [[nodiscard]] bool namesNewServer(const TableLine &line) const
     {
         static const auto named =
@@ -571,10 +593,11 @@ private:
 
     static constexpr qsizetype kMostRows = 60;
 
-    QList<Line> m_lines;      ///< without blank lines and rules
-    QList<Line> m_candidates; ///< after headings are applied, and continued rows are joined
+    QList<Line> m_lines; ///< The lines of the text, except blank lines and horizontal rules.
+    /// The possible rows, after applying headings and joining continuation lines.
+    QList<Line> m_candidates;
     std::optional<Heading> m_heading;
-    qsizetype m_openBrackets = 0; ///< of the last row
+    qsizetype m_openBrackets = 0; ///< The number of unclosed brackets in the last candidate.
     FoundTable m_table;
 };
 

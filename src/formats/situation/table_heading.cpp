@@ -9,7 +9,7 @@ namespace {
 using namespace Qt::StringLiterals;
 using ColumnKind = Heading::Kind;
 
-/// As a separator: two spaces or more.
+/// A pseudo-separator that stands for two or more consecutive spaces.
 constexpr QChar kWideSpaceSeparator = u'\f';
 
 /// Returns the cells of a line, without their quotes and the space around them.
@@ -75,7 +75,8 @@ ColumnKind kindOfColumn(const QString &cell)
                : ColumnKind::Other;
 }
 
-/// Returns the heading of a table with a column for each server, or for the terms of one server.
+/// Returns `heading` as the heading of a table whose logs run downwards, with one column per server
+/// or a single column of terms. Returns std::nullopt if its columns do not fit that layout.
 std::optional<Heading> asTransposedHeading(Heading heading)
 {
     static const auto command =
@@ -122,7 +123,8 @@ std::optional<Heading> headingWithSeparator(const Span &line, QChar separator)
     heading.firstIndex = indexes.value(0, 1);
     if (hasValues && !indexes.isEmpty() && !isAligned && first->kind == ColumnKind::Other)
         first->kind = ColumnKind::Name;
-    // A column with a wrong title, such as the first of "server, ?, 2, 3", may hold entries.
+    // Reject the heading if an unrecognized column precedes the first index, as the "?" does in
+    // "server, ?, 2, 3". That column may hold entries.
     const auto index =
         std::ranges::find(heading.columns, ColumnKind::Index, &Heading::Column::kind);
     if (heading.firstIndex > 1 && index - first > 1 && (index - 1)->kind != ColumnKind::Value
@@ -132,7 +134,7 @@ std::optional<Heading> headingWithSeparator(const Span &line, QChar separator)
         || first->kind == ColumnKind::Other
         || (first->kind == ColumnKind::Value && !indexes.isEmpty() && !heading.isCertain
             && (isAligned || first - heading.columns.begin() == (separator == u'|' ? 1 : 0))))
-        return std::nullopt; // "alice 1 2" and "term 1 2" are logs
+        return std::nullopt; // "alice 1 2" and "term 1 2" are logs, not headings.
     heading.isCertain = heading.isCertain || hasValues || heading.count(ColumnKind::IndexLabel) > 0
                         || (!isAligned && first->kind != ColumnKind::Index);
     if (heading.count(ColumnKind::Other) > 0
@@ -144,7 +146,8 @@ std::optional<Heading> headingWithSeparator(const Span &line, QChar separator)
     return fits ? std::optional(heading) : std::nullopt;
 }
 
-/// Returns the entry of a cell such as "3 x = 1" or "3 (x=1)".
+/// Parses a cell that has a term and a command, such as "3 x = 1" or "3 (x=1)". Returns
+/// std::nullopt for other cells.
 std::optional<LogToken> entryWithCommand(const Span &cell)
 {
     static const auto entry =
@@ -169,8 +172,9 @@ void addValues(TableLine &row, RowValueKind value, const Span &cell)
     }
 }
 
-/// Returns the columns of a row that is aligned by spaces. Only their order is known, since the
-/// width of a letter is not: the log has the cells that the other columns leave.
+/// Returns a column for each of `cells`, which come from a space-aligned row. Positions are
+/// unreliable, since the font may be proportional, so columns are matched by order. The log gets
+/// the cells that the other columns leave over.
 QList<Heading::Column> columnsOfAlignedRow(const QList<Span> &cells, const Heading &heading)
 {
     QList<Heading::Column> before{{{}, ColumnKind::Name}};
@@ -189,7 +193,8 @@ QList<Heading::Column> columnsOfAlignedRow(const QList<Span> &cells, const Headi
     return before + QList<Heading::Column>(entries, {{}, ColumnKind::Index}) + after;
 }
 
-/// Returns the column above a piece of another line; -1 if there is none.
+/// Returns the index of the heading's column that is above `piece`, a part of `line`. Returns -1 if
+/// no column is above it.
 qsizetype columnAbove(const Span &piece, const Span &line, const Heading &heading)
 {
     const auto found = std::ranges::find_if(heading.columns, [&](const Heading::Column &column) {
@@ -199,7 +204,8 @@ qsizetype columnAbove(const Span &piece, const Span &line, const Heading &headin
     return found == heading.columns.end() ? -1 : found - heading.columns.begin();
 }
 
-/// Adds the gaps of a row, if each of its entries stands below an index.
+/// Inserts a Gap item into a space-aligned `row` for each column that it leaves empty. Does nothing
+/// unless every entry lines up with a column of `heading`.
 void addGaps(TableLine &row, const Heading &heading)
 {
     QList<LogToken> items;
@@ -311,7 +317,7 @@ QList<TableLine> emptyServerRows(const Heading &heading)
 bool addLineToServerRows(const Span &line, const Heading &heading, QList<TableLine> &rows)
 {
     QList<Span> cells = cellsOf(line, heading.separator);
-    Span label; // the index, or the name of a value
+    Span label; // The line's label: a log index, or the name of a value such as votedFor.
     if (heading.separator == u' ' && !cells.isEmpty()
         && cells.front().end() - line.at
                <= heading.columns.front().cell.at - heading.lineStartInText)

@@ -14,25 +14,29 @@ struct Heading {
         Kind kind = Kind::Other;
     };
 
-    QChar separator; ///< a space: the columns are aligned by spaces
+    /// The character between cells. A space means that the columns are aligned with spaces.
+    QChar separator;
     QList<Column> columns = {};
-    qsizetype lineStartInText = 0; ///< the place of its line in the text
+    qsizetype lineStartInText = 0; ///< The offset of the heading's line in the text.
     uint firstIndex = 1;
-    bool isCertain = false; ///< false: it may also be a log that counts up
+    bool isCertain = false; ///< If false, the line could also be a log such as "1 2 3".
 
     [[nodiscard]] qsizetype count(Kind kind) const;
-    /// True if a row's numbers can be told from its terms only by their column.
+    /// True if the table has columns besides the log that may hold numbers, such as commitIndex. A
+    /// row must then be split by column to tell those numbers from terms.
     [[nodiscard]] bool hasNonLogColumns() const;
-    /// True if it has a column for each server, and the lines below it are indexes.
+    /// True if the table has one column per server, and thus one line per log index.
     [[nodiscard]] bool hasServerColumns() const { return count(Kind::Server) > 0; }
 };
 
+/// Parses `line` as a heading. Returns std::nullopt if it cannot be a heading.
 [[nodiscard]] std::optional<Heading> headingOf(Span line);
-/// Splits the line of a server into the columns of a heading.
+/// Parses a server's row according to the columns of `heading`.
 [[nodiscard]] TableLine splitRow(const Span &line, const Heading &heading);
-/// Returns a row without entries for each server of a heading that has servers.
+/// Returns one row without entries for each server column of `heading`.
 [[nodiscard]] QList<TableLine> emptyServerRows(const Heading &heading);
-/// Adds the cells of a line to those rows. Returns false if the line does not continue the table.
+/// Adds the cells of `line` to `rows`, which come from emptyServerRows(). Returns false if the line
+/// does not continue the table.
 [[nodiscard]] bool addLineToServerRows(const Span &line, const Heading &heading,
                                        QList<TableLine> &rows);
 

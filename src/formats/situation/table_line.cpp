@@ -29,7 +29,8 @@ const QRegularExpression &valuePattern()
     return value;
 }
 
-/// Takes the parts of a line in turn, and erases each from the rest.
+/// Splits a line into the parts of a TableLine. Each take function extracts one kind of part and
+/// blanks it out in m_rest, so that later steps do not see it.
 class LineSplitter {
 public:
     explicit LineSplitter(const Span &line) : m_rest(line), m_line{line} {}
@@ -75,7 +76,7 @@ private:
                     m_line.source.text.left(own.capturedSpan(one, 1).at - m_rest.at);
                 if (before.mid(match.capturedStart()).count(u'"') % 2 != 0
                     && !before.endsWith(u'"'))
-                    continue; // it is part of a quoted command
+                    continue; // This "term" is inside a quoted command.
                 m_line.items << LogToken{ItemKind::Record, {own.capturedSpan(one, 1)}};
                 if (indexes.hasNext())
                     m_line.items.back().fields << own.capturedSpan(indexes.next(), 1);
@@ -84,7 +85,8 @@ private:
         }
     }
 
-    /// A remark that has only values, such as "<- leader", is read.
+    /// Moves `remark` out of m_rest. A remark that has only values, such as "<- leader", is parsed
+    /// as values; any other is added to the line's remarks.
     void takeRemark(const Span &remark)
     {
         static const auto filler =
@@ -119,7 +121,8 @@ private:
         m_rest.blankOut(mark);
     }
 
-    /// Returns the rest of the words.
+    /// Adds the values in `words`, such as "term=3" or "leader", to the line. Returns `words` with
+    /// these values blanked out.
     Span takeValuesOf(Span words)
     {
         for (const QRegularExpressionMatch &match : valuePattern().globalMatch(words.text)) {
@@ -226,7 +229,7 @@ private:
 
 } // namespace
 
-/// The white space is a form feed, which tells erased words from an empty cell.
+/// Uses form feeds as white space, so that blanked-out words can be told from an empty cell.
 void Span::blankOut(const Span &piece)
 {
     std::fill_n(text.begin() + (piece.at - at), piece.text.size(), u'\f');

@@ -8,40 +8,42 @@
 
 namespace flotilla::situation {
 
-/// A piece of a text, and its place there.
+/// A piece of the input text, with its offset `at` in the whole text.
 struct Span {
     qsizetype at = 0;
     QString text = {};
 
     [[nodiscard]] qsizetype end() const { return at + text.size(); }
-    /// Returns what an expression has captured in this piece.
+    /// Returns the span of a capture group. `match` must come from matching this span's text.
     [[nodiscard]] Span capturedSpan(const QRegularExpressionMatch &match, int group = 0) const
     {
         return {at + match.capturedStart(group), match.captured(group)};
     }
-    /// Overwrites a part with white space, so that the rest keeps its place.
+    /// Overwrites `piece` with white space, so that the remaining text keeps its offsets.
     void blankOut(const Span &piece);
     void blankOut(const QRegularExpression &pattern);
 };
 
-/// The values that can follow a log.
+/// The kinds of server state that a row can give besides the log, such as term=3 or "leader".
 enum class RowValueKind { None, Term, VotedFor, CommitIndex, State };
 
-/// A word in the place of a log. Its meaning depends on the whole table.
+/// One token in the log part of a row. Which of its fields is the term, the index or the command is
+/// decided later, for the table as a whole.
 struct LogToken {
     enum class Kind {
-        Term,    ///< 3
-        Pair,    ///< 3/1
-        Command, ///< 3:x
-        Record,  ///< {Index: 1, Term: 3}; the term is the first field
-        Tuple,   ///< all items within one pair of brackets
-        Gap,     ///< an empty cell, or a sign for nothing
+        Term,    ///< A single number, such as 3.
+        Pair,    ///< Two numbers, such as 3/1.
+        Command, ///< A number and a command, such as 3:x.
+        Record,  ///< Named fields, such as {Index: 1, Term: 3}. The term is stored first.
+        Tuple,   ///< All items within one pair of brackets.
+        Gap,     ///< An empty cell, or a placeholder such as "-" or "nil".
         Word,
     };
 
     Kind kind = Kind::Word;
     QList<Span> fields;
-    qsizetype openingBracketOffset = -1; ///< the place of the opening bracket around it
+    /// The offset of the enclosing opening bracket; -1 if the item is not in brackets.
+    qsizetype openingBracketOffset = -1;
     QChar bracket = {};
 
     [[nodiscard]] bool isEntry() const { return kind < Kind::Gap; }
@@ -53,42 +55,44 @@ struct LogToken {
 /// A line of a table, split into its words.
 struct TableLine {
     Span source;
-    Span head = {};    ///< the words before the log
-    QString name = {}; ///< empty: it has none
+    Span head = {};    ///< The words before the log, usually the server's name.
+    QString name = {}; ///< The server's name; empty if the line has no name.
     bool hasColon = false;
-    bool hasMultiWordHead = false; ///< the head has more words than a name
+    bool hasMultiWordHead = false; ///< `head` has other words besides a name.
     QList<LogToken> items = {};
     QList<std::pair<RowValueKind, Span>> values = {};
-    QList<Span> labelledValueSpans = {}; ///< its values with their names, such as "term=3"
+    /// The spans of the values that are written with a name, such as "term=3".
+    QList<Span> labelledValueSpans = {};
     QList<Span> remarks = {};
-    uint firstIndex = 1; ///< of the first item, according to a row of indexes
+    uint firstIndex = 1; ///< The log index of the first item, as given by a heading of indexes.
 
     [[nodiscard]] qsizetype entryCount() const;
-    /// Returns the first word that can be no part of an entry, or nullptr.
+    /// Returns the first word in `items` that cannot be part of an entry, or nullptr.
     [[nodiscard]] const LogToken *firstStrayWord() const;
-    /// True if it begins with a name or a role.
+    /// True if the line begins with a server's name, or with a state such as "leader".
     [[nodiscard]] bool hasNameOrRole() const;
 };
 
-/// Returns an expression that ignores case, and knows the letters of all scripts.
+/// Compiles `pattern` as a case-insensitive regular expression with Unicode character classes.
 [[nodiscard]] QRegularExpression caselessPattern(const QString &pattern);
-/// Returns the value that a word such as "currentTerm" names.
+/// Returns the kind of value that a word such as "currentTerm" names, or RowValueKind::None.
 [[nodiscard]] RowValueKind valueKindNamed(const QString &word);
 /// True for "leader", "crashed", "follower" and their synonyms.
 [[nodiscard]] bool isServerStateWord(const QString &word);
 [[nodiscard]] bool meansLeader(const QString &word);
 [[nodiscard]] bool meansCrashed(const QString &word);
-/// Returns a server's name as the scenario language allows it: "Server 2" and "2" are "S2".
+/// Normalizes `words` to a server name for the scenario language: "Server 2" and "2" become "S2".
 [[nodiscard]] QString serverNameOf(const QString &words);
 /// True for names such as "S1", "node-2" and "a".
 [[nodiscard]] bool isTypicalServerName(const QString &name);
-/// Returns a text without Markdown's escapes.
+/// Returns `text` without Markdown's backslash escapes.
 [[nodiscard]] QString unescaped(QString text);
 
-/// Returns the remark at the end of a line, from its sign on: "<- stale", "// slow".
+/// Returns the remark at the end of `line`, including its marker: "<- stale", "// slow". The span
+/// is empty if the line has no remark.
 [[nodiscard]] Span trailingRemarkOf(const Span &line);
-/// Returns a remark at the end of a line that calls its numbers indexes: "<- index", "(indexes)".
-/// Its text is empty if the line has no such remark.
+/// Returns the remark at the end of `line` if it labels the line's numbers as indexes: "<- index",
+/// "(indexes)". Otherwise the span is empty.
 [[nodiscard]] Span indexRemarkOf(const Span &line);
 [[nodiscard]] TableLine splitTableLine(const Span &line);
 

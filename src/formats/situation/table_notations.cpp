@@ -13,14 +13,14 @@ namespace {
 using namespace Qt::StringLiterals;
 using Rows = QList<TableLine>;
 
-/// Rows whose items are taken apart or together in one way.
+/// The table's rows under one assumption about how their items are grouped or split into entries.
 struct RowsVariant {
     Rows rows;
-    QString description; ///< that tell it from the others
-    int cost = 0;        ///< the lower, the likelier
+    QString description; ///< Describes the assumption to the user.
+    int cost = 0;        ///< A lower cost means a likelier variant.
 };
 
-/// Tries each shape of the rows with each order of fields.
+/// Finds the likeliest notation of a table, by trying each RowsVariant with each EntryFieldOrder.
 class Notations {
     Q_DECLARE_TR_FUNCTIONS(Notations)
 
@@ -54,16 +54,18 @@ private:
         TableParseAttempt attempt;
         QString description;
         int cost = 0;
-        bool hasImpossibleTerms = false; ///< its terms fall
+        /// A log's terms decrease, or exceed the server's current term.
+        bool hasImpossibleTerms = false;
     };
 
-    // Costs. An index that counts from 1 is the best evidence of a notation.
+    // Costs that rank the readings; the lowest total wins. A field that counts up from 1, like an
+    // index, is the best evidence for a notation.
     static constexpr int kCostIndexFromOne = -10;
     static constexpr int kCostIndexFromLater = -5;
     static constexpr int kCostLikelier = -2;
     static constexpr int kCostLessLikely = 4;
-    static constexpr int kAlternativeCostMargin =
-        10; ///< a second reading within this distance is offered
+    /// A second reading is offered if its cost exceeds the best cost by at most this much.
+    static constexpr int kAlternativeCostMargin = 10;
     static constexpr int kCostUnlikely = 30;
     static constexpr qsizetype kMostFields = 4;
 
@@ -93,7 +95,8 @@ private:
         return isTerm ? row.items[item].fields.front().text.toUInt() : UINT_MAX;
     }
 
-    /// "1 2 3 4" above logs without names, or "Host,1,2,3" above S1 and S2.
+    /// Tries the first row as a heading of indexes: "1 2 3 4" above logs without names, or
+    /// "Host,1,2,3" above the rows of S1 and S2.
     void tryFirstRowAsIndexes(Rows rows)
     {
         static const auto cells = caselessPattern(u"[,;|\\t]"_s);
@@ -119,7 +122,8 @@ private:
                               true);
     }
 
-    /// "1 | 1 1 2" and "Follower 2  1 1".
+    /// Tries the first number of each row as the server's number, as in "1 | 1 1 2" and
+    /// "Follower 2  1 1".
     void tryFirstNumberAsName(Rows rows)
     {
         QList<uint> numbers;
@@ -142,6 +146,7 @@ private:
                               true);
     }
 
+    /// Tries three ways to form entries: one per item, one per pair of brackets, and one per digit.
     void tryEntryGroupings(const RowsVariant &variant, bool hasHeading)
     {
         static const auto nested = caselessPattern(uR"([\[{]\s*[\[({].*[\])}]\s*[\]}])"_s);
@@ -167,7 +172,8 @@ private:
         const bool areTuples = !sizes.isEmpty() && !sizes.contains(1);
         const qsizetype before = m_fits.size();
         tryAllFieldOrders(variant);
-        if (hasSeveral && m_fits.size() > before) { // but [1 1] [2 2] may be one log
+        // Several bracket pairs suggest tuples, but [1 1] [2 2] may also be one flat log.
+        if (hasSeveral && m_fits.size() > before) {
             m_fits.back().cost += isUniform ? kCostLessLikely : 0;
             if (m_fits.back().hasImpossibleTerms && (isUniform || variant.rows.size() == 1))
                 m_fits.removeLast();
@@ -181,7 +187,7 @@ private:
             tryDigitsAsTerms(variant);
     }
 
-    /// Joins the items within each pair of brackets.
+    /// Joins the items within each pair of brackets into one Tuple item.
     static QList<LogToken> tuplesOf(const QList<LogToken> &items)
     {
         QList<LogToken> joined;
@@ -201,7 +207,7 @@ private:
         return joined;
     }
 
-    /// "S1: 1124".
+    /// Tries each digit as a separate term, as in "S1: 1124".
     void tryDigitsAsTerms(RowsVariant variant)
     {
         qsizetype longest = 0;
@@ -259,7 +265,8 @@ private:
         m_fits << fit;
     }
 
-    /// Returns how unlikely an order of fields is; nothing if people do not write it.
+    /// Returns the cost of reading entries like `example` in the field order `order`. Returns
+    /// std::nullopt if people do not write logs that way.
     static std::optional<int> costOf(const FittingReading &fit, const LogToken &example,
                                      const EntryFieldOrder &order)
     {
@@ -288,7 +295,8 @@ private:
         if ((example.kind == Kind::Command && order.term > 0)
             || (example.kind == Kind::Tuple && example.bracket == u'[' && logs.rows.size() == 1))
             return std::nullopt;
-        // Of two numbers, the term is the one that never falls, or else the shorter one.
+        // Of two numbers, the term is likelier to be the one that never decreases, or else the one
+        // with fewer digits.
         return (fit.hasImpossibleTerms && example.kind == Kind::Tuple ? kCostLessLikely : 0)
                + (order.term > 0 ? 1 : 0)
                + (highest > 99                                 ? kCostUnlikely

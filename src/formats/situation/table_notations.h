@@ -4,8 +4,9 @@
 
 namespace flotilla::situation {
 
-/// Reads rows in every notation, and returns the likeliest reading that fits all of them. It has a
-/// second one if that is likely too. If none fits, returns the misfit of the plainest notation.
+/// Tries every notation on `rows`, and returns the likeliest reading that fits all rows. If a
+/// second reading is likely too, it is included as the alternative. If no notation fits, the result
+/// has the error of the simplest notation, or an error about ambiguous brackets.
 [[nodiscard]] TableParseAttempt bestReadingOf(const QList<TableLine> &rows, bool hasHeading);
 
 } // namespace flotilla::situation

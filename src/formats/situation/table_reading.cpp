@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 constexpr qsizetype kLongestName = 32;
 
-/// Turns the words of rows into a situation.
+/// Builds a Situation from the rows of a table, using one EntryFieldOrder.
 class RowReader {
     Q_DECLARE_TR_FUNCTIONS(RowReader)
 
@@ -127,7 +127,8 @@ private:
         return std::nullopt;
     }
 
-    /// Explains an unreadable item of a row, if it may be part of a command.
+    /// Returns a more helpful error for an unreadable `item` that may be part of a command,
+    /// otherwise std::nullopt.
     static std::optional<TableError> commandErrorFor(const TableLine &row, const LogToken &item)
     {
         static const auto commandWord = caselessPattern(uR"(^(?:\w+|=|←)$)"_s);
@@ -142,11 +143,12 @@ private:
         return std::nullopt;
     }
 
-    /// index: is changed only if the entry has one.
+    /// Parses `item` into `cell`, and returns an error if that fails. Overwrites `index` only if
+    /// the item gives an index.
     std::optional<TableError> readEntry(const LogToken &item, Cell &cell, uint &index)
     {
         if (item.kind == Kind::Term && m_order.index && item.fields.front().text == u"0") {
-            index = 0; // a placeholder before pairs
+            index = 0; // A lone 0 before entries with indexes is a placeholder at index 0.
             classifyWord(item.fields.front(), Role::Term);
             return std::nullopt;
         }
@@ -222,7 +224,8 @@ private:
         return std::nullopt;
     }
 
-    /// A table may begin in the middle of the logs.
+    /// Fills in the missing entries if the table begins at an index above 1. They get the term of
+    /// the first entries shown; it is an error if that term is unknown or differs between the logs.
     std::optional<TableError> addEarlierEntries()
     {
         m_result.firstIndex = m_firstIndex.value_or(1);
@@ -251,7 +254,8 @@ private:
 
     const QList<TableLine> &m_rows;
     EntryFieldOrder m_order;
-    std::optional<uint> m_firstIndex; ///< the index at which all logs begin
+    /// The index at which all logs begin; empty until an entry has been read.
+    std::optional<uint> m_firstIndex;
     bool m_hasPlaceholder = false;
     TableParseAttempt m_result;
 };

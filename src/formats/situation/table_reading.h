@@ -7,7 +7,8 @@
 
 namespace flotilla::situation {
 
-/// The meaning of the fields of an entry such as 2/3 or {2 40}. Other fields are its command.
+/// Says which field of an entry such as 2/3 or {2 40} is the term, and which is the index, if any.
+/// The remaining fields form the command.
 struct EntryFieldOrder {
     qsizetype term = 0;
     std::optional<qsizetype> index = {};
@@ -15,13 +16,13 @@ struct EntryFieldOrder {
     bool operator==(const EntryFieldOrder &) const = default;
 };
 
-/// Why a text cannot be read, and the words that are the cause.
+/// An error in a table: the offending words, and a message for the user.
 struct TableError {
     Span where;
     QString why;
 };
 
-/// The result of reading rows with one order of fields.
+/// The result of reading the rows with one EntryFieldOrder. `reading` is incomplete if `error` is set.
 struct TableParseAttempt {
     ParsedSituation reading;
     QList<ClassifiedWord> words = {};
@@ -31,7 +32,7 @@ struct TableParseAttempt {
 
 [[nodiscard]] TableParseAttempt readRows(const QList<TableLine> &rows,
                                          const EntryFieldOrder &order);
-/// Returns words of the user's, short enough for a message.
+/// Returns the user's `words` as plain text, shortened for quoting in an error message.
 [[nodiscard]] QString shortenedForMessage(const QString &words);
 
 } // namespace flotilla::situation

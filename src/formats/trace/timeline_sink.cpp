@@ -20,7 +20,8 @@ void TimelineSink::chronicleLastEvent()
         m_chronicler->take(*event);
 }
 
-/// Which kind of moment an event begins; none where it belongs to the one at hand.
+/// Returns the cause of the new moment that `event` begins, or std::nullopt if the event belongs to
+/// the current moment.
 std::optional<TimelineSink::MomentCause> TimelineSink::causeOfNewMoment(const Event &event) const
 {
     const bool isInMomentTime = m_momentCause && event.at == m_momentTime;
@@ -35,38 +36,41 @@ std::optional<TimelineSink::MomentCause> TimelineSink::causeOfNewMoment(const Ev
         return belongs ? std::nullopt : std::optional(kind);
     };
     return std::visit(
-        Overload{[&](const what::Receive &) {
-                     return unless(inAct && m_lastEventWasInject, MomentCause::Message);
-                 },
-                 // One that was promised the votes, or told to stand, does so at once.
-                 [&](const what::Timeout &) {
-                     return unless(inAct || (same && m_mayStartElection), MomentCause::Timer);
-                 },
-                 [&](const what::Act &) { return std::optional(MomentCause::Act); },
-                 [&](const what::Drop &drop) {
-                     return unless(inAct || justSent(drop.id), MomentCause::Loss);
-                 },
-                 [&](const what::Dup &dup) {
-                     return unless(inAct || justSent(dup.id), MomentCause::Act);
-                 },
-                 [&](const what::Violated &) { return unless(isInMomentTime, MomentCause::Act); },
-                 [&](const what::Remark &) {
-                     return event.status ? unless(inAct || same, MomentCause::Timer)
-                                         : unless(isInMomentTime, MomentCause::Act);
-                 },
-                 [&](const what::Inject &) { return unless(inAct, MomentCause::Act); },
-                 [&]<typename What>(const What &) {
-                     const bool act = std::is_base_of_v<what::ByAction, What>;
-                     return act ? unless(inAct, MomentCause::Act)
-                                : unless(inAct || same, MomentCause::Timer);
-                 }},
+        Overload{
+            [&](const what::Receive &) {
+                return unless(inAct && m_lastEventWasInject, MomentCause::Message);
+            },
+            // A server that wins a pre-vote or receives TimeoutNow starts its election in the same
+            // moment.
+            [&](const what::Timeout &) {
+                return unless(inAct || (same && m_mayStartElection), MomentCause::Timer);
+            },
+            [&](const what::Act &) { return std::optional(MomentCause::Act); },
+            [&](const what::Drop &drop) {
+                return unless(inAct || justSent(drop.id), MomentCause::Loss);
+            },
+            [&](const what::Dup &dup) {
+                return unless(inAct || justSent(dup.id), MomentCause::Act);
+            },
+            [&](const what::Violated &) { return unless(isInMomentTime, MomentCause::Act); },
+            [&](const what::Remark &) {
+                return event.status ? unless(inAct || same, MomentCause::Timer)
+                                    : unless(isInMomentTime, MomentCause::Act);
+            },
+            [&](const what::Inject &) { return unless(inAct, MomentCause::Act); },
+            [&]<typename What>(const What &) {
+                const bool act = std::is_base_of_v<what::ByAction, What>;
+                return act ? unless(inAct, MomentCause::Act)
+                           : unless(inAct || same, MomentCause::Timer);
+            }},
         event.body);
 }
 
 void TimelineSink::take(const Event &event, const Names &names)
 {
     ensureStarted();
-    // A client's timer has no event of its own, and may expire in the instant of an action.
+    // A client's retry timer has no event of its own, and may expire at the same time as an action.
+    // The retry then begins a new moment, instead of counting as part of the action.
     const bool isRetry = m_momentCause == MomentCause::Act && event.node.isClient()
                          && std::holds_alternative<what::Send>(event.body) && m_lastEvent
                          && m_lastEvent->node != event.node;
@@ -100,7 +104,9 @@ void TimelineSink::take(const Event &event, const Names &names)
     }
 }
 
-/// Other programs' lines may show a new role before a line tells of it, or without one.
+/// Returns a synthetic event if `event` shows its server in a new role as leader, candidate or
+/// pre-candidate. Traces from other programs may show a role before, or without, the event that
+/// announces it.
 std::optional<Event> TimelineSink::impliedRoleEvent(const Event &event) const
 {
     if (!event.status || !event.node.isServer() || event.node.value >= m_traceFold.servers().size()
@@ -204,7 +210,8 @@ RunFacts TimelineSink::facts()
     return facts;
 }
 
-/// The moment at hand is over, and the state is what it was after it.
+/// Records the current moment in the timeline, and resets the per-moment members. m_state must be
+/// the state at the end of that moment.
 void TimelineSink::finishMoment()
 {
     if (!m_momentCause)

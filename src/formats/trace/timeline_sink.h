@@ -13,27 +13,31 @@ namespace flotilla {
 
 class Chronicler;
 
-/// Groups the events of a trace into moments and records them as a timeline. It must get each event before that
-/// changes the state, because the moment before ends then.
+/// Groups the events of a trace into moments, and records them as a Timeline. Each event must be
+/// passed to take() before it is applied to the TraceFold, because an event may end the previous
+/// moment, which is recorded with the state at that point.
 class TimelineSink final : public TraceSink {
 public:
-    /// Returns when a message arrives; nothing if it waits to be delivered.
+    /// Returns the arrival time of the message `id`, or std::nullopt if the message is held until
+    /// somebody delivers it.
     using ArrivalTimeLookup = std::function<std::optional<Instant>(std::uint32_t id, Instant sent)>;
 
-    /// words: gets all events, and those that a change of role implies. from: the time of the first moment.
+    /// Creates a sink whose first moment is at `startTime`. It forwards every event to `nextSink`.
+    /// If a server becomes leader, candidate or pre-candidate without an event that announces this,
+    /// the sink adds that event.
     TimelineSink(const TraceFold &state, const LinkTable &links, ArrivalTimeLookup arrival,
                  TraceSink &nextSink, Instant startTime = {});
     ~TimelineSink() override;
 
     void begin(const TraceHeader &header) override;
     void take(const Event &event, const Names &names) override;
-    /// Sets the options of all servers, from the next action on.
+    /// Replaces the Raft options in header(). The timeline takes its options from the TraceFold.
     void setOptions(const RaftOptions &options) { m_header.options = options; }
 
-    /// Returns all moments so far. More events may follow.
+    /// Ends the current moment, and returns the timeline so far. More events may follow.
     [[nodiscard]] Timeline timeline(Instant now);
     [[nodiscard]] const TraceHeader &header() const { return m_header; }
-    /// Returns the violations that the trace itself names.
+    /// Returns the violations that the trace itself reports as events.
     [[nodiscard]] const std::vector<Violation> &violations() const { return m_violationsInTrace; }
 
 private:
@@ -63,22 +67,27 @@ private:
     ArrivalTimeLookup m_arrivalTimeOf;
     TraceSink &m_nextSink;
     TraceHeader m_header;
-    std::vector<RaftOptions> m_optionsByServer; ///< by server: as far as a trace tells
+    std::vector<RaftOptions>
+        m_optionsByServer; ///< Each server's options, as far as the trace shows them.
     std::vector<Violation> m_violationsInTrace;
     std::optional<TimelineRecorder> m_recorder;
     std::unique_ptr<Chronicler> m_chronicler;
-    std::optional<Event> m_lastEvent; ///< the chronicler gets it once it has changed the state
+    /// The previous event. It is passed to m_chronicler only after it has been applied to m_state.
+    std::optional<Event> m_lastEvent;
     Status m_lastStatus;
 
-    // The current moment.
-    std::optional<MomentCause> m_momentCause; ///< none: the run has not begun
+    // The members below describe the moment that is being collected.
+    std::optional<MomentCause> m_momentCause; ///< Empty while no moment is being collected.
     NodeId m_momentNode;
     std::uint32_t m_momentMessageId = 0;
     Instant m_momentTime;
     std::uint64_t m_lastSeq = 0;
     bool m_logChangedInMoment = false;
-    bool m_mayStartElection = false;   ///< the message at hand may begin an election
-    bool m_lastEventWasInject = false; ///< an injected message is about to be received
+    /// The last event was the receipt of a pre-vote or TimeoutNow message, which may start an
+    /// election at once.
+    bool m_mayStartElection = false;
+    bool m_lastEventWasInject =
+        false; ///< The last event injected a message, which is received next.
     std::vector<SentMessage> m_messagesSentInMoment;
     std::vector<std::pair<NodeId, NoteBody>> m_momentNotes;
     struct PendingLedgerRow {

@@ -9,7 +9,8 @@ namespace flotilla {
 
 namespace {
 
-/// The first entry in which a log differs from what it was; none: in none.
+/// Returns the first index at which the log `now` differs from `before`, or std::nullopt if the two
+/// logs are equal.
 std::optional<Index> firstChangedLogIndex(const Log &before, const Log &now)
 {
     const auto agreeAt = [&](std::uint32_t at) { return before.hashAt({at}) == now.hashAt({at}); };
@@ -38,7 +39,7 @@ void TraceChecker::take(const Event &event, const Names &names)
 {
     m_followsInject = std::holds_alternative<what::Inject>(m_lastEvent.body);
     m_lastEvent = event;
-    m_lastEvent.status = nullptr; // it goes with this call
+    m_lastEvent.status = nullptr; // The pointer is valid only during this call.
     m_logBeforeEvent = event.node.isServer() && event.node.value < m_traceFold.servers().size()
                            ? m_traceFold.servers()[event.node.value].log
                            : Log();
@@ -67,7 +68,8 @@ void TraceChecker::take(const Event &event, const Names &names)
     }
 }
 
-/// A trace lacks what would prove these violations, so its own word counts.
+/// Reports a violation that the trace itself states, if this checker cannot find it. A trace lacks
+/// the data to verify the ledger, or to compare the content of snapshots.
 void TraceChecker::adoptTracedViolation(const Violation &violation)
 {
     if (violation.property == "Ledger"
@@ -115,7 +117,8 @@ void TraceChecker::look()
     const bool goesDown = !server.up && !std::holds_alternative<what::Create>(m_lastEvent.body);
     if (goesDown || std::holds_alternative<what::Restart>(m_lastEvent.body)) {
         m_lastVoteByServer[id.value] = {};
-        m_lastApplied[id.value] = server.status.lastApplied; // the state machine begins anew
+        // The state machine starts again after a crash.
+        m_lastApplied[id.value] = server.status.lastApplied;
     } else {
         checkVote(server);
         checkNoEntriesLost(server);
@@ -132,7 +135,8 @@ void TraceChecker::look()
     std::optional<Index> from =
         goesDown ? std::nullopt : firstChangedLogIndex(m_logBeforeEvent, server.log);
     if (m_followsRebuild && std::holds_alternative<what::Restart>(m_lastEvent.body))
-        from = server.log.firstIndex(); // all of its log is the leader's now
+        // A rebuilt server's whole log is a copy of the leader's, so check all of it.
+        from = server.log.firstIndex();
     reportViolation(m_safetyMonitor->observe(m_traceFold.servers(), id, from));
     if (server.log.snapshot() && (compacts || (installs && m_followsInject)))
         reportViolation(m_safetyMonitor->hasSnapshot(server, *server.log.snapshot()));
@@ -140,7 +144,8 @@ void TraceChecker::look()
         m_checkGaps.add({Unchecked::Cause::Snapshots, "State Machine Safety", {server.name}});
 }
 
-/// One vote a term (§5.2), by what it says of itself; what it says to others the monitor watches.
+/// Checks that a server does not change or clear its votedFor within a term (§5.2). This uses the
+/// server's reported status; SafetyMonitor checks the votes that it sends.
 void TraceChecker::checkVote(const ServerView &server)
 {
     Vote &before = m_lastVoteByServer[server.id.value];
@@ -154,7 +159,8 @@ void TraceChecker::checkVote(const ServerView &server)
     before = {now.currentTerm, now.votedFor};
 }
 
-/// An entry leaves a log only where a leader has another one in its place (§5.3).
+/// Checks that the last event did not shorten the server's log without a reason. An entry may be
+/// deleted only if it conflicts with an entry from the leader (§5.3).
 void TraceChecker::checkNoEntriesLost(const ServerView &server)
 {
     if (m_traceFold.isLoss())
@@ -164,7 +170,8 @@ void TraceChecker::checkNoEntriesLost(const ServerView &server)
             {server.name, numeral(server.log.lastIndex()), numeral(m_logBeforeEvent.lastIndex())}});
 }
 
-/// What is applied is in the log, one entry after the other, and the same everywhere (§5.3, §5.4.3).
+/// Checks that an applied entry is in the server's log, is the next one in order, and equals the
+/// entry that other servers applied at that index (§5.3, §5.4.3).
 void TraceChecker::checkApplied(const ServerView &server, const what::Apply &apply)
 {
     Index &last = m_lastApplied[server.id.value];

@@ -15,7 +15,7 @@ namespace flotilla {
 /// Checks the safety properties after each event of a trace.
 class TraceChecker final : public TraceSink {
 public:
-    /// Which clients the trace shows. Linearizability can be checked only with all of them.
+    /// Whether the trace shows all clients. Linearizability is checked only if it does.
     enum class Clients { All, Some };
 
     TraceChecker(const TraceFold &state, Clients clients,
@@ -26,11 +26,12 @@ public:
 
     void begin(const TraceHeader &header) override;
     void take(const Event &event, const Names &names) override;
-    /// To be called when the last event has changed the state.
+    /// Checks the state after the event that was last passed to take(). Call this once that event
+    /// has been applied to the TraceFold.
     void look();
-    /// Returns how many commands of clients were answered.
+    /// Returns the number of client commands that were answered. It stays 0 with Clients::Some.
     [[nodiscard]] std::uint64_t operations() const { return m_answeredCommandCount; }
-    /// Returns what the checks have left out so far.
+    /// Returns the checks that had to be skipped so far, with their causes.
     [[nodiscard]] std::vector<Unchecked> unchecked() const;
 
 private:
@@ -53,18 +54,21 @@ private:
     const TraceFold &m_traceFold;
     Clients m_clientCoverage;
     std::function<void(Violation)> m_onViolation;
-    std::optional<SafetyMonitor> m_safetyMonitor; ///< empty before the header
+    std::optional<SafetyMonitor> m_safetyMonitor; ///< Empty until begin() is called.
     Linearizability m_linearizability;
     CheckGaps m_checkGaps;
-    std::optional<Instant> m_lastSnapshotMismatchAt; ///< when that was last found
+    /// The time of the last SnapshotDiffers violation, used to avoid reporting it twice.
+    std::optional<Instant> m_lastSnapshotMismatchAt;
     Event m_lastEvent;
-    Log m_logBeforeEvent;          ///< of its server
-    bool m_followsRebuild = false; ///< the last action was `rebuild`
-    bool m_followsInject = false;  ///< the event follows an `inject`
+    Log m_logBeforeEvent;          ///< The log of m_lastEvent's server before that event.
+    bool m_followsRebuild = false; ///< The last action was `rebuild`.
+    bool m_followsInject = false;  ///< m_lastEvent directly follows an `inject` event.
     std::uint64_t m_answeredCommandCount = 0;
     std::array<Vote, kMaxServers> m_lastVoteByServer{};
-    std::array<Index, kMaxServers> m_lastApplied{};      ///< by server, the last entry
-    std::map<Index, AppliedEntry> m_firstAppliedEntries; ///< as they were applied first
+    /// The index of the last entry that each server has applied.
+    std::array<Index, kMaxServers> m_lastApplied{};
+    /// For each index, the first entry that any server applied there.
+    std::map<Index, AppliedEntry> m_firstAppliedEntries;
 };
 
 } // namespace flotilla

@@ -53,7 +53,8 @@ act::CreateServer parseCreateAction(const ActionLine &line, const Names &names)
     return create;
 }
 
-/// Returns an action of which only the kind matters to a reader.
+/// Returns a default-constructed action for a command whose arguments a trace reader does not need,
+/// or std::nullopt if `verb` is not such a command.
 std::optional<Action> emptyActionForVerb(std::string_view verb)
 {
     const std::initializer_list<std::pair<std::string_view, Action>> kinds{
@@ -98,7 +99,7 @@ std::optional<Action> actionInTrace(std::string_view text, const Names &names)
     if (line.verb == "link" && first && second && line.words.size() > 2)
         return act::SetLink{*first, *second, line.word(2) == "up", line.words.back() == "oneway"};
     if ((line.verb == "submit" || line.verb == "call") && first && first->isClient())
-        return act::Submit{*first, {}, {}}; // the event that sends it has its text
+        return act::Submit{*first, {}, {}}; // The command's text is in the event that sends it.
     if (!first || !first->isServer())
         return std::nullopt;
     if (line.verb == "isolate")

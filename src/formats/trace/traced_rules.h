@@ -8,7 +8,7 @@
 
 namespace flotilla {
 
-/// The options and disabled rules of each server, as a trace's header and its `set` commands say.
+/// Tracks each server's options and disabled rules, from a trace's header and its `set` commands.
 class TracedRules {
 public:
     void begin(const TraceHeader &header);
@@ -18,15 +18,17 @@ public:
     {
         return m_optionsByServer[server.value];
     }
+    /// Returns the rules that are disabled on `server`.
     [[nodiscard]] RuleSet offAt(NodeId server) const { return optionsAt(server).broken; }
-    /// Returns the rules that are off at one of these servers or more.
+    /// Returns the rules that are disabled on at least one of the servers in `names`.
     [[nodiscard]] RuleSet rulesDisabledAtAnyServer(const Names &names) const;
-    /// True if a rule is off, or was. Its effects can outlast that.
+    /// True if any rule is disabled or was disabled earlier. The effects of a disabled rule can
+    /// remain after it is enabled again.
     [[nodiscard]] bool wasAnyOff() const { return m_wasAnyRuleEverDisabled; }
 
 private:
-    std::array<RaftOptions, kMaxServers>
-        m_optionsByServer{}; ///< also of servers that may be created later
+    /// The options by server id, including servers that may be created later.
+    std::array<RaftOptions, kMaxServers> m_optionsByServer{};
     bool m_wasAnyRuleEverDisabled = false;
 };
 
