@@ -10,8 +10,8 @@
 
 namespace flotilla {
 
-/// Calls `work` on another thread, and returns its future result. `work` gets the promise, for
-/// progress and cancellation.
+/// Runs `work` on the global thread pool, and returns a future for its result. `work` receives the
+/// QPromise, so that it can report progress and check for cancellation.
 template <typename Value, typename Work>
 [[nodiscard]] QFuture<Value> inBackground(Work work)
 {

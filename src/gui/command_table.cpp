@@ -10,7 +10,7 @@ namespace flotilla {
 
 namespace {
 
-// SAYS marks a text for lupdate, which finds it in this context.
+// SAYS marks a text for lupdate, which files it under this translation context.
 constexpr const char *kCommandTranslationContext = "flotilla";
 #define SAYS(text) text
 
@@ -280,7 +280,7 @@ constexpr std::array<CommandSpec, kCommands> kCommandSpecs{{
      SAYS("No zoom, and every server back in its place on the ring")},
     {COMMAND(FullScreen), Menu::View, 4, "F11", true, SAYS("&Full screen"),
      SAYS("Fill the screen with the window")},
-    // The key is the one that presenters' remotes send.
+    // F5 is the key that presenter remotes send to start a presentation.
     {COMMAND(Present), Menu::View, 4, "F5", true, SAYS("&Present to a class"),
      SAYS("Large type on the full screen. {key:PgDown} goes on, {key:PgUp} goes back")},
     {COMMAND(ResetLayout), Menu::View, 4, "", false, SAYS("&Reset layout"),

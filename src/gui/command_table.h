@@ -6,7 +6,8 @@
 
 namespace flotilla {
 
-/// The topics of commands, in the order of the menu bar.
+/// The topics of commands, in the order of the menu bar. Some topics share one top-level menu; see
+/// MenuSpec::within.
 enum class Menu {
     File,
     Cluster,
@@ -23,34 +24,39 @@ enum class Menu {
 inline constexpr std::size_t kMenuTopicCount = static_cast<std::size_t>(Menu::Help) + 1;
 
 struct MenuSpec {
-    Menu within; ///< the menu that has its frequent commands
+    Menu within; ///< The top-level menu that shows this topic's commands, if isInMenuBar() is true.
     const char *name;
     const char *title;
 };
 
-/// Commands of the same group stand together in the menu, with a line between groups.
+/// One row of the command table, from which Commands creates a QAction.
 struct CommandSpec {
     CommandId command;
     const char *name;
     Menu menu;
+    /// Menus draw a separator between adjacent commands whose groups differ.
     int group;
-    const char *keys; ///< on Linux, separated by "; ", the one to be shown first; "": none
+    /// The default shortcuts on Linux, separated by "; ", or "" if there are none. The first one is
+    /// shown to the user.
+    const char *keys;
     bool checkable;
     const char *text;
     const char *tip;
 };
 
-/// Returns the menus, in the order of the enumeration.
+/// Returns the table of topics, indexed by Menu.
 [[nodiscard]] const std::array<MenuSpec, kMenuTopicCount> &menuTable();
-/// Returns the commands, in the order of the enumeration.
+/// Returns the table of commands, indexed by CommandId.
 [[nodiscard]] const std::array<CommandSpec, kCommands> &commandTable();
-/// Returns the command of this name, such as "CrashLeader", or nullptr.
+/// Returns the command with the given name, such as "CrashLeader", or nullptr if it is unknown.
 [[nodiscard]] const CommandSpec *commandNamed(QStringView name);
-/// As commandNamed(). For a removed command, which lessons and settings may name, returns the one in its place.
+/// Works like commandNamed(), but maps the name of a removed command to its replacement. Lessons
+/// and settings may still contain such names.
 [[nodiscard]] const CommandSpec *commandNamedOrReplacement(QStringView name);
-/// True for the frequent commands. The others are in context menus, in panels and in the command search.
+/// True if the command is used often enough to be in the menu bar. Other commands are reached
+/// through context menus, panels or the command search.
 [[nodiscard]] bool isInMenuBar(CommandId command);
-/// Returns a text of these tables in the user's language.
+/// Translates a title, text or tip from these tables into the user's language.
 [[nodiscard]] QString saidInTable(const char *text);
 
 } // namespace flotilla

@@ -8,7 +8,7 @@
 
 namespace flotilla {
 
-/// The commands that slow down a server's disk, cut its power, and damage its file.
+/// Implements the commands that slow down a server's disk, cut its power, or damage its file.
 class DiskCommands : public QObject {
     Q_OBJECT
 
@@ -19,12 +19,13 @@ private:
     void updateCommands();
     void openDelayDialog();
     void setDiskDelay(const ServerView &server, Duration delay, bool blocks);
-    /// Crashes the selected server first if it is up.
+    /// Damages the selected server's file. If the server is up, it is crashed first.
     void damageFile(act::Damage::How how);
     /// Returns the longest election timeout of all servers.
     [[nodiscard]] Duration longestElectionTimeout() const;
     [[nodiscard]] const ServerView *selectedServer() const;
-    /// Returns the selected entry if the server's file has it, or else the file's last one; 0 if it has none.
+    /// Returns the index of the selected entry if the server's file contains it, or else the index
+    /// of the file's last entry. Returns 0 if the file has no entries after its snapshot.
     [[nodiscard]] Index entryToDamage() const;
 
     SessionLink *m_session;

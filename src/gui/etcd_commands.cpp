@@ -12,7 +12,8 @@ EtcdCommands::EtcdCommands(SessionLink *session, Commands *commands, Selection *
     : QObject(window), m_session(session), m_commands(commands), m_selection(selection)
 {
     const auto open = [opener](const RunSource &source) {
-        // "New cluster" and the number of servers start from the usual setup afterwards.
+        // The plain setup is not used for etcd. It is the starting point if the user later chooses
+        // "New cluster" or changes the number of servers.
         opener->open(LoadedRun{source, plainSetup(5, RunOpener::kUsualSeed),
                                LoadedRun::Storage::AsGiven, QStringLiteral("etcd")});
     };

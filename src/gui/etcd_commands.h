@@ -10,7 +10,8 @@ namespace flotilla {
 
 class RunOpener;
 
-/// The commands that start or watch an etcd cluster, hold its messages, and keep marks.
+/// Implements the commands that start or watch an etcd cluster, hold its messages, and keep or
+/// restore marks. A mark is a copy of the members' data that the user can go back to.
 class EtcdCommands : public QObject {
     Q_OBJECT
 
@@ -19,6 +20,7 @@ public:
                  QWidget *window);
 
 private:
+    /// Holds or releases the selected link or message. Releasing a message delivers it.
     void setSelectionHeld(bool held);
     void updateCommands();
 

@@ -11,7 +11,7 @@ namespace {
 
 constexpr int kNotchAngle = QWheelEvent::DefaultDeltasPerStep;
 constexpr qreal kNotchesPerZoomDoubling = 4;
-/// Events that follow each other so closely belong to one movement of the fingers.
+/// Wheel events that are less than this far apart belong to the same trackpad swipe.
 constexpr quint64 kSwipeGapMillis = 200;
 
 } // namespace
@@ -36,7 +36,8 @@ std::optional<Gesture> GestureReader::read(const QEvent &event)
     const QPointF notches = QPointF(wheel.angleDelta()) / kNotchAngle;
     Gesture gesture{Gesture::Kind::Wheel, wheel.position(), notches * Gesture::kPixelsPerNotch,
                     std::exp2(notches.y() / kNotchesPerZoomDoubling)};
-    if (wheel.modifiers().testFlag(Qt::ShiftModifier) && notches.x() == 0) // macOS has done that
+    // Shift makes the wheel scroll horizontally. On macOS, the system has already swapped the axes.
+    if (wheel.modifiers().testFlag(Qt::ShiftModifier) && notches.x() == 0)
         gesture.pixels = gesture.pixels.transposed();
     if (wheel.phase() != Qt::NoScrollPhase && !wheel.pixelDelta().isNull())
         gesture.pixels = wheel.pixelDelta();
@@ -49,7 +50,9 @@ std::optional<Gesture> GestureReader::read(const QEvent &event)
     return gesture;
 }
 
-/// Fingers can move a whole notch by chance, so the events before count too.
+/// True if the event comes from a trackpad: it has a scroll phase, or is not a whole number of
+/// notches. A swipe can produce a whole notch by chance, so an event that closely follows a
+/// trackpad event counts too.
 bool GestureReader::isFromTrackpad(const QWheelEvent &wheel)
 {
     const bool continues =

@@ -9,21 +9,22 @@ class QWheelEvent;
 
 namespace flotilla {
 
-/// A movement of a mouse wheel, or of two fingers.
+/// A scroll or zoom input from a mouse wheel or from two fingers.
 struct Gesture {
     enum class Kind {
-        Wheel,  ///< it has both a zoom and a distance; the widget chooses
-        Scroll, ///< two fingers, or a wheel that is tilted or turned with Shift
-        Zoom,   ///< a pinch, or a wheel that is turned with Ctrl
+        Wheel,  ///< A plain wheel turn. The widget decides whether to use `zoom` or `pixels`.
+        Scroll, ///< A two-finger swipe, or a wheel that is tilted or turned with Shift.
+        Zoom,   ///< A pinch, or a wheel that is turned with Ctrl.
     };
     static constexpr qreal kPixelsPerNotch = 60;
 
     Kind kind = Kind::Wheel;
-    QPointF at;     ///< in the widget
-    QPointF pixels; ///< how far the content is to move
-    qreal zoom = 1; ///< factor
+    QPointF at;     ///< The pointer's position, in widget coordinates.
+    QPointF pixels; ///< How far the content should move.
+    qreal zoom = 1; ///< The zoom factor; above 1 zooms in.
 
-    /// Returns the distance along the main direction, for content that moves along one axis only.
+    /// Returns the component of `pixels` with the larger magnitude, for content that scrolls along
+    /// one axis only.
     [[nodiscard]] qreal distance() const;
 };
 
@@ -32,16 +33,17 @@ struct Gesture {
 /// | system | two fingers | pinch |
 /// | macOS, Wayland | wheel events with phases and pixels | native gesture |
 /// | X11 | wheel events in fractions of a notch | native gesture |
-/// | Windows, browsers | wheel events in fractions of a notch | the same with Ctrl |
+/// | Windows, browsers | wheel events in fractions of a notch | wheel events with Ctrl |
 class GestureReader {
 public:
-    /// Returns nothing for any other event.
+    /// Returns the gesture for a wheel or pinch event; empty for any other event.
     [[nodiscard]] std::optional<Gesture> read(const QEvent &event);
 
 private:
     [[nodiscard]] bool isFromTrackpad(const QWheelEvent &wheel);
 
-    std::optional<quint64> m_lastTrackpadTimestamp; ///< timestamp, in milliseconds
+    /// The timestamp of the last wheel event that came from a trackpad, in milliseconds.
+    std::optional<quint64> m_lastTrackpadTimestamp;
 };
 
 } // namespace flotilla

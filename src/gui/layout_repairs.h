@@ -4,9 +4,10 @@
 
 namespace flotilla {
 
-/// Corrects Qt's layout in all widgets of the program, when they are shown:
-/// * a dialog gets at most two thirds of the screen, however large its type is;
-/// * newer versions of Qt ignore the left padding of a spin box.
+/// Corrects two of Qt's layout problems, in any widget of the program, when the widget is shown:
+/// * It makes a dialog tall enough for its text. Qt limits a dialog's initial size to two thirds of
+///   the screen, however large the font is.
+/// * It restores the left padding of a spin box, which newer versions of Qt ignore.
 class LayoutRepairs : public QObject {
 public:
     explicit LayoutRepairs(QObject *parent);

@@ -34,7 +34,8 @@ void connectLessons(Commands *commands, SidePanel *side, RunOpener *opener)
     for (const ShelfLesson &lesson : shelfLessons()) {
         const QString title = QString(lesson.title).replace(u'&', QStringLiteral("&&"));
         auto *open = new QAction(QStringLiteral("%1  %2").arg(lesson.number).arg(title), side);
-        open->setData(lesson.file); // by which the search finds it for the words of its pages
+        // The search uses the file name to find this action by the text of the lesson's pages.
+        open->setData(lesson.file);
         QObject::connect(open, &QAction::triggered, panel,
                          [panel, file = lesson.file] { panel->open(file); });
         commands->offer({open, commands->menuOf((*commands)[CommandId::Lessons])});

@@ -6,7 +6,8 @@ class Commands;
 class RunOpener;
 class SidePanel;
 
-/// Lets the panel, the menu and the command search open lessons.
+/// Connects the lesson panel and the lesson commands to the side panel and to `opener`, and adds
+/// each built-in lesson to the command search.
 void connectLessons(Commands *commands, SidePanel *side, RunOpener *opener);
 
 } // namespace flotilla

@@ -44,7 +44,7 @@
 
 namespace flotilla {
 
-// The parts of the window, and what they say to each other.
+// The functions of MainWindow that create the window's parts and connect their signals.
 
 void MainWindow::makePanels()
 {
@@ -275,7 +275,8 @@ void MainWindow::makePractice()
     m_commands->when(CommandId::EditLogs, this,
                      [this] { m_practice->openEditorWithShownLogs(shown().view.get()); });
     const auto showProblem = [this](MessageBar::Tone tone) {
-        if (tone == MessageBar::Tone::Problem) // notices are beside the run
+        // Leave the practice room, because it hides the notices.
+        if (tone == MessageBar::Tone::Problem)
             m_practice->leave();
     };
     connect(m_opener, &RunOpener::told, m_practice, showProblem);

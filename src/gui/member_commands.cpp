@@ -65,7 +65,8 @@ void MemberCommands::transferLeadership()
         m_session->act(act::Transfer{from->id, to->id});
 }
 
-/// The selected server if it is no member; else a new one.
+/// Makes the selected server a voter if it has no vote, or else creates and adds a new server.
+/// Before the run has begun, requests a new run with one more server instead.
 void MemberCommands::addServer()
 {
     if (!hasRunBegun())
@@ -95,7 +96,7 @@ void MemberCommands::addToCluster(NodeId id)
         m_session->addVoter(name, act::Restart{{id}});
     else if (!m_session->shown().past)
         m_session->addVoter(name, std::nullopt);
-    else // only an action can start a branch
+    else // In the history, the change has to start a branch, and only an action can do that.
         requestChangeAtLeader(MemberChange::adding(id));
 }
 

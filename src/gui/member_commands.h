@@ -11,8 +11,8 @@
 
 namespace flotilla {
 
-/// The commands that change who leads the cluster and who belongs to it. Members change through the log, so a new
-/// server waits for a leader.
+/// Implements the commands that transfer leadership and that add or remove servers. Membership
+/// changes go through the log, so a new server can join only when there is a leader.
 class MemberCommands : public QObject {
     Q_OBJECT
 
@@ -23,7 +23,8 @@ public:
     void addToCluster(NodeId id);
 
 Q_SIGNALS:
-    /// Emitted before the run has begun: a new run is to have so many servers more.
+    /// Emitted instead of a membership change if the run has not begun yet. Requests a new run with
+    /// `serverCountChange` more servers (1 or -1).
     void resizeRequested(int serverCountChange);
 
 private:
@@ -36,18 +37,21 @@ private:
     [[nodiscard]] const ClusterView *view() const { return m_session->shown().view.get(); }
     [[nodiscard]] bool hasRunBegun() const;
     [[nodiscard]] const ServerView *selectedServer() const { return m_selection->serverIn(view()); }
-    /// Returns the server that takes over: the selected one; if that leads, the one with the longest log.
+    /// Returns the server that should become leader: the selected server, or nullptr without one.
+    /// If the leader itself is selected, returns the other running voter with the longest log, or
+    /// the leader if there is no such voter.
     [[nodiscard]] const ServerView *leadershipTransferTarget() const;
-    /// Returns the selected member, or the last voter that does not lead.
+    /// Returns the selected member, or else the last voter that is not the leader. Returns nullptr
+    /// if there is no such server or no leader.
     [[nodiscard]] const ServerView *serverToRemove() const;
-    /// Returns the leader that can change the members, or nullptr.
+    /// Returns the current leader, or nullptr if there is no leader or the run has not begun.
     [[nodiscard]] const ServerView *leader() const;
 
     SessionLink *m_session;
     Commands *m_commands;
     Selection *m_selection;
-    std::set<std::string>
-        m_requestedServerNames; ///< The names of the servers that were requested for this run.
+    /// The names of the servers that were requested for this run. The view may not have them yet.
+    std::set<std::string> m_requestedServerNames;
 };
 
 } // namespace flotilla

@@ -31,7 +31,7 @@ void offerPanelOptions(SidePanel *side, Commands *commands, Selection *selection
         const auto offerControl = [&](const QString &text, QWidget *control) {
             offer(name, text, [area, control] {
                 control->setFocus(Qt::TabFocusReason);
-                // When the panel has been laid out.
+                // Scroll to the control later, after the panel has been laid out.
                 QMetaObject::invokeMethod(
                     area, [area, control] { area->ensureWidgetVisible(control); },
                     Qt::QueuedConnection);

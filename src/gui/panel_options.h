@@ -6,8 +6,8 @@ class Commands;
 class Selection;
 class SidePanel;
 
-/// Lets the command search find the options in the panels, such as pre-vote, and the rules of Raft.
-/// Choosing one shows its panel and goes to its control.
+/// Adds the options in the panels, such as pre-vote, and the rules of Raft to the command search.
+/// Choosing such a result shows its panel, and focuses the option or highlights the rule.
 void offerPanelOptions(SidePanel *side, Commands *commands, Selection *selection);
 
 } // namespace flotilla

@@ -16,7 +16,8 @@ namespace flotilla {
 
 namespace {
 
-/// In per cent; the largest one that leaves the window room for so many letters.
+/// The font size of a presentation, in per cent. It is reduced if the screen would otherwise fit
+/// fewer letters than the two limits below, but never below the user's own size.
 constexpr int kPresentationFontPercent = 175;
 constexpr int kMinLettersAcross = 56;
 constexpr int kMinLettersDown = 42;
@@ -51,7 +52,7 @@ void Presentation::begin()
     const int highest =
         static_cast<int>(m_window->screen()->size().height() / (kMinLettersDown * letter));
     m_appearance->setSize(std::max(usual, std::min({kPresentationFontPercent, widest, highest})));
-    m_sidePanel->choose(std::nullopt); // a lesson stays
+    m_sidePanel->choose(std::nullopt); // This hides the side panel, unless a lesson is open.
     m_window->menuBar()->hide();
     full->setChecked(true);
 }

@@ -13,21 +13,22 @@ namespace flotilla {
 class Appearance;
 class SidePanel;
 
-/// Shows the cluster to a class: large type, full screen, no menus, and the keys of a presenter's remote.
+/// The presentation mode, for showing the cluster to an audience: large fonts, full screen, no menu
+/// bar, and support for a presenter remote.
 ///
-/// Page Down goes on by one step or page, and Page Up goes back. Whatever was open before comes back at
-/// the end.
+/// Page Down advances by one step or lesson page, and Page Up goes back. When the presentation
+/// ends, the previous font size, side panel and window state are restored.
 class Presentation : public QObject {
     Q_OBJECT
 
 public:
-    /// The window's child.
+    /// `window` becomes the parent.
     Presentation(Commands *commands, Appearance *appearance, SidePanel *side, QMainWindow *window);
 
     void end();
 
 Q_SIGNALS:
-    /// Emitted when it has begun or ended.
+    /// Emitted when the presentation begins or ends.
     void activeChanged(bool isOn);
 
 private:
@@ -38,7 +39,8 @@ private:
     Appearance *m_appearance;
     QMainWindow *m_window;
     SidePanel *m_sidePanel;
-    std::optional<CommandId> m_previousPanel; ///< that was chosen before
+    /// The panel that was chosen before the presentation; empty if the side panel was hidden.
+    std::optional<CommandId> m_previousPanel;
     bool m_wasFullScreen = false;
     bool m_isActive = false;
 };

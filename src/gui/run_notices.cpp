@@ -14,7 +14,7 @@ namespace flotilla {
 
 namespace {
 
-/// A refusal within this time after an action is the answer to it.
+/// A refusal that arrives within this time after a user action is attributed to that action.
 constexpr qint64 kRefusalWindowMillis = 2000;
 
 } // namespace
@@ -24,7 +24,7 @@ RunNotices::RunNotices(SessionLink *session, Acts *acts, MessageBar *bar)
 {
     connect(session, &SessionLink::branchRequested, this, [this] {
         if (m_bar->isFading() || (m_openingNotices && m_openingNotices->contains(m_bar->text())))
-            m_bar->hide(); // it is about the branch that is being left
+            m_bar->hide(); // The notice is about the branch that the user is leaving.
     });
     connect(session, &SessionLink::actionRequested, this, &RunNotices::recordUserAction);
     connect(session, &SessionLink::branchRequested, this, &RunNotices::recordUserAction);
@@ -46,7 +46,8 @@ RunNotices::RunNotices(SessionLink *session, Acts *acts, MessageBar *bar)
         });
     });
     connect(session, &SessionLink::printed, this, [this](const QString &measured) {
-        if (m_session->live().can.repeats) // other back ends have the panel "Terminal"
+        // Other back ends show their output in the "Terminal" panel.
+        if (m_session->live().can.repeats)
             m_bar->tell(MessageBar::Tone::Note, measured);
     });
     connect(session, &SessionLink::staysDown, this, &RunNotices::showServerStaysDown);
@@ -77,11 +78,14 @@ void RunNotices::recordUserAction()
     ++m_userActionCount;
     m_openingNotices.reset();
     m_sinceUserAction.start();
-    if (m_session->live().real.files == RealParts::Files::Locked) // the action has to wait
+    // Explain why the action is delayed while the run's files are locked.
+    if (m_session->live().real.files == RealParts::Files::Locked)
         showFilesProblem();
 }
 
-/// Step lets servers without a forecast run ahead, and an action cannot reach back.
+/// Warns if an action takes effect later than the shown time. With a back end that cannot predict
+/// its next events, Step lets the servers run ahead of the picture, and an action cannot be applied
+/// in the past.
 void RunNotices::warnIfActionIsLate()
 {
     const Snapshot &shown = m_session->shown();
@@ -98,7 +102,7 @@ void RunNotices::showSpellingAdvice(const Action &action)
 {
     const auto *submit = std::get_if<act::Submit>(&action);
     const QString advice =
-        submit != nullptr && m_session->live().can.repeats // etcd refuses plain text
+        submit != nullptr && m_session->live().can.repeats // etcd refuses plain text anyway.
             ? QString::fromStdString(spellingAdvice(submit->text))
             : QString();
     if (advice.isEmpty() || m_session->live().real.files == RealParts::Files::Locked)
@@ -113,7 +117,8 @@ void RunNotices::showFilesProblem()
     m_bar->endWhen([this] { return m_session->live().filesProblem.isEmpty(); });
 }
 
-/// The bar shows one message, and a folder can give rise to several.
+/// Returns `message` with the notices from the run's opening in front, one per line. The bar shows
+/// one text at a time, but opening a data folder can produce several notices.
 QString RunNotices::prependOpeningNotices(const QString &message) const
 {
     QStringList all = m_bar->isHidden() ? QStringList() : m_openingNotices.value_or(QStringList());
@@ -125,13 +130,14 @@ QString RunNotices::prependOpeningNotices(const QString &message) const
 void RunNotices::showRefusal(const QString &message)
 {
     m_bar->tell(MessageBar::Tone::Problem, prependOpeningNotices(message));
-    if (!m_session->live().traceFile.isEmpty() && !m_session->shown().past) // it says to go back
+    // In a trace, the refusal asks the user to go back in time, so it ends when the user does.
+    if (!m_session->live().traceFile.isEmpty() && !m_session->shown().past)
         m_bar->endWhen([this] { return m_session->shown().past.has_value(); });
     if (m_openingNotices) {
         *m_openingNotices << message;
         return;
     }
-    // It is over when the user has done something else. Other problems stay.
+    // A refusal of a user action ends with the next user action. Other problems stay visible.
     if (m_sinceUserAction.isValid() && !m_sinceUserAction.hasExpired(kRefusalWindowMillis))
         m_bar->endWhen([this, clicks = m_userActionCount] { return m_userActionCount != clicks; });
 }
@@ -195,7 +201,8 @@ void RunNotices::handleLiveChanged(const Snapshot &live, const Snapshot &before)
 {
     if (live.turns != before.turns)
         m_openingNotices.reset();
-    // The user knows of the checks and rules that they have turned off.
+    // Report each new reason why a property is not checked. Skip checks and rules that the user has
+    // turned off, since the user knows about those.
     for (const Unchecked &gap : live.unchecked)
         if (gap.cause != Unchecked::Cause::ChecksOff && gap.cause != Unchecked::Cause::RuleOff
             && std::ranges::count(before.unchecked, gap.cause, &Unchecked::cause) == 0)

@@ -15,16 +15,18 @@ class Acts;
 class MessageBar;
 struct RunNotice;
 
-/// Tells the user of refusals, misspelt commands, servers that stay down, lost changes of members
-/// and open ports, as long as they matter.
+/// Shows notices about the run in the message bar, and removes them when they no longer apply.
+/// Examples are refused actions, misspelt commands, servers that cannot restart, lost membership
+/// changes, and the port for external clients.
 class RunNotices : public QObject {
     Q_OBJECT
 
 public:
-    /// The bar's child.
+    /// `bar` becomes the parent.
     RunNotices(SessionLink *session, Acts *acts, MessageBar *bar);
 
-    /// Replaces the notice of a run's opening by `rest`, if the bar still shows its `text`.
+    /// Replaces the notice that was shown when the run opened, if the bar still shows `text`. Hides
+    /// the bar if `replacement` has no text.
     void replaceOpeningNotice(const QString &text, const RunNotice &replacement);
 
 private:
@@ -43,9 +45,12 @@ private:
     Acts *m_acts;
     MessageBar *m_bar;
     QElapsedTimer m_sinceUserAction;
-    int m_userActionCount = 0;        ///< the user's actions, Undos and changes of branches
-    int m_runOrBranchSwitchCount = 0; ///< The number of switches to another run, branch or state.
-    /// The messages since the run has opened; nothing after its next event or a click.
+    /// Counts the user's actions, Undos, and switches or deletions of branches.
+    int m_userActionCount = 0;
+    int m_runOrBranchSwitchCount =
+        0; ///< Counts the switches to another run or branch, including Undos.
+    /// The notices that have been shown since the run was opened. Reset to nullopt by the run's
+    /// next event, by a user action, or when input is refused.
     std::optional<QStringList> m_openingNotices;
 };
 

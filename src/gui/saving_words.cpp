@@ -81,7 +81,7 @@ QList<DiskFact> diskFactsOf(const ClusterView &view, const ServerView &server)
 
 QString diskSummaryOf(const ClusterView &view, const ServerView &server)
 {
-    QStringList parts; // the newest first, since a line may be cut
+    QStringList parts; // The newest data comes first, because the line may be truncated.
     for (const DiskFact &fact : diskFactsOf(view, server))
         if (!fact.isDiskSetting)
             parts.prepend(SavingWords::tr("%1: %2").arg(fact.field, fact.value));

@@ -7,19 +7,23 @@
 
 namespace flotilla {
 
-/// One fact about a server's disk, in the user's words.
+/// One labelled detail about a server's disk, translated for display.
 struct DiskFact {
     QString field;
     QString value;
+    /// True if the detail should be shown as a warning, as for damage or a write cache.
     bool isBroken = false;
-    bool isDiskSetting = false; ///< it says how the disk works, not what it holds
+    bool isDiskSetting =
+        false; ///< True if the detail is a setting of the disk rather than its content.
 };
 
-/// Returns nothing for a sound disk that saves at once.
+/// Returns the settings, damage and pending writes of the server's disk. Returns an empty list for
+/// an ideal disk, which is undamaged and saves instantly.
 [[nodiscard]] QList<DiskFact> diskFactsOf(const ClusterView &view, const ServerView &server);
-/// Returns those facts without the options, as one line.
+/// Returns the result of diskFactsOf() as one line, without the disk's settings.
 [[nodiscard]] QString diskSummaryOf(const ClusterView &view, const ServerView &server);
-/// Returns where an entry is, such as "only in the cache"; "" for a sound disk that saves at once.
+/// Returns where the entry at index `at` is stored, such as "only in the cache". Returns "" for an
+/// ideal disk, which is undamaged and saves instantly.
 [[nodiscard]] QString entryStorageWords(const ServerView &server, Index at);
 
 } // namespace flotilla

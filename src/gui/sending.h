@@ -8,22 +8,24 @@
 
 namespace flotilla {
 
-/// Returns the client through which the window sends: the preferred one, or else the first.
-/// External clients are left out. Returns nullptr if the run has no other.
+/// Returns the client that sends the user's commands: `preferred` if it exists, or else the first
+/// client. External clients are skipped. Returns nullptr if no client is left.
 [[nodiscard]] const ClientView *sendingClient(const Snapshot &shown,
                                               std::optional<NodeId> preferred = {});
 
-/// True if the window can send commands. A run without a client, such as one of `drive` or
-/// `serve`, gets one with its first command. A lesson keeps the clients that it has.
+/// True if the user can send client commands in this run. A run without a client, such as one from
+/// `flotilla-cli drive` or `serve`, gets a client with the first command. A lesson never gets an
+/// extra client in this way.
 [[nodiscard]] bool takesCommands(const Snapshot &shown);
 
-/// Returns the actions that send a command, first to `server` if one is given. Requires
-/// takesCommands().
+/// Returns the actions that submit `command`, and that add a client first if the run needs one. If
+/// `server` is given, the client tries that server first. Requires takesCommands().
 [[nodiscard]] std::vector<Action> sendingActions(const Snapshot &shown, const std::string &command,
                                                  std::optional<NodeId> server,
                                                  std::optional<NodeId> preferred = {});
 
-/// Returns the action that adds C1, C2 and so on: the next name that is free. Requires a view.
+/// Returns the action that adds a client with the next free name: C1, C2 and so on. `shown.view`
+/// must not be null.
 [[nodiscard]] Action furtherClient(const Snapshot &shown);
 
 } // namespace flotilla

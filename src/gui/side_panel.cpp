@@ -45,7 +45,8 @@ QToolButton *addTabButton(QWidget *row, const QString &text)
     return tab;
 }
 
-/// Returns a row of buttons for the faults that are no setting of a panel.
+/// Creates a row of buttons for the faults that no panel offers as a setting: crashing the leader
+/// and partitioning the cluster.
 QWidget *makeFaultButtonRow(const Commands &commands, QWidget *parent)
 {
     QWidget *row = makeTabRow("faultButtons", parent);
@@ -195,7 +196,8 @@ QList<CommandId> SidePanel::faultPanels() const
     return some;
 }
 
-/// Goes back to the chosen panel if the new run has no use for the current one.
+/// Adapts the tabs to a newly opened run. Returns to the user's chosen panel if the current panel
+/// does not apply to that run. Shows the terminal if the run has one and is not a lesson.
 void SidePanel::handleRunOpened(const Snapshot &live)
 {
     const QList<CommandId> faults = faultPanels();
@@ -224,7 +226,7 @@ void SidePanel::showPanel(std::optional<CommandId> name)
     if (!name && lessons()->isOpen())
         name = CommandId::ShowLessons;
     if (name != m_shownPanel && isAncestorOf(window()->focusWidget()))
-        m_stage->setFocus(Qt::OtherFocusReason); // or any button would get it
+        m_stage->setFocus(Qt::OtherFocusReason); // Otherwise Qt would focus an arbitrary button.
     m_shownPanel = name;
     std::optional<Placement> placement;
     for (const PanelEntry &page : std::as_const(m_panelEntries)) {
@@ -242,7 +244,7 @@ void SidePanel::showPanel(std::optional<CommandId> name)
         m_lastFaultPanel = *name;
     m_faultSubTabs->setVisible(placement == Placement::Faults && faultPanels().size() > 1);
     m_faultButtons->setVisible(placement == Placement::Faults
-                               && !lessons()->isOpen() // its task needs the room
+                               && !lessons()->isOpen() // A lesson's task needs the space.
                                && (*m_commands)[CommandId::CrashLeader]->isVisible());
     m_moreTab->setChecked(placement == Placement::More);
     m_panelTitle->setVisible(placement == Placement::More);
@@ -251,7 +253,8 @@ void SidePanel::showPanel(std::optional<CommandId> name)
     updateGeometry();
 }
 
-/// The stack would count the panels that are not shown too.
+/// Returns the minimum size for the current panel only. QStackedWidget would also count the hidden
+/// panels.
 QSize SidePanel::minimumSizeHint() const
 {
     const QLayout *page = m_stack->currentWidget()->layout();

@@ -19,29 +19,34 @@ class FeedPanel;
 class LessonPanel;
 class WhyPanel;
 
-/// Creates the panels, and shows one of them at a time. A panel is named by the command that shows it.
+/// Creates the panels, and shows one of them at a time. A panel is identified by the CommandId of
+/// the command that shows it.
 class SidePanel : public QWidget {
     Q_OBJECT
 
 public:
-    /// stage: gets the focus from a panel that is hidden.
+    /// `stage` receives the focus when the panel that has the focus is hidden.
     SidePanel(SessionLink *link, Selection *selection, Commands *commands, QWidget *stage,
               QWidget *parent);
 
-    /// Returns the row of tabs, a sibling that stays visible while the panel is hidden.
+    /// Returns the row of tabs. It is a sibling of this widget, so it stays visible while the side
+    /// panel is hidden.
     [[nodiscard]] QWidget *tabs() const { return m_tabs; }
     [[nodiscard]] Panel *panel(CommandId name) const;
     [[nodiscard]] LessonPanel *lessons() const { return m_lessonPanel; }
     [[nodiscard]] WhyPanel *whyPanel() const { return m_whyPanel; }
     [[nodiscard]] FeedPanel *eventsPanel() const { return m_eventsPanel; }
     [[nodiscard]] BranchesPanel *branchesPanel() const { return m_branchesPanel; }
-    /// Returns the panel that the user has chosen last; empty: the side panel is hidden.
+    /// Returns the panel that the user chose last; empty if the user chose to hide the side panel.
     [[nodiscard]] std::optional<CommandId> chosenPanel() const { return m_chosenPanel; }
-    /// Shows the user's choice, or hides the side panel. An open lesson is never hidden.
+    /// Shows the panel `name`, and remembers it as the user's choice. An empty `name` hides the
+    /// side panel, or shows the lesson if one is open.
     void choose(std::optional<CommandId> name);
-    /// As choose(), but only for now.
+    /// Shows a panel or hides the side panel like choose(), but does not remember that as the
+    /// user's choice.
     void showPanel(std::optional<CommandId> name);
-    /// Turns to a panel that the run calls for, unless the user is typing in the current one.
+    /// Shows a panel because something happened in the run, unless the user is typing in the
+    /// current panel.
     void showPanelUnlessTyping(CommandId name);
 
     void setTheme(const Theme &theme);
@@ -52,18 +57,19 @@ Q_SIGNALS:
     void panelChosen();
 
 private:
-    /// Where a panel is offered: by a tab of its own, in the row below "Faults", or in the menu "More".
+    /// Where the user finds a panel: in a tab of its own, in a sub-tab of "Faults", or in the
+    /// "More" menu.
     enum class Placement { Tab, Faults, More };
     struct PanelEntry {
         Panel *panel;
         CommandId name;
         Placement placement;
-        QToolButton *button; ///< nullptr in the menu
+        QToolButton *button; ///< The panel's tab; nullptr for a panel in the "More" menu.
     };
     void addPanel(Panel *panel, CommandId name, Placement placement);
     void handleRunOpened(const Snapshot &live);
     void handleLiveChanged(const Snapshot &live, const Snapshot &before);
-    /// Returns the panels below "Faults" that this run has.
+    /// Returns the panels of the "Faults" tab that are available in this run.
     [[nodiscard]] QList<CommandId> faultPanels() const;
     QToolButton *addTab(QWidget *row, CommandId name);
 
@@ -73,7 +79,8 @@ private:
     QWidget *m_tabs;
     QWidget *m_faultSubTabs;
     QWidget *m_faultButtons;
-    QLabel *m_panelTitle; ///< of a panel from the menu
+    /// Names the current panel if it is from the "More" menu and so has no tab.
+    QLabel *m_panelTitle;
     QStackedWidget *m_stack;
     QMenu *m_moreMenu;
     QToolButton *m_faultsTab = nullptr;
@@ -85,7 +92,8 @@ private:
     QList<PanelEntry> m_panelEntries;
     std::optional<CommandId> m_chosenPanel = CommandId::ShowFeed;
     std::optional<CommandId> m_shownPanel;
-    CommandId m_lastFaultPanel = CommandId::ShowNetwork; ///< the tab "Faults" returns to it
+    /// The panel that a click on the "Faults" tab shows.
+    CommandId m_lastFaultPanel = CommandId::ShowNetwork;
 };
 
 } // namespace flotilla

@@ -27,7 +27,7 @@ QWidget *widgetAt(QWidget *window, QPointF at)
     return child ? child : window;
 }
 
-/// The list or text that a finger scrolls there; nullptr if it has nothing to scroll.
+/// Returns the nearest scroll area that contains `widget` and has something to scroll, or nullptr.
 QAbstractScrollArea *enclosingScrollArea(QWidget *widget)
 {
     for (QWidget *each = widget; each; each = each->isWindow() ? nullptr : each->parentWidget())
@@ -130,7 +130,8 @@ bool TouchHandler::handleMouseEvent(QWidget *widget, const QMouseEvent &mouse)
     return true;
 }
 
-/// Called for each widget that ignores the press, and last for the one that takes it.
+/// Records a finger press, and starts the long-press timer. Qt passes an ignored press on to the
+/// parent, so the last call is for the widget that accepts the press.
 void TouchHandler::handlePress(QWidget *widget, const QMouseEvent &mouse)
 {
     m_pressedWidget = widget;
@@ -157,7 +158,7 @@ void TouchHandler::openContextMenu()
     QWidget *widget = widgetAt(m_pressedWidget->window(), m_fingerPosition);
     cancelPress();
     QContextMenuEvent menu(QContextMenuEvent::Mouse, widget->mapFromGlobal(at), at);
-    QCoreApplication::sendEvent(widget, &menu); // and to its parents, until one takes it
+    QCoreApplication::sendEvent(widget, &menu); // Qt passes an ignored event on to the parents.
 }
 
 void TouchHandler::cancelPress()

@@ -12,17 +12,18 @@ class QWidget;
 
 namespace flotilla {
 
-/// Lets fingers do what a mouse does. Qt turns the first finger into a mouse; besides, a long press opens the context
-/// menu, two fingers pinch as on a trackpad, and one finger scrolls lists and texts.
+/// Adds touch screen gestures to the program. Qt already turns the first finger into mouse events.
+/// With this class, a long press opens the context menu, a two-finger pinch zooms, and a one-finger
+/// drag scrolls lists and texts.
 class TouchHandler : public QObject {
     Q_OBJECT
 
 public:
-    /// Watches all widgets of the program.
+    /// Installs an event filter for the whole application.
     explicit TouchHandler(QObject *parent);
 
 Q_SIGNALS:
-    /// Emitted with the first touch: from then on targets should be large enough for fingers.
+    /// Emitted once, on the first touch. From then on, controls should be large enough for fingers.
     void firstTouchDetected();
 
 protected:
@@ -30,21 +31,25 @@ protected:
 
 private:
     void handleTouchEvent(const QTouchEvent &touch);
-    /// Returns true if the widget is not to see the event.
+    /// Returns true if the event was consumed and must not reach `widget`.
     [[nodiscard]] bool handleMouseEvent(QWidget *widget, const QMouseEvent &mouse);
     void handlePress(QWidget *widget, const QMouseEvent &mouse);
     void scrollWithFinger(QPointF to);
     void openContextMenu();
-    /// Lets the pressed widget see a release outside, so that it does not take the touch for a click.
+    /// Sends the pressed widget a mouse release outside its area, so that it does not treat the
+    /// touch as a click.
     void cancelPress();
 
-    QTimer m_longPressTimer; ///< while a finger rests
+    QTimer m_longPressTimer; ///< Runs while a finger is down and has not moved.
     QPointer<QWidget> m_pressedWidget;
-    QPointF m_fingerPosition; ///< on the screen, where the finger was last
+    /// Where the finger went down or last scrolled to, in screen coordinates.
+    QPointF m_fingerPosition;
     QPointer<QAbstractScrollArea> m_scrollArea;
-    bool m_isPressCancelled = false;   ///< until the finger is lifted
-    QPointer<QWidget> m_pinchedWidget; ///< while two fingers are on it
-    qreal m_lastPinchDistance = 1;     ///< the two fingers
+    bool m_isPressCancelled = false; ///< True from cancelPress() until the finger is lifted.
+    /// The widget that is being pinched; null if there is no pinch.
+    QPointer<QWidget> m_pinchedWidget;
+    /// The last distance between the two fingers of a pinch, in pixels.
+    qreal m_lastPinchDistance = 1;
     bool m_hasSeenTouch = false;
 };
 

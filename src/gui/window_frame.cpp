@@ -13,20 +13,22 @@ namespace flotilla {
 
 namespace {
 
-// Widths, in sizes of type.
+// The widths of the side panel, in ems (multiples of the font size).
 constexpr int kMinSideEms = 23;
 constexpr int kDefaultSideEms = 28;
 constexpr int kWidestDefaultSideEms = 36;
-/// In an upright window that is narrower, the side panel is below the stage.
+/// A portrait window that is narrower than this many ems has its side panel below the stage.
 constexpr int kMinPortraitEms = 66;
-/// Likewise in any window.
+/// A landscape window that is narrower than this many ems has its side panel below the stage.
 constexpr int kMinLandscapeEms = 38;
 
 constexpr int kGripPixels = 4;
-/// Of the height of an upright window, for the tabs and all below them.
+/// The share of the window's height for the tabs and everything under them, if the side panel is
+/// below the stage.
 constexpr int kSideBelowHeightPercent = 30;
 
-/// Takes a row off the top or the bottom of the room, and leaves a gap for a line.
+/// Removes a row of `height` pixels from the top or bottom of `room`, and returns the row. A
+/// further `gap` pixels are removed for a separator line.
 QRect sliceOffRow(QRect &room, Qt::Edge edge, int height, int gap = 0)
 {
     QRect row = room;
@@ -105,7 +107,8 @@ bool WindowFrame::eventFilter(QObject *watched, QEvent *event)
         m_noticeArea->ensureWidgetVisible(static_cast<QWidget *>(watched), 0, 0);
     } else if (type == QEvent::Hide && !event->spontaneous()
                && static_cast<QWidget *>(watched)->isAncestorOf(window()->focusWidget())) {
-        m_parts.stage->setFocus(Qt::OtherFocusReason); // or Space would press the next button
+        // Otherwise Qt would focus the next button, and Space would press that button.
+        m_parts.stage->setFocus(Qt::OtherFocusReason);
     }
     return (watched == m_sidePanelResizeGrip && type == QEvent::MouseButtonPress)
            || QWidget::eventFilter(watched, event);
@@ -113,7 +116,8 @@ bool WindowFrame::eventFilter(QObject *watched, QEvent *event)
 
 int WindowFrame::sideWidth() const
 {
-    const int em = m_parts.topBar->fontInfo().pixelSize(); // it stops growing for the stage's sake
+    // Use the top bar's font, whose size is capped so that the stage keeps enough space.
+    const int em = m_parts.topBar->fontInfo().pixelSize();
     const int usual = std::clamp(width() * 23 / 100, std::min(em * kDefaultSideEms, width() / 3),
                                  em * kWidestDefaultSideEms);
     return std::min(std::max({m_chosenSideWidth > 0 ? m_chosenSideWidth : usual, em * kMinSideEms,
@@ -137,8 +141,8 @@ void WindowFrame::layOutParts()
     int timeline = m_parts.timeline->sizeHint().height();
     if (isBelow) {
         int below = height() * kSideBelowHeightPercent / 100;
-        if (!m_parts.lessonButtons
-                 ->isHidden()) // a lesson needs the row, and has a button to go back
+        // A lesson needs the timeline's row, and has its own button for going back.
+        if (!m_parts.lessonButtons->isHidden())
             below += std::exchange(timeline, 0);
         const int tabsHeight = m_parts.tabs->sizeHint().height();
         side = sliceOffRow(room, Qt::BottomEdge, isOpen ? below : tabsHeight, 1);
@@ -166,7 +170,9 @@ void WindowFrame::layOutParts()
         Q_EMIT sideMoved(isBelow);
 }
 
-/// Notices get up to two thirds of the column, and leave the panel what it cannot do without.
+/// Divides `column` among the side panel, the notices and the lesson buttons. The notices may take
+/// one third of the height above the buttons, and up to two thirds if the panel keeps its minimum
+/// height.
 void WindowFrame::placeSideColumn(QRect column)
 {
     m_parts.lessonButtons->setGeometry(
@@ -193,7 +199,7 @@ void WindowFrame::placeTimeline(QRect row)
     m_parts.timeline->setGeometry(row);
 }
 
-/// The lines in the gaps between the parts.
+/// Draws the separator lines in the gaps between the parts.
 void WindowFrame::paintEvent(QPaintEvent * /*event*/)
 {
     QPainter painter(this);

@@ -8,15 +8,17 @@ namespace flotilla {
 
 class FittedArea;
 
-/// Gives each part of the window its place. The size of the stage depends only on the window, the size of
-/// type and the side panel, so notices never move or cover it.
+/// Lays out the parts of the main window. The size of the stage depends only on the window, the
+/// font size and the side panel, so notices never move or cover the stage.
 ///
-///     head      | tabs              head         (a phone)
-///     stage     | side panel        stage
-///               | notices           timeline, unless there is a foot
-///     timeline  | foot              tabs, side panel, notices, foot
+///     Wide window:                    Narrow window, as on a phone:
+///     top bar  | tabs                 top bar
+///     stage    | side panel           stage
+///              | notices              timeline, unless lesson buttons are shown
+///     timeline | lesson buttons       tabs, side panel, notices, lesson buttons
 ///
-/// While the side panel is hidden, the stage has its room, and notices share the row of the timeline.
+/// While the side panel is hidden, the stage takes its space, and the notices share the row of the
+/// timeline.
 class WindowFrame : public QWidget {
     Q_OBJECT
 
@@ -32,18 +34,20 @@ public:
 
     explicit WindowFrame(QWidget *parent = nullptr);
 
-    /// The parts are children of the frame.
+    /// Sets the widgets to lay out. They must already be children of this frame.
     void setParts(const Parts &parts);
-    /// Adds a card above the others. It is shown whenever it is not hidden.
+    /// Adds `card` at the top of the notices. The caller shows and hides the card as needed.
     void addNotice(QWidget *card);
-    /// Returns the width that the user has dragged the side panel to, in pixels; 0: the usual one.
+    /// Returns the width that the user has dragged the side panel to, in pixels. 0 means the
+    /// default width.
     [[nodiscard]] int chosenSideWidth() const { return m_chosenSideWidth; }
     void setChosenSideWidth(int pixels);
     [[nodiscard]] QSize minimumSizeHint() const override { return {320, 300}; }
 
 Q_SIGNALS:
     void sideWidthChosen();
-    /// Below the stage, the side panel and the notices share only a few lines.
+    /// Emitted when the side panel moves below the stage or back beside it. Below the stage, the
+    /// panel and the notices share only a few lines.
     void sideMoved(bool isBelow);
 
 protected:
@@ -60,7 +64,7 @@ private:
     Parts m_parts;
     FittedArea *m_noticeArea;
     QVBoxLayout *m_noticeLayout;
-    QWidget *m_sidePanelResizeGrip; ///< between the stage and the side panel
+    QWidget *m_sidePanelResizeGrip; ///< The drag handle between the stage and the side panel.
     int m_chosenSideWidth = 0;
     bool m_isSidePanelBelowStage = false;
 };

@@ -19,17 +19,18 @@ namespace {
 
 constexpr std::chrono::milliseconds kGeometrySettleDelay{400};
 
-/// At the first start, where the screen has the room.
+/// The window's size at the first start, if the screen is large enough.
 constexpr QSize kDefaultWindowSize(1440, 900);
 
 QSize defaultWindowSize(const QScreen &screen)
 {
-    return kDefaultWindowSize.boundedTo(screen.availableSize()
-                                        - QSize(40, 60)); // a frame around it
+    // Leave room for the window frame.
+    return kDefaultWindowSize.boundedTo(screen.availableSize() - QSize(40, 60));
 }
 
 constexpr QLatin1StringView kGeometryKey("geometry");
-/// The name of the command that shows the panel; "": the side panel is hidden.
+/// The value is the name of the command that shows the chosen panel, or "" if the side panel is
+/// hidden.
 constexpr QLatin1StringView kSidePanelKey("sidePanel");
 constexpr QLatin1StringView kSideWidthKey("sideWidth");
 
@@ -75,8 +76,9 @@ bool WindowPlace::eventFilter(QObject *watched, QEvent *event)
 {
     const QEvent::Type type = event->type();
     if (type == QEvent::Show && !m_isInitialPlacementDone)
-        QTimer::singleShot(
-            0, this, [this] { m_baselineGeometry = m_window->saveGeometry(); }); // with its frame
+        QTimer::singleShot(0, this,
+                           // Read the geometry after the window has got its frame.
+                           [this] { m_baselineGeometry = m_window->saveGeometry(); });
     const bool isChange = type == QEvent::Move || type == QEvent::Resize || type == QEvent::Show
                           || type == QEvent::WindowStateChange;
     if (isChange && m_window->isVisible())
@@ -93,7 +95,8 @@ void WindowPlace::show()
         m_window->show();
 }
 
-/// A first change of the window's size or place is the window system's.
+/// Saves the geometry once it has stopped changing. The first change is not saved, because it comes
+/// from the window system placing the new window, not from the user.
 void WindowPlace::handleGeometrySettled()
 {
     if (std::exchange(m_isInitialPlacementDone, true))

@@ -12,22 +12,25 @@ class Commands;
 class SidePanel;
 class WindowFrame;
 
-/// Keeps the window's place, size and side panel in the settings for the next start.
+/// Saves the window's position, size and side panel in the settings, and restores them at the next
+/// start.
 ///
-/// They are saved shortly after the user has changed them, and only then. So with several windows open, the last
-/// change counts, and a window that is merely closed undoes nothing.
+/// A value is saved only when it has been changed or chosen in this window. So with several windows
+/// open, the last change wins, and merely closing a window overwrites nothing.
 class WindowPlace : public QObject {
     Q_OBJECT
 
 public:
-    /// The window's child. Restores what was saved.
+    /// Restores the saved state of `window`, which becomes the parent.
     WindowPlace(Commands *commands, SidePanel *side, WindowFrame *frame, QMainWindow *window);
 
-    /// Shows the window as it was left; at the first start on a small screen it fills the screen.
+    /// Shows the window with its saved geometry. At the first start on a small screen, the window
+    /// is maximized.
     void show();
-    /// Saves what is not saved yet. To be called when the window closes.
+    /// Saves the geometry now if it has changed. Call this when the window closes.
     void save();
-    /// While it is held, changes are not the user's and are not saved.
+    /// Suspends the saving of the geometry and of the chosen panel while `isHeld` is true. Use it
+    /// while the program changes them itself, as in a presentation.
     void setHeld(bool isHeld) { m_isSavingSuspended = isHeld; }
 
 protected:
@@ -37,9 +40,12 @@ private:
     void handleGeometrySettled();
 
     QMainWindow *m_window;
-    QByteArray m_baselineGeometry;         ///< the geometry that needs no saving
-    QTimer m_settleTimer;                  ///< runs for a moment after each change
-    bool m_isInitialPlacementDone = false; ///< the window system has put the window in its place
+    /// The initial or last saved geometry. Only a geometry that differs from it is saved.
+    QByteArray m_baselineGeometry;
+    /// Restarted by each change of the geometry, so that saving waits until the changes stop.
+    QTimer m_settleTimer;
+    bool m_isInitialPlacementDone =
+        false; ///< True once the window system has finished placing the new window.
     bool m_isSavingSuspended = false;
 };
 

@@ -18,7 +18,7 @@ namespace flotilla {
 
 namespace {
 
-/// Its sign has the size of the cell that it lies on, whatever the window's type is.
+/// A button that scales its "+" sign to the log cell that it covers, regardless of the font size.
 class PlusButton : public QToolButton {
 public:
     explicit PlusButton(ClusterCanvas *canvas) : QToolButton(canvas), m_canvas(canvas)
@@ -29,7 +29,8 @@ public:
     [[nodiscard]] QSize sizeHint() const override { return size(); }
 
 protected:
-    /// The stage must not offer its own click for the row below.
+    /// Sends a Leave event to the canvas, so that it stops offering a click on the log row under
+    /// the button.
     void enterEvent(QEnterEvent *event) override
     {
         QEvent leave(QEvent::Leave);
@@ -57,7 +58,8 @@ private:
     const ClusterCanvas *m_canvas;
 };
 
-/// Returns the place of a server's "+"; an empty rectangle if it has none.
+/// Returns the rectangle of a server's "+" button, or an empty rectangle if the server gets no
+/// button.
 QRect appendButtonRect(const ClusterCanvas &canvas, const ServerView *server)
 {
     if (server == nullptr || !server->leads() || server->paused || server->isBlocked()
@@ -67,7 +69,7 @@ QRect appendButtonRect(const ClusterCanvas &canvas, const ServerView *server)
     return canvas.pictureRect().contains(cell) ? cell.toRect() : QRect();
 }
 
-/// True if some running server has links to a majority that runs too.
+/// True if some running voter can reach enough running servers to form a majority of the voters.
 bool hasRunningMajority(const ClusterView &view)
 {
     const auto reachesMajority = [&](NodeId id) {

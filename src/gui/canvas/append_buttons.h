@@ -12,12 +12,13 @@ namespace flotilla {
 
 class ClusterCanvas;
 
-/// A "+" at the end of each leader's log, which gives that leader a command without a client.
+/// Shows a "+" button at the end of the log of each leader that is neither paused nor blocked by
+/// its disk. The button gives that leader a command directly, without a client.
 class AppendButtons : public QObject {
     Q_OBJECT
 
 public:
-    /// The canvas's child.
+    /// `canvas` becomes the parent.
     explicit AppendButtons(ClusterCanvas *canvas);
 
 Q_SIGNALS:
@@ -34,8 +35,9 @@ private:
     std::map<NodeId, QToolButton *> m_buttons;
 };
 
-/// Returns a hint at the "+" while a client's commands wait behind one that no leader can commit;
-/// else "".
+/// Returns a hint that points the user to the "+" button, if a client's commands are queued while
+/// no majority of servers is running and connected. Returns "" otherwise, and if the leader has no
+/// such button.
 [[nodiscard]] QString appendButtonHint(const ClusterCanvas &canvas);
 
 } // namespace flotilla

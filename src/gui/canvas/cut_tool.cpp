@@ -20,7 +20,7 @@ namespace flotilla {
 
 namespace {
 
-constexpr qreal kMinCutLength = 40; ///< pixels; a shorter line was a slip
+constexpr qreal kMinCutLength = 40; ///< In pixels. A shorter drag is treated as accidental.
 
 } // namespace
 
@@ -60,11 +60,11 @@ QToolButton *CutTool::addButton(const QString &text, const char *name)
 {
     auto *button = new QToolButton(this);
     button->setObjectName(QLatin1StringView(name));
-    button->setProperty("repairs", true); // for the style sheet
+    button->setProperty("repairs", true); // The style sheet selects by this property.
     button->setText(text);
     button->setAccessibleName(text);
     button->setCursor(Qt::PointingHandCursor);
-    button->setFocusPolicy(Qt::NoFocus); // Enter and Esc do the same
+    button->setFocusPolicy(Qt::NoFocus); // The keyboard uses Enter and Esc instead.
     return button;
 }
 
@@ -100,12 +100,13 @@ void CutTool::proposeLine(int first)
     const std::vector<QPointF> centres = serverCentres();
     const int count = static_cast<int>(centres.size());
     if (count < 2)
-        return hide(); // another run has begun meanwhile
+        return hide(); // Another run has been opened in the meantime.
     m_firstCutOffServer = (first % count + count) % count;
     const auto centreOf = [&](int place) {
         return centres[static_cast<std::size_t>((m_firstCutOffServer + place) % count)];
     };
-    // It cuts off at most half of the servers. Near a crowded rim, wall and label have no room.
+    // Cut off close to half of the servers, but never more. A line near the edge of a crowded ring
+    // would leave no room to draw the partition's wall and label.
     const int some = std::max(std::min(2, count / 2), (count - 1) / 2);
     const QLineF across((centreOf(0) + centreOf(some - 1)) / 2,
                         (centreOf(some) + centreOf(count - 1)) / 2);
@@ -206,8 +207,8 @@ void CutTool::cutAlongLine()
 {
     const std::array<std::vector<NodeId>, 2> sides = serversOnEachSide(m_cutLine, serverCentres());
     if (sides[0].empty())
-        return update(); // the text says why
-    // The line divides the sides that there are, so that their walls stay.
+        return update(); // The footer explains that all servers are on one side.
+    // Subdivide the groups of an existing partition, so that the new cut does not reconnect them.
     const std::vector<NodeSet> before = partitionOf(*m_canvas->view());
     std::vector<std::vector<NodeId>> groups;
     for (std::vector<NodeId> rest : sides) {

@@ -15,18 +15,20 @@ namespace flotilla {
 
 class ClusterCanvas;
 
-/// Returns the servers on each side of a line, by their place in the list; two empty lists if one side has
-/// none. Only the direction of the line counts, not its length.
+/// Returns the ids of the servers on each side of `line`, which is treated as infinitely long.
+/// `servers` holds their positions, indexed by id. Both lists are empty if all servers are on one
+/// side.
 [[nodiscard]] std::array<std::vector<NodeId>, 2>
 serversOnEachSide(const QLineF &line, const std::vector<QPointF> &servers);
 
-/// Partitions the cluster along a line that the user draws through it. It covers the canvas while it is
-/// open, and proposes a line that a click accepts and keys can turn.
+/// Partitions the cluster along a line that the user draws through it. While open, the tool covers
+/// the canvas and proposes a line. The user can accept that line with a click, or rotate it with
+/// the arrow keys.
 class CutTool : public QWidget {
     Q_OBJECT
 
 public:
-    /// The canvas's child.
+    /// `canvas` becomes the parent.
     explicit CutTool(ClusterCanvas *canvas);
 
     void setTheme(const Theme &theme) { m_theme = theme; }
@@ -47,7 +49,8 @@ protected:
 
 private:
     [[nodiscard]] std::vector<QPointF> serverCentres() const;
-    /// Puts the line between some neighbours on the ring and the other servers.
+    /// Proposes a line that separates a group of adjacent servers on the ring from the others. The
+    /// group begins at index `first`, modulo the number of servers.
     void proposeLine(int first);
     void cutAlongLine();
     [[nodiscard]] QToolButton *addButton(const QString &text, const char *name);
@@ -57,10 +60,12 @@ private:
     ClusterCanvas *m_canvas;
     QToolButton *m_cutButton;
     QToolButton *m_cancelButton;
-    std::optional<QPointF> m_pressPosition; ///< where the mouse button went down
+    /// Where the mouse button went down; empty while it is up.
+    std::optional<QPointF> m_pressPosition;
     Theme m_theme;
     QLineF m_cutLine;
-    int m_firstCutOffServer = 0; ///< of the neighbours on one side of the proposed line
+    /// Index of the first server of the group that the proposed line cuts off.
+    int m_firstCutOffServer = 0;
     bool m_isUserDrawingLine = false;
 };
 

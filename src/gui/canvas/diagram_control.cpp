@@ -40,7 +40,8 @@ DiagramControl::DiagramControl(SessionLink *session, Selection *selection, Clust
         m_diagramSource = {};
         refresh();
     });
-    // The first pages of a lesson speak of the stage.
+    // Return to the stage if the run cannot show the diagram, and when a lesson opens, because its
+    // first pages refer to the stage.
     connect(session, &SessionLink::switched, show, [show](const Snapshot &live, bool isOtherRun) {
         if (!show->isVisible() || (isOtherRun && live.isLesson()))
             show->setChecked(false);
@@ -69,7 +70,8 @@ Result<QString> DiagramControl::toMermaid()
     return mermaidOf(m_diagramSource.timeline, first, last, m_diagramSource.wishes.hidesIdle);
 }
 
-/// Scrolling ends when the user goes to another time, but not when the live run goes on.
+/// Updates the diagram for a new frame. A diagram that the user has scrolled jumps back to the
+/// shown time when the user moves through the history, but not when the live run advances.
 void DiagramControl::showFrame(const Snapshot &snapshot)
 {
     if (!snapshot.view || snapshot.timeline.isEmpty())
@@ -104,7 +106,8 @@ Diagram DiagramControl::layOutDiagram()
     return diagram;
 }
 
-/// At the live end, the diagram follows the run again.
+/// Scrolls the diagram horizontally. Scrolling to the end of the live run makes the diagram follow
+/// the run again.
 void DiagramControl::scrollBy(qreal pixels)
 {
     DiagramWishes &wishes = m_diagramSource.wishes;
@@ -146,7 +149,7 @@ bool DiagramControl::eventFilter(QObject *watched, QEvent *event)
         m_canvas->pointInDiagram({}, {});
     if (event->type() != QEvent::ContextMenu)
         return false;
-    m_mousePress.reset(); // of a finger that rests
+    m_mousePress.reset(); // A long press on a touch screen opens the menu, and is not a click.
     const auto *menu = static_cast<QContextMenuEvent *>(event);
     const Diagram::Arrow *arrow = m_canvas->diagram()->arrowAt(menu->pos());
     if (arrow == nullptr || menu->reason() == QContextMenuEvent::Keyboard)
@@ -194,7 +197,7 @@ void DiagramControl::handleClick(QPointF point)
     const TimeAxis &axis = m_canvas->diagram()->axis;
     const TimeAxis::Point there = axis.pointAt(point.x());
     m_selection->choose({});
-    // Several steps may have the same time.
+    // Several moments can have the same time, so prefer the exact moment to the time.
     if (there.moment < axis.points().back().moment
         && m_diagramSource.timeline.moment(there.moment).at == there.at)
         Q_EMIT goToMomentRequested(there.moment);
@@ -202,10 +205,11 @@ void DiagramControl::handleClick(QPointF point)
         Q_EMIT m_session->instantRequested(there.at);
 }
 
-/// A message that is dropped as it is sent is never in flight, so its sender is selected.
+/// A message that is dropped as it is sent is never in flight, so its sender is selected instead.
 void DiagramControl::selectMessageOfArrow(const Diagram::Arrow &arrow)
 {
-    const auto passage = arrow.passage; // a copy: another time has another diagram
+    // Copy the passage, because going to another moment replaces the diagram that owns `arrow`.
+    const auto passage = arrow.passage;
     if (!arrow.isInFlight)
         Q_EMIT goToMomentRequested(passage.sentMoment);
     const bool flies = passage.fate == Fate::UnderWay || passage.endMoment > passage.sentMoment;
@@ -215,7 +219,7 @@ void DiagramControl::selectMessageOfArrow(const Diagram::Arrow &arrow)
 bool DiagramControl::handleKeyPress(const QKeyEvent &event)
 {
     const int key = event.key();
-    if (event.modifiers().testFlag(Qt::AltModifier)) // with Alt they turn a lesson's pages
+    if (event.modifiers().testFlag(Qt::AltModifier)) // Alt+arrow keys belong to the lesson.
         return false;
     if (key == Qt::Key_Left || key == Qt::Key_Right)
         goToAdjacentEvent(key == Qt::Key_Right);
@@ -226,7 +230,8 @@ bool DiagramControl::handleKeyPress(const QKeyEvent &event)
     return true;
 }
 
-/// Goes to the next or previous step that is drawn, and tells a screen reader what happens there.
+/// Goes to the next or previous moment that the diagram draws, and announces its events to screen
+/// readers.
 void DiagramControl::goToAdjacentEvent(bool isForward)
 {
     m_diagramSource.wishes.followsCurrentTime = true;

@@ -16,24 +16,27 @@ namespace flotilla {
 
 class ClusterCanvas;
 
-/// Shows the messages over time on the canvas, while the command for that is checked.
+/// Shows the space-time diagram ("Messages over time") on the canvas while CommandId::ShowSpacetime
+/// is checked.
 ///
-/// Servers, clients and messages in flight are handled by the canvas, as on the stage. This class
-/// adds the input that concerns time: scrolling, zooming, and going to another event.
+/// The canvas handles input on servers, clients and messages in flight, as it does on the stage.
+/// This class adds the input that concerns time: scrolling, zooming, and going to another event.
 class DiagramControl : public QObject {
     Q_OBJECT
 
 public:
-    /// The canvas's child. Make it after StageController, which gives the canvas each frame.
+    /// `canvas` becomes the parent. Create this object after the StageController, so that the
+    /// canvas has already received each frame when the diagram is updated.
     DiagramControl(SessionLink *session, Selection *selection, ClusterCanvas *canvas);
 
-    /// Returns what the diagram shows; empty while the stage is shown.
+    /// Returns the data that the diagram is drawn from; empty while the stage is shown instead.
     [[nodiscard]] std::optional<DiagramSource> shown() const;
-    /// Returns the part in sight as a Mermaid diagram; on the stage, the part that would be in sight.
+    /// Returns the visible part of the diagram in Mermaid syntax. While the stage is shown, it
+    /// returns the part that the diagram would show.
     [[nodiscard]] Result<QString> toMermaid();
 
 Q_SIGNALS:
-    /// Asks the window to show the run right after this moment.
+    /// Asks the window to show the state of the run right after `moment`.
     void goToMomentRequested(quint64 moment);
 
 protected:
@@ -45,22 +48,24 @@ private:
         bool isDragging = false;
     };
 
-    /// Returns what a screen reader says of the canvas.
+    /// Returns the accessible description that the canvas has while it shows the diagram.
     [[nodiscard]] static QString screenReaderDescription();
     void showFrame(const Snapshot &snapshot);
     void refresh();
     [[nodiscard]] Diagram layOutDiagram();
     void scrollBy(qreal pixels);
     void zoomBy(qreal factor);
-    /// Returns true if the canvas is not to get the event.
+    /// Returns true if the event was consumed and must not reach the canvas.
     bool handleMouseEvent(const QMouseEvent &event);
     bool handleKeyPress(const QKeyEvent &event);
     void handleClick(QPointF point);
-    /// Goes to a time at which the message is in flight, and selects it.
+    /// Selects the arrow's message. If the message is not in flight at the shown time, the window
+    /// first goes to the moment at which the message was sent.
     void selectMessageOfArrow(const Diagram::Arrow &arrow);
     void goToAdjacentEvent(bool isForward);
     void selectAdjacentLane(bool isNext);
-    /// Returns words for the message or fold at a point.
+    /// Describes the message arrow or the folded time range at `point`. Returns "" elsewhere, and
+    /// for a message in flight, which the canvas describes itself.
     [[nodiscard]] QString hoverWordsAt(QPointF point) const;
     [[nodiscard]] QString arrowWords(const Passage &passage) const;
 

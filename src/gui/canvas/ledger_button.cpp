@@ -34,7 +34,7 @@ bool LedgerButton::eventFilter(QObject *watched, QEvent *event)
     return QToolButton::eventFilter(watched, event);
 }
 
-/// The stage draws the name.
+/// Draws only an outline for hover and focus, because the canvas draws the title itself.
 void LedgerButton::paintEvent(QPaintEvent * /*event*/)
 {
     if (!hasFocus() && !underMouse())

@@ -6,7 +6,8 @@ namespace flotilla {
 
 class ClusterCanvas;
 
-/// Makes the name of leader_logs.db on the stage a button, while that is a real file.
+/// A transparent button over the title "leader_logs.db" on the stage. It is shown only if the
+/// ledger is a real file.
 class LedgerButton : public QToolButton {
     Q_OBJECT
 

@@ -13,7 +13,8 @@ namespace flotilla {
 
 namespace {
 
-/// Who led that term, where somebody in it still knows; nobody where two did.
+/// Returns the leader of `term` according to the running servers that are still in that term. Empty
+/// if none of them knows a leader, or if they name different leaders.
 std::optional<NodeId> knownLeaderOfTerm(const ClusterView &view, Term term)
 {
     std::optional<NodeId> found;
@@ -56,10 +57,11 @@ QString entryCommitStateWords(const ClusterView &view, const ServerView &server,
                      : Phrases::tr("committed");
 }
 
-/// What took the place of a log's beginning: the state that those entries led to.
+/// Describes the snapshot that replaced the start of the server's log: its last index and term, its
+/// values and its client sessions. Returns "" if there is no snapshot.
 QString snapshotWords(const ServerView &server)
 {
-    constexpr int kMost = 8; // values
+    constexpr int kMost = 8; // The number of key-value pairs that are listed.
     const SnapshotPtr &snapshot = server.log.snapshot();
     if (!snapshot)
         return {};

@@ -8,15 +8,18 @@
 
 namespace flotilla {
 
-/// Returns the name of an entry or a row of the logs, such as "S1, entry 3".
+/// Returns the name of an entry, such as "S1, entry 3", or of a whole log if the index is 0.
 [[nodiscard]] QString logName(const ClusterView &view, EntryHit hit);
-/// Returns everything that is known of an entry or a row, in one line.
+/// Returns a full one-line description of an entry, or of a whole log if the index is 0.
 [[nodiscard]] QString logWords(const ClusterView &view, EntryHit hit, AppliedValues &values);
-/// Returns only roles, terms, votes and commands of a server, row or entry: what a question shows.
-/// timeouts: as in PaintOptions.
+/// Describes a server, a log or an entry with only the details that a practice question shows, such
+/// as role, term and vote. `timeouts` holds the election timeouts that the question states, indexed
+/// by server id. Returns "" for any other kind of `hit`.
 [[nodiscard]] QString bareWords(const ClusterView &view, const Hit &hit,
                                 const QStringList &timeouts);
-/// Returns what an exercise shows of an entry: its term, and a command that matters.
+/// Describes an entry for an exercise: its name, its term and, if `withCommits` is set, whether it
+/// is committed. The command is included if the term alone does not identify the entry (see
+/// isIdentifiedByTerm()). Returns "" if the server does not have the entry.
 [[nodiscard]] QString termWords(const ClusterView &view, EntryHit hit, bool withCommits);
 
 } // namespace flotilla

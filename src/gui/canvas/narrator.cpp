@@ -14,7 +14,7 @@ namespace flotilla {
 
 namespace {
 
-/// True if a page of a lesson has come since the last violation.
+/// True if the lesson has a page between the last violation and the shown moment.
 bool hasPageAfterViolation(const Snapshot &snapshot)
 {
     return snapshot.lesson && !snapshot.violations.empty()
@@ -25,7 +25,8 @@ bool hasPageAfterViolation(const Snapshot &snapshot)
               });
 }
 
-/// True if nothing has happened since an action, and no page of a lesson says how to go on.
+/// True if the live run has not advanced since the last action. False while the user follows a
+/// lesson, because its page says how to continue.
 bool isPausedAfterAction(const Snapshot &snapshot)
 {
     const Timeline &run = snapshot.timeline;
@@ -41,14 +42,16 @@ bool isPausedAfterAction(const Snapshot &snapshot)
     return snapshot.traceFile.isEmpty() && action && run.moment(*action).at == snapshot.view->now;
 }
 
-/// True if messages wait for the user, because no script is left to deliver them.
+/// True if messages are held for manual delivery and no script is left to deliver them, so that the
+/// user has to.
 bool holdsAllMessages(const Snapshot &snapshot)
 {
     return snapshot.view && snapshot.view->links.isManual() && !snapshot.view->inFlight.empty()
            && !snapshot.past && !snapshot.hasUnplayedScript && snapshot.traceFile.isEmpty();
 }
 
-/// Says why time or messages stand still, or time races, where the user would not expect it.
+/// Returns a note that explains a pause, held messages or fast-forwarding where the user would not
+/// expect them. Returns "" if no note is needed.
 QString paceNoteOf(const Snapshot &snapshot)
 {
     if (!snapshot.playing)
@@ -61,7 +64,8 @@ QString paceNoteOf(const Snapshot &snapshot)
     return snapshot.hurries ? Narrator::tr("Fast forward") : QString();
 }
 
-/// Returns the bookmark at which time rests, or which Play has passed within the current step; else "".
+/// Returns the captions of the bookmarks at which the run is paused, or which playback has just
+/// passed within the current step. Returns "" if there is no such bookmark.
 QString bookmarkNoteOf(const Snapshot &snapshot)
 {
     QStringList captions;
@@ -95,7 +99,8 @@ void Narrator::showSnapshot(const Snapshot &snapshot,
     if (!snapshot.violations.empty() && whyUnreachable)
         m_baseHeadline.detail = situation::unreachableBlame() + ' ' + *whyUnreachable;
     const bool isScripted = isDemonstration(snapshot);
-    if (isScripted && m_baseHeadline.isWaitingForTimer) // its pages decide which timer expires
+    // Do not name the timer that is due next, because the demonstration decides which one expires.
+    if (isScripted && m_baseHeadline.isWaitingForTimer)
         m_baseHeadline.detail.clear();
     const ServerView *leader = m_view ? m_view->leader() : nullptr;
     if (leader != nullptr && snapshot.following && snapshot.can.repeats && snapshot.acts == 0
@@ -104,16 +109,19 @@ void Narrator::showSnapshot(const Snapshot &snapshot,
             tr("Your turn: send a command such as x=1, or click %1 to crash it.")
                 .arg(QString::fromStdString(leader->name))
                 .toStdString();
-    const bool isPausedAtPage = // its text is about the state
+    // While a lesson is paused at a page, the headline shows the state instead of the news, because
+    // the page's text refers to the state.
+    const bool isPausedAtPage =
         snapshot.lesson && !snapshot.playing && !snapshot.headsFor && !snapshot.news.isFastForward
         && std::ranges::count(snapshot.lesson->pages, snapshot.moment(), &LessonState::Page::moment)
                > 0;
     News news = snapshot.news;
-    news.precedesViolation =
-        news.precedesViolation || hasPageAfterViolation(snapshot); // it need not stay then
+    // Once the lesson has moved past a violation, the news may replace the violation's headline.
+    news.precedesViolation = news.precedesViolation || hasPageAfterViolation(snapshot);
     if (!isPausedAtPage)
         m_baseHeadline = withNews(std::move(m_baseHeadline), news);
-    // The state would stand only for a moment before the first caption.
+    // Keep the question until the first caption arrives. Otherwise the headline of the state would
+    // flash up in between.
     m_isQuestionPinned = !m_predictionQuestion.isEmpty() && snapshot.lesson && snapshot.playing
                          && snapshot.news.title.empty();
     QString pace = paceNoteOf(snapshot);
@@ -133,7 +141,7 @@ void Narrator::showSnapshot(const Snapshot &snapshot,
     m_canvas->setPace(pace);
     m_canvas->setHint(snapshot.lesson || snapshot.past ? QString() : appendButtonHint(*m_canvas));
     const bool waitsForChoice =
-        snapshot.playing && snapshot.isStill(); // its step is announced whole
+        snapshot.playing && snapshot.isStill(); // The step is announced once it is complete.
     if (!isPausedAtPage && m_predictionQuestion.isEmpty() && !waitsForChoice)
         m_canvas->announcer()->tellHeadline(m_baseHeadline,
                                             !snapshot.news.title.empty() || !snapshot.playing);
@@ -141,7 +149,8 @@ void Narrator::showSnapshot(const Snapshot &snapshot,
     updateHeadline();
 }
 
-/// A page of a lesson is announced itself.
+/// Announces to screen readers that playback has paused, or that the run waits after an action. A
+/// pause at a lesson's page is skipped, because the page has its own announcement.
 void Narrator::announcePause(const Snapshot &snapshot, bool isPausedAtPage)
 {
     const bool played = std::exchange(m_wasPlaying, snapshot.playing && !snapshot.isStepping);
@@ -169,7 +178,7 @@ void Narrator::updateHeadline()
         headline.isBroken = false;
         headline.flag = Headline::Flag::None;
     }
-    // An explanation may be about a time at which the run had servers that it has not now.
+    // An explanation may refer to a time at which the run had more servers than the shown view has.
     const Argument &explained = m_selection->lit().argument;
     const auto isThere = [this](const Argument::Group &group) {
         return m_view && group.servers.bits() >> m_view->servers.size() == 0;

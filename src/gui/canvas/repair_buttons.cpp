@@ -26,7 +26,8 @@ bool hasCutLinks(const ClusterView &view)
     return false;
 }
 
-/// Returns how many ways of messages cross a box of the stage: of servers, and of clients.
+/// Returns how many links pass through or close to `box`. The first number counts links between
+/// servers, and the second counts links between a server and a client.
 std::pair<int, int> countLinksCrossing(const ClusterLayout &circle, const QRectF &box)
 {
     const std::size_t servers = circle.servers.size();
@@ -69,11 +70,12 @@ RepairButtons::RepairButtons(ClusterCanvas *canvas)
 QToolButton *RepairButtons::addButton(const QString &text, const QString &tip)
 {
     auto *button = new QToolButton(m_canvas);
-    button->setProperty("repairs", true); // for the style sheet
+    button->setProperty("repairs", true); // The style sheet selects by this property.
     button->setText(text);
     button->setToolTip(tip);
     button->setAccessibleName(tip);
-    button->setFocusPolicy(Qt::NoFocus); // keys choose the server itself
+    // These buttons are for the mouse. A keyboard user restarts a server by selecting it.
+    button->setFocusPolicy(Qt::NoFocus);
     button->hide();
     return button;
 }
@@ -85,7 +87,8 @@ bool RepairButtons::eventFilter(QObject *watched, QEvent *event)
     return QObject::eventFilter(watched, event);
 }
 
-/// A zoomed picture has no corner that is sure to be free.
+/// Shows the button that resets the zoom, if the picture is zoomed. The button is always at the top
+/// right, because no corner of a zoomed picture is sure to be free.
 void RepairButtons::placeZoomResetButton()
 {
     QRect rect(QPoint(), m_zoomResetButton->sizeHint());
@@ -143,9 +146,10 @@ void RepairButtons::placeInCorner(QToolButton *button, bool isNeeded)
                                corners.bottomLeft()});
 }
 
-/// Shows a button at that one of these centres where it covers no figure, and the fewest messages
-/// pass behind it. Without such a place it is hidden: a click on the server and the context menu do
-/// the same.
+/// Shows `button` at the best of the candidate `centres`. It must not cover a server, a client, the
+/// log table or another button. Among the remaining positions, it avoids partition walls first, and
+/// then links. If no position is free, the button is hidden; a click on the server or the context
+/// menu can be used instead.
 void RepairButtons::placeAtBestCentre(QToolButton *button, std::initializer_list<QPointF> centres)
 {
     const ClusterView &view = *m_canvas->view();
@@ -174,7 +178,7 @@ void RepairButtons::placeAtBestCentre(QToolButton *button, std::initializer_list
                 m_canvas->findChildren<QToolButton *>(Qt::FindDirectChildrenOnly), coversButton))
             continue;
         if (!button->isHidden() && rect == button->geometry())
-            return; // it stays, even if a better place has become free
+            return; // A visible button stays in place, even if a better position is now free.
         const ClusterLayout &circle = m_canvas->stage().circle;
         const QRectF box = m_canvas->onStage(rect);
         const auto isCovered = [&](const Wall &wall) {

@@ -12,17 +12,18 @@ namespace flotilla {
 
 class ClusterCanvas;
 
-/// A button on everything that is broken, which repairs it: a server that is down is restarted, cut links
-/// are joined again, held messages are released. A zoomed picture gets the way back.
+/// Shows buttons on the canvas that repair faults: they restart a crashed server, heal cut links,
+/// or release held messages. While the picture is zoomed, a further button resets the zoom.
 class RepairButtons : public QObject {
     Q_OBJECT
 
 public:
-    /// The canvas's child.
+    /// `canvas` becomes the parent.
     explicit RepairButtons(ClusterCanvas *canvas);
 
-    /// In a lesson, the short button for Heal leaves its room to the lesson's labels. While the
-    /// lesson `deliversMessages` itself, the button for held messages is hidden.
+    /// Hides the buttons that would disturb a lesson. `isLesson` hides the short Heal button, to
+    /// leave room for the lesson's labels. `deliversMessages` hides "Release all" while the lesson
+    /// delivers the held messages itself.
     void setLessonState(bool isLesson, bool deliversMessages)
     {
         m_isLesson = isLesson;
@@ -43,9 +44,10 @@ private:
     void placeAtBestCentre(QToolButton *button, std::initializer_list<QPointF> centres);
 
     ClusterCanvas *m_canvas;
-    std::map<NodeId, QToolButton *> m_restartButtons; ///< by server
+    std::map<NodeId, QToolButton *> m_restartButtons;
     QToolButton *m_healButton;
-    QToolButton *m_shortHealButton; ///< where that one has no room
+    /// Has a shorter label, and is shown if m_healButton does not fit.
+    QToolButton *m_shortHealButton;
     QToolButton *m_releaseMessagesButton;
     QToolButton *m_zoomResetButton;
     bool m_isLesson = false;

@@ -16,10 +16,11 @@ namespace flotilla {
 namespace {
 
 constexpr std::uint32_t kDemoTermColumns = 6;
-/// The length of a frame while the practice room hides the canvas.
+/// The interval between frames while the canvas is hidden, as it is in the practice room.
 constexpr int kHiddenFrameMillis = 16;
 
-/// Returns "" if the history or the script has something else before the next scheduled event.
+/// Returns the description of the next scheduled event. Returns "" during playback, in a lesson,
+/// and if the history or the script has an action or another event before that one.
 QString nextEventWords(const Snapshot &snapshot)
 {
     if (snapshot.playing || snapshot.isLesson())
@@ -35,8 +36,8 @@ QString nextEventWords(const Snapshot &snapshot)
     return isPreceded ? QString() : snapshot.nextEvent;
 }
 
-/// True until the reader has taken a lesson's run over: by straying from it, or by playing on after
-/// its last page.
+/// True while a lesson controls the run. The user takes over by deviating from the lesson, or by
+/// playing past its last page.
 bool isLedByLesson(const Snapshot &snapshot)
 {
     return snapshot.isLesson() && !snapshot.lesson->strayedAt
@@ -79,7 +80,7 @@ void StageController::showFrame(const Snapshot &snapshot)
     m_canvas->setPast(snapshot.past.has_value());
     m_canvas->setWarnsOfBranch(snapshot.warnsOfBranch);
     RealParts real = snapshot.real;
-    if (snapshot.past) // the servers may have had other ones
+    if (snapshot.past) // The servers may have had other ports at that time.
         real.ports.clear();
     m_canvas->setRealParts(real);
     m_canvas->setReadOnly(!snapshot.can.takes(act::Crash{}));
@@ -93,7 +94,8 @@ void StageController::showFrame(const Snapshot &snapshot)
                                             : std::vector<Index>());
     m_canvas->setTermColumns(
         isDemonstration(snapshot) || m_lessonPanel->showsTerms() ? kDemoTermColumns : 0);
-    if (!m_canvas->isVisibleTo(m_canvas->window())) // it paints nothing that it could report
+    // A hidden canvas never emits viewPainted(), so acknowledge the frame with a timer instead.
+    if (!m_canvas->isVisibleTo(m_canvas->window()))
         QTimer::singleShot(kHiddenFrameMillis, m_session, &SessionLink::snapshotShown);
 }
 

@@ -13,12 +13,14 @@ class RunOpener;
 class Selection;
 class WhyButton;
 
-/// Shows the run on a canvas: the servers, the headline and the buttons on it.
+/// Passes each frame of the run to the canvas. It also creates the Narrator for the headline, and
+/// the view switch, "Why?" and repair buttons.
 class StageController : public QObject {
     Q_OBJECT
 
 public:
-    /// The canvas's child. Make it after the lesson panel, whose page it shows with each frame.
+    /// `canvas` becomes the parent. Create this object after `lesson`, so that the lesson panel has
+    /// already handled each frame when its current page is applied to the canvas.
     StageController(SessionLink *session, Selection *selection, const RunOpener *opener,
                     LessonPanel *lesson, ClusterCanvas *canvas);
 

@@ -69,7 +69,8 @@ StartCard::StartCard(const SessionLink *session, const Commands *commands, QWidg
     hide();
 }
 
-/// Below the stage there is little height, so the texts go and the buttons are low.
+/// Switches to a compact form, without labels and with flatter buttons, if the side panel is below
+/// the stage, where it has little height.
 void StartCard::resizeEvent(QResizeEvent *event)
 {
     const bool isBelowStage = width() > window()->width() / 2;

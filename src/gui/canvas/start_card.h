@@ -10,7 +10,8 @@ namespace flotilla {
 class Commands;
 class SessionLink;
 
-/// The ways to begin, shown above the events until time has run: let it run, take the first lesson, or ask.
+/// The welcome card above the event list, shown until time starts to run. It offers to start the
+/// run, to open the first lesson, or to ask a question.
 class StartCard : public QFrame {
     Q_OBJECT
 

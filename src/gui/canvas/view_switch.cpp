@@ -38,7 +38,8 @@ QToolButton *ViewSwitch::addButton(const QString &text, bool showsMessages)
     return button;
 }
 
-/// A button whose type or style has changed asks its parent for a new layout.
+/// Reserves space again on a LayoutRequest, which the canvas receives when the font or style of a
+/// button has changed.
 bool ViewSwitch::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Show)

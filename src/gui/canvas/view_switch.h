@@ -9,13 +9,13 @@ namespace flotilla {
 
 class ClusterCanvas;
 
-/// The buttons "Stage" and "Messages" beside the headline. A narrow stage has only the one that
-/// leads to the other view, at its foot.
+/// Shows the buttons "Stage" and "Messages" beside the headline, which switch between the stage and
+/// the space-time diagram. A narrow canvas shows only the button for the other view, in its footer.
 class ViewSwitch : public QObject {
     Q_OBJECT
 
 public:
-    /// The canvas's child.
+    /// `canvas` becomes the parent.
     explicit ViewSwitch(ClusterCanvas *canvas);
 
 protected:
@@ -23,7 +23,7 @@ protected:
 
 private:
     QToolButton *addButton(const QString &text, bool showsMessages);
-    /// Asks the canvas for room.
+    /// Reserves space for the buttons in the canvas's layout, and then places them.
     void reserveSpace();
     void placeButtons();
 

@@ -17,7 +17,8 @@ namespace {
 
 constexpr std::chrono::milliseconds kQuestionHoverDelay{250};
 
-/// Returns what a question about it says of it; "" for what never changes.
+/// Encodes the parts of the subject's state that the wording of its question depends on, so that a
+/// change can be detected. Returns "" for a subject without such state.
 QString subjectStateKey(const ClusterView &view, const WhyHit &subject)
 {
     const auto *id = std::get_if<NodeId>(&subject);
@@ -74,7 +75,7 @@ void WhyButton::showQuestionForSelection()
     const WhyHit subject = m_selection->asks();
     if (!std::holds_alternative<std::monostate>(subject) && !underMouse()
         && m_session->shown().view)
-        showQuestionAbout(subject); // else the last question stays
+        showQuestionAbout(subject); // Otherwise the previous question stays.
 }
 
 void WhyButton::refresh()
@@ -82,7 +83,8 @@ void WhyButton::refresh()
     const ClusterView *view = m_session->shown().view.get();
     if (!isVisible() || !view)
         return;
-    // The question outlasts the pointer's way to the button, but neither an action nor further steps.
+    // The question stays after the mouse has left its subject, so that the user can reach the
+    // button. It expires with the next action, or when the run moves by more than one step.
     const Snapshot &shown = m_session->shown();
     const auto *message = std::get_if<MessageHit>(&m_subject);
     const bool isGone = message != nullptr && view->message(message->id) == nullptr;
@@ -92,9 +94,8 @@ void WhyButton::refresh()
     const bool isOutdated = shown.acts != m_actionCountWhenSelected
                             || shown.news.steps > m_stepCountWhenSelected + 1
                             || shown.news.steps + 1 < m_stepCountWhenSelected;
-    if (isOutdated
-        || termOfEntry(*view, m_subject)
-               != m_entryTermWhenWorded) // or that entry is another by now
+    // A different term means that the entry has been removed or overwritten.
+    if (isOutdated || termOfEntry(*view, m_subject) != m_entryTermWhenWorded)
         clearQuestion();
     else if (subjectStateKey(*view, m_subject) != m_subjectStateWhenWorded)
         showQuestionAbout(m_subject);
@@ -110,7 +111,7 @@ void WhyButton::showQuestionAbout(const WhyHit &subject)
 {
     const QString title = answerWhy(m_session->shown(), subject).title;
     if (!title.contains(u'?') && !title.contains(u'？'))
-        return clearQuestion(); // there is nothing to ask: the title says so
+        return clearQuestion(); // The title is a statement, so there is nothing to ask.
     if (std::exchange(m_subject, subject) != subject)
         recordActionAndStepCounts();
     m_subjectStateWhenWorded = subjectStateKey(*m_session->shown().view, subject);
@@ -146,7 +147,7 @@ void WhyButton::updateTextAndGeometry()
 {
     const int room = m_canvas->width() / 2 - 3 * fontInfo().pixelSize();
     const qsizetype mark = m_question.indexOf(m_question.contains(u'？') ? u'？' : u'?');
-    QString label = m_question; // details may follow its question mark
+    QString label = m_question; // The question mark may be followed by details.
     for (const QString &shorter : {m_question.left(mark + 1), tr("Why?")})
         if (fontMetrics().horizontalAdvance(label) > room)
             label = shorter;

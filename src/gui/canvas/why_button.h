@@ -10,15 +10,17 @@ namespace flotilla {
 
 class ClusterCanvas;
 
-/// The question that can be asked about what is pointed at or chosen, as a button: "Why does C1 wait?"
+/// A button that offers a question about the hovered or selected item, such as "Why does C1 wait?".
+/// That item is called the subject.
 class WhyButton : public QToolButton {
     Q_OBJECT
 
 public:
-    /// The canvas's child.
+    /// `canvas` becomes the parent.
     WhyButton(const SessionLink *session, Selection *selection, ClusterCanvas *canvas);
 
-    /// While it is set, the button is hidden: its question could give a prediction away.
+    /// Keeps the button hidden while `hides` is true, because its question could reveal the answer
+    /// to a prediction.
     void setHidesOutcome(bool hides);
 
 protected:
@@ -26,7 +28,8 @@ protected:
 
 private:
     void clearQuestion();
-    /// Asks again if the thing that the question is about has changed.
+    /// Rewords the question if the state of its subject has changed, or clears it if it is
+    /// outdated.
     void refresh();
     void showQuestionForSelection();
     void recordActionAndStepCounts();
@@ -38,15 +41,16 @@ private:
     Selection *m_selection;
     ClusterCanvas *m_canvas;
     WhyHit m_subject;
-    QString m_question; ///< at full length
+    QString m_question; ///< The full question. The button's label may be shorter.
     QString
-        m_subjectStateWhenWorded; ///< of the thing that it is about, as far as the question names it
-    Term m_entryTermWhenWorded;   ///< as of termOfEntry(), at the same time
-    std::uint64_t m_actionCountWhenSelected =
-        0; ///< of the run, when its subject was last pointed at or selected
-    std::size_t m_stepCountWhenSelected = 0; ///< likewise
-    QTimer
-        m_subjectChangeDelayTimer; ///< the mouse passes over many things on its way to the button
+        m_subjectStateWhenWorded; ///< The result of subjectStateKey() when the question was worded.
+    Term m_entryTermWhenWorded;   ///< The result of termOfEntry() when the question was worded.
+    /// The run's number of actions when the subject was last hovered or selected.
+    std::uint64_t m_actionCountWhenSelected = 0;
+    /// The story's number of steps when the subject was last hovered or selected.
+    std::size_t m_stepCountWhenSelected = 0;
+    /// Delays a change of subject, because the mouse crosses other items on its way to the button.
+    QTimer m_subjectChangeDelayTimer;
     bool m_hidesOutcome = false;
 };
 

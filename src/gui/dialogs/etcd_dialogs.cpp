@@ -25,7 +25,8 @@ namespace {
 
 constexpr const char *kProgramKey = "etcd/program";
 
-/// A form below an explanation. It stays open as long as its values give no run, and says why.
+/// A dialog with an explanation and a form that describes a RunSource. If the values are invalid,
+/// OK shows the error and leaves the dialog open.
 class EtcdDialog : public QDialog {
     Q_DECLARE_TR_FUNCTIONS(flotilla::EtcdDialog)
 
@@ -92,7 +93,7 @@ public:
         return edit;
     }
 
-    /// Returns false, and shows why, if the source cannot be opened.
+    /// Returns true if `source` can be opened. Otherwise shows the error in the dialog.
     bool validateSource(const RunSource &source)
     {
         const auto checked = checkSource(source);

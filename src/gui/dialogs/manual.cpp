@@ -34,14 +34,16 @@ namespace {
 const QString kManualFolder = QStringLiteral(":/flotilla/docs/");
 enum ItemRole { Source = Qt::UserRole, Content };
 
-/// True for program text. The reader of Markdown names the language of every such block, even if it is
-/// "". The font tells nothing, since it depends on the fonts of the system.
+/// True if `block` is part of a code block. Qt's Markdown importer sets the language property on
+/// each such block, even if the language is "". The font is not a reliable test, because it depends
+/// on the installed fonts.
 bool isCodeBlock(const QTextBlock &block)
 {
     return block.blockFormat().hasProperty(QTextFormat::BlockCodeLanguage);
 }
 
-/// True for a further line of the same example. A command and its output differ in their language.
+/// True if `block` continues the code example in the previous block. A command and its output count
+/// as separate examples, because they have different languages.
 bool continuesCodeBlock(const QTextBlock &block)
 {
     const QTextBlock before = block.previous();
@@ -49,7 +51,7 @@ bool continuesCodeBlock(const QTextBlock &block)
            == block.blockFormat().property(QTextFormat::BlockCodeLanguage);
 }
 
-/// Returns the name by which links point to a heading: "Exit codes" is "exit-codes".
+/// Returns the anchor that links use for `heading`: "Exit codes" becomes "exit-codes".
 QString anchorOf(const QString &heading)
 {
     QString anchor;
@@ -62,7 +64,8 @@ QString anchorOf(const QString &heading)
     return anchor;
 }
 
-/// Puts space between paragraphs and a background behind program text, and lets links find headings.
+/// Adds space between paragraphs, a background behind code blocks, and a link anchor to each
+/// heading.
 void formatBlocks(QTextDocument &document, const QPalette &palette, qreal em)
 {
     for (QTextBlock block = document.begin(); block.isValid(); block = block.next()) {
@@ -103,7 +106,8 @@ void formatTables(QTextDocument &document, const QPalette &palette, qreal em)
         format.setTopMargin(em * 0.8);
         format.setBottomMargin(em * 0.4);
         table->setFormat(format);
-        // Behind program text, the reader of Markdown begins the first cell with an empty paragraph.
+        // If a table follows a code block, Qt's Markdown importer starts the first cell with an
+        // empty paragraph. Remove that paragraph, and restore the header's format.
         QTextCursor first = table->cellAt(0, 0).firstCursorPosition();
         if (first.block() != table->cellAt(0, 0).lastCursorPosition().block()) {
             first.deleteChar();
@@ -116,7 +120,8 @@ void formatTables(QTextDocument &document, const QPalette &palette, qreal em)
     }
 }
 
-/// Shows pages with the keys of this system and user, and with pictures that fit its width.
+/// A browser for the manual. It inserts the user's current keyboard shortcuts into each page, and
+/// scales images down to its own width.
 class ManualBrowser : public QTextBrowser {
 public:
     QVariant loadResource(int type, const QUrl &name) override
@@ -137,7 +142,8 @@ protected:
     {
         if (source().resolved(name).path() != source().path())
             m_originalImages.clear();
-        // Qt would lay the page out again for every cell of a table. Manual::showPage ends this.
+        // Disable the layout, because Qt would lay the page out again for every table cell.
+        // Manual::handlePageLoaded() enables it again.
         document()->setLayoutEnabled(false);
         QTextBrowser::doSetSource(name, type);
     }
@@ -154,7 +160,8 @@ protected:
     }
 
 private:
-    /// Returns the picture no wider than the text. The document's own scaling is not smooth.
+    /// Returns `picture`, scaled down to the width of the text if it is wider. QTextDocument's own
+    /// scaling is not smooth.
     [[nodiscard]] QImage scaledToViewport(const QImage &picture) const
     {
         const qreal room = viewport()->width() - 2 * document()->documentMargin() - 1;
@@ -166,7 +173,7 @@ private:
         return smaller;
     }
 
-    QHash<QUrl, QImage> m_originalImages; ///< of the open page, in their own size
+    QHash<QUrl, QImage> m_originalImages; ///< The unscaled images of the open page.
 };
 
 } // namespace
@@ -239,7 +246,7 @@ void Manual::open(const QString &page, const QString &heading)
     m_browser->setSource(source);
 }
 
-/// Lists every page that the program carries, by its first heading, in the order of the contents.
+/// Fills the list with the title of each built-in page, in the order of the table of contents.
 void Manual::fillPageList()
 {
     QStringList names{QStringLiteral("README.md")};
@@ -265,12 +272,12 @@ void Manual::handlePageLoaded(const QUrl &source)
 {
     const qreal em = fontInfo().pixelSize();
     QTextCursor editing(m_browser->document());
-    editing.beginEditBlock(); // or the page is laid out again after every change
+    editing.beginEditBlock(); // Avoids a new layout after every change.
     formatBlocks(*m_browser->document(), palette(), em);
     formatTables(*m_browser->document(), palette(), em);
     editing.endEditBlock();
     m_browser->document()->setLayoutEnabled(true);
-    if (source.hasFragment()) // which had no place in the text before
+    if (source.hasFragment()) // The anchors did not exist before formatBlocks().
         m_browser->scrollToAnchor(source.fragment());
     const QSignalBlocker blocker(m_pageList);
     for (int row = 0; row < m_pageList->count(); ++row) {
@@ -279,7 +286,8 @@ void Manual::handlePageLoaded(const QUrl &source)
     }
 }
 
-/// Lists only the pages that have these words, or else those with sections that are about them.
+/// Hides the pages that do not contain the text `words`. If no page contains it, lists the pages
+/// with related sections instead.
 void Manual::filterPages(const QString &words)
 {
     const auto list = [this](const auto &isListed) {
@@ -308,7 +316,8 @@ void Manual::filterPages(const QString &words)
     });
 }
 
-/// Goes to the next place with the words, on this page or else on the next one that has them.
+/// Goes to the next occurrence of the search text, on this page or on the next listed page. If no
+/// page contains the exact text, opens the next related section instead.
 void Manual::findNext()
 {
     if (!m_relatedSections.isEmpty()) {

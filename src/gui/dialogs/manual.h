@@ -12,15 +12,16 @@ class QTextBrowser;
 
 namespace flotilla {
 
-/// The manual in a window of its own: a list of its pages, and the page that is open. It can be read
-/// beside the main window, which continues meanwhile.
+/// Shows the manual in a separate window, with a list of its pages beside the open page. The window
+/// is not modal, so the run continues while the user reads.
 class Manual : public QWidget {
     Q_OBJECT
 
 public:
     explicit Manual(QWidget *parent = nullptr);
 
-    /// Opens a page by its name, such as "scenario", at a heading or at its top.
+    /// Opens the page named `page`, such as "scenario". Scrolls to `heading`, or to the top if
+    /// `heading` is empty.
     void open(const QString &page, const QString &heading = {});
 
 private:
@@ -33,8 +34,11 @@ private:
     QLabel *m_noResultsLabel;
     QListWidget *m_pageList;
     QTextBrowser *m_browser;
-    ArticleIndex m_sectionSearchIndex; ///< filled when it is first needed
-    QList<Article> m_relatedSections;  ///< if no page has the exact words; the next to show first
+    /// The search index of the manual's sections, built on first use.
+    ArticleIndex m_sectionSearchIndex;
+    /// The sections that are related to the query, if no page contains the exact query. findNext()
+    /// opens the first section and moves it to the end of the list.
+    QList<Article> m_relatedSections;
 };
 
 } // namespace flotilla

@@ -23,13 +23,14 @@ struct ChooserWords {
     Q_DECLARE_TR_FUNCTIONS(flotilla::ChooserWords)
 };
 
-/// "gif" of "GIF animation (*.gif)".
+/// Returns the first suffix in `filter`, such as "gif" for "GIF animation (*.gif)".
 QString suffixOfFilter(const QString &filter)
 {
     return filter.section(QStringLiteral("*."), 1, 1).section(u')', 0, 0).section(u' ', 0, 0);
 }
 
-/// Qt takes whatever follows a dot for a suffix, as in "lab 2.1".
+/// True if `file` ends in a suffix of 2 to 4 letters, or in the suffix of one of the `filters`. Qt
+/// alone would treat the "1" of "lab 2.1" as a suffix.
 bool hasPlausibleSuffix(const QString &file, const QStringList &filters)
 {
     static const QRegularExpression usual(QStringLiteral("^[A-Za-z]{2,4}$"));
@@ -40,7 +41,7 @@ bool hasPlausibleSuffix(const QString &file, const QStringList &filters)
               });
 }
 
-/// A path for a file of that name in the page's memory.
+/// Returns the path for a file called `name` in the in-memory file system, and creates its folder.
 QString inMemoryPath(const QString &name)
 {
     const QDir folder(QDir::temp().filePath(QStringLiteral("chosen")));
@@ -48,8 +49,8 @@ QString inMemoryPath(const QString &name)
     return folder.filePath(QFileInfo(name).fileName());
 }
 
-/// Tells the kind of a file by its name. Qt's provider reads the file, and on Unix closing a
-/// database takes away the locks that the open run has on it.
+/// Determines a file's icon and type without opening the file. Qt's default provider opens it, and
+/// on Unix, closing a database file releases the locks that the open run holds on it.
 class NameBasedIconProvider : public QFileIconProvider {
 public:
     using QFileIconProvider::icon;
@@ -116,7 +117,7 @@ void DesktopFileChooser::chooseToSave(const FileDialogOptions &options,
     dialog->setNameFilters(options.filters);
     dialog->selectNameFilter(options.filters[options.initialFilterIndex]);
     dialog->setDefaultSuffix(suffixOfFilter(options.filters[options.initialFilterIndex]));
-    // A file that is named without its kind gets that of the filter.
+    // If the user types a name without a suffix, use the suffix of the selected filter.
     QObject::connect(dialog, &QFileDialog::filterSelected, dialog, [dialog](const QString &filter) {
         dialog->setDefaultSuffix(suffixOfFilter(filter));
     });
@@ -130,7 +131,7 @@ void DesktopFileChooser::chooseToSave(const FileDialogOptions &options,
         if (suffix.isEmpty() || hasPlausibleSuffix(file, filters))
             return onChosen(file, filter);
         const QFileInfo whole(file + u'.' + suffix);
-        if (whole.exists()) // the user has not agreed to replace that one
+        if (whole.exists()) // Ask again: the user has not agreed to replace this file.
             chooseToSave({options.title, filters, filter, whole.path(), whole.fileName()}, onChosen,
                          onCancelled);
         else
@@ -155,7 +156,7 @@ void BrowserFileChooser::chooseToRead(const FileDialogOptions &options,
     QFileDialog::getOpenFileContent(options.filters.join(QStringLiteral(";;")),
                                     [onChosen](const QString &name, const QByteArray &content) {
                                         if (name.isEmpty())
-                                            return; // cancelled
+                                            return; // The user has cancelled.
                                         if (saveFile(inMemoryPath(name), content))
                                             onChosen(inMemoryPath(name));
                                     });

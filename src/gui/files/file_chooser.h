@@ -13,45 +13,48 @@ class QWidget;
 
 namespace flotilla {
 
-/// A question for a file. Filters are as in QFileDialog: "GIF animation (*.gif)".
+/// The settings of a file dialog. Filters have the format of QFileDialog: "GIF animation (*.gif)".
 struct FileDialogOptions {
     QString title;
     QStringList filters;
-    int initialFilterIndex = 0; ///< chosen at first
+    int initialFilterIndex = 0; ///< An index into `filters`.
     QString folder;
-    QString suggestedName; ///< proposed for a file to save
+    QString suggestedName; ///< The file name that a save dialog proposes.
 };
 
 /// Lets the user choose files to read and to save.
 ///
-/// On a desktop both are files of the system. A program in a browser has files of its own, in memory: there
-/// the content of a chosen file is copied in, and a saved file is handed to the browser as a download.
+/// On a desktop, these are files on disk. In a browser, the program has an in-memory file system: a
+/// chosen file is copied into it, and a saved file is handed to the browser as a download.
 class FileChooser {
 public:
     using PathCallback = std::function<void(const QString &file)>;
-    /// filter: its place in the question's filters.
+    /// Receives the path to write to, and the index of the chosen filter in
+    /// FileDialogOptions::filters.
     using SavePathCallback = std::function<void(const QString &file, int filter)>;
 
     virtual ~FileChooser() = default;
-    /// Returns the chooser for the system that the program runs on. window: parent of its dialogs.
+    /// Returns the chooser for the current platform. Its dialogs are children of `window`.
     [[nodiscard]] static std::unique_ptr<FileChooser> make(QWidget *window);
 
     virtual void chooseToRead(const FileDialogOptions &options, const PathCallback &onChosen) = 0;
-    /// The file is to be written, then delivered.
+    /// Asks where to save a file. The caller then writes the file and calls deliver(), or uses
+    /// save() for both.
     virtual void chooseToSave(const FileDialogOptions &options, const SavePathCallback &onChosen,
                               const std::function<void()> &onCancelled = {}) = 0;
-    /// Only if hasDisk().
+    /// Asks for a folder, starting in `folder`. Does nothing unless hasDisk() is true.
     virtual void chooseFolder(const QString &title, const QString &folder,
                               const PathCallback &onChosen) = 0;
-    /// Hands a file that is written completely to the user.
+    /// Hands a completely written file to the user: a browser downloads it, and a desktop does
+    /// nothing.
     virtual void deliver(const QString &file) = 0;
-    /// Writes a whole file or none, and delivers it.
+    /// Writes `content` to `file` atomically, and then calls deliver().
     [[nodiscard]] Result<Done> save(const QString &file, const QByteArray &content);
-    /// Returns false if files are gone with the program, and folders cannot be chosen.
+    /// True if files outlive the program and folders can be chosen. False in a browser.
     [[nodiscard]] virtual bool hasDisk() const = 0;
 };
 
-/// Uses the system's dialogs.
+/// The FileChooser for desktops, which uses the system's file dialogs.
 class DesktopFileChooser final : public FileChooser {
 public:
     explicit DesktopFileChooser(QWidget *window) : m_window(window) {}
@@ -68,13 +71,14 @@ private:
     QWidget *m_window;
 };
 
-/// Copies what the visitor of a page chooses into the page's memory, and downloads what is saved.
+/// The FileChooser for browsers. It copies chosen files into the in-memory file system, and offers
+/// saved files as downloads.
 class BrowserFileChooser final : public FileChooser {
 public:
     explicit BrowserFileChooser(QWidget *window) : m_window(window) {}
 
     void chooseToRead(const FileDialogOptions &options, const PathCallback &onChosen) override;
-    /// Asks for the kind of file only if there are several.
+    /// Asks for the file type if there are several filters. The user is not asked for a name.
     void chooseToSave(const FileDialogOptions &options, const SavePathCallback &onChosen,
                       const std::function<void()> &onCancelled) override;
     void chooseFolder(const QString &, const QString &, const PathCallback &) override {}

@@ -16,7 +16,8 @@ namespace flotilla {
 
 namespace {
 
-/// Returns nothing unless the lesson comes with the program. It reads the files of all lessons.
+/// Returns the lesson's number and current page, or nothing if `state` is not a built-in lesson.
+/// Reads the files of all built-in lessons.
 std::optional<LinkedLesson> linkedLessonOf(const LessonStatePtr &state)
 {
     if (!state)
@@ -42,7 +43,7 @@ LinkCommands::LinkCommands(Commands *commands, RunOpener *opener, QString linkBa
 
 void LinkCommands::showSnapshot(const Snapshot &snapshot)
 {
-    // A trace has events and no actions.
+    // A link stores a run's actions, so it cannot be made for a trace, which has only events.
     (*m_commands)[CommandId::CopyLink]->setEnabled(snapshot.view && snapshot.can.repeats);
     m_lesson = snapshot.lesson;
     m_shownHistoryTime.reset();

@@ -16,21 +16,26 @@ class Commands;
 class RunOpener;
 struct RunRecord;
 
-/// "Copy link" and "Open link": a link opens the lesson or the run that is shown, at the time that is shown.
+/// Implements the commands "Copy link" and "Open link". A copied link opens the current lesson at
+/// its page, or the current run at the shown time.
 class LinkCommands : public QObject {
     Q_OBJECT
 
 public:
-    /// page: address of the web page that links lead to; if it is empty, they lead to the desktop program.
+    /// Connects the two commands. Links lead to the web page `linkBaseUrl`, or to the desktop
+    /// program if that address is empty.
     LinkCommands(Commands *commands, RunOpener *opener, QString linkBaseUrl, QWidget *window);
 
-    /// snapshot: as it is shown, which may be a time of the history.
+    /// Records the lesson and the time that a link would name, and enables "Copy link" if the run
+    /// can be linked. `snapshot` is the shown state, which may be in the history.
     void showSnapshot(const Snapshot &snapshot);
-    /// Makes the link of a run. False if no link was asked for.
+    /// Copies a link to `run` to the clipboard, if "Copy link" is waiting for the run's recording.
+    /// Returns false, and does nothing, if the command is not waiting.
     [[nodiscard]] bool copyLinkIfRequested(const RunRecord &run);
 
 Q_SIGNALS:
-    /// To be answered by take().
+    /// Emitted when "Copy link" needs the run's recording. Pass the recording to
+    /// copyLinkIfRequested().
     void recordingRequested();
     void noticeRequested(flotilla::MessageBar::Tone tone, const QString &text);
 
@@ -43,8 +48,9 @@ private:
     RunOpener *m_opener;
     QString m_linkBaseUrl;
     QWidget *m_window;
-    LessonStatePtr m_lesson;                   ///< of the run that is shown; may be null
-    std::optional<Instant> m_shownHistoryTime; ///< the time of the history that is shown
+    LessonStatePtr m_lesson; ///< The lesson of the shown run; null if there is no lesson.
+    /// The shown time while the user looks at the history; empty while the live run is shown.
+    std::optional<Instant> m_shownHistoryTime;
     bool m_isAwaitingRecording = false;
 };
 

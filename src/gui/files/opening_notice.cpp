@@ -16,7 +16,8 @@ struct OpeningWords {
     Q_DECLARE_TR_FUNCTIONS(OpeningWords)
 };
 
-/// Returns the sentence for the lines with these `numbers`, which have failed in the same way.
+/// Returns a sentence about scenario lines that have all failed like `failure`. `numbers` lists
+/// their line numbers.
 QString lineFailureWords(const ScriptPlayOutcome::Failure &failure, const QString &numbers,
                          bool areSeveral)
 {
@@ -34,7 +35,8 @@ QString lineFailureWords(const ScriptPlayOutcome::Failure &failure, const QStrin
         .arg(numbers, failure.why);
 }
 
-/// Names the lines of a saved run that have failed; "" if there are none.
+/// Returns sentences that list the failed lines of a saved run, grouped by reason. Returns "" if
+/// there is nothing to report.
 QString failedLinesWords(const ScriptPlayOutcome &lines)
 {
     constexpr qsizetype kMostReasons = 4;
@@ -43,8 +45,9 @@ QString failedLinesWords(const ScriptPlayOutcome &lines)
         return numbers.mid(0, kMostNamed).join(u", ")
                + (numbers.size() > kMostNamed ? QStringLiteral(", …") : QString());
     };
-    QList<const ScriptPlayOutcome::Failure *> reasons; // the first failure with each reason
-    QList<QStringList> numbers(kMostReasons + 1);      // by reason, and then all others
+    QList<const ScriptPlayOutcome::Failure *> reasons; // The first failure with each reason.
+    // The line numbers for each reason. The last list collects the lines with further reasons.
+    QList<QStringList> numbers(kMostReasons + 1);
     for (const ScriptPlayOutcome::Failure &failure : lines.failures) {
         const auto same = std::ranges::find_if(reasons, [&](const auto *earlier) {
             return failure.kind != ScriptPlayOutcome::Failure::Kind::TimedOut
@@ -80,7 +83,8 @@ bool offersFirstBookmark(const LoadedRun &run, Instant end)
            && !run.bookmarks.empty();
 }
 
-/// Says which time of the run the first frame shows. `now` is the time of the live run.
+/// Returns a notice that says which time the first frame shows, or an empty notice if that needs no
+/// explanation. `now` is the time of the live run.
 RunNotice noticeOfShownTime(const LoadedRun &run, Instant now, const OpeningOffers &offers)
 {
     const OpeningPlan &plan = run.plan;
@@ -99,7 +103,8 @@ RunNotice noticeOfShownTime(const LoadedRun &run, Instant now, const OpeningOffe
     return {MessageBar::Tone::Note, text};
 }
 
-/// Joins the texts of `parts`, and keeps the first button. One problem makes the whole a problem.
+/// Joins the texts of `parts` into one notice, with the first button among them. The result has the
+/// given `tone`, or Tone::Problem if any part is a problem.
 RunNotice joinedNotice(MessageBar::Tone tone, std::initializer_list<RunNotice> parts)
 {
     RunNotice all{tone};
@@ -128,7 +133,7 @@ OpeningNotice openingNotice(const LoadedRun &run, const Snapshot &opened,
     RunNotice position = noticeOfShownTime(run, now, offers);
     const MessageBar::Tone tone = position.text.isEmpty() ? remark.tone : position.tone;
     if (remark.tone == MessageBar::Tone::Problem && failures.text.isEmpty())
-        position.text.clear(); // the warning is to come first
+        position.text.clear(); // Let the notice start with the warning.
     const RunNotice previous = remark.action ? RunNotice() : offers.previous;
     return {joinedNotice(tone, {failures, position, remark, previous}),
             position.action ? previous.actionText : QString(),

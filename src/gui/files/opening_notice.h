@@ -7,25 +7,31 @@
 
 namespace flotilla {
 
-/// The actions that the notice of an opened run can offer.
+/// The actions that the buttons of an OpeningNotice can trigger.
 struct OpeningOffers {
     std::function<void()> goToEnd;
     std::function<void()> showFirstBookmark;
-    /// Names the run that was open before, and returns to it. The text is "" if no run is kept.
+    /// A notice that names the previously open run, with an action that returns to that run. Its
+    /// text is "" if no previous run is kept.
     RunNotice previous;
 };
 
-/// The notice of a run that has opened: its text, its buttons and its lifetime.
+/// The notice that appears when a run has been opened: its text, its buttons and its lifetime.
 struct OpeningNotice {
-    RunNotice first; ///< Is shown with the first frame, unless its text is "".
-    /// The text of a second button, which returns to the previous run; "" without that button.
+    /// The notice to show with the first frame. Nothing is shown if its text is "".
+    RunNotice first;
+    /// The label of a second button, which returns to the previous run; "" if there is no such
+    /// button.
     QString wayBack = {};
-    /// The point that `first` speaks of. If this is empty, an offer lasts until time runs.
+    /// The point in the run that the text of `first` describes. If there is no such point, a notice
+    /// with Tone::Offer is withdrawn when the run starts playing.
     std::optional<BranchPoint> point = {};
-    RunNotice rest = {}; ///< Replaces `first` when the window leaves `point`.
+    /// The notice that replaces `first` when the user leaves `point`. It lacks the sentence about
+    /// the shown time.
+    RunNotice rest = {};
 };
 
-/// Words the notice for `run`, whose first snapshot is `opened`.
+/// Builds the notice for `run`, whose first snapshot is `opened`.
 [[nodiscard]] OpeningNotice openingNotice(const LoadedRun &run, const Snapshot &opened,
                                           const OpeningOffers &offers);
 

@@ -9,8 +9,10 @@ namespace flotilla {
 
 namespace {
 
-/// True if something happens in a scenario, and it is a saved run or has only the lines of one. A
-/// saved run may have got any lines that need no reader.
+/// True if the scenario can be played to its end before the first frame. It must contain an action
+/// or advance the time, and consist of the kinds of lines that the command "Save run" writes. A
+/// file with the heading of a saved run may also contain a few other kinds of lines, none of which
+/// waits for the user.
 bool canBePlayedWhole(const Script &script)
 {
     const auto fits = [&](const Statement &one) {
@@ -41,7 +43,8 @@ bool opensAtItsEnd(const Script &script)
     return endsWithTime;
 }
 
-/// Returns the point after the setup of network and disks, which a record has as actions.
+/// Returns the point after the initial network and disk settings, which a saved run stores as
+/// actions at time 0.
 BranchPoint pointAfterSetup(const Script &script)
 {
     BranchPoint start;

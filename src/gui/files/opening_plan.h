@@ -9,7 +9,8 @@ namespace flotilla {
 
 struct Script;
 
-/// Says how the window opens a run: how much of it is played beforehand, and which time is shown.
+/// Describes how the window opens a run: how much of the run is played beforehand, and which time
+/// is shown first.
 struct OpeningPlan {
     enum class Mode {
         Live,               ///< The lines of a script are played as time passes.
@@ -18,17 +19,19 @@ struct OpeningPlan {
     };
 
     Mode mode = Mode::Live;
-    /// The time that the first frame shows in place of the mode's usual time.
+    /// The time that the first frame shows; empty for the default time of `mode`.
     std::optional<Instant> look = {};
-    /// The point that the first frame shows in Mode::WholeAtStart, unless `look` is set.
+    /// The point that the first frame shows in Mode::PrePlayedShowStart, unless `look` is set.
     std::optional<BranchPoint> start = {};
-    /// The end of a live scenario that can also be played whole; the notice offers that.
+    /// The end time of a scenario that is opened live but could also be played at once. If it is
+    /// set, the opening notice offers to go to the end.
     std::optional<Instant> offeredEndTime = {};
 
     [[nodiscard]] bool isWhole() const { return mode != Mode::Live; }
 
-    /// Returns the plan for a scenario of the built-in servers. `look` is the time that a link
-    /// names, and `isReachable` is false if Raft cannot reach the scenario's presets.
+    /// Returns the plan for a scenario of the built-in servers. `look` is the time to show, such as
+    /// the time in a link. `arePresetsReachable` is false if the scenario starts in a state that
+    /// Raft cannot reach.
     [[nodiscard]] static OpeningPlan of(const Script &script, std::optional<Instant> look,
                                         bool arePresetsReachable);
 };

@@ -15,7 +15,7 @@ PastRunsMenu::PastRunsMenu(RunOpener *opener, QWidget *parent)
     connect(this, &QMenu::aboutToShow, this, &PastRunsMenu::rebuildEntries);
 }
 
-/// When it is opened: the runs are read from the disk.
+/// Rebuilds the menu from the runs on disk. Called each time the menu opens.
 void PastRunsMenu::rebuildEntries()
 {
     clear();

@@ -6,11 +6,13 @@ namespace flotilla {
 
 class RunOpener;
 
-/// The menu of the runs that were played last, newest first. Each continues where it was left.
+/// A menu of the most recently played runs, newest first. Choosing a run continues it where the
+/// user left it.
 class PastRunsMenu : public QMenu {
     Q_OBJECT
 
 public:
+    /// The maximum number of runs in the menu.
     static constexpr std::size_t kMostListedRuns = 10;
 
     PastRunsMenu(RunOpener *opener, QWidget *parent);

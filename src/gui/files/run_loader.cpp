@@ -33,7 +33,8 @@ struct RunLoader {
     Q_DECLARE_TR_FUNCTIONS(RunLoader)
 };
 
-/// Returns the name of a stored run; for one without a name, the day and hour at which it was last played.
+/// Returns the title of a stored run. An untitled run is named after the time when it was last
+/// played, or else after its folder.
 QString pastRunTitle(const PastRun &past)
 {
     if (!past.title.isEmpty())
@@ -44,7 +45,7 @@ QString pastRunTitle(const PastRun &past)
                : QFileInfo(past.root).fileName();
 }
 
-/// Returns the text of the last `title` line that has one; "" if there is none.
+/// Returns the text of the last non-empty `title` line, or "" if there is no such line.
 QString lastTitleLineText(const Script &script)
 {
     QString text;
@@ -54,7 +55,7 @@ QString lastTitleLineText(const Script &script)
     return text;
 }
 
-/// Lets the session play all lines of a run's scenario before it shows the run.
+/// Turns `run` into a PrePlayedScenario, so that the session plays the whole scenario before showing it.
 LoadedRun asSavedRun(LoadedRun run)
 {
     run.source.run = PrePlayedScenario{std::make_shared<const Script>(*run.source.script())};
@@ -119,7 +120,8 @@ Result<LoadedRun> loadLinkTarget(const LinkedBuiltInScenario &scenario)
     return loadParsedScript(*loadScript(folder.filePath(file)), scenario.name, 1, scenario.at);
 }
 
-/// A link may come from anybody, so it must neither start programs nor read files.
+/// Loads the run that is embedded in a link. Only the built-in engine is accepted, because a link
+/// may come from anybody and must neither start programs nor read files.
 Result<LoadedRun> loadLinkTarget(const LinkedRun &run)
 {
     const QString title = RunLoader::tr("Run from a link");
@@ -201,7 +203,8 @@ Result<LoadedRun> loadGeneratedScenario(const QString &scenario, const QString &
     auto script = parseScript(title, scenario.toUtf8());
     if (!script)
         return script.error();
-    script->hasRecordHeading = false; // it has not been played yet
+    // The scenario has not been played yet, so ignore a heading that marks it as a saved run.
+    script->hasRecordHeading = false;
     return loadParsedScript(*script, title, 1, Instant{1});
 }
 
@@ -234,12 +237,14 @@ std::optional<PastRun> storedRunAt(const QString &path)
     if (!named.exists()
         || (!named.isDir() && !isRecord && named.filePath() != directory.ledgerFile()))
         return std::nullopt;
-    // A record is a scenario too, which can be read while its folder is in use or read-only.
+    // The journal (run.flotilla) is also a valid scenario. Let the caller open it as a scenario if
+    // the run's other files are missing, the folder is in use or read-only, or the journal cannot
+    // be read.
     const bool isAlone =
         !directory.lastPlayed().isValid() && !QFile::exists(directory.ledgerFile());
     if (isRecord && (isAlone || !DataFolder::isFree(directory.path()) || !directory.readJournal()))
         return std::nullopt;
-    // The windows of earlier versions kept their databases in a folder below the record.
+    // Earlier versions kept the databases in a subfolder of the journal's folder.
     const RunDirectory above(QFileInfo(directory.path()).path());
     const bool isBelow = above.wasRecorded() && above.latestServerFolder() == directory.path();
     return (isBelow ? above : directory).describe();
@@ -262,7 +267,7 @@ LoadedRun loadPast(const PastRun &past)
     LoadedRun run = loadServerFiles(past);
     run.title = pastRunTitle(past);
     run.view = directory.view();
-    if (run.view.speed) // at the slowest speeds, a continued run would look stuck
+    if (run.view.speed) // At the slowest speeds, a continued run would look stuck.
         run.view.speed = std::max(*run.view.speed, kNormalSpeed / 4);
     if (!directory.wasRecorded()) {
         run.notice = {MessageBar::Tone::Note,

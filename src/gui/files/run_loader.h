@@ -17,7 +17,7 @@ namespace flotilla {
 
 struct Snapshot;
 
-/// A message that is shown when a run has opened.
+/// A message about opening a run, with an optional button.
 struct RunNotice {
     MessageBar::Tone tone = MessageBar::Tone::Offer;
     QString text = {};
@@ -25,57 +25,71 @@ struct RunNotice {
     std::function<void()> action = {};
 };
 
-/// A run that is ready to be opened, with what the window shows about it.
+/// A run that is ready to be opened, together with the information that the window shows about it.
 struct LoadedRun {
     enum class Storage {
-        NewFolder, ///< RunOpener chooses a folder
-        AsGiven,   ///< the source has the folders, or the run has none
+        NewFolder, ///< RunOpener chooses a folder for the run.
+        AsGiven,   ///< `source` names the folders, or the run is not stored.
     };
 
     RunSource source;
-    RunSetup setup; ///< at the start of the run
+    RunSetup setup; ///< The set-up at the start of the run.
     Storage storage = Storage::NewFolder;
     QString title = {};
     std::vector<RunBookmark> bookmarks = {};
     OpeningPlan plan = {};
     RunNotice notice = {}; ///< A remark about the run's file or folder, for openingNotice().
-    std::optional<practice::Puzzle> puzzle = {}; ///< if the scenario is one, it is opened instead
-    std::optional<NewRun> begun = {};            ///< how a run that is kept has started
-    bool isFound = false;                        ///< by a search, so it is not the user's own
-    std::optional<QString> logs = {};            ///< likewise, if it is a table of logs
-    std::optional<std::string> whyUnreachable = {}; ///< if Raft cannot reach its presets
+    /// The puzzle to open instead of a run, if the scenario is a puzzle.
+    std::optional<practice::Puzzle> puzzle = {};
+    /// The original source of a run whose `source` is now a KeptRun. It is needed to restart a
+    /// lesson at another page.
+    std::optional<NewRun> begun = {};
+    /// True if a search found the run, so that it does not count as the user's own run.
+    bool isFound = false;
+    /// The text to open in the log editor instead of a run, if the input is a table of logs.
+    std::optional<QString> logs = {};
+    /// The reason why Raft cannot reach the scenario's preset state; empty if there is no known
+    /// reason.
+    std::optional<std::string> whyUnreachable = {};
     StoredView view = {};
     QString titleOfFile = {}; ///< The text of the scenario's `title` line; "" without one.
 };
 
 [[nodiscard]] LoadedRun loadSetup(const RunSetup &setup);
-/// Loads a scenario, a lesson or a saved run. firstPage: where the reader of a lesson begins, from 1.
+/// Loads a scenario, a lesson or a saved run from `file`. A lesson starts at `firstPage`, counted
+/// from 1.
 [[nodiscard]] Result<LoadedRun> loadScenario(const QString &file, std::size_t firstPage);
-/// Loads a run with OpeningPlan::offeredEndTime again, at its end.
+/// Reloads the scenario of `live` so that it opens at its end. Meant for runs whose plan has
+/// OpeningPlan::offeredEndTime.
 [[nodiscard]] LoadedRun loadWhole(const LoadedRun &live);
 /// Loads the lesson, scenario or run that a link names.
 [[nodiscard]] Result<LoadedRun> loadLink(const QString &link);
-/// Loads a scenario with pages that practice has written. Its run is not stored.
+/// Loads a demonstration from practice mode, given as the text of a scenario with pages. The run is
+/// not stored.
 [[nodiscard]] Result<LoadedRun> loadPracticeDemonstration(const QString &scenario);
-/// True if the run is one of loadPracticeDemonstration().
+/// True if the run in `snapshot` was loaded by loadPracticeDemonstration().
 [[nodiscard]] bool isDemonstration(const Snapshot &snapshot);
-/// Loads a scenario that the program has written, as a run of the user's own. Its actions at time
-/// 0 are done at once.
+/// Loads the text of a generated scenario as a run of the user's own. The actions at time 0 are
+/// performed immediately.
 [[nodiscard]] Result<LoadedRun> loadGeneratedScenario(const QString &scenario,
                                                       const QString &title);
+/// Loads a run that a search has found. The run is not stored.
 [[nodiscard]] LoadedRun loadFound(const FoundRun &found, const QString &title);
+/// Wraps `trace`, which was already read from `file`, in a LoadedRun.
 [[nodiscard]] LoadedRun loadReadTrace(const QString &file,
                                       const std::shared_ptr<const ImportedTrace> &trace);
-/// Returns the stored run that a path names: its folder, or the leader_logs.db or run.flotilla in it.
+/// Returns the stored run that `path` refers to, if there is one. `path` may be the run's folder,
+/// or the file leader_logs.db or run.flotilla in that folder.
 [[nodiscard]] std::optional<PastRun> storedRunAt(const QString &path);
-/// Loads a stored run as it was left. If its journal cannot be used, this is loadServerFiles().
+/// Loads a stored run as the user left it. Falls back to loadServerFiles() if the run's journal
+/// cannot be used.
 [[nodiscard]] LoadedRun loadPast(const PastRun &past);
-/// Returns a new run whose servers start with their files of a stored run, as for --resume.
+/// Returns a new run whose servers start from their database files in `past`, as with --resume.
 [[nodiscard]] LoadedRun loadServerFiles(const PastRun &past);
 
-/// Returns the size and the length of a run: "5 servers, 1.284 310 s".
+/// Returns the cluster size and the duration of a run as text: "5 servers, 1.284 310 s".
 [[nodiscard]] QString runExtent(std::size_t servers, Instant end);
-/// Returns the name of a stored run, its size and its length.
+/// Returns the title, the cluster size and the duration of a stored run as one line of text.
 [[nodiscard]] QString pastRunWords(const PastRun &past);
 
 } // namespace flotilla

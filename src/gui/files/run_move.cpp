@@ -16,8 +16,9 @@ namespace {
 
 using LockFileList = std::vector<std::unique_ptr<QLockFile>>;
 
-/// Beside the folder of runs rather than in it, where they would be taken for runs. They are deleted
-/// by their names, so these must be unlike a user's.
+/// This function and the next return temporary folders. Both are siblings of the runs folder,
+/// because a subfolder would be mistaken for a run. They are deleted by name, so they have names
+/// that a user would not choose.
 QString incompleteCopiesFolder(const QString &to)
 {
     return to + QStringLiteral(".flotilla-incomplete");
@@ -39,7 +40,8 @@ QFileInfoList folderEntries(const QString &folder, QDir::Filters which)
     return QDir(folder).entryInfoList(which | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot);
 }
 
-/// Locks a run and each branch in it, as Flotilla does while it has one open. Returns false if one is.
+/// Locks the run in `folder` and its branch subfolders, as Flotilla does for an open run, and adds
+/// the locks to `locks`. Returns false if a lock cannot be taken.
 bool lockRun(const QString &folder, LockFileList &locks)
 {
     locks.push_back(tryLockFile(RunDirectory(folder).lockFile()));
@@ -67,7 +69,7 @@ bool copyFolder(const QString &from, const QString &to)
     return true;
 }
 
-/// Returns a path in a folder that is not taken.
+/// Returns the path for `name` in `folder`, with a number appended if that name is taken.
 QString unusedPathIn(const QString &folder, const QString &name)
 {
     QString place = QDir(folder).filePath(name);
@@ -80,8 +82,8 @@ bool moveRunByRename(const QString &runFolder, const QString &to)
 {
     if (LockFileList locks; !lockRun(runFolder, locks))
         return false;
-    return QDir().rename(
-        runFolder, unusedPathIn(to, QFileInfo(runFolder).fileName())); // fails between volumes
+    // Renaming fails between volumes.
+    return QDir().rename(runFolder, unusedPathIn(to, QFileInfo(runFolder).fileName()));
 }
 
 } // namespace
@@ -101,7 +103,8 @@ bool moveRunByCopy(const QString &runFolder, const QString &to)
     }
     syncPath(to);
     syncPath(QFileInfo(to).path());
-    // The original is renamed first, so that what a power failure leaves of it is not taken for a run.
+    // Move the original aside before deleting it, so that a power failure cannot leave a
+    // half-deleted folder that looks like a run.
     const QString old = movedOriginalsFolder(QFileInfo(runFolder).path());
     const bool isMoved = QDir().mkpath(old) && QDir().rename(runFolder, QDir(old).filePath(name));
     QDir(isMoved ? old : place).removeRecursively();
@@ -114,8 +117,8 @@ void moveRuns(const QString &from, const QString &to, QDeadlineTimer deadline)
         return;
     const auto onlyOne = tryLockFile(to + QStringLiteral(".lock"));
     if (!onlyOne)
-        return; // another window moves them
-    // An interrupted move left them.
+        return; // Another window is moving the runs.
+    // Remove the leftovers of an interrupted move.
     QDir(incompleteCopiesFolder(to)).removeRecursively();
     QDir(movedOriginalsFolder(from)).removeRecursively();
     const QStringList names =
@@ -124,12 +127,12 @@ void moveRuns(const QString &from, const QString &to, QDeadlineTimer deadline)
         const QString runFolder = QDir(from).filePath(name);
         if (const RunDirectory directory(runFolder);
             !directory.lastPlayed().isValid() && !directory.describe())
-            continue; // a user's own folder
+            continue; // This folder is not a run.
         if (!moveRunByRename(runFolder, to) && !deadline.hasExpired())
             moveRunByCopy(runFolder, to);
     }
     QDir(incompleteCopiesFolder(to)).removeRecursively();
-    QDir().rmdir(from); // if it is empty
+    QDir().rmdir(from); // Succeeds only if the folder is empty.
 }
 
 } // namespace flotilla

@@ -18,14 +18,14 @@ struct SavedRunWords {
 QByteArray bytesToSave(const SavedRunFile &saved)
 {
     QByteArray bytes = saved.scenarioText.toUtf8();
-    if (!saved.title.isEmpty()) // the heading stays the first line
+    if (!saved.title.isEmpty()) // Insert the title below the heading, which must stay first.
         bytes.insert(
             bytes.indexOf('\n') + 1,
             QByteArray::fromStdString("title " + quoted(saved.title.toStdString()) + '\n'));
     return bytes;
 }
 
-/// True if the run lacks this line because the line has failed when the run was opened.
+/// True if `statement` failed when the file was opened, so that it is missing from the run.
 bool hasFailedAtOpening(const Statement &statement, const ScriptPlayOutcome *played)
 {
     return played != nullptr && std::ranges::any_of(played->failures, [&](const auto &failure) {
@@ -49,7 +49,8 @@ bool hasUserEdits(const QString &name, const SavedRunFile &saved)
     });
 }
 
-/// Copies `talk.flotilla` to `talk.earlier-N.flotilla`, with the first N that is free.
+/// Copies a file such as `talk.flotilla` to `talk.earlier-N.flotilla`, with the first unused N.
+/// Returns the path of the copy.
 Result<QString> makeBackupCopy(const QString &name)
 {
     const QString suffix = QFileInfo(name).suffix();
@@ -57,7 +58,7 @@ Result<QString> makeBackupCopy(const QString &name)
     for (int number = 1;; ++number) {
         QFile copy(name.chopped(ending.size()) + QStringLiteral(".earlier-%1").arg(number)
                    + ending);
-        // Creating the file reserves its name, also against another program.
+        // Creating the file reserves its name, so that no other program can take it.
         const bool isReserved = copy.open(QIODevice::WriteOnly | QIODevice::NewOnly);
         if (const QFileInfo taken(copy); !isReserved && (taken.exists() || taken.isSymLink()))
             continue;

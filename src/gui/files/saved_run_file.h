@@ -8,16 +8,18 @@ namespace flotilla {
 
 struct ScriptPlayOutcome;
 
-/// The content of a file that Save run writes.
+/// The content of a file that the command Save run writes.
 struct SavedRunFile {
-    QString scenarioText; ///< The run, as recordingOf() has written it.
+    QString scenarioText; ///< The run as a scenario, written by recordingOf().
     QString title;        ///< The text of the `title` line; "" for a file without that line.
-    /// The outcome of the lines of the file that the run was opened from; null if there was none.
+    /// The results of playing the lines of the file that the run was opened from; null if the run
+    /// was not opened from a saved run.
     const ScriptPlayOutcome *playedLines = nullptr;
 
-    /// Writes the file, whole or not at all. With `backsUpEditedFile`, an existing file that has lines of
-    /// the user's own is first copied to a new name beside it. Returns that name, or "" without a
-    /// copy. An error is a whole message, and leaves the existing file as it is.
+    /// Writes the file `name` atomically. If `backsUpEditedFile` is set and the existing file has
+    /// lines that the user has edited, first copies that file to a new name in the same folder.
+    /// Returns the path of the copy, or "" if no copy was made. On failure, the existing file is
+    /// unchanged, and the error is a complete message for the user.
     [[nodiscard]] Result<QString> save(const QString &name, bool backsUpEditedFile) const;
 };
 

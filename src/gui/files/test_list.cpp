@@ -19,7 +19,8 @@ namespace {
 
 constexpr int kFileRole = Qt::UserRole;
 
-/// What a program has written, as plain text in one line.
+/// Returns `text`, which comes from a recorded program, as one line with control characters
+/// escaped.
 QString plainLine(const std::string &text)
 {
     return QString::fromStdString(plainText(text));

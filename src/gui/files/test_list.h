@@ -10,8 +10,9 @@ class QTreeWidget;
 
 namespace flotilla {
 
-/// The recorded tests of a folder with their verdicts, those that broke a rule first. It stays open beside the
-/// window, so that one recording after another can be looked at.
+/// Lists the recorded tests in a folder with their verdicts. Tests that broke a rule come first.
+/// The dialog stays open beside the main window, so that the user can open one recording after
+/// another.
 class TestList : public QDialog {
     Q_OBJECT
 
@@ -22,9 +23,9 @@ public:
     void openFolder(const QString &folder);
 
 Q_SIGNALS:
-    /// A recording is to be opened.
+    /// Emitted when the window should open the recording in `file`.
     void chosen(const QString &file);
-    /// The folder has no recordings, or could not be read; in words for the user.
+    /// Emitted when no recordings were found in the folder. `why` is a message for the user.
     void failed(const QString &why);
 
 private:

@@ -28,7 +28,8 @@ InputQueue::InputQueue(SessionLink *session, const KeyRouter *keys, QWidget *win
     QCoreApplication::instance()->installEventFilter(this);
 }
 
-/// Events are taken at the QWindow, before Qt looks for a command or a widget for them.
+/// Intercepts key and mouse events at the QWindow, before Qt matches them to a shortcut or a
+/// widget.
 bool InputQueue::eventFilter(QObject *watched, QEvent *event)
 {
     if (m_beingDelivered != nullptr)
@@ -36,7 +37,7 @@ bool InputQueue::eventFilter(QObject *watched, QEvent *event)
                && watched->isWidgetType();
     if (m_queue.empty() && !m_session->isBehind())
         return false;
-    // Keys for a dialog or a menu wait only for earlier ones, which may have opened it.
+    // Keys for a dialog or a menu are queued only behind earlier input, which may have opened it.
     const auto takesKeys = [&] {
         return watched == m_window->windowHandle()
                || (!m_queue.empty() && watched == keyReceiver()->window()->windowHandle());
@@ -45,7 +46,7 @@ bool InputQueue::eventFilter(QObject *watched, QEvent *event)
     case QEvent::InputMethod:
         return (watched == m_window->focusWidget() || watched == keyReceiver())
                && enqueue(*static_cast<QInputMethodEvent *>(event));
-    case QEvent::ShortcutOverride: // accepted, it is followed by a KeyPress
+    case QEvent::ShortcutOverride: // Once this is accepted, Qt sends a KeyPress instead.
         if (!takesKeys())
             return false;
         event->accept();
@@ -63,12 +64,13 @@ bool InputQueue::eventFilter(QObject *watched, QEvent *event)
     }
 }
 
-/// Qt looks for a command again when a program sends a KeyPress to a widget. It lacks the keyboard's
-/// layout then, and would take ">" for Shift and ">".
+/// Queues a key event. When the event is resent to a widget, Qt matches shortcuts without knowing
+/// the keyboard layout, and would read ">" as Shift+">". So Shift is removed from a symbol if only
+/// the unshifted key has a command.
 bool InputQueue::enqueue(QKeyEvent &key)
 {
     if (key.isAutoRepeat() && (!m_queue.empty() || key.type() == QEvent::KeyRelease))
-        return true; // a held key must not go on after its release
+        return true; // Drop the auto-repeat, so that it cannot continue after the key's release.
     Qt::KeyboardModifiers modifiers = key.modifiers();
     const QKeyCombination unshifted(modifiers & ~Qt::ShiftModifier, Qt::Key(key.key()));
     const bool isSign = key.key() > Qt::Key_Space && key.key() < Qt::Key_Escape
@@ -119,7 +121,8 @@ bool InputQueue::enqueue(const QInputMethodEvent &input)
     return true;
 }
 
-/// An earlier key may have opened a menu or a dialog.
+/// Returns the widget that should receive keys now. It may be in a menu or a dialog that an earlier
+/// key has opened.
 QWidget *InputQueue::keyReceiver() const
 {
     QWidget *top = QApplication::activePopupWidget();

@@ -16,19 +16,21 @@ namespace flotilla {
 class KeyRouter;
 class SessionLink;
 
-/// Holds a window's keys and clicks back while it lags behind its own requests, and then delivers
-/// them in order. So they mean the same at any speed of the hands and of the session.
+/// Queues a window's key and mouse events while the window waits for the session to carry out
+/// earlier requests, and then delivers them in order. The same input therefore has the same effect,
+/// however fast the user or the session is.
 class InputQueue : public QObject {
     Q_OBJECT
 
 public:
-    /// Make it after the other filters of the application's events, so that it comes first.
+    /// Create this object after the application's other event filters, so that Qt calls it first.
     InputQueue(SessionLink *session, const KeyRouter *keys, QWidget *window);
 
     [[nodiscard]] bool isEmpty() const { return m_queue.empty(); }
 
 Q_SIGNALS:
-    /// Emitted before a press that came too early to be aimed at the step that is playing.
+    /// Emitted to finish the step that is playing, before a queued key or mouse press is delivered.
+    /// The user made that press before seeing the step, so it must not act in the middle of it.
     void stepEndRequested();
 
 protected:
@@ -37,9 +39,12 @@ protected:
 private:
     struct QueuedInput {
         std::function<void()> deliver;
-        /// A step may have a part in the history and a live one. Each needs its request to end.
+        /// How many more times stepEndRequested() may be emitted before this event is delivered. A
+        /// step can lie partly in the history and partly in the live run, and each part needs its
+        /// own request.
         int finishStepRequestsLeft = 0;
-        /// A QWindow needs the second press of a double click, but no widget may get it.
+        /// True for the second press of a double click. The QWindow needs that press, but it must
+        /// not reach a widget.
         bool precedesDoubleClick = false;
     };
 
@@ -53,9 +58,11 @@ private:
     const KeyRouter *m_keyRouter;
     QWidget *m_window;
     std::deque<QueuedInput> m_queue;
-    QTimer
-        m_deliveryTimer; ///< one event per round of the event loop, which lays out and paints in between
-    const QueuedInput *m_beingDelivered = nullptr; ///< while it is being delivered
+    /// Delivers one event per iteration of the event loop, so that Qt can lay out and paint in
+    /// between.
+    QTimer m_deliveryTimer;
+    /// The input that is being delivered right now, or nullptr.
+    const QueuedInput *m_beingDelivered = nullptr;
 };
 
 } // namespace flotilla

@@ -12,15 +12,15 @@ namespace flotilla {
 
 namespace {
 
-/// Where a system differs from the table of commands.
+/// The default shortcuts of a command on one platform, which replace those in the command table.
 struct PlatformKeyOverride {
     Keyboard system;
     CommandId command;
     const char *keys;
 };
 
-// On a Mac, "Ctrl" is the Command key and "Meta" the Control key. Its function keys need fn, but
-// a presenter's remote sends F5.
+// On a Mac, "Ctrl" is the Command key and "Meta" is the Control key. Function keys need fn there,
+// so they are never the first shortcut. F5 stays because presenter remotes send it.
 constexpr std::array<PlatformKeyOverride, 10> kPlatformKeyOverrides{{
     {Keyboard::Windows, CommandId::RedoAct, "Ctrl+Y; Ctrl+Shift+Z"},
     {Keyboard::Mac, CommandId::DropMessage, "Backspace; Del"},

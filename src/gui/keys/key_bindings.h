@@ -10,23 +10,25 @@
 
 namespace flotilla {
 
-/// The keys of the commands: the usual ones of this system, and the user's changes from the settings.
+/// Maps commands to their shortcuts: the defaults of this platform, overridden by the user's
+/// changes from the settings.
 class KeyBindings {
 public:
-    /// Reads the settings.
+    /// Reads the user's changes from the settings.
     KeyBindings();
 
-    /// Returns the keys of a command, the one to be shown first. A key that the user gave to a
-    /// command is no other command's, whatever it usually does.
+    /// Returns the shortcuts of `command`; the first one is shown to the user. A default shortcut
+    /// is omitted if the user has assigned it to another command.
     [[nodiscard]] QList<QKeySequence> of(CommandId command) const;
-    /// True if the user has given this key to a command.
+    /// True if the user has assigned `key` to some command.
     [[nodiscard]] bool isAssignedByUser(const QKeySequence &key) const;
-    /// Returns the keys that a command has at the first start.
+    /// Returns the default shortcuts of `command` on this platform.
     [[nodiscard]] static QList<QKeySequence> usual(CommandId command);
 
-    /// Gives a command another key, or none, and keeps that in the settings.
+    /// Assigns `key` to `command`, and saves the change in the settings. An empty `key` leaves the
+    /// command without a shortcut.
     static void change(CommandId command, const QKeySequence &key);
-    /// Calls `show` now and after each change, as long as `context` exists.
+    /// Calls `callback` now and after each change of a shortcut, as long as `context` exists.
     static void follow(QObject *context, const std::function<void()> &callback);
 
 private:

@@ -57,7 +57,8 @@ bool isTimeControlKey(int key)
            || key == Qt::Key_F5 || key == Qt::Key_Shift || isPageKey(key) || isLeftOrRight(key);
 }
 
-/// True for a printable character; also with AltGr, which is Ctrl and Alt on Windows and Alt on macOS.
+/// True if the key produces a printable character, with or without AltGr. AltGr arrives as Ctrl+Alt
+/// on Windows, and as Alt on macOS.
 bool producesCharacter(const QKeyEvent &key)
 {
     const Qt::KeyboardModifiers held =
@@ -71,7 +72,8 @@ bool producesCharacter(const QKeyEvent &key)
            && key.text().at(0).isPrint();
 }
 
-/// True for a button, a question, and a switch in a list.
+/// True for widgets that use Space themselves: a button, a PredictionBox, and a list whose current
+/// item has a check box.
 bool usesSpaceKey(const QWidget *widget)
 {
     const auto *view = qobject_cast<const QAbstractItemView *>(widget);
@@ -79,8 +81,9 @@ bool usesSpaceKey(const QWidget *widget)
            || (view != nullptr && view->currentIndex().data(Qt::CheckStateRole).isValid());
 }
 
-/// True for the stage outside of its keyboard navigation, the timeline and texts. The window gets
-/// the keys after a panel with the focus was disabled, as for a new branch.
+/// True for widgets that have no use for Enter: the canvas outside keyboard navigation, the
+/// timeline, texts, and the window itself. The window receives the keys after a focused panel has
+/// been disabled, which happens when a new branch starts.
 bool ignoresEnter(const QWidget *widget)
 {
     const auto *stage = qobject_cast<const ClusterCanvas *>(widget);
@@ -153,9 +156,9 @@ KeyRouter::Route KeyRouter::routeOfCharacter(const QKeyEvent &key, const QWidget
     const bool isLetter = key.text().front().isLetter();
     const bool beginsNoNumber = isLetter && !m_hasTypedSinceFocus && hasCommandField()
                                 && isInstanceOfAny<QAbstractSpinBox>(focus);
-    const bool isOfCommand =
-        commandForKey(key.keyCombination()) != nullptr
-        || (!isLetter && commandForKey(key.key()) != nullptr); // ">" needs Shift
+    // A symbol such as ">" needs Shift, so also look it up without modifiers.
+    const bool isOfCommand = commandForKey(key.keyCombination()) != nullptr
+                             || (!isLetter && commandForKey(key.key()) != nullptr);
     if ((forwardsTextToCommandField(focus) || beginsNoNumber) && !isOfCommand)
         return Route::CommandField;
     return isTypedIn(focus) ? Route::FocusWidget : Route::Default;
@@ -176,7 +179,7 @@ KeyRouter::Route KeyRouter::routeOfPlainKey(int key, const QWidget *focus) const
     if ((isEnter || key == Qt::Key_Escape) && isInstanceOfAny<QAbstractSpinBox, CutTool>(focus))
         return isInstanceOfAny<CutTool>(focus) ? Route::FocusWidget : Route::LeaveField;
     if (key == Qt::Key_Escape && isInstanceOfAny<QLineEdit>(focus) && isInPanel<FeedPanel>(focus))
-        return Route::LeaveField; // it is left as a number field is
+        return Route::LeaveField; // Esc leaves the search field, as it leaves a spin box.
     if ((key == Qt::Key_End || isLeftOrRight(key)) && isListOfEvents(focus)
         && focus != m_focusedByKeyboard)
         return Route::Command;
@@ -188,7 +191,9 @@ KeyRouter::Route KeyRouter::routeOfPlainKey(int key, const QWidget *focus) const
     return isUpOrDown(key) || (hasText && isForText) ? Route::CommandField : Route::Default;
 }
 
-/// A key that is held down until the field is empty must not go on to switch the branch.
+/// Routes Ctrl+Backspace, which deletes a word in a field and is otherwise the shortcut for
+/// CommandId::PreviousRun. In an empty field, only a fresh press triggers the command, so that
+/// holding the key to clear the field does not switch the branch.
 KeyRouter::Route KeyRouter::routeOfWordDeletion(const QKeyEvent &key, const QWidget *focus) const
 {
     if (!isTypedIn(focus) || KeyBindings().isAssignedByUser(key.keyCombination()))
@@ -198,7 +203,8 @@ KeyRouter::Route KeyRouter::routeOfWordDeletion(const QKeyEvent &key, const QWid
     return isEmpty && !key.isAutoRepeat() ? Route::Command : Route::FocusWidget;
 }
 
-/// Some remotes send Right and Left in place of the page keys.
+/// True if a presentation should treat `key` as coming from a presenter remote. Some remotes send
+/// Right and Left instead of the page keys.
 bool KeyRouter::isPresenterRemoteKey(int key, const QWidget *focus) const
 {
     if (key == Qt::Key_Escape)
@@ -212,14 +218,15 @@ bool KeyRouter::isPresenterRemoteKey(int key, const QWidget *focus) const
            || isInstanceOfAny<PredictionBox>(focus);
 }
 
-/// True if an arrow, a page key, Home or End moves something in the widget.
+/// True if `key` is an arrow, a page key, Home or End, and the focused widget uses it to navigate.
 bool KeyRouter::navigatesInWidget(int key, const QWidget *focus) const
 {
     if (isLeftOrRight(key) || isUpOrDown(key)) {
         if (const auto *stage = qobject_cast<const ClusterCanvas *>(focus))
             return (stage->isNavigated() || (stage->diagram() != nullptr && isLeftOrRight(key)))
                    && !KeyBindings().isAssignedByUser(key);
-        if (const auto *button = qobject_cast<const QAbstractButton *>(focus)) // answers and tabs
+        // The arrow keys move between checkable buttons, such as answers and tabs.
+        if (const auto *button = qobject_cast<const QAbstractButton *>(focus))
             return focus == m_focusedByKeyboard && button->isCheckable();
         if (const auto *area = qobject_cast<const QScrollArea *>(focus))
             return (isLeftOrRight(key) ? area->horizontalScrollBar() : area->verticalScrollBar())
@@ -268,7 +275,8 @@ bool KeyRouter::eventFilter(QObject *watched, QEvent *event)
     };
     switch (event->type()) {
     case QEvent::ShortcutOverride:
-    case QEvent::KeyPress: { // they come again for each parent of the widget that ignores them
+    // Qt resends an ignored key event to each ancestor of the focused widget. Skip those repeats.
+    case QEvent::KeyPress: {
         QWidget *receiver = widget();
         const QWidget *focus = m_window->focusWidget();
         return receiver != nullptr && (receiver == focus || !receiver->isAncestorOf(focus))
@@ -291,7 +299,7 @@ bool KeyRouter::eventFilter(QObject *watched, QEvent *event)
         if (!isInstanceOfAny<QComboBox>(widget())
             && (!isInstanceOfAny<QAbstractSpinBox>(widget()) || widget()->hasFocus()))
             return false;
-        event->ignore(); // so the panel scrolls
+        event->ignore(); // Pass the event on to the parent, so that the panel scrolls.
         return true;
     default:
         return false;
@@ -306,7 +314,8 @@ void KeyRouter::recordFocusChange(QWidget *focus, Qt::FocusReason reason)
     m_hasTypedSinceFocus = false;
 }
 
-/// Qt looks for a command unless the ShortcutOverride is accepted. A KeyPress follows if it finds none.
+/// Routes a ShortcutOverride or KeyPress event. Qt looks for a shortcut unless the ShortcutOverride
+/// is accepted, and sends a KeyPress if it triggers none.
 bool KeyRouter::handleKeyEvent(QKeyEvent &key, QWidget *focus)
 {
     m_isKeyboardInUse = m_isKeyboardInUse || !isTimeControlKey(key.key());
@@ -333,9 +342,9 @@ bool KeyRouter::routeKeyPress(Route route, QKeyEvent &key, QWidget *focus)
     case Route::LeaveField:
         if (auto *find = qobject_cast<QLineEdit *>(focus))
             find->clear();
-        else if (key.key() == Qt::Key_Escape) // drops what was typed
+        else if (key.key() == Qt::Key_Escape) // Esc discards the typed text.
             focus->setProperty("value", focus->property("value"));
-        focus->clearFocus(); // which applies the number
+        focus->clearFocus(); // Losing the focus makes a spin box apply its number.
         Q_EMIT numberLeft();
         break;
     case Route::PresenterRemote:

@@ -12,32 +12,36 @@ namespace flotilla {
 
 class Typing;
 
-/// True for a field that takes characters; false for nullptr.
+/// True if `widget` is an editable line edit, an editable combo box or a spin box. False for
+/// nullptr.
 [[nodiscard]] bool isTypedIn(const QWidget *widget);
 
-/// Decides who gets a key in a window: the widget with the focus, a command, the field for commands
-/// or the presentation. It also keeps the wheel from changing a setting that it passes over.
+/// Decides where each key press in a window goes: to the focused widget, a command's shortcut, the
+/// command field (where the user types client commands) or the presentation. It also stops the
+/// mouse wheel from changing a combo box or an unfocused spin box while the user scrolls past it.
 class KeyRouter : public QObject {
     Q_OBJECT
 
 public:
-    /// The window's child.
+    /// `window` becomes the parent.
     explicit KeyRouter(QWidget *window);
 
     void setCommandField(Typing *field) { m_commandField = field; }
-    /// While it is set, the keys of a presenter's remote come first.
+    /// Sets whether a presentation is running. If so, the keys of a presenter remote take priority.
     void setPresenting(bool isPresenting) { m_isPresenting = isPresenting; }
 
-    /// True if text that is typed at this widget belongs in the field for commands.
+    /// True if text that is typed while `focus` has the focus should go to the command field.
     [[nodiscard]] bool forwardsTextToCommandField(const QWidget *focus) const;
-    /// Returns the command that has this key, even if it is disabled; or nullptr.
+    /// Returns the command whose shortcut is `key`, even if it is disabled. Returns nullptr if no
+    /// command has that shortcut.
     [[nodiscard]] QAction *commandForKey(const QKeySequence &key) const;
-    /// True if a key has been pressed since the last click. The keys that move time do not count,
-    /// since they go along with a mouse.
+    /// True if a key has been pressed since the last click. The keys that control time do not
+    /// count, because mouse users press them too.
     [[nodiscard]] bool isKeyboardInUse() const { return m_isKeyboardInUse; }
 
 Q_SIGNALS:
-    /// Emitted after Enter or Esc in a number field. The stage is to get the focus.
+    /// Emitted when the user leaves a spin box with Enter or Esc, or the event list's search field
+    /// with Esc. The receiver should give the focus to the stage.
     void numberLeft();
     /// Emitted for Page Down, Page Up, Right, Left and Esc in a presentation.
     void presenterKeyPressed(int key);
@@ -47,11 +51,14 @@ protected:
 
 private:
     enum class Route {
-        Default,     ///< a command, unless the widget with the focus claims the key
-        FocusWidget, ///< the widget with the focus, even if a command has the key
-        Command,     ///< a command, even if that widget would claim the key
+        Default,     ///< Qt's usual handling: a shortcut, unless the focused widget claims the key.
+        FocusWidget, ///< The focused widget, even if the key is a shortcut.
+        Command,     ///< A shortcut, even if the focused widget would claim the key.
+        /// The command field, whichever widget has the focus.
         CommandField,
+        /// Ends the input in a spin box or in the event list's search field.
         LeaveField,
+        /// The presentation, through presenterKeyPressed().
         PresenterRemote,
     };
 
@@ -64,15 +71,18 @@ private:
     [[nodiscard]] bool hasCommandField() const;
     [[nodiscard]] bool isCommandField(const QWidget *widget) const;
 
-    // These return true if Qt is not to deliver the event.
+    // These two return true if they consumed the event, so that Qt must not deliver it.
     bool handleKeyEvent(QKeyEvent &key, QWidget *focus);
     bool routeKeyPress(Route route, QKeyEvent &key, QWidget *focus);
     void recordFocusChange(QWidget *focus, Qt::FocusReason reason);
 
     QWidget *m_window;
     Typing *m_commandField = nullptr;
-    QPointer<QWidget> m_focusedByKeyboard; ///< was given the focus by a key
-    bool m_hasTypedSinceFocus = false;     ///< in the widget with the focus
+    /// The widget that last got the focus; null if it got the focus from the mouse. A click into
+    /// the event list also resets it.
+    QPointer<QWidget> m_focusedByKeyboard;
+    /// True if a character has been typed into the focused widget since it got the focus.
+    bool m_hasTypedSinceFocus = false;
     bool m_isKeyboardInUse = false;
     bool m_isPresenting = false;
 };

@@ -4,13 +4,16 @@
 
 namespace flotilla {
 
-/// Returns a text with the keys of this system and user. `{CrashLeader}` becomes the key of that
-/// command, or its name if it has no key. `{key:Ctrl+Left}` is a key that cannot be changed. Other
-/// text in braces stays.
+/// Replaces the placeholders in `text` with the shortcuts of this platform and user.
+/// `{CrashLeader}` becomes that command's shortcut, or its name if it has no shortcut.
+/// `{key:Ctrl+Left}` names a fixed key that the user cannot change. Other text in braces is left as
+/// it is.
 [[nodiscard]] QString withKeys(const QString &text);
 
-/// Does the same for a page of the manual, which is also read outside the program. There,
-/// `<kbd>Ctrl+Z</kbd>` stands for the command that has this key on Linux, or else for the key.
+/// Replaces the keys in a page of the manual with the shortcuts of this platform and user. The
+/// pages are also read outside the program, so they have no placeholders. Instead,
+/// `<kbd>Ctrl+Z</kbd>` means the command with that default shortcut on Linux, or the key itself if
+/// there is no such command.
 [[nodiscard]] QString withShortcutsInManualPage(const QString &page);
 
 } // namespace flotilla

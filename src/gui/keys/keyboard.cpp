@@ -17,14 +17,15 @@ Keyboard keyboardInUse = Keyboard::Windows;
 Keyboard keyboardInUse = Keyboard::Linux;
 #endif
 
-/// Qt calls a Mac's Command key Control, and its Control key Meta.
+/// Control+Return, which opens a context menu on a Mac. Qt calls the Mac's Control key Meta, and
+/// its Command key Control.
 constexpr QKeyCombination kMenuKeyOfMac(Qt::MetaModifier, Qt::Key_Return);
 
 struct ModifierCap {
     Qt::KeyboardModifier modifier = Qt::NoModifier;
     QStringView cap;
 };
-// Each in the order in which its system writes them.
+// Each array lists the modifiers in the order in which its platform writes them.
 constexpr std::array<ModifierCap, 4> kModifiersOfPc{{{Qt::MetaModifier, u"Meta"},
                                                      {Qt::ControlModifier, u"Ctrl"},
                                                      {Qt::AltModifier, u"Alt"},

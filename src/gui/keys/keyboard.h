@@ -7,17 +7,21 @@ class QKeyEvent;
 
 namespace flotilla {
 
-/// The systems differ in their usual keys, and in what is printed on them.
+/// The platform's keyboard, which determines the default shortcuts and the labels of the keys.
 enum class Keyboard { Linux, Windows, Mac };
 
-/// Returns that of this system, unless another was set.
+/// Returns the keyboard of the platform that the program was built for, unless setKeyboard() has
+/// overridden it.
 [[nodiscard]] Keyboard keyboard();
-/// For a page in a browser, which can run on any system. To be called before the window is made.
+/// Overrides the keyboard. The browser build needs this, because it can run on any platform. Call
+/// it before the window is created.
 void setKeyboard(Keyboard kind);
 
-/// Returns the caps to press: "Ctrl" and "Z", or "⌘" and "Z". Empty for an empty sequence.
+/// Returns the labels of the keys to press, such as "Ctrl" and "Z", or "⌘" and "Z". Returns an
+/// empty list for an empty sequence.
 [[nodiscard]] QStringList keyCaps(const QKeySequence &keys);
-/// Returns "Ctrl+Z" or "⌘Z". A key that a MacBook lacks is named by its substitute, such as "fn ↓".
+/// Returns a shortcut as text, such as "Ctrl+Z" or "⌘Z". A key that a MacBook lacks is named by its
+/// substitute, such as "fn ↓".
 [[nodiscard]] QString keyText(const QKeySequence &keys);
 
 /// True for the keys that open a context menu.

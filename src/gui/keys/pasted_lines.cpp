@@ -15,7 +15,7 @@ PastedKind kindOfPasted(const QString &text)
     const QStringList lines = nonBlankLinesOf(text);
     if (lines.isEmpty())
         return PastedKind::Nothing;
-    // Any other address is a message.
+    // Only Flotilla's own links count as links. Any other URL is treated as a client command.
     static const QRegularExpression own(
         QStringLiteral(R"(^\s*flotilla://|#(.*&)?(lesson|scenario|run|logs)=)"));
     if (isLink(text) && text.contains(own))
@@ -23,7 +23,8 @@ PastedKind kindOfPasted(const QString &text)
     const auto isCall = [](const QString &line) {
         const std::string typed = line.trimmed().toStdString();
         const auto call = callIn(typed) ? callIn(typed) : callMeantBy(typed);
-        static const QRegularExpression log(QStringLiteral(R"(^[\[({]|^\d+[ ,]+\d)")); // S1 = 1 1 2
+        // A row of a table, such as "S1 = 1 1 2", looks like an assignment but is not a command.
+        static const QRegularExpression log(QStringLiteral(R"(^[\[({]|^\d+[ ,]+\d)"));
         return call && !QString::fromStdString(call->value).contains(log);
     };
     const bool areCalls = std::ranges::count_if(lines, isCall) * 2 > lines.size();

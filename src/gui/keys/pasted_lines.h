@@ -4,7 +4,7 @@
 
 namespace flotilla {
 
-/// What a text in the clipboard is meant as.
+/// What a pasted text appears to be: blank, a Flotilla link, a table of logs, or client commands.
 enum class PastedKind { Nothing, Link, TableOfLogs, Commands };
 
 [[nodiscard]] PastedKind kindOfPasted(const QString &text);

@@ -23,15 +23,17 @@ namespace flotilla {
 namespace {
 
 #ifdef Q_OS_WASM
-constexpr bool kOffersInputMethod = false; // a phone would open its keyboard with the page
+// On a phone, the on-screen keyboard would open as soon as the page loads.
+constexpr bool kOffersInputMethod = false;
 #else
 constexpr bool kOffersInputMethod = true;
 #endif
 
-/// Stands between two pasted lines.
+/// Shown in the field in place of the line break between two pasted lines.
 constexpr QStringView kPastedLineSeparator = u" ↵ ";
 
-/// Input methods for Chinese and Japanese turn the keys for Play and Step into wide signs.
+/// Returns the command whose shortcut is the punctuation mark `sign`, or nullptr. Full-width forms
+/// count too, because Chinese and Japanese input methods produce them for the Play and Step keys.
 QAction *commandForPunctuation(const QString &sign, const KeyRouter &keys)
 {
     constexpr QStringView kSigns = u" .,<>\u3000。，、《》＜＞";
@@ -125,7 +127,8 @@ void Typing::finish(const QStringList &sent)
     m_commandHistory.resize(std::min(m_commandHistory.size(), kMostLines));
     m_hasMultipleLines = false;
     m_historyIndex = 0;
-    m_field->setText({}); // after clear(), Ctrl+Z would seem to take the command back
+    // Do not use clear(): Ctrl+Z would then restore the text, and seem to undo the command.
+    m_field->setText({});
 }
 
 bool Typing::eventFilter(QObject *watched, QEvent *event)
@@ -142,7 +145,8 @@ bool Typing::eventFilter(QObject *watched, QEvent *event)
         return kOffersInputMethod && !m_isTouchInUse && receivesTextForField(watched)
                && answerInputMethodQuery(*static_cast<QInputMethodQueryEvent *>(event),
                                          *static_cast<QWidget *>(watched));
-    case QEvent::FocusAboutToChange: // Qt does this only for its own fields
+    // End the composition when the focus moves. Qt does so only for a focused input field.
+    case QEvent::FocusAboutToChange:
         if (m_isComposing && receivesTextForField(watched)) {
             QGuiApplication::inputMethod()->reset();
             QInputMethodEvent nothing;
@@ -170,7 +174,8 @@ bool Typing::receivesTextForField(const QObject *receiver) const
     return receiver == focus && m_keyRouter->forwardsTextToCommandField(focus);
 }
 
-/// The focus follows when the word is complete, because moving it would end the composition.
+/// Forwards an input method's text to the field. The field gets the focus only when the text is
+/// committed, because moving the focus earlier would end the composition.
 bool Typing::handleInputMethodEvent(QInputMethodEvent &input)
 {
     const bool wasComposing = std::exchange(m_isComposing, !input.preeditString().isEmpty());
@@ -198,7 +203,8 @@ bool Typing::answerInputMethodQuery(QInputMethodQueryEvent &query, const QWidget
     return true;
 }
 
-/// On a touch screen, an input method would cover the stage with its keyboard.
+/// Turns off the forwarding of input method queries while the touch screen is in use. Otherwise the
+/// on-screen keyboard would open and cover the stage.
 void Typing::setTouchInUse(bool isInUse)
 {
     if (std::exchange(m_isTouchInUse, isInUse) != isInUse)

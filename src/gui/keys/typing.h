@@ -12,47 +12,53 @@ namespace flotilla {
 
 class KeyRouter;
 
-/// Writes into the field for commands, wherever the focus is: the keys that the KeyRouter passes
-/// on, the text of input methods, pasted lines, and earlier commands.
+/// Feeds input to the command field, where the user types client commands, even while another
+/// widget has the focus. It handles the keys that the KeyRouter forwards, text from input methods,
+/// pasted lines, and the history of sent commands.
 class Typing : public QObject {
 public:
-    /// The field's child.
+    /// `field` becomes the parent.
     Typing(QLineEdit *field, KeyRouter *keys);
 
     [[nodiscard]] const QLineEdit *lineEdit() const { return m_field; }
-    /// Returns the commands in the field: its text, or each of the lines that were pasted.
+    /// Returns the commands in the field: one per line if several lines were pasted, or else the
+    /// whole text as one command. Returns an empty list if the field is empty.
     [[nodiscard]] QStringList commands() const;
 
     /// Handles a character, Paste, Up, Down, Backspace or Enter.
     void handleKey(const QKeyEvent &key);
-    /// Empties the field. sent: the commands that Up is to recall.
+    /// Clears the field, and adds the commands in `sent` to the history that the Up key recalls.
     void finish(const QStringList &sent);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    // These return true if the widget with the focus is not to get the event.
+    // These two return true if they consumed the event, so that the focused widget must not get it.
     bool handleInputMethodEvent(QInputMethodEvent &input);
     bool answerInputMethodQuery(QInputMethodQueryEvent &query, const QWidget &focus);
 
-    /// True if text for this object is for the field.
+    /// True if `receiver` is the focused widget, and text typed there should go to the command
+    /// field.
     [[nodiscard]] bool receivesTextForField(const QObject *receiver) const;
-    /// Gives the field the focus, and inserts a text.
+    /// Gives the field the focus, and inserts `text`.
     void insertText(const QString &text);
-    /// Shows the ends of lines that have come into the field, however they came.
+    /// Replaces the line breaks that the user has pasted or dropped into the field with a visible
+    /// "↵". If there are several lines, a tooltip explains that Return sends them in order.
     void showLineBreaksAsSymbols();
     void moveInCommandHistory(int offset);
     void setTouchInUse(bool isInUse);
 
     QLineEdit *m_field;
     const KeyRouter *m_keyRouter;
-    QStringList m_commandHistory{
-        QString()};               ///< the unsent text, and then the commands from the latest back
-    qsizetype m_historyIndex = 0; ///< the one in the field
-    bool m_hasMultipleLines = false; ///< the unsent text has several
-    bool m_isComposing = false;      ///< the field shows an input method's text, without the focus
-    bool m_isTouchInUse = false;     ///< a finger was used since the last key
+    /// Index 0 holds the unsent text. The sent commands follow, newest first.
+    QStringList m_commandHistory{QString()};
+    qsizetype m_historyIndex = 0;    ///< The item of m_history that the field shows.
+    bool m_hasMultipleLines = false; ///< True if the unsent text consists of several lines.
+    /// True while the field shows an input method's unfinished text without having the focus.
+    bool m_isComposing = false;
+    /// True if the touch screen has been used since the last key press.
+    bool m_isTouchInUse = false;
 };
 
 } // namespace flotilla

@@ -15,7 +15,7 @@ namespace flotilla {
 
 namespace {
 
-/// Returns what a program has written as text, never as markup.
+/// Escapes text from a recorded program, so that it is shown literally and never read as markup.
 QString recordedTextAsHtml(const std::string &text)
 {
     return QString::fromStdString(plainText(text)).toHtmlEscaped();
@@ -85,7 +85,8 @@ QString DiagnosisView::testResultHtml() const
     return diagnosisParagraph("result", words.join(u' '));
 }
 
-/// Returns the chain from the test's complaint back to its cause, and the cause.
+/// Returns HTML for the chain of events from the test's failure message back to its cause, followed
+/// by the finding that is the cause, if one was found.
 QString DiagnosisView::failureHtml(const FailureChain &failure) const
 {
     QString html = diagnosisParagraph("text", recordedTextAsHtml(failure.failureOutputLine))
@@ -99,7 +100,8 @@ QString DiagnosisView::failureHtml(const FailureChain &failure) const
     return html;
 }
 
-/// Each kind has a sign and a word, so that colour is not needed to tell them apart.
+/// Returns the HTML for one finding. Each kind of finding has its own symbol and label, so that the
+/// kinds can be told apart without colour.
 QString DiagnosisView::findingHtml(const RecordedFinding &finding) const
 {
     using Kind = RecordedFinding::Kind;

@@ -16,19 +16,20 @@ struct Diagnosis;
 struct FailureChain;
 struct RecordedFinding;
 
-/// Why a recorded test has failed, and its findings, each with the events that led to it.
+/// Shows why a recorded test has failed, and lists the findings, each with the events that led to
+/// it.
 class DiagnosisView : public QTextBrowser {
     Q_OBJECT
 
 public:
     explicit DiagnosisView(QWidget *parent);
 
-    /// Shows nothing for nullptr.
+    /// Shows `diagnosis`, or clears the view if it is null.
     void setDiagnosis(std::shared_ptr<const Diagnosis> diagnosis);
     void setTheme(const Theme &theme);
 
 Q_SIGNALS:
-    /// Emitted when the user clicks a time.
+    /// Emitted when the user clicks a timestamp, to ask the window to show that event.
     void lookRequested(flotilla::Instant at, std::uint64_t seq);
 
 private:

@@ -77,7 +77,7 @@ int DiskDelegate::widthOf(const QModelIndex &command) const
 void DiskDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                          const QModelIndex &index) const
 {
-    // The other cells of a very high row stay beside its first lines.
+    // In a very tall row, draw the other cells at the top, beside the first lines of the command.
     constexpr int kMostCentredRows = 4;
     const int usual = m_view->verticalHeader()->defaultSectionSize();
     QStyleOptionViewItem cell = option;
@@ -109,7 +109,7 @@ void DiskDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelInd
 {
     QStyledItemDelegate::initStyleOption(option, index);
     if (index.data(DiskTable::TermRole).isValid() || isCommandCell(index))
-        option->text.clear(); // paint() has it
+        option->text.clear(); // paint() draws these cells itself.
 }
 
 } // namespace flotilla

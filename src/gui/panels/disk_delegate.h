@@ -11,16 +11,16 @@ class QTableView;
 
 namespace flotilla {
 
-/// Draws the cells of a DiskTable: a term as a number on its colour, and a command in several lines.
-/// The current row shows all of its command, if it is selected.
+/// Draws the cells of a DiskTable: a term as a number on the term's colour, and a command as
+/// wrapped text. The current row shows its command in full while it is selected.
 class DiskDelegate : public QStyledItemDelegate {
 public:
     explicit DiskDelegate(QTableView *view);
 
     void setTheme(const Theme &theme) { m_theme = theme; }
-    /// Returns the height that a command needs in its column.
+    /// Returns the row height in pixels that the cell `command` needs at the current column width.
     [[nodiscard]] int heightOf(const QModelIndex &command) const;
-    /// Returns the width that a command needs for one line.
+    /// Returns the column width in pixels that the cell `command` needs to fit on one line.
     [[nodiscard]] int widthOf(const QModelIndex &command) const;
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
                const QModelIndex &index) const override;
@@ -41,8 +41,9 @@ private:
 
     QTableView *m_view;
     Theme m_theme;
-    mutable std::shared_ptr<const WrappedText>
-        m_fullCommandLayoutCache; ///< of the current row; it may have 64 KiB
+    /// The layout of the current row's full command. It is cached because a command can be 64 KiB
+    /// long.
+    mutable std::shared_ptr<const WrappedText> m_fullCommandLayoutCache;
 };
 
 } // namespace flotilla

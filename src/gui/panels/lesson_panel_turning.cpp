@@ -1,4 +1,5 @@
-// Which page of a lesson is shown, and where the buttons, the keys and a presenter's remote lead.
+// Page navigation of LessonPanel: which page is shown, and what the buttons, the keys and a
+// presenter's remote control do.
 
 #include "gui/files/lesson_shelf.h"
 #include "gui/files/run_loader.h"
@@ -18,7 +19,8 @@
 
 namespace flotilla {
 
-/// The last one that had been told at the instant that is shown.
+/// Returns the index of the page to show: the last page that the lesson had reached at the shown
+/// time. Among pages of the same moment, it is the one that the reader has turned to.
 std::size_t LessonPanel::pageNow() const
 {
     const auto &pages = m_telling->pages;
@@ -39,7 +41,8 @@ bool LessonPanel::isAstray() const
 
 bool LessonPanel::isBetweenPages() const
 {
-    if (isDemonstration(shown()) || shown().glidesTo) // such a page tells what is being played
+    // In a demonstration, or while the history is animated, the page describes what is playing.
+    if (isDemonstration(shown()) || shown().glidesTo)
         return false;
     const LessonState::Page &page = m_telling->pages[pageNow()];
     if (shown().past)
@@ -220,14 +223,16 @@ bool LessonPanel::hasOwnFocus() const
     return isAncestorOf(focus) || m_ui->foot->isAncestorOf(focus);
 }
 
-/// For a user with a mouse, it only keeps the focus from wandering off a button that has gone.
+/// Moves the focus to the next control to use. For a mouse user, it does so only if the panel had
+/// the focus, so that the focus does not jump elsewhere when a button disappears.
 void LessonPanel::leadFocus(bool hadFocus)
 {
     QWidget *target = m_predictions->isWaiting() && isVisible() ? m_predictions->box()
                       : next() == Next::Nothing                 ? static_cast<QWidget *>(m_help)
                                                                 : m_ui->nextButton;
     const std::pair<std::size_t, const QWidget *> led(pageNow(), target);
-    // During a scene, a second Enter after a task's command would press "Skip ahead".
+    // Do not take the focus while the run plays between pages. Otherwise a second Enter after
+    // typing a task's command would press "Skip ahead".
     if (isAside() || (!hadFocus && isBetweenPages()) || std::exchange(m_led, led) == led)
         return;
     const auto *field = qobject_cast<QLineEdit *>(window()->focusWidget());

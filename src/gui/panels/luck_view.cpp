@@ -100,7 +100,8 @@ void LuckView::addSeriesForShownSettings(const Snapshot &shown)
     startRerunBatch();
 }
 
-/// Keeps the settings of the wait itself, and the two newest others.
+/// Adds a series for `settings`, unless one exists or the change cannot be compared. Keeps at most
+/// three series: the one with the original settings, and the two newest.
 void LuckView::addSeries(RerunSettings settings)
 {
     if (std::ranges::any_of(m_rerunSeries, [&](const RerunSeries &series) {
@@ -116,10 +117,11 @@ void LuckView::addSeries(RerunSettings settings)
         m_rerunSeries.erase(m_rerunSeries.begin() + 1);
     m_rerunSeries.push_back({std::move(settings), {}});
     m_hoveredBar.reset();
-    rebuildHistograms(); // a click must not meet the bars of a trial that is gone
+    rebuildHistograms(); // Rebuild now, so that a click cannot hit a bar of the removed series.
 }
 
-/// The runs come in batches, so that the first bars appear at once.
+/// Starts the next batch of reruns in the background, for the series with the fewest samples. The
+/// first batches are small, so that the first bars appear at once.
 void LuckView::startRerunBatch()
 {
     const auto next = std::ranges::min_element(
@@ -171,7 +173,8 @@ Histograms::Row LuckView::histogramRowOf(const RerunSeries &series) const
     Histograms::Row row{isOwn ? tr("With the settings of that time")
                               : tr("If you %1").arg(changes.join(tr(", then "))),
                         Distribution(series.samples)};
-    // Timeouts are named if all servers have the same, and nothing else has changed.
+    // Use the election timeouts as the title if all servers have the same timeouts and no other
+    // setting has changed.
     const RaftOptions &first = series.settings.servers.front();
     RerunSettings onlyTimeouts = reruns.settings;
     for (RaftOptions &server : onlyTimeouts.servers) {
@@ -239,7 +242,8 @@ void LuckView::playLongest()
                                               : std::optional(all.finishedRuns().back().run));
 }
 
-/// run: nothing for the first one that never ended.
+/// Plays the rerun with the number `run` as a new branch. If `run` is empty, plays the first rerun
+/// that did not end within the time limit.
 void LuckView::playRunAsBranch(const RerunSeries &series, std::optional<std::size_t> run)
 {
     const auto endless =

@@ -11,9 +11,10 @@
 
 namespace flotilla {
 
-/// Answers "Was that luck?" with the histogram of many other continuations from the cause of a
-/// wait. Each change of the settings adds one, unless it would come too late to be judged. A click
-/// on a bar plays one of its runs as a branch. It works only while it is visible.
+/// Answers "Was that luck?" for a wait: replays the run many times from the cause of the wait with
+/// other random values, and shows a histogram of the durations. A change of the settings adds
+/// another histogram, unless that change might have prevented the wait altogether. A click on a bar
+/// plays one of the bar's runs as a branch. Runs are computed only while the view is visible.
 class LuckView : public QWidget {
     Q_OBJECT
 
@@ -23,21 +24,23 @@ public:
     LuckView(SessionLink *session, QWidget *parent);
     ~LuckView() override;
 
-    /// Leaves out the sentence about the user's own run, for a page that has its own text.
+    /// Hides the sentence that judges the user's own run, for a lesson page that has its own text.
     void hideVerdict() { m_showsVerdict = false; }
-    /// Shows the view, and begins to fill it unless it has this wait.
+    /// Shows the view and starts the reruns for `wait`. Does nothing if the view already has that
+    /// wait.
     void ask(const Wait &wait);
-    /// Hides the view, and stops its work.
+    /// Hides the view, cancels the running batch and discards the results.
     void forget();
-    /// Calls forget() if the live branch is one of the user's own, and lacks the wait.
+    /// Calls forget() if the live branch does not contain the wait, unless Flotilla created that
+    /// branch, as it does to play a rerun.
     void forgetUnlessIn(const Snapshot &live);
-    /// Plays the longest run of the newest settings.
+    /// Plays the longest run of the newest histogram as a branch.
     void playLongest();
     void setTheme(const Theme &theme);
     [[nodiscard]] const Histograms &histograms() const { return m_histograms; }
 
 Q_SIGNALS:
-    /// Emitted by forget(), which another run also calls.
+    /// Emitted by forget(), which is also called when the session switches to another run.
     void forgotten();
 
 protected:
@@ -48,6 +51,7 @@ protected:
     bool event(QEvent *event) override;
 
 private:
+    /// The reruns with one set of settings, which make up one histogram.
     struct RerunSeries {
         RerunSettings settings;
         Samples samples;
@@ -66,15 +70,21 @@ private:
     SessionLink *m_session;
     Theme m_theme = Theme::light();
     std::optional<Wait> m_examinedWait;
-    QString m_waitLengthExplanation; ///< for its length; empty if the story has none
-    QString
-        m_survivingLeaderName; ///< the name of survivingLeaderOf() the wait; empty if there is none
-    SessionReruns m_rerunInput; ///< its checkpoint is null until the session has answered
-    std::vector<RerunSeries> m_rerunSeries; ///< the first has the settings of the wait itself
+    /// A sentence about why the user's wait took as long as it did; empty if no reason is known.
+    QString m_waitLengthExplanation;
+    /// The name of the old leader if it stopped working without having crashed (see
+    /// uncrashedLostLeaderOf()); empty otherwise.
+    QString m_survivingLeaderName;
+    /// The input for the reruns. Its checkpoint is null until the session has prepared it.
+    SessionReruns m_rerunInput;
+    /// One series per histogram. The first series has the settings of the original wait.
+    std::vector<RerunSeries> m_rerunSeries;
     QFutureWatcher<RerunSeries> m_batchWatcher;
-    bool m_hasUncomparedSettings = false; ///< a change of the settings got no histogram
+    /// True if a change of the settings got no histogram, because it might have prevented the wait.
+    bool m_hasUncomparedSettings = false;
     bool m_showsVerdict = true;
-    bool m_isBatchPending = false; ///< the result of m_batchWatcher is still to be taken
+    /// True from the start of a batch until its result is handled or the batch is cancelled.
+    bool m_isBatchPending = false;
     Histograms m_histograms{{}, 0, 0, m_theme};
     std::optional<Histograms::Bar> m_hoveredBar;
 };

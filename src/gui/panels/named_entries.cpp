@@ -11,7 +11,7 @@ namespace flotilla {
 
 namespace {
 
-/// Only so many of the newest entries of a log are compared with the text.
+/// The number of entries at the end of each log whose commands are looked for in the page's text.
 constexpr std::uint32_t kMostEntriesCompared = 64;
 
 bool textMentionsCommand(const QString &text, std::string_view command)

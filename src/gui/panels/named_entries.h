@@ -8,8 +8,9 @@
 
 namespace flotilla {
 
-/// Returns the indexes that a page of a lesson names, ascending: by `look entry.2`, as "entry 2", or
-/// by a command such as “two” or x=1. text: as its file has it.
+/// Returns, in ascending order, the log indexes that a lesson page mentions: in `looks` (as
+/// "entry.2"), in its text (as "entry 2"), or by an entry's command, such as “two” or x=1. `text`
+/// is the page's text as it is written in the lesson file.
 [[nodiscard]] std::vector<Index> entriesNamedBy(const QString &text, const QStringList &looks,
                                                 const ClusterView &view);
 

@@ -53,7 +53,8 @@ OutputPanel::OutputPanel(SessionLink *link, Selection *selection, Commands *comm
     grid->addWidget(m_rawLinesCheckBox, 1, 1, 1, 2);
     grid->addWidget(m_outputView, 2, 0, 1, 3);
     grid->setColumnStretch(1, 1);
-    // The text is laid out later, and in parts.
+    // QTextEdit lays out its text lazily and in parts. So following the last line means scrolling
+    // to the end whenever the scroll range changes.
     QScrollBar *bar = m_outputView->verticalScrollBar();
     connect(bar, &QScrollBar::actionTriggered, this,
             [this, bar] { m_followsLastLine = bar->sliderPosition() == bar->maximum(); });
@@ -111,7 +112,8 @@ OutputPanel::Lines OutputPanel::filteredLines() const
     return lines;
 }
 
-/// New lines are appended, so that a selection and the place of a reader stay.
+/// Updates the view to the filtered lines. Where possible it only appends the new lines, so that
+/// the user's selection and scroll position are kept.
 void OutputPanel::updateText()
 {
     Lines lines = filteredLines();

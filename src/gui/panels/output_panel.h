@@ -14,7 +14,8 @@ class QTextEdit;
 
 namespace flotilla {
 
-/// The members' own log output, up to the time that the window shows. A double click on a line goes to its time.
+/// Shows the log output of the etcd members up to the time that the window shows. A double click on
+/// a line moves the window to that line's time.
 class OutputPanel : public Panel {
     Q_OBJECT
 
@@ -41,10 +42,12 @@ private:
     QCheckBox *m_rawLinesCheckBox;
     QTextEdit *m_outputView;
     Theme m_theme;
-    bool m_followsLastLine = true; ///< the reader has not scrolled away from the last line
+    /// True unless the user has scrolled away from the last line.
+    bool m_followsLastLine = true;
     std::shared_ptr<const Lines> m_allLines;
-    std::ptrdiff_t m_lineCountAtShownTime = 0; ///< of these, up to the time that is shown
-    Lines m_shownLines;                        ///< one for each block of the text
+    /// The number of lines in m_allLines up to the time that the window shows.
+    std::ptrdiff_t m_lineCountAtShownTime = 0;
+    Lines m_shownLines; ///< The lines in m_outputView, one per text block.
 };
 
 } // namespace flotilla

@@ -63,7 +63,8 @@ PredictionBox::PredictionBox(QWidget *parent)
             &PredictionBox::extendScrollToAnswers);
 }
 
-/// A wheel would otherwise reveal only more of the empty room below the hint.
+/// Extends a downward scroll so that all answers come into view, once the hint is visible.
+/// Otherwise the mouse wheel would only reveal more of the empty space below the hint.
 void PredictionBox::extendScrollToAnswers()
 {
     QScrollBar *bar = m_scrollArea->verticalScrollBar();
@@ -101,13 +102,14 @@ bool PredictionBox::eventFilter(QObject *answer, QEvent *event)
     return QFrame::eventFilter(answer, event);
 }
 
-/// A masked answer keeps its room, its tab stop and its words for a screen reader.
+/// Hides the answers behind the hint, or shows them again. They are masked instead of hidden, so
+/// that they keep their space, their tab stops and their text for screen readers.
 void PredictionBox::updateAnswerMasks()
 {
     const QRect answers = m_answerGrid->geometry();
     const int room = m_scrollArea->viewport()->height();
     const int beyond = y() + answers.bottom() - m_scrollArea->verticalScrollBar()->value() - room;
-    constexpr int kPadding = 3; // of a button
+    constexpr int kPadding = 3; // The padding of a button, in pixels.
     const bool withholds =
         m_hidesClippedAnswers && beyond > kPadding && height() - answers.top() <= room;
     for (QAbstractButton *button : std::as_const(m_answerButtons))

@@ -14,25 +14,27 @@ class QScrollArea;
 
 namespace flotilla {
 
-/// A lesson's question, with a button for each answer. The box takes the focus first, since an
-/// answer with the focus would look chosen.
+/// Shows a lesson's question, with a button for each answer. The box itself takes the focus first,
+/// because a focused answer would look as if it had been chosen.
 class PredictionBox : public QFrame {
     Q_OBJECT
 
 public:
-    /// parent: within a QScrollArea.
+    /// Creates the box. `parent` must be inside a QScrollArea.
     explicit PredictionBox(QWidget *parent);
 
-    /// Sets the question. areOptionsShort: the options are single words, which share a row.
+    /// Sets the question and creates a button for each option. If `areOptionsShort` is true, the
+    /// options are single words, and several of them share a row.
     void setQuestion(const QString &question, const QStringList &options, bool areOptionsShort);
-    /// Marks the reader's answer. mayChange: the buttons can be pressed.
+    /// Marks `option` as the reader's answer, or clears the mark if it is empty. The buttons are
+    /// enabled only if `mayChange` is true.
     void setChosenOption(std::optional<std::size_t> option, bool mayChange);
     /// Moves the focus to the first answer, or from one answer to the next.
     void focusNextAnswer();
-    /// While this is on, a hint replaces answers that the lower edge of the page would cut, since
-    /// a part of them would look like all.
+    /// Sets whether a hint replaces all answers while the lower edge of the page would cut some of
+    /// them off. Otherwise the visible answers could be mistaken for the complete list.
     void setAllOrNone(bool isOn);
-    /// True while that hint is shown.
+    /// True while a hint replaces the answers; see setAllOrNone().
     [[nodiscard]] bool withholdsAnswers() const;
     /// Returns the question and its options for a screen reader; "" while the box is hidden.
     [[nodiscard]] QString screenReaderText() const;
@@ -58,7 +60,7 @@ private:
     bool m_hidesClippedAnswers = false;
 };
 
-/// Says whether a prediction was right, what the answer is, and why.
+/// A card that says whether the reader's prediction was right, what the answer is, and why.
 class PredictionVerdict : public QFrame {
     Q_OBJECT
 
@@ -67,13 +69,14 @@ public:
 
     explicit PredictionVerdict(QWidget *parent);
 
-    /// Names the question above the verdict; "" for none.
+    /// Sets the question that is repeated above the verdict; "" hides it.
     void setQuestion(const QString &question);
-    /// Shows the card.
+    /// Fills the card with `caption` and `reason`, styles it for `tone`, and shows it.
     void showResult(Tone tone, const QString &caption, const QString &reason);
-    /// Returns the whole card for a screen reader; "" while it is hidden.
+    /// Returns all text of the card for a screen reader; "" while the card is hidden.
     [[nodiscard]] QString screenReaderText() const;
-    /// Returns the tab stop at which a screen reader says words().
+    /// Returns the widget that takes the focus for the card, so that a screen reader reads the
+    /// card's text.
     [[nodiscard]] QWidget *tabStopWidget() const;
 
 private:

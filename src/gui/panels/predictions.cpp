@@ -82,7 +82,8 @@ void Predictions::updateVerdictCard(PredictionVerdict *card, std::optional<std::
     const QString answer = right.join(tr(" or "));
     const QString reason = lessonText(question.reason);
     const bool isRight = option && std::ranges::count(*question.right, *option) > 0;
-    // Above a new question, "The answer: No" would read as the answer to that.
+    // If the verdict appears above a new question, "The answer: No" could be read as the answer to
+    // the new question. So name the old question, and reword the verdict if its answer fits both.
     const bool isAboveNext = *page != m_pageIndex && m_lesson->pages[m_pageIndex].question;
     const bool fitsNext =
         isAboveNext && optionWordsOf(*m_lesson->pages[m_pageIndex].question).contains(answer);
@@ -128,7 +129,7 @@ bool Predictions::isWaiting() const
 std::optional<CanvasTask> Predictions::stageTask() const
 {
     const LessonState::Question *question = open();
-    // The page's own task may need the click.
+    // Once the question is answered or skipped, leave clicks to the page's own task.
     if (!question || !question->optionsAreServers
         || (!isWaiting() && !m_lesson->pages[m_pageIndex].task.isEmpty()))
         return std::nullopt;

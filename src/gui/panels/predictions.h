@@ -17,61 +17,72 @@ namespace flotilla {
 class PredictionBox;
 class PredictionVerdict;
 
-/// The reader's answers to the questions of one lesson, and their cards on its pages.
+/// Keeps the reader's answers to the questions of one lesson, and shows the question and verdict
+/// cards on the lesson's pages.
 ///
-/// An answer can be changed until time goes on. It is judged when the reader gets to the next page.
-/// A question that the reader has passed with Play or Step counts as skipped.
+/// An answer can be changed until the run continues. It is judged when the reader reaches the next
+/// page. A question that the reader has passed with Play or Step counts as skipped.
 class Predictions : public QObject {
     Q_OBJECT
 
 public:
-    /// page: the column of a page's title and text. The verdict goes between them, the question
-    /// below.
+    /// Adds the cards to `page`, the layout that holds a page's title and text. The verdict on the
+    /// previous page goes between the title and the text, and the question goes below them.
     explicit Predictions(QBoxLayout *page);
 
-    /// Forgets all answers, for a lesson that has been opened.
+    /// Discards all answers. Call it when a lesson is opened.
     void forget();
-    /// Shows the cards of a page, from 0. mayAnswer: the reader has not seen the outcome yet.
+    /// Shows the cards of the page with index `page`; a null `lesson` hides them. `mayAnswer` is
+    /// true if the reader has not seen the outcome yet.
     void show(const LessonStatePtr &lesson, std::size_t page, bool mayAnswer);
 
     /// Returns the page's question while it can be answered; nullptr otherwise.
     [[nodiscard]] const LessonState::Question *open() const;
-    /// True if that question has been neither answered nor skipped.
+    /// True if the page has an open question that has been neither answered nor skipped.
     [[nodiscard]] bool isWaiting() const;
-    /// Returns what the stage does while a click on a server is the answer.
+    /// Returns the task that lets the reader answer by clicking a server in the drawing. Returns
+    /// nothing if the question cannot be answered that way at present.
     [[nodiscard]] std::optional<CanvasTask> stageTask() const;
 
-    /// Sets the answer to the open question; nothing skips it.
+    /// Sets the answer to the open question. An empty `option` skips the question.
     void answer(std::optional<std::size_t> option);
     void focusNextAnswer();
-    /// Returns the card of the question.
+    /// Returns the card that shows the question.
     [[nodiscard]] PredictionBox *box() const;
-    /// Returns the cards and the page's text in reading order.
+    /// Returns the tab stops of the cards and the page's `text` widget, in reading order.
     [[nodiscard]] QList<QWidget *> tabStopsAround(QWidget *text) const;
-    /// Returns their words in that order; "" for a hidden card.
+    /// Returns the screen reader texts of the cards and the page's `text`, in reading order. A
+    /// hidden card contributes "".
     [[nodiscard]] QStringList wordsAround(const QString &text) const;
 
 Q_SIGNALS:
     /// Emitted when the reader has answered or skipped.
     void answered();
-    /// Emitted once for each answer. number: of the question in its lesson, from 1.
+    /// Emitted once when an answer is judged. Not emitted if the question was skipped, or if none
+    /// of its options is right. `number` is the question's number in its lesson, counted from 1.
     void judged(int number, bool isRight);
-    /// Emitted once when a question's answer is shown. option: nothing if it was skipped.
+    /// Emitted once when the correct answer to a question is shown. `option` is the reader's
+    /// choice, or empty if the question was skipped.
     void revealed(int number, std::optional<std::size_t> option);
 
 private:
     struct Answer {
-        std::optional<std::size_t> option; ///< nothing: it was skipped
+        /// The chosen option; empty if the question was skipped.
+        std::optional<std::size_t> option;
         bool isJudged = false;
     };
 
     void updateVerdictCard(PredictionVerdict *card, std::optional<std::size_t> page);
 
-    PredictionVerdict *m_previousPageVerdict; ///< of the page before
+    /// The verdict on the previous page's question.
+    PredictionVerdict *m_previousPageVerdict;
     PredictionBox *m_questionBox;
-    PredictionVerdict *m_lastPageVerdict;    ///< of the last page, which no other follows
-    std::map<std::size_t, Answer> m_answers; ///< by page
-    std::set<std::size_t> m_askedPages;      ///< the pages whose question has been open
+    /// The verdict on the last page's question. It appears on that page, since no page follows.
+    PredictionVerdict *m_lastPageVerdict;
+    /// The reader's answers, keyed by page index.
+    std::map<std::size_t, Answer> m_answers;
+    /// The indexes of the pages whose question has been open for an answer.
+    std::set<std::size_t> m_askedPages;
     LessonStatePtr m_lesson;
     std::size_t m_pageIndex = 0;
     bool m_mayAnswer = false;

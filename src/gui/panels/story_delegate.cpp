@@ -15,15 +15,16 @@ namespace flotilla {
 
 namespace {
 
-// In sizes of the reading type.
-constexpr qreal kStoryMargin = 0.5;  ///< beside the ground of the current step
-constexpr qreal kStoryPadding = 0.5; ///< inside it
+// These lengths are multiples of Theme::readingSize().
+constexpr qreal kStoryMargin = 0.5;  ///< Outside the current step's background.
+constexpr qreal kStoryPadding = 0.5; ///< Inside the current step's background.
 constexpr qreal kStoryTermBarWidth = 0.25;
 constexpr qreal kStoryArrowWidth = 2.1;
 
 constexpr qreal kFutureRowOpacity = 0.45;
 
-/// Returns the height of a text that is broken into lines. painter: null to measure only.
+/// Draws `text` wrapped to the width of `room`, and returns its height. If `painter` is null, it
+/// only measures the text.
 qreal drawWrappedStoryText(QPainter *painter, const QString &text, const QFont &font,
                            const QColor &ink, const QRectF &room)
 {
@@ -55,7 +56,8 @@ bool showsTimestamp(const StoryRow &row)
     return row.isStep() || row.kind == StoryRow::Kind::Bookmark;
 }
 
-/// As on the timeline. pole: where a step has the colour of its term.
+/// Paints a bookmark's flag, like the one on the timeline. `pole` is the rectangle in which a
+/// step's row has its term bar.
 void paintStoryBookmarkFlag(QPainter &painter, const QRectF &pole, const Theme &theme)
 {
     const qreal em = theme.readingSize();
@@ -111,12 +113,14 @@ qreal StoryDelegate::drawRowTexts(QPainter *painter, const StoryRow &row, const 
     qreal height = drawWrappedStoryText(
         painter, row.title, m_theme.font(em * 1.08, isStrong),
         row.kind == StoryRow::Kind::Violation ? m_theme.alarm : m_theme.ink, room);
-    room.adjust(0, height + 1, em * 1.2, 0); // below the arrow
+    // The reason is below the arrow, so it can be wider.
+    room.adjust(0, height + 1, em * 1.2, 0);
     height += drawWrappedStoryText(painter, row.reason, smallFont(), m_theme.quiet, room);
     return height + 2 * above + 1;
 }
 
-/// The current step and its events share one ground.
+/// Paints this row's part of the rounded background that the current step shares with its unfolded
+/// events.
 void StoryDelegate::paintCurrentStepBackground(QPainter &painter, const QRectF &rect,
                                                const QModelIndex &index) const
 {
@@ -156,7 +160,8 @@ void StoryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     painter->save();
     painter->setClipRect(rect, Qt::IntersectClip);
     painter->setRenderHint(QPainter::Antialiasing);
-    // One selected row is only the place of the keys. Several are selected to be copied.
+    // A single selected row is only the keyboard cursor, so it is not shaded. Several rows are
+    // selected for copying, so they are shaded.
     if (const auto *view = qobject_cast<const QAbstractItemView *>(option.widget);
         view != nullptr && option.state.testFlag(QStyle::State_Selected)) {
         const QItemSelection selected = view->selectionModel()->selection();

@@ -9,18 +9,19 @@ namespace flotilla {
 class StoryModel;
 struct StoryRow;
 
-/// Paints a step as its time, a bar in the colour of its term, its caption and an arrow that unfolds
-/// it; and its events below it.
+/// Paints the rows of a StoryModel. A step's row shows its time, a bar in the colour of its term,
+/// its caption, and an arrow that unfolds the step's events into the rows below.
 class StoryDelegate : public QStyledItemDelegate {
 public:
     StoryDelegate(const StoryModel *model, QObject *parent);
 
     void setTheme(const Theme &theme) { m_theme = theme; }
-    /// Outlines the row that has the focus, for a user of the keyboard.
+    /// Sets whether the row that has the focus is outlined, which keyboard users need.
     void setShowsFocusOutline(bool shows) { m_showsFocusOutline = shows; }
-    /// Returns the height of a row that is so many pixels wide.
+    /// Returns the height of `row` in pixels when the view is `width` pixels wide.
     [[nodiscard]] int heightOf(int row, int width) const;
-    /// Returns the width at the end of a step's row in which a click unfolds it, in pixels.
+    /// Returns the width in pixels of the area at the right end of a step's row where a click folds
+    /// or unfolds the step.
     [[nodiscard]] int unfoldClickAreaWidth() const;
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
@@ -28,9 +29,11 @@ public:
 
 private:
     [[nodiscard]] QFont smallFont() const;
-    /// Returns the left edge of the bar.
+    /// Returns the distance in pixels from the row's left edge to the bar that shows the term's
+    /// colour.
     [[nodiscard]] qreal termBarLeft(const StoryRow &row) const;
-    /// Returns the height of a row's texts, with the space around them. painter: null to measure only.
+    /// Draws the title and reason of `row`, and returns their height including padding. If
+    /// `painter` is null, it only measures them.
     qreal drawRowTexts(QPainter *painter, const StoryRow &row, const QRectF &rect) const;
     void paintCurrentStepBackground(QPainter &painter, const QRectF &rect,
                                     const QModelIndex &index) const;

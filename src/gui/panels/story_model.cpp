@@ -19,7 +19,8 @@ namespace {
 constexpr std::size_t kMostEventsOfStep = 60;
 constexpr qint64 kSearchSliceMillis = 8;
 
-/// Returns the term of the server that did it, or else that of the working leader.
+/// Returns the term that gives a step its colour: the term of the server that acts in the step, or
+/// else the term of the working leader.
 Term termOfStep(const StoryStep &step, const Timeline &timeline)
 {
     const StoryFact &titleFact = step.titleFact();
@@ -36,8 +37,8 @@ Term termOfStep(const StoryStep &step, const Timeline &timeline)
                                      : Term{};
 }
 
-/// Returns the first and the last moment of a step. A result begins with the replies that led to it,
-/// and rounds that change nothing last until the next step.
+/// Returns the first and the last moment whose events belong to a step. A commit or a won election
+/// includes the replies that led to it. A step of fruitless retries extends to the next step.
 std::pair<std::uint64_t, std::uint64_t> momentRangeOfStep(const Timeline &timeline,
                                                           std::size_t number)
 {
@@ -56,15 +57,17 @@ std::pair<std::uint64_t, std::uint64_t> momentRangeOfStep(const Timeline &timeli
     return {first, std::min(last, timeline.end() - 1)};
 }
 
-/// Visits the steps from one on, until it returns false. It unpacks each fact once, which
-/// RunStory::step() would do for each step of a page.
+/// Calls `visit` for each step from the number `first` on, until `visit` returns false. This
+/// unpacks each fact once, whereas RunStory::step() would unpack a page of facts again for each
+/// step.
 template <typename Visit>
 void forEachStepFrom(const RunStory &story, std::size_t first, const Visit &visit)
 {
     const std::uint64_t moment = story.step(first).first().moment;
     std::size_t begun = moment > 0 ? story.stepsUpTo(moment - 1) : 0;
     StoryStep step{{}, first};
-    const auto finish = [&] { // only the story knows the count of rounds
+    // Only RunStory::step() fills in the number of retries of a fact::FailedRetries step.
+    const auto finish = [&] {
         return visit(step.first().as<fact::FailedRetries>() ? story.step(step.number) : step);
     };
     bool continues = true;
@@ -219,7 +222,8 @@ StoryStep StoryModel::stepAsShown(std::size_t number) const
     return step;
 }
 
-/// The headline may know more of its step than the run has recorded yet.
+/// Returns the caption of `step`. For the step in the headline, it uses the headline's caption,
+/// which may include facts that the run has not recorded yet.
 News StoryModel::newsOfStep(const StoryStep &step) const
 {
     const bool isHeadline =
@@ -230,7 +234,8 @@ News StoryModel::newsOfStep(const StoryStep &step) const
     return news;
 }
 
-/// The result is valid until the next call.
+/// Returns the cached row of `step`, and builds it if needed. The reference is valid until the next
+/// call.
 const StoryRow &StoryModel::captionRowOf(std::size_t step) const
 {
     if (!m_captionCache.contains(step)) {
@@ -270,7 +275,7 @@ void StoryModel::show(const Snapshot &snapshot, std::size_t stepsToList)
             hasChanged = refreshStep(step) || hasChanged;
         else if (count != nullptr)
             m_stepsAwaitingRetryCount.insert(step);
-    // The last steps can grow.
+    // Refresh the last two steps, which can still gain facts, and the old and the new current step.
     for (const std::size_t count : {m_stepCount - 1, m_stepCount, seen, m_stepCountThroughCurrent})
         if (count > 0 && count <= m_stepCount)
             hasChanged = refreshStep(count - 1) || hasChanged;
@@ -296,14 +301,16 @@ void StoryModel::show(const Snapshot &snapshot, std::size_t stepsToList)
         Q_EMIT changed();
 }
 
-/// Returns true if a step has another caption by now.
+/// Rebuilds the caption and the unfolded events of `step`. Returns true if the step is listed and
+/// its cached caption has changed.
 bool StoryModel::refreshStep(std::size_t step)
 {
     if (unfoldedRowCount(step) > 0)
         setEventRows(step, eventRowsOf(step));
     const std::unique_ptr<StoryRow> before(m_captionCache.take(step));
     const int row = rowOf(step);
-    if (hasText() && row < 0 && step + 1 == m_stepCount) // it may have the text by now
+    // Search the last step again, since its caption may contain the search text by now.
+    if (hasText() && row < 0 && step + 1 == m_stepCount)
         m_searchedStepCount = std::min(m_searchedStepCount, step);
     if (!before || *before == captionRowOf(step) || row < 0)
         return false;
@@ -372,7 +379,8 @@ void StoryModel::setEventRows(std::size_t step, std::vector<StoryRow> events)
         m_eventRowsByStep.erase(step);
 }
 
-/// Returns at least one row. Heartbeats are left out, unless the step has nothing else.
+/// Returns the rows that `step` unfolds into: its events, or at least a note. Heartbeats are left
+/// out, unless the step has no other events.
 std::vector<StoryRow> StoryModel::eventRowsOf(std::size_t step) const
 {
     const auto note = [step](const QString &words) {
@@ -429,12 +437,14 @@ QString StoryModel::fullCaptionOf(const StoryStep &step) const
 {
     const SentenceRoom room(SentenceRoom::kWhole);
     News news = newsOfStep(step);
-    if (!m_hidesReasons && hasEllipsis(news.title + news.detail)) // it may be the headline's
+    // The caption may come from the headline, already shortened, so build it again in full.
+    if (!m_hidesReasons && hasEllipsis(news.title + news.detail))
         news = newsOf(step, m_timeline, m_captionOptions);
     return QString::fromStdString(news.title + ' ' + news.detail).trimmed();
 }
 
-/// Returns nothing for a row that is copied as it is shown.
+/// Returns the unshortened text of `row` for the clipboard. Returns an invalid QVariant if the row
+/// is to be copied as it is displayed.
 QVariant StoryModel::clipboardTextOf(const StoryRow &row) const
 {
     const QString text = row.isStep() ? fullCaptionOf(stepAsShown(row.step)) : row.fullTitle;

@@ -17,69 +17,76 @@ namespace flotilla {
 
 class FeedModel;
 
-/// A step of the story with its caption, one of its events, or a bookmark.
+/// One row of the story list: a step with its caption, an event or a note below an unfolded step,
+/// or a bookmark.
 struct StoryRow {
     enum class Kind { Step, Election, Violation, Event, Note, Bookmark };
 
     Kind kind = Kind::Step;
-    std::size_t step = 0; ///< from 0
+    /// The number of the row's step, from 0. For a bookmark, the number of steps before it.
+    std::size_t step = 0;
     Instant at = {};
     Term term = {};
     QString title = {};
     QString reason = {};
-    NodeId who = {};          ///< of an event
-    std::uint64_t seq = 0;    ///< likewise
-    QString fullTitle = {};   ///< the title of an event, with its commands in full
-    std::uint64_t moment = 0; ///< of a bookmark
+    NodeId who = {};          ///< For an event: the endpoint at which it happened.
+    std::uint64_t seq = 0;    ///< For an event: its sequence number in the trace.
+    QString fullTitle = {};   ///< For an event: its title, with the commands not shortened.
+    std::uint64_t moment = 0; ///< For a bookmark: its moment.
 
     [[nodiscard]] bool isStep() const { return kind < Kind::Event; }
     bool operator==(const StoryRow &) const = default;
 };
 
-/// The steps of a run that have been told, oldest first. The events of an unfolded step are the rows
-/// after it. A caption is made only when its row is asked for.
+/// Lists the steps of a run's story, oldest first, with the bookmarks between them. The events of
+/// an unfolded step are the rows after that step. Captions are built on demand and cached.
 class StoryModel : public QAbstractListModel {
     Q_OBJECT
 
 public:
-    /// events: has the lines that a step unfolds into.
+    /// Creates the model. `events` supplies the event lines that an unfolded step shows.
     StoryModel(const FeedModel *events, QObject *parent);
 
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
     [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
     [[nodiscard]] StoryRow at(int row) const;
 
-    /// Lists so many steps of a run. The last one that its headline has told is the current one.
+    /// Lists the first `stepsToList` steps of the snapshot's run. The last step that the headline
+    /// has reached becomes the current step.
     void show(const Snapshot &snapshot, std::size_t stepsToList);
     void clear();
-    /// Leaves out the reasons, which could answer the question of a lesson.
+    /// Sets whether captions omit their reasons, which could give away the answer to a lesson's
+    /// question.
     void setHidesReasons(bool hides);
 
-    /// Returns the row of the bookmark that is shown, or else of the current step; -1 if it is not listed.
+    /// Returns the row of the bookmark at the shown time, or else the row of the current step.
+    /// Returns -1 if neither is listed.
     [[nodiscard]] int currentRow() const;
-    /// True if a row comes after the time that is shown.
+    /// True if `row` comes after the time that the window shows.
     [[nodiscard]] bool isInFuture(const StoryRow &row) const;
-    /// True if a step comes after the current one.
+    /// True if `step` comes after the current step.
     [[nodiscard]] bool isInFuture(std::size_t step) const
     {
         return step >= m_stepCountThroughCurrent;
     }
-    /// Returns the row of a step; -1 if it is not listed.
+    /// Returns the row of `step`, or -1 if the step is not listed.
     [[nodiscard]] int rowOf(std::size_t step) const;
 
     /// Returns the number of rows that a step is unfolded into; 0 if it is folded.
     [[nodiscard]] int unfoldedRowCount(std::size_t step) const;
     void setUnfolded(std::size_t step, bool isUnfolded);
 
-    /// Lists only the steps whose captions have this text, in any case; "" for all. A long story is
-    /// searched between the frames.
+    /// Lists only the steps and bookmarks whose captions contain `text`, ignoring case; "" lists
+    /// all. A long story is searched in slices, so that the window stays responsive.
     void setText(const QString &text);
     [[nodiscard]] bool hasText() const { return !m_searchText.isEmpty(); }
     [[nodiscard]] bool isSearching() const
     {
         return hasText() && m_searchedStepCount < m_stepCount;
     }
+    /// Returns the number of steps before filtering.
     [[nodiscard]] std::size_t told() const { return m_stepCount; }
+    /// Returns the number of steps that pass the text filter.
     [[nodiscard]] std::size_t listed() const
     {
         return hasText() ? m_matchingSteps.size() : m_stepCount;
@@ -91,17 +98,20 @@ Q_SIGNALS:
 
 private:
     [[nodiscard]] const StoryRow &captionRowOf(std::size_t step) const;
-    /// Returns a step; the current one only as far as it has come, while time stands still.
+    /// Returns the step with this number. While playback is paused, the current step is cut off at
+    /// the shown moment.
     [[nodiscard]] StoryStep stepAsShown(std::size_t number) const;
     [[nodiscard]] News newsOfStep(const StoryStep &step) const;
     [[nodiscard]] std::vector<StoryRow> eventRowsOf(std::size_t step) const;
     [[nodiscard]] QString fullCaptionOf(const StoryStep &step) const;
     [[nodiscard]] QVariant clipboardTextOf(const StoryRow &row) const;
     [[nodiscard]] bool matchesSearch(const StoryStep &step) const;
-    /// Returns the number of rows of the steps before one, and of their events.
+    /// Returns the number of rows that the listed steps before `step` and their unfolded events
+    /// take up. Bookmark rows are not counted.
     [[nodiscard]] int rowsOfStepsBefore(std::size_t step) const;
     [[nodiscard]] int rowOfBookmark(qsizetype number) const;
-    /// Returns true if the rows have changed.
+    /// Inserts and removes bookmark rows to match m_allBookmarks, the listed steps and the text
+    /// filter. Returns true if the rows have changed.
     bool updateBookmarkRows();
     bool refreshStep(std::size_t step);
     void setEventRows(std::size_t step, std::vector<StoryRow> events);
@@ -111,23 +121,28 @@ private:
     const FeedModel *m_feedModel;
     Timeline m_timeline;
     Telling m_captionOptions;
-    News m_headlineNews; ///< of the headline
+    News m_headlineNews;
     std::size_t m_stepCount = 0;
-    std::size_t m_stepCountThroughCurrent = 0; ///< steps up to the current one
+    /// The number of steps up to and including the current step.
+    std::size_t m_stepCountThroughCurrent = 0;
     bool m_hidesReasons = false;
-    std::optional<std::uint64_t> m_pausedAtMoment; ///< the moment that is shown; empty in Play
+    /// The moment that the window shows while time stands still (see Snapshot::isStill()); empty
+    /// while time runs.
+    std::optional<std::uint64_t> m_pausedAtMoment;
     mutable QCache<std::size_t, StoryRow> m_captionCache{512};
-    /// The steps whose captions were made while their tries still went on, and so lack the count.
+    /// The fact::FailedRetries steps whose captions were built while the retries were still continuing.
+    /// These captions lack the number of retries, and are rebuilt once it is final.
     mutable std::set<std::size_t> m_stepsAwaitingRetryCount;
-    std::map<std::size_t, std::vector<StoryRow>>
-        m_eventRowsByStep; ///< by step; all of them are listed
+    /// The event rows of each unfolded step, keyed by step number. All of these steps are listed.
+    std::map<std::size_t, std::vector<StoryRow>> m_eventRowsByStep;
 
     ShownBookmarks m_allBookmarks;
-    ShownBookmarks m_listedBookmarks; ///< those that have a row
-    BranchPoint m_shownPoint;         ///< that is shown
+    ShownBookmarks m_listedBookmarks; ///< The bookmarks that have a row.
+    BranchPoint m_shownPoint;         ///< The moment and time that the window shows.
 
     QString m_searchText;
-    std::vector<std::size_t> m_matchingSteps; ///< ascending
+    /// The numbers of the steps that contain m_searchText, in ascending order.
+    std::vector<std::size_t> m_matchingSteps;
     std::size_t m_searchedStepCount = 0;
     QTimer m_searchTimer;
 };

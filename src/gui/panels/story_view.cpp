@@ -42,7 +42,7 @@ StoryView::StoryView(StoryModel *model, QWidget *parent)
     connect(verticalScrollBar(), &QScrollBar::valueChanged, this, &StoryView::handleScrolled);
     connect(this, &QTableView::clicked, this, [this](const QModelIndex &index) {
         if (selectionModel()->selectedRows().size() > 1)
-            return; // they are selected to be copied
+            return; // Several rows are selected for copying.
         const StoryRow row = m_model->at(index.row());
         if (m_isUnfoldArrowPressed && row.isStep())
             setRowUnfolded(index, m_model->unfoldedRowCount(row.step) == 0);
@@ -85,7 +85,8 @@ void StoryView::resizeEvent(QResizeEvent *event)
     followCurrentStep();
 }
 
-/// What Find lists stays where it is.
+/// Repaints, and scrolls to the current step if the view follows it. A list of search results is
+/// not scrolled.
 void StoryView::followCurrentStep()
 {
     viewport()->update();
@@ -93,11 +94,12 @@ void StoryView::followCurrentStep()
         scrollToRow(std::max(m_model->currentRow(), 0));
 }
 
-/// The rows above it are measured first, so that they do not push it out of sight later.
+/// Scrolls `row` into view. The rows above are measured first, so that their real heights do not
+/// push `row` out of view later.
 void StoryView::scrollToRow(int row)
 {
     const QScopedValueRollback itself(m_isAutoScrolling, true);
-    // A scroll bar that appears meanwhile changes the heights.
+    // Repeat once if a scroll bar appears, because the narrower viewport changes the row heights.
     for (int width = -1, tries = 2; tries > 0 && width != viewport()->width(); --tries) {
         width = viewport()->width();
         for (int above = row, room = viewport()->height(); above >= 0 && room > 0; --above)
@@ -116,7 +118,8 @@ void StoryView::handleScrolled()
     m_followsCurrentStep = top + rowHeight(row) > 0 && top < viewport()->height();
 }
 
-/// The keys begin at the current step.
+/// Moves the keyboard cursor to the current step when the view gets the focus by keyboard, unless
+/// the user has scrolled away from that step.
 void StoryView::focusInEvent(QFocusEvent *event)
 {
     const bool isByKey =
@@ -138,7 +141,8 @@ void StoryView::keyPressEvent(QKeyEvent *event)
         activateRow(index);
     else if (key == Qt::Key_Right || key == Qt::Key_Left)
         setRowUnfolded(index, key == Qt::Key_Right);
-    else if (key == Qt::Key_Home || key == Qt::Key_End) // a table would stay in its row
+    // For Home and End, QTableView would only move within the current row.
+    else if (key == Qt::Key_Home || key == Qt::Key_End)
         setCurrentIndex(m_model->index(key == Qt::Key_Home ? 0 : m_model->rowCount() - 1));
     else
         QTableView::keyPressEvent(event);
@@ -169,7 +173,8 @@ void StoryView::setRowUnfolded(const QModelIndex &index, bool isUnfolded)
     const int row = m_model->rowOf(step);
     setCurrentIndex(m_model->index(row));
     m_model->setUnfolded(step, isUnfolded);
-    m_followsCurrentStep = false; // a scroll bar may appear
+    // Stop following for now: a new scroll bar would resize the view and scroll it back.
+    m_followsCurrentStep = false;
     scrollToRow(row + m_model->unfoldedRowCount(step));
     scrollToRow(row);
     handleScrolled();

@@ -10,8 +10,8 @@ class StoryDelegate;
 class StoryModel;
 struct StoryRow;
 
-/// The list of a story. It keeps the current step in sight, unless the user has scrolled away from
-/// it. Only the rows in sight are measured.
+/// Shows the rows of a StoryModel. It keeps the current step visible, unless the user has scrolled
+/// away from that step. Row heights are computed only for the visible rows.
 class StoryView : public QTableView {
     Q_OBJECT
 
@@ -19,11 +19,11 @@ public:
     StoryView(StoryModel *model, QWidget *parent);
 
     void setTheme(const Theme &theme);
-    /// Does nothing: it would make the caption of every step.
+    /// Does nothing, because Qt's keyboard search would build the caption of every step.
     void keyboardSearch(const QString & /*search*/) override {}
 
 Q_SIGNALS:
-    /// Emitted when the user wants to go to a step or an event.
+    /// Emitted when the user activates a step, an event or a bookmark in order to go there.
     void chosen(const flotilla::StoryRow &row);
 
 protected:

@@ -16,7 +16,7 @@ namespace flotilla {
 namespace {
 
 constexpr int kMostOutputLines = 2000;
-constexpr qsizetype kMostPrintedCharacters = 20'000; ///< characters at once
+constexpr qsizetype kMostPrintedCharacters = 20'000; ///< The limit for one call of print().
 
 } // namespace
 
@@ -29,7 +29,8 @@ TerminalPanel::TerminalPanel(SessionLink *link, Selection *selection, Commands *
     m_output->setAccessibleName(tr("Replies of etcd"));
     m_output->installEventFilter(this);
     m_output->setReadOnly(true);
-    m_output->setAttribute(Qt::WA_InputMethodEnabled); // so KeyRouter leaves typed text to it
+    // This attribute makes KeyRouter leave typed text to the output view.
+    m_output->setAttribute(Qt::WA_InputMethodEnabled);
     m_output->setTabChangesFocus(true);
     m_output->setFrameShape(QFrame::NoFrame);
     m_output->setMaximumBlockCount(kMostOutputLines);
@@ -65,7 +66,7 @@ TerminalPanel::TerminalPanel(SessionLink *link, Selection *selection, Commands *
     updateMarksMenu();
 }
 
-/// Text that is typed in the output goes to the input, as in any terminal.
+/// Redirects text that is typed in the output view to the input field, as in any terminal.
 bool TerminalPanel::eventFilter(QObject *watched, QEvent *event)
 {
     const bool isPress = event->type() == QEvent::KeyPress;
@@ -85,8 +86,8 @@ bool TerminalPanel::eventFilter(QObject *watched, QEvent *event)
 
 void TerminalPanel::showSnapshot(const Snapshot &snapshot)
 {
-    if (std::exchange(m_dataFolder, snapshot.dataFolder)
-        != snapshot.dataFolder) { // another cluster
+    // A different data folder means a different cluster.
+    if (std::exchange(m_dataFolder, snapshot.dataFolder) != snapshot.dataFolder) {
         m_output->clear();
         m_backendDescription = m_clientCommand = QString();
     }

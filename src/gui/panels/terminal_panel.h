@@ -10,7 +10,8 @@ class QToolButton;
 
 namespace flotilla {
 
-/// A command line for the cluster's clients, and the marks to go back to.
+/// A terminal in which the user sends client commands to an etcd cluster. Its buttons set a mark (a
+/// saved copy of the members' data) and restart the cluster from a mark.
 class TerminalPanel : public Panel {
     Q_OBJECT
 

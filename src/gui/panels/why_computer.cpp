@@ -53,7 +53,7 @@ QStringList observationLines(const Observation &seen, const Snapshot &snapshot)
 
 QList<WhyLine> linesOnThisComputer(const Snapshot &snapshot, std::uint64_t moment, NodeId who)
 {
-    constexpr qsizetype kMostFacts = 12; // one action can cause many events
+    constexpr qsizetype kMostFacts = 12; // One action can cause many events.
     const Timeline &timeline = snapshot.timeline;
     if (moment <= timeline.first() || moment >= timeline.end())
         return {};
@@ -64,7 +64,8 @@ QList<WhyLine> linesOnThisComputer(const Snapshot &snapshot, std::uint64_t momen
         if (who == NodeId{} || seen.endpoint == who)
             facts += observationLines(seen, snapshot);
         if (!now.marks.contains(Mark::Act))
-            break; // later ones are of events without a line in the trace
+            // Later observations belong to events that have no line in the trace.
+            break;
     }
     if (facts.isEmpty())
         return {};

@@ -4,9 +4,9 @@
 
 namespace flotilla {
 
-/// Returns the section "On this computer": what the threads have measured in a moment. Empty if
-/// nothing was measured, as with simulated servers, and for events that were only replayed.
-/// who: the only thread of interest; NodeId{} for all.
+/// Returns the lines of the section "On this computer": the bytes received, the thread and the
+/// saves that were observed for `moment`. Returns no lines if nothing was observed, as with
+/// simulated servers or replayed events. `who` selects one endpoint; NodeId{} selects all.
 [[nodiscard]] QList<WhyLine> linesOnThisComputer(const Snapshot &snapshot, std::uint64_t moment,
                                                  NodeId who = {});
 

@@ -13,7 +13,8 @@ namespace {
 
 constexpr qsizetype kMostRecordedEventsListed = 12;
 
-/// Answers with the last steps of the server concerned, up to the moment that is asked about.
+/// Answers "Why?" for a recording of another program. A recording has no causes, so the answer
+/// lists the last events of the server concerned, up to the moment in question.
 class RecordedAnswer {
     Q_DECLARE_TR_FUNCTIONS(flotilla::WhyWords)
 
@@ -40,7 +41,8 @@ public:
         addRecentEventsOf(message.from,
                           m_past.moment(m_past.sentIn(m_moment, hit.id).value_or(m_moment)).seq);
     }
-    /// Goes back to where the entry was committed; or stored, if it is not committed.
+    /// Lists the server's last events up to the moment at which it committed the entry. If the
+    /// server has not committed the entry, the list ends where the entry was stored.
     void answer(const EntryHit &entry)
     {
         const ServerView *now = m_past.server(m_moment, entry.server);

@@ -30,7 +30,9 @@ WhyLine lineOfCheck(const StepChecks::Line &check)
     return line;
 }
 
-/// Returns nothing while the leader is still collecting copies.
+/// Returns the conditions that explain an idle leader: those of its heartbeats if all its entries
+/// are committed, or those that keep it from committing an entry of an older term. Returns nothing
+/// while the leader is still replicating an entry.
 std::optional<StepChecks> checksOfIdleLeader(const Snapshot &snapshot, const ServerView &leader)
 {
     const Status &status = leader.status;

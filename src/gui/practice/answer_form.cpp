@@ -26,7 +26,7 @@ QLabel *addPartLabel(QWidget *form, const char *name)
     return label;
 }
 
-/// Returns how many options share a row.
+/// Returns how many option buttons to put in one row. Shorter labels allow more buttons.
 int optionsPerRow(const practice::QuestionPart &part)
 {
     qsizetype longest = 0;
@@ -91,7 +91,8 @@ QList<QWidget *> AnswerForm::buttons() const
     return all;
 }
 
-/// A server can also be chosen by its row, which is the larger target.
+/// Returns the choice that a click on `what` makes, if any. A click on a log entry can also choose
+/// its server, because the log is a larger target.
 std::optional<AnswerForm::PickInPart> AnswerForm::choiceAt(const Hit &what) const
 {
     const auto *entry = std::get_if<EntryHit>(&what);
@@ -155,7 +156,9 @@ void AnswerForm::choose(PickInPart choice)
     updateWidgets();
     if (!isChanged)
         return;
-    if (const QLabel *chosen = m_pickSummaryLabels[choice.part]) // the focus is on the stage
+    // Announce the choice to screen readers, because the focus is on the stage and not on the
+    // label.
+    if (const QLabel *chosen = m_pickSummaryLabels[choice.part])
         announce(this, chosen->text());
     Q_EMIT answerChanged();
 }

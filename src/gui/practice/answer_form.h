@@ -13,7 +13,8 @@ class QLabel;
 
 namespace flotilla {
 
-/// The parts of one question with their buttons, and the answer that the user has chosen so far.
+/// Shows the prompts and answer buttons for the parts of one question, and holds the answer that
+/// the user has chosen so far.
 class AnswerForm : public QWidget {
     Q_OBJECT
 
@@ -22,17 +23,19 @@ public:
 
     [[nodiscard]] const practice::Question &question() const { return m_question; }
     [[nodiscard]] const practice::Answer &answer() const { return m_answer; }
-    /// True if every part has a pick, or the user has said that it has none.
+    /// True if the user has chosen something, or "None", in every part of the question.
     [[nodiscard]] bool isEveryPartAnswered() const;
-    /// Shows an answer that cannot be changed any more.
+    /// Shows `answer` and makes the form read-only.
     void showFinalAnswer(const practice::Answer &answer);
-    /// Chooses or releases a server or entry.
+    /// Selects or deselects the server or log entry that the user has clicked on the stage.
     void handleStageClick(const Hit &what);
-    /// Presses the button with this number, from 1. If the labels are numbers, it is the label.
+    /// Chooses the option whose label is `number`, or else the option at that position (from 1). If
+    /// the question has no option buttons, chooses the server or log entry with that number.
     void handleDigitKey(int number);
-    /// Returns what the stage shows and offers for this answer.
+    /// Returns the CanvasTask that marks the current answer on the stage and describes what clicks
+    /// do.
     [[nodiscard]] CanvasTask canvasTask() const;
-    /// Returns the buttons in the order of the Tab key.
+    /// Returns the buttons in tab order.
     [[nodiscard]] QList<QWidget *> buttons() const;
 
 Q_SIGNALS:
@@ -59,12 +62,17 @@ private:
     practice::Answer m_answer;
     bool m_isReadOnly = false;
     std::vector<OptionButton> m_optionButtons;
-    std::vector<QLabel *> m_pickSummaryLabels;    ///< by part; nullptr if it has buttons
-    std::vector<QAbstractButton *> m_noneButtons; ///< by part; nullptr if it takes one pick
-    std::set<std::size_t> m_partsAnsweredNone;    ///< for which the user has chosen "None"
+    /// For each part, the label that lists the chosen servers or entries; nullptr if the part has
+    /// option buttons.
+    std::vector<QLabel *> m_pickSummaryLabels;
+    /// For each part, its "None" button; nullptr if the part takes exactly one choice.
+    std::vector<QAbstractButton *> m_noneButtons;
+    /// The indexes of the parts for which the user has chosen "None".
+    std::set<std::size_t> m_partsAnsweredNone;
 };
 
-/// Returns what the stage shows of a question, with an answer marked on it.
+/// Returns the CanvasTask that sets up the stage for `question` and marks the servers and entries
+/// chosen in `answer`.
 [[nodiscard]] CanvasTask canvasTaskFor(const practice::Question &question,
                                        const practice::Answer &answer);
 

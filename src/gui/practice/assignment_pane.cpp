@@ -29,8 +29,10 @@ AssignmentPane::AssignmentPane(practice::Assignment assignment,
     m_ui->setupUi(this);
     m_ui->exerciseTitle->setText(m_assignment.title);
     m_ui->nameEdit->setText(QSettings().value(kStudentSetting).toString());
+    // The connection is queued, because otherwise the Return key would also activate the widget
+    // that gets the focus next.
     connect(m_ui->nameEdit, &QLineEdit::returnPressed, this, &AssignmentPane::submitName,
-            Qt::QueuedConnection); // or the key would also press what gets the focus
+            Qt::QueuedConnection);
     connect(m_ui->leadButton, &QPushButton::clicked, this, &AssignmentPane::handleMainButton);
     connect(m_ui->taskList, &QListWidget::itemActivated, this, &AssignmentPane::handleMainButton);
     connect(m_ui->handInButton, &QPushButton::clicked, this, [this] {
@@ -76,7 +78,9 @@ void AssignmentPane::submitName()
 void AssignmentPane::showEvent(QShowEvent *event)
 {
     Exercise::showEvent(event);
-    if (m_coursework != nullptr && !event->spontaneous()) // a lesson may have been read meanwhile
+    // Refresh the list, because the student may have answered in a lesson while the pane was
+    // hidden.
+    if (m_coursework != nullptr && !event->spontaneous())
         listTasks();
 }
 
@@ -140,7 +144,7 @@ void AssignmentPane::handleMainButton()
 
 void AssignmentPane::saveHandIn(const QString &file)
 {
-    listTasks(); // with the answers of other windows
+    listTasks(); // This also loads the answers given in other windows.
     if (const auto saved =
             m_fileChooser->save(file, m_coursework->handIn().write(m_assignment.title));
         !saved)

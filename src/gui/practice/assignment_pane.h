@@ -13,12 +13,13 @@ namespace Ui {
 class AssignmentPane;
 }
 
-/// Asks for the student's name, lists the tasks of an assignment, and saves the hand-in.
+/// Asks for the student's name, lists the tasks of an assignment, and saves the file that the
+/// student hands in.
 class AssignmentPane : public Exercise {
     Q_OBJECT
 
 public:
-    /// work: null until the student has given a name.
+    /// Creates the pane. If `coursework` is null, the pane first asks for the student's name.
     AssignmentPane(practice::Assignment assignment,
                    std::shared_ptr<practice::Coursework> coursework, ClusterCanvas *canvas);
     ~AssignmentPane() override;

@@ -10,7 +10,8 @@ namespace flotilla {
 
 namespace {
 
-// A page stays in view while its events play, so a pause need not cover all of its text.
+// A page stays visible while its events play, so the pause can be shorter than the time needed to
+// read the page.
 constexpr int kBasePauseMillis = 600;
 constexpr qsizetype kPauseMillisPerLetter = 18;
 constexpr qsizetype kMostExtraPauseMillis = 4000;
@@ -55,7 +56,8 @@ void DemoAutoPlayer::handleSnapshot(const Snapshot &snapshot)
         return stop();
     if (snapshot.playing)
         return m_readingPauseTimer.stop();
-    // A violation pauses the run too, in the middle of a page.
+    // A safety violation also pauses the run, in the middle of a page. Add reading time only if the
+    // lesson is waiting for the reader.
     const bool isToBeRead = lesson.waits == LessonState::Waits::Reader && lesson.pages.size() > 1;
     const qsizetype letters = isToBeRead ? lesson.pages.back().text.size() : 0;
     if (!m_readingPauseTimer.isActive())

@@ -9,13 +9,14 @@ class RunOpener;
 class SessionLink;
 struct Snapshot;
 
-/// Plays a demonstration from its first page to its last, with a pause on each for reading. It
-/// stops for good when the user takes over.
+/// Plays a demonstration lesson automatically from its first page to its last, and pauses on each
+/// page so that the user can read it. Once the user controls the run, automatic playing stays off
+/// until the next start().
 class DemoAutoPlayer : public QObject {
 public:
     DemoAutoPlayer(SessionLink *session, const RunOpener *opener, QObject *parent);
 
-    /// To be called when a demonstration has been requested.
+    /// Turns automatic playing on. Call it after requesting that a demonstration be opened.
     void start();
     void stop();
 

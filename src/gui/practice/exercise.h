@@ -11,34 +11,37 @@ namespace flotilla {
 
 class ClusterCanvas;
 
-/// The panel of something to practise. It also decides what the stage beside it shows.
+/// The base class of the panels in the PracticeRoom, such as a quiz or a puzzle. An exercise also
+/// controls what the stage (the drawing of the cluster) beside it shows.
 class Exercise : public QWidget {
     Q_OBJECT
 
 public:
     explicit Exercise(ClusterCanvas *canvas);
 
-    /// Shows the exercise, after its signals are connected.
+    /// Starts the exercise. Call it after connecting the exercise's signals.
     virtual void begin() = 0;
-    /// Handles a click or Enter on the stage.
+    /// Handles a click, or the Enter key, on an item of the stage.
     virtual void handleStageClick(const Hit & /*what*/) {}
-    /// Handles a digit from 1 to 9, which stands for a button.
+    /// Handles a digit key from 1 to 9, which is a shortcut for an answer button, a server or an
+    /// entry.
     virtual void handleDigitKey(int /*number*/) {}
     virtual void undo() {}
-    /// False if the panel is shown alone.
+    /// True if the exercise uses the shared canvas as its stage. Otherwise that canvas is hidden.
     [[nodiscard]] virtual bool usesSharedCanvas() const { return true; }
-    /// Returns a widget that is shown instead of the stage, or nullptr. The exercise deletes it.
+    /// Returns a widget to show instead of the shared canvas, or nullptr. The exercise owns the
+    /// widget.
     [[nodiscard]] virtual QWidget *ownStageWidget() const { return nullptr; }
     virtual void setTheme(const Theme & /*theme*/) {}
-    /// Returns the text of the button that leads back here, such as "Back to the question".
+    /// Returns the text of a button that returns to this exercise, such as "Back to the question".
     [[nodiscard]] virtual QString backButtonText() const = 0;
-    /// Jumps to the end of what moves on the stage.
+    /// Stops the running animation, if any, and calls its `onEnd` function.
     void endAnimation();
 
 Q_SIGNALS:
-    /// Emitted with the place within practice: "Questions · 3 of 8".
+    /// Emitted with the new breadcrumb text, such as "Questions · 3 of 8".
     void breadcrumbChanged(const QString &breadcrumb);
-    /// Emitted with a scenario that is to be played on real servers.
+    /// Emitted when the user wants to watch `scenario` play on real servers.
     void watchRequested(const QString &scenario);
     void finished();
 
@@ -48,7 +51,8 @@ protected:
     [[nodiscard]] ClusterCanvas &canvas() const { return *m_canvas; }
     void showOnStage(const ClusterView &view);
     void setHeadline(const QString &title, const QString &detail, bool isViolation = false);
-    /// Shows views from share 0 to 1 at an even pace, and then calls the function.
+    /// Animates the stage for `millis` milliseconds by showing `viewAt` for fractions that rise
+    /// linearly from 0 to 1. Then calls `onEnd`.
     void animate(AnimationViewFunction viewAt, int millis, std::function<void()> onEnd);
     [[nodiscard]] bool isAnimating() const { return m_onAnimationEnd != nullptr; }
 

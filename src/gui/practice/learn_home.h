@@ -24,7 +24,8 @@ public:
     explicit LearnHome(QWidget *parent = nullptr);
     ~LearnHome() override;
 
-    /// Shows a section with today's progress, and selects the first item that is not done.
+    /// Lists a section with the user's current progress, and selects the first item that is not
+    /// done.
     void turnTo(Section section);
     [[nodiscard]] Section section() const { return m_section; }
     /// Returns the menu for commands about assignments and progress.
@@ -32,7 +33,8 @@ public:
 
 Q_SIGNALS:
     void lessonChosen(const QString &file);
-    /// kind: "" for all kinds.
+    /// Emitted when the user chooses a round of questions. An empty `kind` means one question of
+    /// each kind.
     void questionRoundChosen(const QString &kind, flotilla::practice::Grade grade);
     void rolePlayQuizChosen();
     void puzzleChosen(const QString &id);
@@ -41,17 +43,17 @@ private:
     struct Row {
         QString id;
         QString title;
-        QString progressText = {}; ///< "3 right"
+        QString progressText = {}; ///< For example "3 right".
         bool isDone = false;
         QString description = {};
-        int number = 0; ///< 0: the row has none
+        int number = 0; ///< The number shown before the title; 0 for no number.
     };
 
     [[nodiscard]] practice::Grade selectedDifficulty() const;
     void listLessons();
     void listQuestions();
     void listPuzzles();
-    /// Adds a heading, unless it is that of the rows before.
+    /// Adds a heading row, unless the previous heading has the same text.
     void addHeading(const QString &heading);
     void addRow(const Row &row);
     void emitChosenSignal(const QString &id);

@@ -26,13 +26,14 @@ namespace flotilla {
 
 namespace {
 
-/// Short enough to be typed after `flotilla-cli question --seed`.
+/// Returns a random seed that is short enough to type after `flotilla-cli question --seed`.
 std::uint64_t freshPracticeSeed()
 {
     return QRandomGenerator::global()->bounded(1'000'000U);
 }
 
-/// True for commands that concern neither the run nor its panels.
+/// True if the command can be used without leaving the exercise, because it does not need the run
+/// or its panels to be visible.
 bool worksInPractice(const CommandSpec &spec)
 {
     using enum CommandId;
@@ -61,8 +62,10 @@ PracticeCommands::PracticeCommands(SessionLink *session, Commands *commands, Sid
     connect(session, &SessionLink::openRequested, this, &PracticeCommands::leave);
     auto *lesson = side->lessons();
     connect(opener, &RunOpener::ended, lesson, [lesson] { lesson->setWayBack({}); });
+    // The connection is queued, because the command that turns the lesson's page also calls
+    // leave(), and enterPractice() has to run after that call.
     connect(lesson, &LessonPanel::wayBackRequested, this, &PracticeCommands::enterPractice,
-            Qt::QueuedConnection); // the command that turns the page also calls leave()
+            Qt::QueuedConnection);
     commands->when(Questions, this, [this] { showLearnHome(LearnHome::Section::Questions); });
     commands->when(Puzzles, this, [this] { showLearnHome(LearnHome::Section::Puzzles); });
     commands->fill(m_learnHome->menu(), {OwnLogs, OpenAssignment, ExportProgress, ImportProgress});
@@ -169,7 +172,7 @@ void PracticeCommands::openEditorWithShownLogs(const ClusterView *run)
 {
     const bool isInRoom = m_room != nullptr && m_runAndPracticeStack->currentWidget() == m_room;
     if (isInRoom && (m_coursework || !m_room->exercise()->usesSharedCanvas()))
-        return; // an assignment is to be solved without it
+        return; // Assignments must be solved without the editor.
     const ClusterView *view = isInRoom ? m_room->canvas()->view().get() : run;
     if (view == nullptr)
         return;
@@ -203,7 +206,9 @@ void PracticeCommands::openAssignmentTask(const std::shared_ptr<practice::Course
     startExercise(std::move(pane), {}, coursework);
 }
 
-/// The lesson begins behind the prediction before, and all of its predictions count.
+/// Opens the lesson of a prediction task, at the page after the previous prediction. Every
+/// prediction that the student answers in the lesson is passed to `coursework`, not just the one in
+/// `task`.
 void PracticeCommands::openLesson(const std::shared_ptr<practice::Coursework> &coursework,
                                   const practice::PredictionTask &task)
 {
@@ -230,7 +235,8 @@ void PracticeCommands::returnToExerciseList()
         showLearnHome(m_homeSectionOfExercise);
 }
 
-/// then: called when the exercise has ended; showParentList() by default.
+/// Shows `exercise` in the PracticeRoom. `onFinished` is called when the exercise has finished, and
+/// defaults to returnToExerciseList().
 void PracticeCommands::startExercise(std::unique_ptr<Exercise> exercise,
                                      std::function<void()> onFinished,
                                      std::shared_ptr<practice::Coursework> coursework)
@@ -255,7 +261,8 @@ void PracticeCommands::enterPractice()
     Q_EMIT practiceEntered();
 }
 
-/// In the editor of logs, the way back leads to the run behind it.
+/// Updates the text and the enabled state of the PreviousRun action. In the log editor, that action
+/// returns to the run that the editor hides.
 void PracticeCommands::updatePreviousRunAction()
 {
     const bool isInEditor = m_commands->isDiverted(CommandId::PreviousRun);

@@ -32,31 +32,37 @@ struct PredictionTask;
 struct Puzzle;
 } // namespace practice
 
-/// Opens exercises, and switches the window between them and the run.
+/// Opens exercises, and switches the window between the PracticeRoom and the view of the run.
 class PracticeCommands : public QObject {
     Q_OBJECT
 
 public:
-    /// pages: has `frame` on its first page, and gets the room as its second.
+    /// Connects the practice commands. `pages` must have `frame` on its first page. The
+    /// PracticeRoom is added as the second page when it is first needed.
     PracticeCommands(SessionLink *session, Commands *commands, SidePanel *side, RunOpener *opener,
                      QStackedWidget *pages, WindowFrame *frame);
 
     void setTheme(const Theme &theme);
     void openQuiz(std::unique_ptr<practice::Quiz> quiz);
     void openPuzzle(const practice::Puzzle &puzzle);
-    /// work: null if the student has still to give a name.
+    /// Opens the task list of an assignment. If `coursework` is null, the student is first asked
+    /// for a name.
     void openAssignment(const practice::Assignment &assignment,
                         std::shared_ptr<practice::Coursework> coursework = {});
-    /// Opens the editor of logs with a text; without one, with the text that it had last.
+    /// Opens the log editor with `text`. Without `text`, the editor shows the user's stored logs,
+    /// or an example if there are none.
     void openLogEditor(const std::optional<QString> &text = {});
-    /// Opens it with the logs of the exercise that is shown, or else with those of the run.
+    /// Opens the log editor with the logs of the visible exercise, or with the logs in `run` if no
+    /// exercise is visible. Does nothing in a task of an assignment, or if the visible exercise
+    /// does not use the shared canvas.
     void openEditorWithShownLogs(const ClusterView *run);
-    /// Shows the run. An exercise is kept, and a notice leads back to it.
+    /// Switches the window from the exercise back to the run. The exercise is kept, and a notice
+    /// offers to return to it.
     void leave();
     void updatePreviousRunAction();
 
 Q_SIGNALS:
-    /// Emitted when an exercise takes the place of the run.
+    /// Emitted when the window switches to an exercise.
     void practiceEntered();
 
 private:
@@ -80,10 +86,13 @@ private:
     WindowFrame *m_windowFrame;
     LearnHome *m_learnHome;
     DemoAutoPlayer *m_demoPlayer;
-    LearnHome::Section m_homeSectionOfExercise = LearnHome::Section::Questions; ///< of the exercise
-    std::shared_ptr<practice::Coursework> m_coursework; ///< if the exercise is one of its tasks
+    /// The section of LearnHome that lists the current exercise.
+    LearnHome::Section m_homeSectionOfExercise = LearnHome::Section::Questions;
+    /// The coursework that the current exercise is a task of; null if it is not a task of an
+    /// assignment.
+    std::shared_ptr<practice::Coursework> m_coursework;
     Theme m_theme;
-    PracticeRoom *m_room = nullptr; ///< made when it is first needed
+    PracticeRoom *m_room = nullptr; ///< Created on first use, by room().
     MessageBar *m_backToExerciseBar = nullptr;
 };
 

@@ -14,12 +14,14 @@ namespace flotilla {
 
 namespace {
 
-// In sizes of type.
+// Widths in em, that is, in multiples of the font's pixel size.
 constexpr int kExerciseLeastWidthEm = 23;
 constexpr int kExerciseMostWidthEm = 31;
 constexpr int kExerciseAloneWidthEm = 46;
-constexpr int kSideBySideLeastWidthEm = 66; ///< in an upright window that is narrower, it is below
+/// In a portrait window narrower than this, the exercise panel is placed below the stage.
+constexpr int kSideBySideLeastWidthEm = 66;
 
+/// The exercise panel's share of the height when it is below the stage.
 constexpr int kExerciseHeightPercent = 42;
 
 bool isUndoKey(const QKeyEvent &key)
@@ -27,7 +29,8 @@ bool isUndoKey(const QKeyEvent &key)
     return KeyBindings().of(CommandId::UndoAct).contains(QKeySequence(key.keyCombination()));
 }
 
-/// True for keys that are commands for the run elsewhere, such as K, Space and Ctrl+Z.
+/// True if the exercise should get `key` although it may be a shortcut for the run elsewhere in the
+/// window, such as K, Space and Ctrl+Z.
 bool isKeyOfExercise(const QKeyEvent &key)
 {
     const bool isFunctionKey = key.key() >= Qt::Key_F1 && key.key() <= Qt::Key_F35;
@@ -66,7 +69,8 @@ void PracticeRoom::startExercise(std::unique_ptr<Exercise> exercise)
     discardExercise();
     m_exercise = std::exchange(m_suspendedExercise, nullptr);
     discardExercise();
-    canvas()->setTask({}); // it calls the exercise
+    // Reset the CanvasTask, because it may hold a callback into the old exercise.
+    canvas()->setTask({});
     canvas()->setLogsShown(true);
     canvas()->chooseNothing();
     canvas()->zoomToFit();
@@ -96,7 +100,7 @@ void PracticeRoom::goBack()
     setFocus(Qt::OtherFocusReason);
 }
 
-/// The exercise may be the caller.
+/// Removes the current exercise from the room. It is deleted later, because it may be the caller.
 void PracticeRoom::discardExercise()
 {
     if (m_exercise == nullptr)

@@ -16,8 +16,9 @@ namespace Ui {
 class PracticeRoom;
 }
 
-/// Takes the place of the run in the window while the user practises: a stage of its own, and the
-/// panel of one exercise. The run, its timeline and its panels would give answers away.
+/// The page that replaces the view of the run while the user practises. It has its own stage and
+/// the panel of one exercise. The run, its timeline and its panels are hidden because they would
+/// give answers away.
 class PracticeRoom : public QWidget {
     Q_OBJECT
 
@@ -26,14 +27,15 @@ public:
     ~PracticeRoom() override;
 
     [[nodiscard]] ClusterCanvas *canvas() const;
-    /// Returns nullptr before the first one.
+    /// Returns the current exercise, or nullptr if no exercise has been started yet.
     [[nodiscard]] Exercise *exercise() const { return m_exercise; }
-    /// Replaces the exercise, and begins it.
+    /// Discards the current exercise and any suspended one, and starts `exercise`.
     void startExercise(std::unique_ptr<Exercise> exercise);
-    /// Shows an exercise that has its own stage, and keeps the present one. The button at the top
-    /// returns to that.
+    /// Suspends the current exercise and starts `exercise`, which must have its own stage. The back
+    /// button at the top then returns to the suspended exercise.
     void startOnTopOfCurrent(std::unique_ptr<Exercise> exercise);
-    /// True if the button at the top returns to an assignment.
+    /// Labels the back button at the top as leading to the assignment, or to the list of all
+    /// exercises.
     void setBackLeadsToAssignment(bool isInAssignment);
     void setTheme(const Theme &theme);
 
@@ -54,7 +56,8 @@ private:
 
     std::unique_ptr<Ui::PracticeRoom> m_ui;
     Exercise *m_exercise = nullptr;
-    Exercise *m_suspendedExercise = nullptr; ///< by suspendAndStart()
+    /// The exercise that startOnTopOfCurrent() has hidden, or nullptr.
+    Exercise *m_suspendedExercise = nullptr;
     QString m_suspendedBreadcrumb;
     Theme m_theme;
 };

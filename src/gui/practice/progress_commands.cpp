@@ -36,8 +36,8 @@ ProgressCommands::ProgressCommands(const Commands *commands, QWidget *window)
     window->installEventFilter(this);
     connect(&KeptWork::instance(), &KeptWork::storageProblemOccurred, this,
             &ProgressCommands::reportStorageProblems, Qt::QueuedConnection);
-    QTimer::singleShot(0, this,
-                       &ProgressCommands::reportStorageProblems); // from before there was a window
+    // Report the problems that occurred before the window existed.
+    QTimer::singleShot(0, this, &ProgressCommands::reportStorageProblems);
 }
 
 bool ProgressCommands::eventFilter(QObject *watched, QEvent *event)
@@ -49,7 +49,8 @@ bool ProgressCommands::eventFilter(QObject *watched, QEvent *event)
     return true;
 }
 
-/// It uses dialogs, because an exercise hides the notices.
+/// Warns about damaged files and unsaved work. It uses dialogs, because the window's notices are
+/// hidden during an exercise.
 void ProgressCommands::reportStorageProblems()
 {
     if (const QStringList files = KeptWork::instance().takeDamagedFiles(); !files.isEmpty()) {

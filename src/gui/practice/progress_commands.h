@@ -14,8 +14,8 @@ namespace flotilla {
 
 class Commands;
 
-/// Exports the user's progress to a file, and imports such a file. Tells if the user's work is not
-/// stored, and asks before the window closes then.
+/// Exports the user's progress to a file, and imports such a file. It also warns if the user's work
+/// cannot be saved, and asks for confirmation before the window closes with unsaved work.
 class ProgressCommands : public QObject {
     Q_OBJECT
 
@@ -37,8 +37,10 @@ private:
 
     QWidget *m_window;
     std::unique_ptr<FileChooser> m_fileChooser;
-    QPointer<QMessageBox> m_retrySavingDialog; ///< of askToRetrySaving(), while it is open
-    bool m_mayCloseUnsaved = false;            ///< the user has chosen to close without the work
+    /// The dialog of askToRetrySaving(); null while it is closed.
+    QPointer<QMessageBox> m_retrySavingDialog;
+    /// True if the user has chosen to close the window and discard the unsaved work.
+    bool m_mayCloseUnsaved = false;
 };
 
 } // namespace flotilla

@@ -7,10 +7,10 @@
 
 namespace flotilla {
 
-/// One dot for each question of a round.
+/// Shows the progress of a quiz as a row of dots, one per question.
 class ProgressDots : public QWidget {
 public:
-    /// By the first try.
+    /// The result of the user's first try at a question.
     enum class FirstTryResult { Unanswered, Right, Wrong };
 
     using QWidget::QWidget;

@@ -59,7 +59,8 @@ PuzzlePane::PuzzlePane(practice::Puzzle puzzle, const QString &finishButtonText,
     connect(m_ui->hintButton, &QPushButton::clicked, this, &PuzzlePane::startHintSearch);
     connect(m_ui->leadButton, &QPushButton::clicked, this, &Exercise::finished);
     connect(m_ui->verdictCard, &VerdictCard::buttonClicked, this, [this] {
-        const std::function<void()> action = m_onVerdictButtonClicked; // it may replace itself
+        // Call a copy, because the action may assign a new m_onVerdictButtonClicked.
+        const std::function<void()> action = m_onVerdictButtonClicked;
         action();
     });
     connect(&m_hintSearchWatcher, &QFutureWatcherBase::finished, this, &PuzzlePane::showHint);
@@ -85,7 +86,8 @@ void PuzzlePane::begin()
     Q_EMIT breadcrumbChanged(tr("Puzzle"));
     announce(this, spokenTogether(
                        {m_game.puzzle().title, m_game.puzzle().text, m_ui->limitsLabel->text()}));
-    showGameState(); // the task asks for the view
+    // Show the state before setting the CanvasTask below, whose callback reads the canvas's view.
+    showGameState();
     CanvasTask task;
     task.prompt = tr("Click a server or a waiting message to make a move");
     task.pressWords = [pane = QPointer(this)](const Hit &what) {
@@ -217,7 +219,8 @@ void PuzzlePane::showScore()
     m_ui->scoreLabel->setText(score);
 }
 
-/// The latest moves stay in view, in at most a quarter of the panel.
+/// Fills the list of played moves and scrolls to the latest. The list takes at most a quarter of
+/// the panel's height, but always shows at least one row.
 void PuzzlePane::listPlayedMoves()
 {
     QListWidget *list = m_ui->playedList;
@@ -245,7 +248,8 @@ void PuzzlePane::resizeEvent(QResizeEvent *event)
 
 void PuzzlePane::listPossibleMoves()
 {
-    for (QWidget *button : std::exchange(m_moveButtons, {})) { // one of them may be the caller
+    // Delete the old buttons later, because one of them may be the caller.
+    for (QWidget *button : std::exchange(m_moveButtons, {})) {
         button->hide();
         m_ui->movesColumn->removeWidget(button);
         button->deleteLater();

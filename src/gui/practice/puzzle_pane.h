@@ -17,17 +17,20 @@ namespace Ui {
 class PuzzlePane;
 }
 
-/// One puzzle: its goal, the possible moves, undo and hints.
+/// The panel for playing one puzzle. It shows the goal and the possible moves, and offers undo and
+/// hints.
 class PuzzlePane : public Exercise {
     Q_OBJECT
 
 public:
-    /// onward: the text of the button that emits finished() once the puzzle is solved.
+    /// Creates the pane. `finishButtonText` labels the button that appears once the puzzle is
+    /// solved, and that emits finished().
     PuzzlePane(practice::Puzzle puzzle, const QString &finishButtonText, ClusterCanvas *canvas);
     ~PuzzlePane() override;
 
     void begin() override;
-    /// Plays the move of a message, or opens a menu with the moves of a server.
+    /// Plays the move that belongs to the clicked server or message. If there are several, opens a
+    /// menu of them.
     void handleStageClick(const Hit &what) override;
     void handleDigitKey(int number) override;
     void undo() override;
@@ -35,7 +38,8 @@ public:
 
     /// Sets the address of the web page that copied links lead to.
     void setLinkBaseUrl(const QString &url) { m_linkBaseUrl = url; }
-    /// Makes the puzzle a task of an assignment. taken: the hints of earlier attempts.
+    /// Makes the puzzle a task of an assignment, with that assignment's rule for hints.
+    /// `takenEarlier` is the number of hints that the student took in earlier attempts.
     void setAssignmentHintPolicy(practice::HintPolicy hints, int takenEarlier);
 
 Q_SIGNALS:
@@ -67,7 +71,8 @@ private:
     QList<QWidget *> m_moveButtons;
     std::function<void()> m_onVerdictButtonClicked;
     QFutureWatcher<practice::PuzzleHint> m_hintSearchWatcher;
-    std::shared_ptr<std::atomic<bool>> m_hintSearchCancelFlag; ///< null while no hint is searched
+    /// The flag that cancels the background search for a hint; null while no search is running.
+    std::shared_ptr<std::atomic<bool>> m_hintSearchCancelFlag;
 };
 
 } // namespace flotilla

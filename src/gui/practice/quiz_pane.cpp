@@ -121,7 +121,9 @@ void QuizPane::goToQuestion(std::size_t index)
 
 void QuizPane::showQuestion(const practice::Question &question)
 {
-    canvas().setView(nullptr); // or it would mark what differs from the question before
+    // Clear the view first, or the canvas would highlight the differences from the previous
+    // question.
+    canvas().setView(nullptr);
     canvas().setTermColumns(termColumnsOf(question));
     showOnStage(question.view);
     setHeadline(question.headline, question.detail);
@@ -181,7 +183,7 @@ void QuizPane::checkAnswer()
 void QuizPane::showSolution()
 {
     practice::Feedback feedback = m_quiz->solution(m_answerForm->question());
-    feedback.isRight = false; // the user's answer was not
+    feedback.isRight = false; // The user did not find the right answer.
     m_answerForm->showFinalAnswer(m_answerForm->question().right);
     showFeedback(feedback, Phase::AnswerRevealed);
 }
@@ -233,7 +235,9 @@ void QuizPane::showRoundReview()
     m_ui->leadButton->setFocus(Qt::OtherFocusReason);
 }
 
-/// A skipped question of an assignment can still be answered, so its answer is not shown.
+/// Shows question `index` of the finished round again, with its solution. The solution of a skipped
+/// question stays hidden if the quiz has no further round, so that it is not given away while the
+/// question can still be answered for points.
 void QuizPane::reviewQuestion(std::size_t index)
 {
     m_questionIndex = index;

@@ -27,7 +27,8 @@ public:
     void handleStageClick(const Hit &what) override;
     void handleDigitKey(int number) override;
     [[nodiscard]] QString backButtonText() const override { return tr("Back to the question"); }
-    /// Shows a button for logEditorRequested() once a question has been answered.
+    /// Enables the button that emits logEditorRequested(). The button appears once the question has
+    /// been answered, and in the review.
     void enableLogEditorButton() { m_hasLogEditorButton = true; }
 
 Q_SIGNALS:
@@ -36,10 +37,10 @@ Q_SIGNALS:
 
 private:
     enum class Phase {
-        AnimatingLeadIn, ///< the cluster runs up to the question
+        AnimatingLeadIn, ///< The stage animates the run up to the question.
         Asking,
         Wrong,
-        AnswerRevealed, ///< the answer was right, or is shown
+        AnswerRevealed, ///< The user answered correctly, or asked for the solution.
         Reviewing,
     };
 
@@ -64,7 +65,8 @@ private:
     Phase m_phase = Phase::Asking;
     std::vector<ProgressDots::FirstTryResult> m_progressDots;
     std::vector<FirstTry> m_firstTries;
-    std::unique_ptr<practice::Quiz> m_nextRound; ///< during the review; null if there is none
+    /// The next round, which is offered in the review; null if the quiz has only one round.
+    std::unique_ptr<practice::Quiz> m_nextRound;
     bool m_hasLogEditorButton = false;
     AnswerForm *m_answerForm = nullptr;
     RoundReview *m_roundReview = nullptr;

@@ -13,14 +13,16 @@ class QAbstractButton;
 
 namespace flotilla {
 
-/// A question of a round, and the first try at it.
+/// A question of a round, and the user's first answer to it.
 struct FirstTry {
     practice::Question question;
-    std::optional<practice::Answer> answer = {}; ///< nothing if it was skipped
+    /// Empty if the user skipped the question.
+    std::optional<practice::Answer> answer = {};
     bool isRight = false;
 };
 
-/// The questions of a round with the user's answers. One of them is open, and has a card below it.
+/// Lists the questions of a finished round with the user's results. One row is expanded, and has a
+/// VerdictCard below it.
 class RoundReview : public QWidget {
     Q_OBJECT
 
@@ -31,7 +33,7 @@ public:
 
 Q_SIGNALS:
     void questionChosen(std::size_t index);
-    /// Emitted when the button of the card is pressed.
+    /// Emitted when the user clicks the button on the VerdictCard.
     void watchRequested();
 
 private:

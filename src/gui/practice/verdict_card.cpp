@@ -54,12 +54,14 @@ void VerdictCard::showVerdict(const Content &content)
     m_ui->verdictTitle->setAccessibleName(
         spokenTogether({content.title, content.reason, content.footnote}));
     announce(this, m_ui->verdictTitle->accessibleName());
-    // The layouts above need a few rounds of events to make room.
+    // Wait before scrolling, because the parent layouts need a few passes of the event loop to make
+    // room for the card.
     constexpr int kLayoutMillis = 40;
     QTimer::singleShot(kLayoutMillis, this, &VerdictCard::scrollIntoView);
 }
 
-/// If the card is higher than the room, its title is in sight.
+/// Scrolls the enclosing QScrollArea so that the card is visible. If the card is taller than the
+/// viewport, its title stays visible.
 void VerdictCard::scrollIntoView()
 {
     for (QWidget *above = parentWidget(); above != nullptr && isVisible();

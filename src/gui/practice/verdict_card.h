@@ -10,7 +10,8 @@ namespace Ui {
 class VerdictCard;
 }
 
-/// Says whether an answer or a move was right, and why. It is hidden while it has nothing to say.
+/// A card that says whether an answer or a move was right, and why. It starts hidden, and
+/// showVerdict() shows it.
 class VerdictCard : public QFrame {
     Q_OBJECT
 
@@ -20,7 +21,7 @@ public:
         Tone tone = Tone::Note;
         QString title;
         QString reason = {};
-        QString buttonText = {}; ///< "": there is none
+        QString buttonText = {}; ///< Empty to hide the button.
         QString footnote = {};
     };
 
@@ -30,7 +31,7 @@ public:
     /// Shows the card, scrolls to it, and announces it to screen readers.
     void showVerdict(const Content &content);
     [[nodiscard]] QWidget *button() const;
-    /// Returns the tab stop at which a screen reader says the whole card.
+    /// Returns the title label. When it gets the focus, a screen reader reads the card's texts.
     [[nodiscard]] QWidget *titleLabel() const;
 
 Q_SIGNALS:

@@ -18,7 +18,7 @@ namespace flotilla {
 
 namespace {
 
-/// The rest of a longer file is not searched.
+/// Only this many bytes at the start of a file are searched.
 constexpr qint64 kMostArticleBytes = 256'000;
 
 QStringList readArticleLines(const QString &fileName)
@@ -30,7 +30,7 @@ QStringList readArticleLines(const QString &fileName)
     return QString::fromUtf8(bytes).split(QLatin1Char(detectLineEndingChar(bytes)));
 }
 
-/// Returns the text of a `title` or `say` line; "" if the line is faulty.
+/// Returns the text of a `title` or `say` line, or "" if the line is malformed.
 QString titleOrSayText(const QString &line)
 {
     for (const auto split : {splitLine, splitAsMeant}) {
@@ -42,7 +42,8 @@ QString titleOrSayText(const QString &line)
     return {};
 }
 
-/// Reads only texts and comments, so a faulty file is listed too. Opening it names the fault.
+/// Builds an article from the texts and comments of a scenario file. The file is not fully parsed,
+/// so an invalid file is listed too; the error appears when the user opens it.
 Article scenarioArticle(Article::Kind kind, const QString &file)
 {
     Article article{.kind = kind, .title = QFileInfo(file).completeBaseName(), .file = file};

@@ -5,22 +5,26 @@
 
 namespace flotilla {
 
-/// A text that the search finds.
+/// An item that the search can find: an answer, a lesson, a command or a section of the manual.
 struct Article {
     enum class Kind { Answer, Lesson, Command, Section };
 
     Kind kind = Kind::Command;
-    QString title;         ///< in the user's language
-    QString keywords = {}; ///< further words for the title
-    QString body = {};     ///< searched, but not shown
-    QString file = {};     ///< of a section: the name of its page, such as "scenario"
-    QString summary = {};  ///< of an answer: its text; of a section: the title of its page
-    bool hasRun = false;   ///< of an answer: there is something to show
+    QString title;         ///< The title, in the user's language.
+    QString keywords = {}; ///< Alternative wordings of the title, for the search.
+    QString body = {};     ///< Text that is searched, but not shown.
+    /// For an answer or a lesson, the path of its scenario file. For a section, the name of its
+    /// page, such as "scenario".
+    QString file = {};
+    /// For an answer, the text to show. For a section, the title of its page.
+    QString summary = {};
+    /// True if the answer's scenario has a run to show, and not just text.
+    bool hasRun = false;
 };
 
-/// Returns the answers that come with the program, in the order of their page.
+/// Returns the built-in answers, sorted by the paths of their files.
 [[nodiscard]] QList<Article> builtInAnswers();
-/// Returns the answers in the user's folder, as they are now.
+/// Reads the answers that are currently in the user's own answers folder.
 [[nodiscard]] QList<Article> userAnswers();
 [[nodiscard]] QList<Article> lessonArticles();
 [[nodiscard]] QList<Article> manualSections();

@@ -17,15 +17,18 @@ constexpr qsizetype kMostQueryWords = 60;
 constexpr qsizetype kMostMatches = 20;
 /// Matches below this share of the best score are left out.
 constexpr double kLeastShareOfBest = 0.3;
-// What one occurrence of a term counts. In a body of the usual length, it counts 1.
+// The weights of one occurrence of a term. For comparison, an occurrence in a body of the usual
+// length (kUsualBodyTerms) has the weight 1.
 constexpr double kTitleTermWeight = 6;
 constexpr double kKeywordTermWeight = 3;
 constexpr double kUsualBodyTerms = 60;
-/// Occurrences that count so much give half of a term's score.
+/// A term gets half of its maximum score in an article when its occurrences there have this total
+/// weight.
 constexpr double kHalfScoreTermWeight = 3;
 constexpr double kPairWeight = 0.35;
 constexpr double kHanPairWeight = 0.3;
-/// The score of an article grows by this share if the query is its title or one of its keywords.
+/// An article's score is multiplied by 1 plus this bonus if the query equals its title or a
+/// sentence of its keywords. A partial match gets a part of the bonus.
 constexpr double kSameWordingBonus = 2;
 
 QString synonymText()
@@ -48,7 +51,8 @@ double weightOfKind(Article::Kind kind)
     return 0.6;
 }
 
-/// Most unknown words of a question are names and no mistakes, so only very similar words pass.
+/// True if `word` may be a misspelling of `known`. The test is strict, because most unknown words
+/// in a question are names and not typos.
 bool looksMistyped(const QString &word, const QString &known)
 {
     const auto isForeign = [&known](QChar letter) { return !known.contains(letter); };
@@ -56,7 +60,8 @@ bool looksMistyped(const QString &word, const QString &known)
            && std::count_if(word.begin(), word.end(), isForeign) <= 1;
 }
 
-/// Returns the terms, and each two neighbours in either order as one more.
+/// Returns `terms`, plus one combined term for each pair of adjacent terms. The order within a pair
+/// is ignored.
 QStringList withAdjacentPairs(const QStringList &terms)
 {
     QStringList all = terms;
@@ -132,7 +137,8 @@ QString ArticleIndex::correctedWord(const QString &word, bool mayBeIncomplete) c
 
 double ArticleIndex::rarityOf(const QString &term) const
 {
-    // Each Chinese character is in two pairs, and many pairs span two words.
+    // Chinese terms weigh less, because most are overlapping pairs of characters, and many such
+    // pairs span two words.
     const double share = term.front().script() == QChar::Script_Han ? kHanPairWeight : 1;
     return share
            * std::log(1

@@ -12,12 +12,12 @@
 
 namespace flotilla {
 
-/// Finds articles by a few words or a whole question. Rare words count more than frequent ones, and
-/// words of a title more than those of a body.
+/// A full-text index that finds articles by a few words or a whole question. Rare words weigh more
+/// than frequent words, and words in a title weigh more than words in a body.
 class ArticleIndex {
 public:
     struct Match {
-        qsizetype articleIndex = 0; ///< its place in articles()
+        qsizetype articleIndex = 0; ///< An index into articles().
         double score = 0;
     };
 
@@ -25,30 +25,34 @@ public:
 
     void add(const QList<Article> &articles);
     [[nodiscard]] const QList<Article> &articles() const { return m_articles; }
-    /// Returns the best matches, the best first. The last word of the query may be incomplete.
+    /// Returns the best matches, best first. The last word of `query` may be incomplete.
     [[nodiscard]] QList<Match> find(const QString &query) const;
 
 private:
     struct Occurrence {
         qsizetype articleIndex = 0;
+        /// How strongly the term is present in the article, from 0 to 1.
         double strength = 0;
     };
 
     void countWordOccurrences(const QStringList &words);
-    /// Returns the known word that was probably meant; the word itself if it is known or none is near.
+    /// Returns the known word that the user probably meant by `word`. Corrects typos, and completes
+    /// a prefix if `mayBeIncomplete` is set. Returns `word` itself if it is known, or if no known
+    /// word is similar.
     [[nodiscard]] QString correctedWord(const QString &word, bool mayBeIncomplete) const;
     [[nodiscard]] double rarityOf(const QString &term) const;
-    /// Returns from 0 to 1 how close some terms are to the title or to one sentence of the keywords.
+    /// Returns a value from 0 to 1 for how well `terms` match the article's title or a sentence of
+    /// its keywords, whichever matches best.
     [[nodiscard]] double wordingSimilarity(const QStringList &terms, qsizetype articleIndex) const;
 
     Vocabulary m_vocabulary;
     QList<Article> m_articles;
-    QList<QList<QStringList>>
-        m_wordingsByArticle; ///< by article: the terms of its title and sentences
-    QHash<QString, QList<Occurrence>>
-        m_occurrencesByTerm; ///< by term, or by two neighbouring terms
-    QMap<QString, int>
-        m_wordOccurrenceCounts; ///< how often titles, keywords and synonyms have each word
+    /// For each article, one list of terms for the title and one for each sentence of the keywords.
+    QList<QList<QStringList>> m_wordingsByArticle;
+    /// The articles that contain each term. A pair of adjacent terms also counts as a term.
+    QHash<QString, QList<Occurrence>> m_occurrencesByTerm;
+    /// How often each word occurs in titles, keywords and synonyms.
+    QMap<QString, int> m_wordOccurrenceCounts;
     QSet<QString> m_synonymStems;
 };
 

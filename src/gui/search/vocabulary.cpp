@@ -94,8 +94,9 @@ Vocabulary::longestPhrasesAt(const QStringList &stems, qsizetype at, qsizetype m
     return longest;
 }
 
-/// The words of an English phrase count too. Chinese has no spaces, so characters outside the known
-/// phrases are taken in pairs.
+/// Returns the search terms for `words`. An English phrase yields its own term, and also the terms
+/// of its single words. Chinese has no spaces, so characters outside known phrases are combined
+/// into overlapping pairs.
 QStringList Vocabulary::searchTermsOf(const QStringList &words) const
 {
     const QStringList stems = stemsOf(words);

@@ -7,29 +7,31 @@
 
 namespace flotilla {
 
-/// Turns texts into the terms that a search compares. Words that mean the same give the same term.
+/// Turns text into the search terms that ArticleIndex compares. Synonyms map to the same term.
 class Vocabulary {
 public:
-    /// synonyms: the content of resources/answers/synonyms.txt.
+    /// Creates a vocabulary from `synonyms`, the content of resources/answers/synonyms.txt.
     explicit Vocabulary(const QString &synonyms);
 
     /// Returns the words of a text in lower case. Each Chinese character is a word.
     [[nodiscard]] static QStringList wordsOf(const QString &text);
-    /// Returns a word without its English ending.
+    /// Returns the stem of `word`, by removing English endings such as "s", "ing" and "ed".
     [[nodiscard]] static QString stemOf(QString word);
     [[nodiscard]] QStringList searchTermsOf(const QStringList &words) const;
 
 private:
     struct Phrase {
         QStringList stems;
-        QString term; ///< "" if the phrase is ignored
+        /// The search term for the phrase; "" if the search ignores the phrase.
+        QString term;
     };
 
-    /// Returns the longest phrases that begin at a word.
+    /// Returns the longest known phrases that match `stems` from index `at` on, with at most
+    /// `mostWords` words.
     [[nodiscard]] QList<const Phrase *> longestPhrasesAt(const QStringList &stems, qsizetype at,
                                                          qsizetype mostWords) const;
 
-    QHash<QString, QList<Phrase>> m_phrasesByFirstStem; ///< by their first stem
+    QHash<QString, QList<Phrase>> m_phrasesByFirstStem;
 };
 
 } // namespace flotilla

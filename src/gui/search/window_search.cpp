@@ -12,7 +12,7 @@ namespace flotilla {
 
 namespace {
 
-/// True if each typed word begins a word of the name.
+/// True if each word of `query` is a prefix of some word in `name`.
 bool matchesWordPrefixes(const QStringList &query, const QString &name)
 {
     const QStringList words = Vocabulary::wordsOf(name);
@@ -29,8 +29,9 @@ SearchRow searchRowOfCommand(const ListedCommand &command)
             true};
 }
 
-/// Does nothing if a section of the manual is a better match than any answer. A switch that was
-/// named gives way only to an answer that has the typed words in one of its questions.
+/// Moves the best answer to the front of `rows`, unless a section of the manual ranks above it. A
+/// first row that was matched by name stays first. The exception is an option or a rule, which
+/// yields to an answer whose title or keywords contain `query`.
 void putBestAnswerFirst(QList<SearchRow> &rows, const QString &query)
 {
     const auto best = std::ranges::find_if(
@@ -49,7 +50,8 @@ void putBestAnswerFirst(QList<SearchRow> &rows, const QString &query)
 WindowSearch::WindowSearch()
 {
     QList<Article> sections = manualSections();
-    sections.removeIf([](const Article &section) { // the answers are articles of their own
+    // Skip the manual's copies of the answers, which are indexed as separate articles.
+    sections.removeIf([](const Article &section) {
         return section.file == u"answers" && section.title.endsWith(u'?');
     });
     m_builtInIndex.add(builtInAnswers() + lessonArticles() + sections);
@@ -64,7 +66,8 @@ void WindowSearch::update(const QList<ListedCommand> &commands)
         m_fullIndex.add({searchRowOfCommand(command).article});
 }
 
-/// A command that cannot be done now comes after those that fit about as well.
+/// Returns the commands that fuzzily match `query`, best first. A disabled command ranks below
+/// enabled commands that match about as well.
 QList<SearchRow> WindowSearch::fuzzyMatchCommands(const QString &query) const
 {
     std::vector<std::pair<int, SearchRow>> fitting;
@@ -74,7 +77,7 @@ QList<SearchRow> WindowSearch::fuzzyMatchCommands(const QString &query) const
         if (!score) {
             score = fuzzyScore(query, command.menu + u' ' + name);
             if (score)
-                *score -= 100; // after all that fit by their own name
+                *score -= 100; // Rank below the commands that match by name alone.
         }
         if (score)
             fitting.emplace_back(*score - (command.action->isEnabled() ? 0 : 40),
@@ -87,9 +90,9 @@ QList<SearchRow> WindowSearch::fuzzyMatchCommands(const QString &query) const
     return found;
 }
 
-/// Commands that are named come first, then matches by meaning, then commands that only have the
-/// typed letters in their order. The best answer comes before switches, and before commands
-/// that were not named.
+/// Lists the results in three groups: commands whose names have words that start with the query's
+/// words, then matches from the index, then the remaining fuzzy matches among the commands.
+/// putBestAnswerFirst() may then move one answer to the front.
 QList<SearchRow> WindowSearch::find(const QString &query) const
 {
     const QList<Article> &articles = m_fullIndex.articles();

@@ -8,28 +8,33 @@
 
 namespace flotilla {
 
-/// One row of the search's result.
+/// One row in the list of search results.
 struct SearchRow {
     Article article;
-    ListedCommand command = {}; ///< has an action if the article is a command or a lesson
-    bool isByName = false;      ///< it is a command whose name has the typed words or letters
+    /// The command to trigger. Its action is null unless the article is a command or a lesson.
+    ListedCommand command = {};
+    /// True if the row is listed because the command's name or menu matches the query.
+    bool isByName = false;
 };
 
-/// The search over answers, lessons, commands, options and the manual.
+/// Searches answers, lessons, commands, options and the manual with one query.
 class WindowSearch {
 public:
     WindowSearch();
 
-    /// Takes the commands that the window has now, and reads the user's own answers again.
+    /// Rebuilds the index with the window's current `commands`, and reads the user's answers again.
     void update(const QList<ListedCommand> &commands);
-    /// Returns the best first. If nothing is typed, returns all answers and commands.
+    /// Returns the results for `query`, best first. An empty query returns all answers and
+    /// commands.
     [[nodiscard]] QList<SearchRow> find(const QString &query) const;
 
 private:
     [[nodiscard]] QList<SearchRow> fuzzyMatchCommands(const QString &query) const;
 
     ArticleIndex m_builtInIndex;
-    ArticleIndex m_fullIndex; ///< with the commands last, in their order
+    /// The built-in articles, then the user's answers, then the commands in the order of
+    /// m_commands.
+    ArticleIndex m_fullIndex;
     QList<ListedCommand> m_commands;
 };
 

@@ -59,7 +59,8 @@ bool LogsEdit::viewportEvent(QEvent *event)
     return true;
 }
 
-/// The style sheet makes all other words grey.
+/// Colours each word that the parser has classified. The remaining text stays grey, as set by the
+/// style sheet.
 void LogsEdit::highlightWords()
 {
     QList<QTextEdit::ExtraSelection> selections;

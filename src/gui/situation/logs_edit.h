@@ -7,7 +7,8 @@
 
 namespace flotilla {
 
-/// The text of a table of logs. Colours and tooltips show how each word was read.
+/// A text editor for a table of logs. Colours and tooltips show how the parser has interpreted each
+/// word.
 class LogsEdit : public QPlainTextEdit {
     Q_OBJECT
 
@@ -16,7 +17,8 @@ public:
 
     void setTheme(const Theme &theme);
     void setClassifiedWords(const QList<situation::ClassifiedWord> &words);
-    /// Returns how the character at a position was read, such as "Term of an entry".
+    /// Returns how the parser has interpreted the character at `position`, such as "Term of an
+    /// entry".
     [[nodiscard]] QString meaningAt(int position) const;
 
 protected:

@@ -14,21 +14,24 @@ namespace flotilla {
 
 class Commands;
 
-/// The menus with which a situation leaves the editor.
+/// Provides the Copy and Export menus of the log editor, which output the logs as text, as a link
+/// or as a figure.
 class SituationExports : public QObject {
     Q_OBJECT
 
 public:
-    /// page: the address that links lead to. pane: the parent of the menus and dialogs.
+    /// Creates the menus. Copied links lead to `linkBaseUrl`. `pane` is the parent of the menus and
+    /// dialogs.
     SituationExports(QString linkBaseUrl, QWidget *pane);
 
     [[nodiscard]] QMenu *copyMenu() const { return m_copyMenu; }
     [[nodiscard]] QMenu *exportMenu() const { return m_exportMenu; }
+    /// Makes the window's save, copy and export commands act on the logs while the pane is visible.
     void divertFileCommands(Commands &commands);
     void setSituation(const situation::Situation &logs, const situation::Annotation &answers);
 
 Q_SIGNALS:
-    /// Emitted with what was done, or why it failed.
+    /// Emitted after a copy or an export, with a confirmation or an error message for the user.
     void statusReported(const QString &text);
 
 private:

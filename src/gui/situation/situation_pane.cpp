@@ -22,10 +22,12 @@ namespace flotilla {
 
 namespace {
 
-/// A few milliseconds, for the answers that come with the keystroke.
+/// The search budget for the verdicts that are computed directly after each keystroke. It amounts
+/// to a few milliseconds.
 constexpr std::uint64_t kSearchStepsPerKeystroke = situation::kDefaultSearchSteps / 200;
 
-constexpr std::chrono::milliseconds kStoreLogsDelay{500}; ///< the last keystroke
+/// The delay between the last keystroke and writing the logs to storage.
+constexpr std::chrono::milliseconds kStoreLogsDelay{500};
 
 /// Figure 8 (c) of the paper.
 constexpr QLatin1StringView kExampleLogs("S1: 1 2 4\nS2: 1 2\nS3: 1 2\nS4: 1\nS5: 1 3\n");
@@ -52,7 +54,7 @@ SituationPane::SituationPane(const std::optional<QString> &text, const QString &
                                  && own->text.trimmed() != text->trimmed());
     m_storeTextTimer.setSingleShot(true);
     m_storeTextTimer.callOnTimeout(&KeptWork::instance(), &KeptWork::store);
-    if (text) { // undo brings the text before it back
+    if (text) { // Replace the text as an edit, so that Undo restores the earlier text.
         replaceText(*text);
         storeText();
     }
@@ -150,7 +152,8 @@ void SituationPane::replaceText(const QString &text)
     QTextCursor cursor(m_ui->logsEdit->document());
     cursor.beginEditBlock();
     cursor.select(QTextCursor::Document);
-    // The first line keeps its indentation, which aligns a row of indexes.
+    // Trim the text, but keep the indentation of its first line. That line may be a row of indexes
+    // that is aligned with the entries below it.
     static const QRegularExpression margins(QStringLiteral(R"(\A\s*\n|(?<=\S)\s+\z)"));
     cursor.insertText(QString(text).remove(margins));
     cursor.endEditBlock();
@@ -162,7 +165,8 @@ void SituationPane::setConfirmedLogs(const situation::Situation &logs)
     replaceText(m_confirmedText);
 }
 
-/// Stores the text as the user's own logs, unless it came from elsewhere and would replace them.
+/// Stores the text as the user's own logs. Does nothing if the text is too long or is a link, or if
+/// it came from elsewhere and the user has not yet agreed to replace the stored logs.
 void SituationPane::storeText()
 {
     const QString text = m_ui->logsEdit->toPlainText();
@@ -231,7 +235,8 @@ void SituationPane::stopJudging()
         *stop = true;
 }
 
-/// otherwise, why: the headline and its detail if there are no verdicts.
+/// Shows `verdicts` on the stage and in the pane. Without verdicts, shows `fallbackHeadline` and
+/// `fallbackDetail` instead.
 void SituationPane::showVerdicts(std::optional<situation::Verdicts> verdicts,
                                  const QString &fallbackHeadline, const QString &fallbackDetail)
 {

@@ -23,18 +23,21 @@ namespace situation {
 struct Demonstration;
 }
 
-/// The editor of the user's own logs: their text, and the answers about them. The text is the only
-/// state; the stage changes it too.
+/// The editor for the user's own logs. It shows the logs as text, with verdicts such as which
+/// servers can win an election. The text is the single source of truth: an edit on the
+/// SituationStage rewrites the text.
 class SituationPane : public Exercise {
     Q_OBJECT
 
 public:
-    /// text: empty for the one that was edited last. page: the address that links lead to.
+    /// Creates an editor for `text`, or for the user's stored logs if `text` is nullopt. Copied
+    /// links lead to `linkBaseUrl`.
     SituationPane(const std::optional<QString> &text, const QString &linkBaseUrl,
                   ClusterCanvas *canvas);
     ~SituationPane() override;
 
-    /// Lets the window's commands that save and copy act on these logs, while they are shown.
+    /// Makes the window's save, copy and export commands act on these logs while the pane is
+    /// visible.
     void divertFileCommands(Commands &commands);
     void begin() override;
     void undo() override;
@@ -44,7 +47,7 @@ public:
     [[nodiscard]] QString backButtonText() const override { return tr("Back to your logs"); }
 
 Q_SIGNALS:
-    /// Emitted with a scenario that is to become the user's run.
+    /// Emitted to request that `scenario` is opened as the user's own run.
     void playRequested(const QString &scenario, const QString &title);
 
 private:
@@ -66,13 +69,18 @@ private:
     QPointer<SituationStage> m_stage;
     SituationExports *m_exports;
     QTimer m_storeTextTimer;
-    situation::Situation m_logs;            ///< of the last text that could be read
-    situation::Situation m_alternativeLogs; ///< its second reading, or no rows
-    QString m_confirmedText;                ///< the last text whose reading the user has chosen
+    /// The logs parsed from the current text; without rows if the text cannot be parsed.
+    situation::Situation m_logs;
+    /// A second possible interpretation of the text; without rows if there is only one.
+    situation::Situation m_alternativeLogs;
+    /// The last text whose interpretation the user has confirmed or chosen.
+    QString m_confirmedText;
     bool m_isInterpretationUnconfirmed = false;
     std::optional<situation::Verdicts> m_verdicts;
     QFutureWatcher<situation::Verdicts> m_verdictsWatcher;
-    std::shared_ptr<std::atomic<bool>> m_cancelJudging; ///< null unless a thread is judging
+    /// Setting this flag cancels the background search for verdicts. Null while no search is
+    /// running.
+    std::shared_ptr<std::atomic<bool>> m_cancelJudging;
 };
 
 } // namespace flotilla

@@ -60,7 +60,8 @@ void SituationStage::select(CellPosition spot)
     Q_EMIT selectionChanged();
 }
 
-/// The logs get their room first. If they are too long for it, the columns follow the cursor.
+/// Computes the layout. The table has priority, so the circle of servers appears only if both fit.
+/// If the logs are too long for the table, the columns scroll to keep the cursor visible.
 void SituationStage::layOut()
 {
     const qreal em =

@@ -10,7 +10,7 @@
 
 namespace flotilla {
 
-/// Shows a situation with its answers, and lets the user change it cell by cell.
+/// Draws a table of logs with the verdicts on it, and lets the user edit the table cell by cell.
 class SituationStage : public QWidget {
     Q_OBJECT
 
@@ -20,23 +20,26 @@ public:
     void setTheme(const Theme &theme);
     void setSituation(const situation::Situation &logs, const situation::Annotation &answers,
                       const situation::Reason &detail, bool isImpossible);
-    /// Marks the cells that the reason for the selected entry or server is about.
+    /// Highlights the cells that the explanation of the selected entry or server refers to.
     void setHighlightedCells(std::vector<situation::CellPosition> cells);
 
-    /// Returns the selected cell. Index 0 is the server itself, and the last one is free.
+    /// Returns the selected cell. Index 0 is the server itself, and the index after the last entry
+    /// is the free cell for appending.
     [[nodiscard]] situation::CellPosition selectedCell() const { return m_selectedCell; }
     void select(situation::CellPosition spot);
-    /// Returns where a cell is drawn.
+    /// Returns the rectangle of the cell `spot`, in widget coordinates.
     [[nodiscard]] QRectF rectOf(situation::CellPosition spot) const { return m_grid.cell(spot); }
 
-    // These change the selected server.
+    // These functions request an edit by emitting edited(). The first three act on the selected
+    // server.
     void toggleCrashed();
     void toggleLeader();
     void removeServer();
     void addServer();
 
 Q_SIGNALS:
-    /// Emitted with the situation that the user wants; the stage shows it when it is set.
+    /// Emitted with the logs that result from an edit. The stage shows them only after
+    /// setSituation() is called.
     void edited(const flotilla::situation::Situation &logs);
     void selectionChanged();
 
@@ -62,11 +65,13 @@ private:
     bool m_isSituationImpossible = false;
     std::vector<situation::CellPosition> m_highlightedCells;
     situation::CellPosition m_selectedCell{NodeId{0}, 1};
-    bool m_isTypingTerm = false; ///< the next digit continues the term in the selected cell
+    /// True if the next digit is appended to the term in the selected cell instead of replacing it.
+    bool m_isTypingTerm = false;
     situation::LogGrid m_grid;
     QRectF m_titleBox;
     QRectF m_detailBox;
-    QRectF m_electionCircleBox; ///< empty if there is no room for it
+    /// The area for the circle of servers; empty if there is no room for the circle.
+    QRectF m_electionCircleBox;
     QRectF m_tableBox;
     Paragraph m_titleText;
     Paragraph m_detailText;

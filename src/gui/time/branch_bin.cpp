@@ -27,8 +27,9 @@ BranchesPtr BranchBin::without(const BranchesPtr &branches)
 {
     if (m_binnedBranchIds.empty() || !branches)
         return branches;
+    // Return the same pointer for the same input, so that callers do not see a change.
     if (m_cachedShownBranches && m_cachedAllBranches == branches)
-        return m_cachedShownBranches; // the same as before, so that nobody takes it for news
+        return m_cachedShownBranches;
     auto shown = std::make_shared<Branches>(*branches);
     for (const int id : m_binnedBranchIds)
         for (const int each : branches->withChildren(id))

@@ -8,33 +8,37 @@
 
 namespace flotilla {
 
-/// Deletes branches so that they can be restored: at first they are only hidden. They are deleted for good when the
-/// run or the program ends, or when the run has no room for another branch.
+/// A recycle bin for branches: a deleted branch is at first only hidden, so that it can be
+/// restored. The bin is emptied when the run or the program ends, or when the run has no room for
+/// another branch.
 class BranchBin : public QObject {
     Q_OBJECT
 
 public:
     explicit BranchBin(SessionLink *session);
 
-    /// With all branches that started from it.
+    /// Hides the branch `id` and all branches that descend from it.
     void moveToBin(int id);
     void restore(int id);
     /// Returns the branches without those in the bin.
     [[nodiscard]] BranchesPtr without(const BranchesPtr &branches);
+    /// Permanently deletes the branches in the bin.
     void empty();
 
 Q_SIGNALS:
-    /// Emitted when other branches are to be shown.
+    /// Emitted when a branch is moved to the bin or restored.
     void changed();
 
 private:
-    /// Another branch is about to start.
+    /// Empties the bin if the run has the maximum number of branches. Called before a new branch
+    /// starts.
     void emptyIfAtBranchLimit();
 
     SessionLink *m_session;
     std::vector<int> m_binnedBranchIds;
-    BranchesPtr m_cachedAllBranches;   ///< the last ones
-    BranchesPtr m_cachedShownBranches; ///< of these; null: to be found out
+    BranchesPtr m_cachedAllBranches; ///< The branches that without() has last filtered.
+    /// The cached result of without() for m_cachedAllBranches; null if it must be computed again.
+    BranchesPtr m_cachedShownBranches;
 };
 
 } // namespace flotilla

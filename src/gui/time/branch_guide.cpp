@@ -50,8 +50,9 @@ void BranchGuide::handleAboutToSwitch(const Snapshot &next, bool isOtherRun)
 {
     const Snapshot &before = m_session->live();
     m_bar->withdrawOffer();
+    // The previous branch is missing from `next` if Undo has removed that branch.
     if (isOtherRun || !before.branches
-        || next.branches->find(before.branches->current) == nullptr) { // an Undo has removed it
+        || next.branches->find(before.branches->current) == nullptr) {
         m_noticeKind = NoticeKind::Other;
         m_bar->hide();
     } else if (before.branches->current != next.branches->current) {
@@ -59,7 +60,7 @@ void BranchGuide::handleAboutToSwitch(const Snapshot &next, bool isOtherRun)
     } else if (next.arrival) {
         m_noticeKind = NoticeKind::Repeat;
     } else if (m_noticeKind == NoticeKind::Repeat && !m_bar->isHidden()
-               && next.behind.actions > before.behind.actions) { // it was undone
+               && next.behind.actions > before.behind.actions) { // The repeat was undone.
         showNewBranchNotice(next);
     }
 }
@@ -135,7 +136,9 @@ void BranchGuide::showWithReturnButton(const QString &text, const Snapshot &live
                 [this, id = parent.id] { Q_EMIT m_session->goToBranchRequested(id); });
 }
 
-/// The branch may yet commit a message that was on its way when the branches parted.
+/// Enables or disables the commands BackToParent and RepeatActions, and updates the notice about a
+/// new branch. That text can change, because the branch may still commit a client's command that
+/// was in flight at the branch point.
 void BranchGuide::updateCommandsAndNotice()
 {
     const Snapshot &live = m_session->live();

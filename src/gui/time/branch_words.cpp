@@ -17,7 +17,7 @@ struct BranchWords {
     Q_DECLARE_TR_FUNCTIONS(BranchWords)
 };
 
-/// Returns "" for 0.
+/// Returns `one` if `count` is 1, "" if it is 0, and otherwise `several` with the count filled in.
 QString singularOrPluralWords(std::size_t count, const QString &one, const QString &several)
 {
     if (count == 0)
@@ -25,7 +25,9 @@ QString singularOrPluralWords(std::size_t count, const QString &one, const QStri
     return count == 1 ? one : several.arg(count);
 }
 
-/// actions: the words for those.
+/// Returns a sentence about the committed client commands ("messages") and the actions that stay
+/// behind in the branch `in`. `actions` is the text for the number of actions, such as "2 later
+/// actions".
 QString leftBehindWords(const LeftBehind &behind, const QString &actions, const BranchFacts &in)
 {
     const QString messages =
@@ -46,7 +48,7 @@ QString roleNounOf(Role role)
     return seeksVotes(role) ? BranchWords::tr("a candidate") : BranchWords::tr("a follower");
 }
 
-/// Names the first actions with their times, and counts the others.
+/// Lists the first few `actions` with their times, followed by the number of remaining actions.
 QString namedActionsWords(const std::vector<RepeatReport::DescribedAction> &actions)
 {
     constexpr std::size_t kMostNamed = 3;
@@ -79,7 +81,8 @@ QString skipReasonTemplate(RepeatReport::SkipReason reason)
     return BranchWords::tr("Skipped as no longer possible: %1.");
 }
 
-/// Returns the quoted captions of the bookmarks beyond the end of the branch. Many are counted.
+/// Returns the quoted captions of the bookmarks that lie beyond the end of the branch. A long list
+/// is cut off, and ends with "and N more".
 QStringList unreachedBookmarkCaptions(const Snapshot &shown)
 {
     constexpr qsizetype kMostNamed = 10;
@@ -94,7 +97,7 @@ QStringList unreachedBookmarkCaptions(const Snapshot &shown)
         words << QStringLiteral("“%1”").arg(caption);
     if (captions.size() > kMostNamed)
         words << BranchWords::tr("and %1 more").arg(captions.size() - kMostNamed);
-    return shown.actions ? words : QStringList(); // a trace has no bookmarks at all
+    return shown.actions ? words : QStringList(); // A trace has no bookmarks.
 }
 
 } // namespace

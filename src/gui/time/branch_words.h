@@ -6,17 +6,21 @@
 
 namespace flotilla {
 
-/// Says where and why a branch starts, and where the others are.
+/// Returns sentences that say when and why `branch` starts, and where to find the other branches.
 [[nodiscard]] QString branchStartWords(const BranchFacts &branch);
-/// Returns the sentences about a new branch: what stays in its parent, and what the ledger shows.
+/// Returns the sentences about a new branch: what stays behind in its parent, and which branch the
+/// ledger shows.
 [[nodiscard]] QString newBranchWords(const Snapshot &live);
-/// Returns the sentences after the way back from a branch to its parent.
+/// Returns the sentences to show after the user has returned from the branch `child` to its
+/// `parent`.
 [[nodiscard]] QString returnedToParentWords(const BranchFacts &parent, const BranchFacts &child,
                                             const LeftBehind &behind);
-/// Returns what was repeated, what was skipped and why, and where a role differs.
+/// Describes the result of repeating the parent branch's actions: which actions were repeated,
+/// which were skipped and why, and where a server had a different role.
 [[nodiscard]] QString repeatReportWords(const RepeatReport &report);
-/// Returns what a saved file or a link lacks of the run, and where that is; "" if it lacks nothing.
-/// folder: of the run; "" if it is not stored.
+/// Describes the parts of the run that a saved file or a link does not contain, and where they are
+/// kept. Returns "" if nothing is missing. `folder` is the run's folder, or "" if the run is not
+/// stored.
 [[nodiscard]] QString unsavedPartsWords(const Snapshot &shown, const QString &folder);
 
 } // namespace flotilla

@@ -65,7 +65,8 @@ LessonCourse::Stop LessonCourse::stopBefore(StoryPlace from, bool showsFastForwa
         return placeAfter(m_timeline, point.moment, point.at);
     };
     const bool isAtPage = !targetPage && !showsFastForward && hasPageAt(from.point());
-    // The headline's own fast-forward is no stop before it.
+    // If the headline shows a fast-forward, search from the start of that fast-forward, so that
+    // Step back does not stop at it again.
     for (const FastForward &one : fastForwards())
         if (showsFastForward && one.from < from.point() && !(one.to && *one.to < from.point()))
             from = placeAt({one.from.moment, one.from.at});
@@ -74,7 +75,7 @@ LessonCourse::Stop LessonCourse::stopBefore(StoryPlace from, bool showsFastForwa
     const bool isPastStep = (isAtPage || showsFastForward) && from.steps > 0;
     Stop stop{isPastStep ? endOfStep(m_timeline, from.steps - 1)
                          : previousStepEnd(m_timeline, from)};
-    if (from.point() < stop.place.point()) // that step goes on behind the page
+    if (from.point() < stop.place.point()) // The step continues past the page, so cut it off.
         stop.place = {from.moment, from.at, stop.place.steps};
     const std::size_t steps = stop.place.steps;
     const auto offer = [&](const Stop &other) {

@@ -9,11 +9,13 @@
 
 namespace flotilla {
 
-/// The pages and fast-forwards of a lesson, as stops in the history of its run. A run that is no lesson
-/// has none.
+/// Locates a lesson's pages and fast-forwards in the history of its run, so that playing and
+/// stepping can stop at them. A fast-forward is a part of the lesson that passes quickly under one
+/// caption. For a run that is not a lesson, there are no such stops.
 class LessonCourse {
 public:
-    /// Where Step back leads. It shows the caption of the step, unless it is a page or a fast-forward.
+    /// A place at which Step back stops. The headline there shows the page if `isPage` is set, the
+    /// caption of `fastForward` if that is set, and otherwise the caption of the step.
     struct Stop {
         StoryPlace place;
         bool isPage = false;
@@ -23,19 +25,21 @@ public:
     LessonCourse() = default;
     explicit LessonCourse(const Snapshot &live);
 
-    /// Returns the first page, from 0, that comes after a point.
+    /// Returns the 0-based index of the first page after `point`, if there is one.
     [[nodiscard]] std::optional<std::size_t> pageAfter(const BranchPoint &point) const;
-    /// The same, or a page at that very point.
+    /// Returns the 0-based index of the first page at or after `point`, if there is one.
     [[nodiscard]] std::optional<std::size_t> pageFrom(const BranchPoint &point) const;
     [[nodiscard]] bool hasPageAt(const BranchPoint &point) const;
-    /// True if the live run shows this page.
+    /// True if the live run is currently at the page with the index `page`.
     [[nodiscard]] bool isLiveAt(std::size_t page) const;
     [[nodiscard]] bool isInFastForward(const BranchPoint &point) const;
-    /// Returns the way to a page; without one, to the end of the history.
+    /// Returns the lesson's fast-forwards and the point of `page`, for playing up to that page.
+    /// Without a page, playing continues to the end of the history.
     [[nodiscard]] LessonPacing sceneTo(std::optional<std::size_t> page) const;
 
-    /// Returns the stop before a place. tellsPassage: the headline there is that of a fast-forward.
-    /// headsFor: as of Snapshot.
+    /// Returns where Step back leads from the place `from`. `showsFastForward` is true if the
+    /// headline at `from` is a fast-forward's caption. `targetPage` is the page that the history is
+    /// being played towards, if any.
     [[nodiscard]] Stop stopBefore(StoryPlace from, bool showsFastForward,
                                   std::optional<std::size_t> targetPage) const;
 

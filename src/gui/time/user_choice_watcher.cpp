@@ -44,7 +44,8 @@ bool UserChoiceWatcher::eventFilter(QObject *watched, QEvent *event)
     return false;
 }
 
-/// A menu is hidden before its command is triggered, and no time may pass in between.
+/// Handles a choice widget that was hidden or destroyed. The signal is deferred, because Qt hides a
+/// menu before it triggers the command, and time must not advance in between.
 void UserChoiceWatcher::handleChoiceClosed(QObject *choice)
 {
     if (m_openChoices.remove(choice))

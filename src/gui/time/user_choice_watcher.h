@@ -7,17 +7,19 @@ class QWidget;
 
 namespace flotilla {
 
-/// Knows whether the user is choosing: in a menu, in the command search, a partition, or in a dialog
-/// with the property holdsTime.
+/// Detects when the user is making a choice, so that the run's time can be paused meanwhile. A
+/// choice is in progress while one of these is open: a menu, the command search, the partition
+/// tool, or a dialog with the property `holdsTime`.
 class UserChoiceWatcher : public QObject {
     Q_OBJECT
 
 public:
-    /// The window's child.
+    /// Creates a watcher for the widgets of `window`, as a child of `window`.
     explicit UserChoiceWatcher(QWidget *window);
 
 Q_SIGNALS:
-    /// Emitted when a choice begins, and after the command that ends it.
+    /// Emitted when a choice begins, and again when it has ended and the chosen command was
+    /// triggered.
     void choosingChanged(bool isChoosing);
 
 protected:

@@ -14,7 +14,7 @@ AnswerButton::AnswerButton(const QString &words, bool isShort, QWidget *parent)
 {
     setObjectName(QStringLiteral("answerButton"));
     setCheckable(true);
-    setFocusPolicy(Qt::TabFocus); // a click leaves the keys to the stage
+    setFocusPolicy(Qt::TabFocus); // A click must not take the focus from the stage.
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
     setUpPlainLabel(m_label, "answerLabel");
     setWords(words);

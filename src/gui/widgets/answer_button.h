@@ -6,10 +6,12 @@ class QLabel;
 
 namespace flotilla {
 
-/// A button for one of several answers. Its text is plain and wraps, and Enter presses it too.
+/// A button for one of several answers. It shows plain text with word wrap, and can also be pressed
+/// with Enter.
 class AnswerButton : public QPushButton {
 public:
-    /// isShort: the text is one word, and several buttons share a row.
+    /// Creates a button with the text `words`. Set `isShort` for a short text in a row of several
+    /// buttons: the text is then centred, with narrow margins.
     AnswerButton(const QString &words, bool isShort, QWidget *parent);
 
     void setWords(const QString &words);

@@ -4,7 +4,8 @@
 
 namespace flotilla {
 
-/// A running number, aligned right. Each digit has the same width in every font, so nothing trembles.
+/// A right-aligned label for a number that changes quickly. It gives all digits the same width in
+/// any font, so that the text does not jitter.
 class DigitsLabel : public QLabel {
     Q_OBJECT
 

@@ -22,7 +22,7 @@ ExtensionRows::ExtensionRows(QFormLayout *form)
     m_readModeBox->setObjectName(QStringLiteral("readBox"));
     m_readModeBox->setAccessibleName(tr("How a leader answers a get"));
     m_readModeBox->setToolTip(tr("What a leader does before it answers a client's get"));
-    // In the order of ReadBy.
+    // The items must be in the order of the enum ReadBy.
     m_readModeBox->addItems({tr("through the log"), tr("after a heartbeat"), tr("by lease")});
     auto *elections = new QVBoxLayout;
     elections->setSpacing(4);
@@ -59,7 +59,7 @@ void ExtensionRows::show(const RaftOptions &options)
     m_checkQuorumBox->setChecked(options.checkQuorum);
     m_readModeBox->setCurrentIndex(static_cast<int>(options.read));
     if (m_compactAfterBox->hasFocus())
-        return; // else what is being typed would be taken back
+        return; // Do not overwrite the number that the user is typing.
     const QSignalBlocker blocker(m_compactAfterBox);
     m_compactAfterBox->setValue(static_cast<int>(options.compactAfter));
 }
@@ -72,7 +72,8 @@ void ExtensionRows::applyTo(RaftOptions &options) const
     options.compactAfter = static_cast<std::uint32_t>(m_compactAfterBox->value());
 }
 
-/// A lease holds only while nobody else is elected, which check-quorum is for.
+/// Emits changed() for the chosen read mode. Choosing leases also turns on check-quorum: a lease is
+/// safe only while no other leader can be elected, and check-quorum serves that purpose.
 void ExtensionRows::handleReadModeChosen()
 {
     OptionsChange change;

@@ -12,24 +12,25 @@ class QWidget;
 
 namespace flotilla {
 
-/// The rows of a form with the options that production systems use: pre-vote, check-quorum, reads that need no
-/// entry in the log, and snapshots.
+/// The form rows for the Raft extensions that production systems use: pre-vote, check-quorum, reads
+/// that bypass the log, and snapshots.
 class ExtensionRows : public QObject {
     Q_OBJECT
 
 public:
-    /// Adds the rows at the end of the form; they belong to its widget.
+    /// Appends the rows to `form`. The form's parent widget owns the rows and this object.
     explicit ExtensionRows(QFormLayout *form);
 
-    /// Lets Tab lead from a widget through these rows.
+    /// Puts the rows into the tab order directly after the widget `before`.
     void followInTabOrder(QWidget *before);
 
     void show(const RaftOptions &options);
-    /// Sets the options of these rows, and no others.
+    /// Copies the values of these rows into `options`, and leaves the other options unchanged.
     void applyTo(RaftOptions &options) const;
 
 Q_SIGNALS:
-    /// Emitted when the user changes a row, with every option that changes with it.
+    /// Emitted when the user changes a row. `change` also includes any other option that had to
+    /// change as a result.
     void changed(const flotilla::OptionsChange &change);
 
 private:

@@ -24,7 +24,7 @@ int FittedArea::contentHeight(int width) const
 
 bool FittedArea::eventFilter(QObject *watched, QEvent *event)
 {
-    // Hidden widgets get no request when their content changes.
+    // Also fit on Show, because a hidden widget gets no LayoutRequest when its content changes.
     if (watched == widget()
         && (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Show))
         scheduleFitToContent();
@@ -37,13 +37,15 @@ void FittedArea::resizeEvent(QResizeEvent *event)
     scheduleFitToContent();
 }
 
-/// Not at once, since a layout may be at work on this widget.
+/// Limits the height to that of the content. The change is deferred to the event loop, because a
+/// layout may be resizing this widget right now.
 void FittedArea::scheduleFitToContent()
 {
     const auto fit = [this] {
         const int needed = contentHeight(width());
         setMaximumHeight(needed);
-        // A bar that is there makes the text longer, and would stay for that reason alone.
+        // Turn the scroll bar off if the content fits without it. A visible bar narrows the text
+        // and makes it taller, so the content might overflow only because of the bar.
         setVerticalScrollBarPolicy(height() >= needed ? Qt::ScrollBarAlwaysOff
                                                       : Qt::ScrollBarAsNeeded);
     };

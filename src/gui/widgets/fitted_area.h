@@ -4,7 +4,7 @@
 
 namespace flotilla {
 
-/// A column of widgets that is no higher than its content, and scrolls if it gets less room.
+/// A scroll area that is no taller than its content, and scrolls vertically if it gets less space.
 class FittedArea : public QScrollArea {
     Q_OBJECT
 

@@ -4,7 +4,8 @@
 
 namespace flotilla {
 
-/// Sets a widget's name for screen readers. Qt 6.4 tells them of it even if it is unchanged.
+/// Sets the accessible name of `widget` if the name has changed. Qt 6.4 would notify screen readers
+/// even of an unchanged name.
 inline void setReaderName(QWidget *widget, const QString &name)
 {
     if (widget->accessibleName() != name)

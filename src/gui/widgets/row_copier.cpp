@@ -18,7 +18,8 @@ QString asCell(QString text)
     (void)QLocale::c().toDouble(text, &isNumber);
     const bool looksLikeFormula =
         !isNumber && !text.isEmpty() && QStringLiteral("=+-@").contains(text.at(0));
-    return looksLikeFormula ? u'\'' + text : text; // which spreadsheets take for "this is text"
+    // Spreadsheets treat a cell with a leading apostrophe as text.
+    return looksLikeFormula ? u'\'' + text : text;
 }
 
 RowCopier::RowCopier(QAbstractItemView *view, QList<int> columnRoles)
@@ -78,7 +79,8 @@ QString RowCopier::rowAsLine(const QModelIndex &row) const
         const QVariant whole = cell.data(kWholeRole);
         cells << (whole.isValid() ? whole : cell.data()).toString();
     }
-    // A list of sentences is pasted into texts, where doubled quotes would be wrong.
+    // Escape quotes only for tables. A list of sentences is usually pasted into prose, where
+    // doubled quotes would be wrong.
     const bool isTable = m_columnRoles.isEmpty() && cells.size() > 1;
     for (QString &cell : cells) {
         cell = asCell(cell);

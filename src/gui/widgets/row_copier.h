@@ -11,22 +11,23 @@ class QModelIndex;
 
 namespace flotilla {
 
-/// Copies the selected rows of a view, or all: a line for each row, with tabs between its columns, as
-/// spreadsheets take them. It adds the commands to the view's own actions.
+/// Adds the actions "Copy" and "Copy all" to an item view. They copy one line per row, with tabs
+/// between the columns, so that the text can be pasted into a spreadsheet.
 class RowCopier : public QObject {
     Q_OBJECT
 
 public:
-    /// A model that shows a part of a cell gives all of it for this role.
+    /// The item role for a cell's full text, for models that display a shortened text.
     static constexpr int kWholeRole = Qt::UserRole + 100;
 
-    /// roles: what the columns are, for a list that draws several things in one; empty: the columns of
-    /// the model.
+    /// Adds the actions to `view`. If a list draws several values in one item, `columnRoles` names
+    /// the item role of each copied column. If `columnRoles` is empty, the model's columns are
+    /// copied.
     explicit RowCopier(QAbstractItemView *view, QList<int> columnRoles = {});
 
-    /// The selected rows, from the top; "" if none is selected.
+    /// Returns the selected rows from top to bottom, or "" if no row is selected.
     [[nodiscard]] QString selectedText() const;
-    /// Returns all rows, below the heading.
+    /// Returns the heading, if there is one, followed by all rows. Returns "" if there are no rows.
     [[nodiscard]] QString allText() const;
     void setHeading(std::function<QString()> heading) { m_makeHeading = std::move(heading); }
 
@@ -38,7 +39,8 @@ private:
     QList<int> m_columnRoles;
 };
 
-/// A text as one cell: without tabs and line breaks, and never taken for a formula.
+/// Converts a text to one spreadsheet cell: without tabs and line breaks, and escaped if it looks
+/// like a formula.
 [[nodiscard]] QString asCell(QString text);
 
 } // namespace flotilla

@@ -14,12 +14,15 @@ namespace flotilla {
 
 namespace {
 
-constexpr qreal kRowPaddingLines = 0.3;        ///< above and below the text, in lines
-constexpr qreal kWrappedRowPaddingLines = 0.4; ///< likewise, of wrapped rows
-constexpr qreal kWrappedLineSpacing = 1.12;    ///< from one wrapped line to the next, in lines
-constexpr qreal kRowLeftPaddingEm = 0.9;       ///< in sizes of type
+/// The padding above and below a row's text, in line heights.
+constexpr qreal kRowPaddingLines = 0.3;
+/// The padding above and below a wrapped row's text, in line heights.
+constexpr qreal kWrappedRowPaddingLines = 0.4;
+/// The distance from the top of one wrapped line to the top of the next, in line heights.
+constexpr qreal kWrappedLineSpacing = 1.12;
+constexpr qreal kRowLeftPaddingEm = 0.9; ///< In multiples of the font size.
 constexpr qreal kRowRightPaddingEm = 0.4;
-constexpr qreal kFaintRowOpacity = 0.4; ///< opacity
+constexpr qreal kFaintRowOpacity = 0.4;
 
 QColor colourOf(RowPart::Ink ink, const Theme &theme)
 {
@@ -68,7 +71,8 @@ QFont RowDelegate::fontOf(const RowPart &part) const
     return m_theme.font(m_theme.readingSize(), part.isBold);
 }
 
-/// Returns the width of a part's text in one line. A list that scrolls measures the same texts again.
+/// Returns the width of the text of `part` on a single line. Widths are cached, because scrolling
+/// measures the same texts repeatedly.
 qreal RowDelegate::textWidthOf(const RowPart &part) const
 {
     const std::pair key(part.text, fontOf(part));
@@ -79,7 +83,8 @@ qreal RowDelegate::textWidthOf(const RowPart &part) const
     return advance;
 }
 
-/// Of a part that is not the last of its line.
+/// Returns the width of `part` in pixels, including its padding. The last part of a line takes the
+/// remaining space instead.
 qreal RowDelegate::partWidthOf(const RowPart &part) const
 {
     const qreal em = m_theme.readingSize();
@@ -89,8 +94,9 @@ qreal RowDelegate::partWidthOf(const RowPart &part) const
                       em * std::max(part.minWidthEm, part.maxWidthEm));
 }
 
-/// Returns the text of a part, broken into lines. A row is measured and then painted, and many rows
-/// have the same text, so the latest layouts are kept. The result is valid until the next call.
+/// Returns the text of `part`, broken into lines of `width` pixels. The result is valid until the
+/// next call. Recent layouts are cached, because each row is measured and then painted, and many
+/// rows have the same text.
 const QTextLayout &RowDelegate::wrappedLayout(const RowPart &part, qreal width) const
 {
     const QFont font = fontOf(part);

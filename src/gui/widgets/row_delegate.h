@@ -13,7 +13,8 @@
 
 namespace flotilla {
 
-/// A piece of a row: a text, a term on its colour, or a sign that is drawn. Widths are in sizes of type.
+/// One part of a row: a text, a term number on the term's colour, or a custom-drawn symbol. Widths
+/// are multiples of the font size.
 struct RowPart {
     enum class Ink { Plain, Quiet, Accent, Alarm };
 
@@ -21,31 +22,36 @@ struct RowPart {
     Ink ink = Ink::Plain;
     bool isBold = false;
     qreal minWidthEm = 0;
-    qreal maxWidthEm = 100; ///< the last part of a line takes all the room that is left
-    Term term = {};         ///< 0: the text
-    std::function<void(QPainter &, const QRectF &, const Theme &)> sign = {}; ///< in place of both
+    /// The maximum width. The last part of a line ignores it, and takes all the remaining space.
+    qreal maxWidthEm = 100;
+    Term term = {}; ///< The term to draw instead of `text`; 0 to draw the text.
+    /// Draws a symbol instead of the text or the term, if set.
+    std::function<void(QPainter &, const QRectF &, const Theme &)> sign = {};
 };
 
-/// What a row of a list shows, from left to right.
+/// The content of one row of a list. Each line consists of parts, from left to right.
 struct Row {
     std::vector<RowPart> firstLine;
-    std::vector<RowPart> secondLine = {}; ///< below
+    std::vector<RowPart> secondLine = {}; ///< Drawn below the first line.
     bool isFaint = false;
-    std::vector<RowPart> further = {}; ///< With Lines::Two, each part adds a line below the second.
+    /// With Lines::Two, each of these parts gets its own line below the second line.
+    std::vector<RowPart> further = {};
 };
 
-/// Paints the rows of all lists that are not drawings: one line or two of texts, terms and signs.
+/// Paints the rows of a list as lines of texts, terms and symbols. A callback supplies the content
+/// of each row.
 class RowDelegate : public QStyledItemDelegate {
 public:
-    /// Returns what a row shows.
+    /// A function that returns the content of the row at `index`.
     using RowBuilder = std::function<Row(const QModelIndex &index)>;
-    /// Wrapped: the last part of the first line takes as many lines as it needs.
+    /// The number of lines per row. With Wrapped, the last part of the first line wraps onto as
+    /// many lines as it needs.
     enum class Lines { One, Two, Wrapped };
 
     RowDelegate(Lines lines, RowBuilder buildRow, QObject *parent);
 
     void setTheme(const Theme &theme) { m_theme = theme; }
-    /// Returns the height of a wrapped row that is so many pixels wide.
+    /// Returns the height of the row at `index` when it is wrapped to `width`. Both are in pixels.
     [[nodiscard]] int heightOf(const QModelIndex &index, int width) const;
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
@@ -66,8 +72,8 @@ private:
     Lines m_lineMode;
     RowBuilder m_buildRow;
     Theme m_theme;
-    mutable QCache<std::pair<QString, int>, QTextLayout> m_wrappedLayoutCache{
-        256}; ///< by text and width
+    /// The recently wrapped texts. The key is the text and the width in eighths of a pixel.
+    mutable QCache<std::pair<QString, int>, QTextLayout> m_wrappedLayoutCache{256};
     mutable QCache<std::pair<QString, QFont>, qreal> m_textWidthCache{512};
 };
 

@@ -18,7 +18,8 @@ inline QVBoxLayout *columnIn(QWidget *widget, QMargins margins = {}, int spacing
     return column;
 }
 
-/// Names a label, and lets it wrap its text and show it as it stands: commands may be in it.
+/// Sets the object name of `label`, and turns on word wrap and plain text. The text may contain
+/// client commands, which must not be interpreted as HTML.
 inline void setUpPlainLabel(QLabel *label, const char *name)
 {
     label->setObjectName(QLatin1StringView(name));
@@ -26,7 +27,7 @@ inline void setUpPlainLabel(QLabel *label, const char *name)
     label->setWordWrap(true);
 }
 
-/// A button that does a command, with its words.
+/// Creates a tool button that triggers `command`, and is named after the command.
 [[nodiscard]] inline QToolButton *commandButton(QAction *command, QWidget *parent)
 {
     auto *button = new QToolButton(parent);
@@ -36,7 +37,7 @@ inline void setUpPlainLabel(QLabel *label, const char *name)
     return button;
 }
 
-/// Sets up the list of a panel: no frame, and rows that are as wide as the list.
+/// Sets up the list view of a panel, without a frame and with rows as wide as the list.
 inline void setUpPanelList(QListView *list, const char *name, const QString &accessibleName,
                            QAbstractItemModel *model, QAbstractItemDelegate *delegate)
 {

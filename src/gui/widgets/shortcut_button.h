@@ -7,7 +7,7 @@ class QLabel;
 
 namespace flotilla {
 
-/// A button that triggers an action and shows the action's key.
+/// A button that triggers an action and shows the action's keyboard shortcut.
 class ShortcutButton : public QPushButton {
     Q_OBJECT
 

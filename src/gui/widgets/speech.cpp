@@ -12,8 +12,9 @@ namespace flotilla {
 
 namespace {
 
-/// A hidden child whose name is its parent's last announcement. Each source has its own, since a
-/// screen reader asks for the name some time after the event.
+/// A hidden child widget whose accessible name is the last announcement of its parent. Each source
+/// widget has its own Announcement, because a screen reader asks for the name some time after the
+/// event.
 class Announcement : public QWidget {
 public:
     explicit Announcement(QWidget *source) : QWidget(source) { hide(); }
@@ -34,7 +35,8 @@ private:
         if (!parentWidget()->isVisible())
             return;
         setAccessibleName(spokenTogether(words));
-        // Orca ignores an alert, but says a notification that appears.
+        // Send both events: the screen reader Orca ignores Alert, but reads a notification on
+        // ObjectShow.
         for (const QAccessible::Event what : {QAccessible::ObjectShow, QAccessible::Alert}) {
             QAccessibleEvent event(this, what);
             QAccessible::updateAccessibility(&event);
@@ -50,7 +52,8 @@ QAccessibleInterface *accessibleAnnouncement(const QString & /*className*/, QObj
     return said != nullptr ? new QAccessibleWidget(said, QAccessible::Notification) : nullptr;
 }
 
-/// Highlights a label and scrolls to it when Tab reaches it. A click, to select text, does neither.
+/// Highlights a label and scrolls to it when the Tab key focuses it. A mouse click, which selects
+/// text, does neither.
 class TabFocusHighlighter : public QObject {
 public:
     explicit TabFocusHighlighter(QWidget *label) : QObject(label)
@@ -89,7 +92,8 @@ Child *ensureChildOf(QWidget *parent)
 
 void announce(QWidget *source, const QString &words)
 {
-    QAccessible::installFactory(accessibleAnnouncement); // Qt ignores a repetition
+    // Qt ignores a factory that is already installed.
+    QAccessible::installFactory(accessibleAnnouncement);
     if (!words.isEmpty())
         ensureChildOf<Announcement>(source)->add(words);
 }

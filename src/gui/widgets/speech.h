@@ -7,18 +7,19 @@ class QWidget;
 
 namespace flotilla {
 
-/// Lets a screen reader say these words, if their source is visible. They wait for the event loop,
-/// because a move of the focus would cut them off. Words of one source are said together.
+/// Makes a screen reader say `words`, if `source` is visible. The announcement is deferred to the
+/// event loop, because a focus change would cut it off. Pending texts of the same source are spoken
+/// together.
 void announce(QWidget *source, const QString &words);
 
-/// Returns the texts that are not empty as one text, with a pause after each.
+/// Joins the non-empty `texts`, with punctuation between them so that a screen reader pauses.
 [[nodiscard]] QString spokenTogether(const QStringList &texts);
 
-/// Lets the Tab key reach a label, so that a screen reader says it again. Call it after
-/// QLabel::setTextInteractionFlags(), which undoes it.
+/// Lets the Tab key focus `label`, so that a screen reader can read it again. Call this after
+/// QLabel::setTextInteractionFlags(), which resets the focus policy.
 void makeTabStop(QLabel *label);
 
-/// Puts widgets into this order for the Tab key. The first one keeps its place.
+/// Sets the tab order to the order of `widgets`. The first widget keeps its position.
 void chainTabStops(const QList<QWidget *> &widgets);
 
 } // namespace flotilla
