@@ -21,8 +21,9 @@ std::optional<ServerValues> AppliedValues::of(const ClusterView &view, const Ser
     std::optional<CachedStore> state = findStoreToReplayFrom(*log, applied);
     if (const Log &committed = view.history.committed;
         !state && committed.has(applied) && log->mayHold(applied, committed.hashAt(applied))) {
-        // A trace does not contain the data of snapshots, and a rule that is off lets a snapshot
-        // reach beyond the applied entries.
+        // Fall back on the committed log, since the server's own log gives no starting point. A
+        // trace lacks the data of snapshots, and with a rule disabled, a snapshot can reach beyond
+        // the applied entries.
         log = &committed;
         state = findStoreToReplayFrom(committed, applied);
     }
@@ -31,7 +32,7 @@ std::optional<ServerValues> AppliedValues::of(const ClusterView &view, const Ser
     for (std::size_t sinceMilestone = 0; state->applied < applied;) {
         state->applied = state->applied.next();
         apply(*state, log->at(state->applied));
-        // Each milestone has a copy of the keys, so a large store gets fewer of them.
+        // Each milestone copies the whole store, so a large store gets fewer milestones.
         if (++sinceMilestone >= std::max(kEntriesPerMilestone, state->values.store.all().size())) {
             addPeriodicStoreCopy({state->applied, log->hashAt(state->applied), state->values});
             sinceMilestone = 0;
@@ -42,7 +43,8 @@ std::optional<ServerValues> AppliedValues::of(const ClusterView &view, const Ser
     return state->values;
 }
 
-/// Returns the latest state from which this log leads to `applied`.
+/// Returns the latest known state from which replaying `log` reaches the index `applied`: a cached
+/// state, the log's snapshot or the empty store. Returns nothing if there is no such state.
 std::optional<AppliedValues::CachedStore> AppliedValues::findStoreToReplayFrom(const Log &log,
                                                                                Index applied) const
 {

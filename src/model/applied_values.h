@@ -12,20 +12,23 @@ namespace flotilla {
 /// The key-value store of one server.
 struct ServerValues {
     KeyValueStore store;
-    std::vector<std::string>
-        recentlyWrittenKeys; ///< the keys that were written last, the newest first
+    /// The last keys that were written, newest first.
+    std::vector<std::string> recentlyWrittenKeys;
 };
 
-/// Finds the values of servers from the entries that they have applied. It keeps its last results,
-/// so the next frame costs only the entries that are new, and milestones for going back in a long log.
+/// Computes a server's key-value store by replaying the entries that the server has applied.
+///
+/// Recent results are cached, so the next animation frame replays only new entries. Copies of the
+/// store at regular intervals (milestones) make it cheap to go back in a long log.
 class AppliedValues {
 public:
-    /// Returns nothing if the server is down, or if its values are unknown. They are unknown for
-    /// etcd and for recordings, whose state machines are not Flotilla's.
+    /// Returns the key-value store of `server`. Returns nothing if the server is down or its values
+    /// are unknown, as for etcd and recorded programs, whose state machines are not Flotilla's.
     [[nodiscard]] std::optional<ServerValues> of(const ClusterView &view, const ServerView &server);
 
 private:
-    /// The values after the entries up to an index, of logs with this hash there.
+    /// A cached store: the result of applying a log up to the index `applied`. It is valid for
+    /// every log that has the hash `hash` at that index.
     struct CachedStore {
         Index applied;
         std::uint64_t hash = 0;
@@ -38,7 +41,7 @@ private:
     void cacheRecentStore(const CachedStore &state);
     void addPeriodicStoreCopy(const CachedStore &state);
 
-    std::vector<CachedStore> m_recentlyUsedStores; ///< the one that was used last comes last
+    std::vector<CachedStore> m_recentlyUsedStores; ///< The cached results, most recently used last.
     std::vector<CachedStore> m_periodicStoreCopies;
 };
 

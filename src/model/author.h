@@ -2,7 +2,7 @@
 
 namespace flotilla {
 
-/// Where an action comes from. Only the story depends on it, so traces and records leave it out.
+/// The source of an action. Only the story depends on it, so traces and recorded runs omit it.
 enum class Author { Script, Lesson, User, Autopilot };
 
 } // namespace flotilla

@@ -9,14 +9,15 @@
 
 namespace flotilla {
 
-/// A value for some indexes of the log. Its memory follows the number of values, however high their
-/// indexes are. Old values can be let go, so that a run without end takes no memory without end.
+/// A sparse map from log indexes to values. Its memory use depends on the number of values, not on
+/// how high the indexes are. Old values can be discarded, which bounds the memory of an endless
+/// run.
 template <typename T>
 class ByIndex {
 public:
-    /// True if the value at an index was let go.
+    /// True if letGoUpTo() has discarded the values up to and including the index `at`.
     [[nodiscard]] bool isGone(Index at) const { return at <= m_discardedUpTo; }
-    /// Returns the value at an index; a default value if there is none.
+    /// Returns the value at the index `at`, or a default value if that index has no value.
     [[nodiscard]] T value(Index at) const
     {
         const std::size_t count = countRangesUpTo(at);
@@ -25,7 +26,8 @@ public:
         const Range &range = m_ranges[count - 1];
         return at < range.end() ? range.values[at.value - range.first.value] : T{};
     }
-    /// Returns the value at an index that is not gone. A default value is added if there is none.
+    /// Returns the value at the index `at`, and inserts a default value first if necessary. The
+    /// index must not have been discarded (see isGone()).
     [[nodiscard]] T &operator[](Index at)
     {
         const std::size_t count = countRangesUpTo(at);
@@ -38,10 +40,12 @@ public:
             range->values.emplace_back();
         return range->values[at.value - range->first.value];
     }
-    /// Lets go of most values up to an index.
+    /// Discards the values up to the index `last`. Does nothing until `last` is at least
+    /// kMinDiscardBatch indexes beyond the previous discard.
     void letGoUpTo(Index last)
     {
-        constexpr std::uint32_t kMinDiscardBatch = 4096; // for a few it is not worth it
+        // Smaller batches are not worth the copying.
+        constexpr std::uint32_t kMinDiscardBatch = 4096;
         if (last < m_discardedUpTo.plus(kMinDiscardBatch))
             return;
         m_discardedUpTo = last;
@@ -54,7 +58,7 @@ public:
     }
 
 private:
-    /// Values of consecutive indexes.
+    /// The values of consecutive indexes, starting at `first`.
     struct Range {
         Index first;
         std::vector<T> values;
@@ -62,7 +66,8 @@ private:
         [[nodiscard]] Index end() const { return first.plus(values.size()); }
     };
 
-    /// Returns how many ranges begin at or before an index. Nearly always these are all.
+    /// Returns the number of ranges that begin at or before the index `at`. The search runs
+    /// backwards, because `at` is nearly always in the last range or beyond it.
     [[nodiscard]] std::size_t countRangesUpTo(Index at) const
     {
         std::size_t count = m_ranges.size();
@@ -72,7 +77,7 @@ private:
     }
 
     Index m_discardedUpTo;
-    std::vector<Range> m_ranges; ///< in order
+    std::vector<Range> m_ranges; ///< Sorted by index.
 };
 
 } // namespace flotilla

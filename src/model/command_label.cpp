@@ -20,7 +20,8 @@ std::string_view trimmedOfSpaces(std::string_view text)
     return text;
 }
 
-/// Returns the words between spaces, without their quotes; nothing if a quote is not closed.
+/// Splits `text` into words at spaces. A part in double quotes is one word, and loses its quotes.
+/// Returns nothing if a quote is not closed.
 std::optional<std::vector<std::string>> splitQuotedWords(std::string_view text)
 {
     constexpr std::string_view kSpaces = " \t\r";
@@ -45,7 +46,8 @@ std::optional<std::vector<std::string>> splitQuotedWords(std::string_view text)
     return words;
 }
 
-/// True for the characters of a plain key. Beyond ASCII, it leaves out the blocks of signs.
+/// True if `c` may appear in the key of a typed `KEY=VALUE`: a letter, a digit, `_`, `-` or `.`.
+/// Beyond ASCII, the ranges roughly exclude the Unicode blocks of symbols and punctuation.
 bool isPlainKeyCharacter(char32_t c)
 {
     constexpr std::array<std::pair<char32_t, char32_t>, 13> kRanges{{{'-', '.'},
@@ -67,7 +69,7 @@ bool isPlainKeyCharacter(char32_t c)
 
 bool isPlainKey(std::string_view key)
 {
-    if (key.starts_with('-')) // an option, such as --port=7001
+    if (key.starts_with('-')) // This is a command-line option, such as --port=7001.
         return false;
     while (!key.empty()) {
         const std::size_t length = utf8Length(key);
@@ -83,7 +85,8 @@ bool isPlainKey(std::string_view key)
     return true;
 }
 
-/// True for a key such as `user:1`, `/config/port` or `a[0]`, and false for an address.
+/// True for a key with separators, as other stores use them: `user:1`, `/config/port` or `a[0]`.
+/// False for a URL.
 bool isStructuredKey(std::string key)
 {
     const bool isAddress = key.find("//") != std::string::npos
@@ -100,7 +103,8 @@ std::string callLabel(const Call &call)
     return call.kind == Call::Kind::Append ? call.key + "+=" + call.value : callText(call);
 }
 
-/// Also knows the verbs of other stores, and capital letters.
+/// Returns the kind of call that `verb` names, ignoring letter case. Also accepts the verbs of
+/// other stores, such as "set".
 std::optional<Call::Kind> callKindFromVerb(std::string verb)
 {
     constexpr std::array<std::pair<std::string_view, Call::Kind>, 4> kVerbSynonyms{
@@ -117,7 +121,8 @@ std::optional<Call::Kind> callKindFromVerb(std::string verb)
     return callKindNamed(verb);
 }
 
-/// True if the words behind a verb such as `put` or `read` are those of a sentence.
+/// True if the words after a verb such as "put" or "read" look like an English sentence, and not
+/// like the arguments of a call. `key` is the first of these words, and `rest` has the others.
 bool looksLikeSentence(Call::Kind kind, const std::string &key, std::string_view rest)
 {
     constexpr std::string_view kStopWords =
@@ -204,7 +209,7 @@ std::optional<Call> callMeantBy(std::string_view text)
         return Call{Call::Kind::Put, first, std::string(rest), {}};
     }
     if (auto respelt = callIn(typedCommand(rest)); respelt && *kind == Call::Kind::Put)
-        return respelt; // set x=5
+        return respelt; // The text has the form "set x=5".
     auto respelt = callIn(typedCall(callName(*kind) + (' ' + std::string(rest))));
     const std::string key = rest.empty() ? "KEY" : takeFirstWord(rest);
     if (rest.starts_with("to "))
@@ -213,7 +218,7 @@ std::optional<Call> callMeantBy(std::string_view text)
         return std::nullopt;
     if (respelt)
         return respelt;
-    // Some words are missing, or there are too many.
+    // The call has too few or too many words. Suggest a valid call, with placeholders if necessary.
     if (*kind == Call::Kind::Cas)
         return Call{*kind, key, "NEW", "OLD"};
     return Call{*kind, key, rest.empty() ? "VALUE" : std::string(rest), {}};

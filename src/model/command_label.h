@@ -10,28 +10,32 @@
 
 namespace flotilla {
 
-/// Returns `x=1` for `put x 1`, and `x+=a` for `append x a`. Other commands are unchanged.
+/// Returns the short form of a command: `x=1` for `put x 1`, and `x+=a` for `append x a`. Other
+/// commands keep their form.
 [[nodiscard]] std::string commandLabel(std::string_view command);
 
-/// Returns a command as people see it, as of shortenedText(): the label of a call, or other text in
-/// quotation marks, so that `"x=1"` differs from `x=1`. Empty if the command has only spaces.
+/// Returns `command` for display, shortened by shortenedText(). A key-value call is shown in its
+/// short form. Other text is put in quotation marks, so that the text `"x=1"` differs from the call
+/// `x=1`. Returns "" if the command has only spaces.
 [[nodiscard]] std::string shownCommand(std::string_view command,
                                        std::size_t maxCharacters = SentenceRoom::characters());
 
-/// Returns the command that typed text stands for: `put x 1` for `x=1`, `append x a` for `x+=a`.
-/// The key has to be plain: letters and digits of any script, `_`, `-` and `.`. So an address or a
-/// formula stays text. Other text is as of typedCall().
+/// Converts text that a user has typed to a command: `x=1` becomes `put x 1`, and `x+=a` becomes
+/// `append x a`. The key may contain only letters and digits of any script, `_`, `-` and `.`, so a
+/// URL or a formula is not converted. Other text is passed to typedCall().
 [[nodiscard]] std::string typedCommand(std::string_view text);
 
-/// Returns the put or append that `KEY=VALUE` or `KEY+=VALUE` says, with any key that has no space.
+/// Parses `KEY=VALUE` as a put, and `KEY+=VALUE` as an append. Any key without spaces is accepted.
+/// Returns nothing for other text.
 [[nodiscard]] std::optional<Call> parseAssignment(std::string_view text);
 
-/// Returns a call with the quotes and spaces that the key-value store needs: `put p "/var/lib"` for
-/// `put p /var/lib`. Other text is unchanged.
+/// Normalizes the quotes and spaces of a typed call, so that the key-value store can parse it:
+/// `put p /var/lib` becomes `put p "/var/lib"`. Text that is not a call is returned unchanged.
 [[nodiscard]] std::string typedCall(std::string_view text);
 
-/// Returns the call that a plain text reads like: `put x 5` for `set x 5` or `x=5`. Empty for a
-/// call, and for text such as `hello world` or the sentence `put the kettle on please`.
+/// Guesses the key-value call that the user meant by `text`: `put x 5` for `set x 5` or `x=5`.
+/// Returns nothing if `text` already is a valid call, or if it is ordinary text such as
+/// `hello world` or `put the kettle on please`.
 [[nodiscard]] std::optional<Call> callMeantBy(std::string_view text);
 
 } // namespace flotilla

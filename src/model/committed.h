@@ -4,11 +4,11 @@
 
 namespace flotilla {
 
-/// True if this entry of a server's log is committed. That is a fact about the entry: the server
-/// need not know it, and it stays true after every crash.
+/// True if the entry at the index `at` in the log of `server` is committed. The server itself need
+/// not know that yet, and no crash changes the answer from true to false.
 [[nodiscard]] bool isCommitted(const ClusterView &view, const ServerView &server, Index at);
 
-/// Returns the highest index that is committed, or 0.
+/// Returns the highest committed index in the cluster, or 0 if nothing is committed.
 [[nodiscard]] Index lastCommitted(const ClusterView &view);
 
 } // namespace flotilla

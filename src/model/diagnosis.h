@@ -12,13 +12,14 @@
 
 namespace flotilla {
 
-/// A place in the source of a recorded program. Parts that are unknown are "".
+/// A location in the source code of a recorded program. Fields that are unknown are "".
 struct SourceCodeLocation {
-    std::string at;       ///< as in "raft.go:212"; of a locked section, its Unlock
-    std::string lock;     ///< the line of its Lock
-    std::string function; ///< that called Lock
-    std::string callers =
-        {}; ///< of that function, as in "replicate (raft.go:80), tick (raft.go:31)"
+    /// File and line, such as "raft.go:212". For a critical section, this is the Unlock call.
+    std::string at;
+    std::string lock;     ///< The file and line of the critical section's Lock call.
+    std::string function; ///< The name of the function that called Lock.
+    /// The callers of `function`, such as "replicate (raft.go:80), tick (raft.go:31)".
+    std::string callers = {};
 };
 
 /// A fact that supports a finding, at a step of the recording.
@@ -26,39 +27,44 @@ struct FindingDetail {
     std::size_t step = 0;
     std::string text;
     Instant at = {};
-    std::uint64_t seq = 0; ///< of its event, once the recording is imported
+    /// The sequence number of the step's trace event. It is set when the recording is imported.
+    std::uint64_t seq = 0;
 };
 
 /// Something that a recorded program did wrong, or that kept it from making progress.
 struct RecordedFinding {
-    /// The worst first.
+    /// The kinds of finding, from the most to the least severe.
     enum class Kind {
         Safety,
         Progress,
-        Setup, ///< a mistake in the lines that record the program
-        Hint   ///< the recording cannot decide
+        Setup, ///< A mistake in the code that was added to record the program.
+        Hint   ///< A suspicion that the recording can neither prove nor rule out.
     };
 
     Kind kind = Kind::Hint;
-    std::string id;           ///< of the rule, as in "request-vote-2"; never translated
-    std::string rule;         ///< as in "RequestVote 2"
-    std::string paperSection; ///< of the paper, as in "§5.4"; "" if it has none
+    /// The id of the violated rule, such as "request-vote-2". It is never translated.
+    std::string id;
+    std::string rule; ///< The rule's display name, such as "RequestVote 2".
+    /// The rule's section in the paper, such as "§5.4"; "" if there is no such section.
+    std::string paperSection;
     std::string text;
-    std::string advice; ///< the usual cause if the recording fits it, or the line to add
+    /// Advice for the user: the usual cause, if the recording is consistent with that cause, or the
+    /// line of code to add.
+    std::string advice;
     std::string server;
     SourceCodeLocation place;
-    std::size_t step = 0; ///< where it begins, in the steps of the recording
+    std::size_t step = 0; ///< The step of the recording at which the problem begins.
     std::string file;
-    std::uint64_t line = 0; ///< of that file
+    std::uint64_t line = 0; ///< The line number in `file`.
     Instant at;
-    std::size_t count = 1; ///< how often it happened at this place
+    std::size_t count = 1; ///< How often the problem occurred at `place`.
     std::vector<FindingDetail> details;
 
-    // Set when the recording is imported.
+    // The following fields are set when the recording is imported.
     std::uint64_t seq = 0;
-    std::vector<FeedLine> events; ///< the last ones before it, oldest first
+    std::vector<FeedLine> events; ///< The last events before the finding, oldest first.
 
-    /// True if the program is at fault for certain.
+    /// True if the finding is certainly a bug in the recorded program.
     [[nodiscard]] bool isCertainProgramBug() const
     {
         return kind == Kind::Safety || kind == Kind::Progress;
@@ -67,50 +73,62 @@ struct RecordedFinding {
 
 enum class TestResult { Unknown, Passed, Failed };
 
-/// Why a test has failed.
+/// The explanation of why a recorded test has failed.
 struct FailureChain {
     enum class Certainty {
         Unknown,
-        Possible, ///< the first finding fits the failure, but the recording does not prove it
-        Found     ///< the first finding explains it
+        Possible, ///< The first finding may explain the failure, but the recording has no proof.
+        Found     ///< The first finding explains the failure.
     };
 
     Certainty certainty = Certainty::Unknown;
-    std::string failureOutputLine;          ///< the line of the test's output; "" if there is none
-    std::vector<FindingDetail> causalSteps; ///< from the failure back, each as in "because ..."
-    std::vector<FindingDetail> lastRpcExchanges; ///< the last ones, unless the cause is found
+    /// The line of the test's output that reports the failure; "" if there is no such line.
+    std::string failureOutputLine;
+    /// The chain of causes, from the failure backwards. Each text reads like "because ...".
+    std::vector<FindingDetail> causalSteps;
+    /// The last RPCs, followed by the final state of each server. The list is filled only if
+    /// `cause` is not Found, or if the program has crashed.
+    std::vector<FindingDetail> lastRpcExchanges;
 };
 
-/// Everything that Flotilla says about one recorded test.
+/// The complete result of analysing one recorded test.
 struct Diagnosis {
     struct SkippedRule {
         std::string id;
         std::string rule;
-        std::string missingRecordKind =
-            {}; ///< as in "Apply"; "" for a variable or a mistake in the set-up
+        /// What the recording lacks, such as "Apply". It is "" if the rule was skipped because of
+        /// an unrecorded variable or a mistake in the recording code.
+        std::string missingRecordKind = {};
     };
 
     TestResult result = TestResult::Unknown;
-    std::string output;                    ///< of a failed test
-    std::string finalStateText;            ///< the state of the cluster at the end, in sentences
-    std::optional<FailureChain> failure;   ///< of a failed test
-    std::vector<RecordedFinding> findings; ///< the cause of a failure, and then the worst first
-    std::vector<SkippedRule> skippedRules; ///< rules that need something that the recording lacks
+    /// The output of the test, if it has failed.
+    std::string output;
+    /// Sentences that describe the cluster's state at the end of the recording.
+    std::string finalStateText;
+    /// Why the test has failed; empty unless it has failed.
+    std::optional<FailureChain> failure;
+    /// The findings. The cause of the failure comes first, if one was identified. The others are
+    /// sorted by severity, worst first.
+    std::vector<RecordedFinding> findings;
+    /// The rules that could not be checked fully, because the recording lacks data that they need.
+    std::vector<SkippedRule> skippedRules;
 
-    // Set when the recording is imported.
-    std::vector<std::string> messages; ///< by id: the fields as the program has given them
-    std::vector<FeedLine> news;        ///< the events without heartbeats, oldest first
+    // The following fields are set when the recording is imported.
+    /// The fields of each message as the program recorded them, indexed by message id.
+    std::vector<std::string> messages;
+    std::vector<FeedLine> news; ///< The events except heartbeats, oldest first.
 
     [[nodiscard]] bool hasCertainProgramBug() const
     {
         return std::ranges::any_of(findings, &RecordedFinding::isCertainProgramBug);
     }
-    /// True if the test has failed, and none of the findings is known to have to do with that.
+    /// True if the test has failed, and no finding is known to be related to the failure.
     [[nodiscard]] bool hasUnexplainedFailure() const
     {
         return failure && failure->certainty == FailureChain::Certainty::Unknown;
     }
-    /// Returns the time to look at first; nothing if no time stands out.
+    /// Returns the time that the user should look at first, or nothing if no time stands out.
     [[nodiscard]] std::optional<Instant> timeToInspectFirst() const
     {
         if (!failure || failure->certainty != FailureChain::Certainty::Unknown)
@@ -119,7 +137,7 @@ struct Diagnosis {
             return failure->causalSteps.back().at;
         if (failure->lastRpcExchanges.empty())
             return std::nullopt;
-        // The test stops its servers at the time of the last row.
+        // Go back one microsecond, because the test stops its servers at the time of the last row.
         return Instant{std::max<std::int64_t>(failure->lastRpcExchanges.back().at.micros - 1, 0)};
     }
 };

@@ -10,12 +10,13 @@
 
 namespace flotilla {
 
-/// How a server's disk works, which the scenario command `disk` changes.
+/// The settings of a server's virtual disk. The scenario command `disk` changes them.
 struct DiskOptions {
-    Duration delayMin; ///< of one save
+    Duration delayMin; ///< The shortest time that one save takes.
     Duration delayMax;
-    bool blocking = false; ///< the server handles no event while it saves
-    /// A save ends in the cache, which is flushed at this interval; 0: it ends on the disk.
+    bool blocking = false; ///< If true, the server handles no events during a save.
+    /// The interval at which the write cache is flushed to the disk. 0 means that there is no
+    /// cache, so saves go directly to the disk.
     Duration flush;
 
     [[nodiscard]] bool isSlow() const { return delayMax > Duration{}; }
@@ -23,67 +24,73 @@ struct DiskOptions {
     bool operator==(const DiskOptions &) const = default;
 };
 
-/// The persistent state in one place: in a save, in the cache or on the disk.
+/// A summary of a server's persistent state at one stage of writing: in a save that is in progress,
+/// in the write cache, or on the disk.
 struct DiskContent {
     Term currentTerm;
     std::optional<NodeId> votedFor;
-    /// The server's log is there up to this index. Entries that it has replaced since do not count.
+    /// The index up to which this copy matches the server's log. Entries that the server has
+    /// replaced since the save do not count.
     Index lastIndex;
-    Index snapshotIndex; ///< 0: there is no snapshot
+    Index snapshotIndex; ///< The last index in the snapshot; 0 if there is no snapshot.
 
     bool operator==(const DiskContent &) const = default;
 };
 
 struct SaveInProgress {
     Instant begin;
-    Instant end; ///< a paused server ends it when it resumes
+    Instant end; ///< When the save completes. A paused server completes it after resuming.
     DiskContent content;
 
     bool operator==(const SaveInProgress &) const = default;
 };
 
-/// The messages of one type for one receiver that are sent when a save ends.
+/// A group of messages that a server holds back until a save completes. All messages of the group
+/// have the same type and receiver.
 struct HeldMessages {
     enum class Type { RequestVote, RequestVoteReply, AppendEntriesReply, InstallSnapshotReply };
 
     NodeId to;
     Type type = Type::RequestVote;
     std::uint32_t count = 0;
-    Index matchIndex; ///< the highest one that they acknowledge
-    Instant since;    ///< when the oldest one was made
+    Index matchIndex; ///< The highest index that these messages acknowledge.
+    Instant since;    ///< When the oldest of these messages was created.
 
     bool operator==(const HeldMessages &) const = default;
 };
-/// Returns the name that the message has in traces.
+/// Returns the name of the message type, as traces spell it.
 [[nodiscard]] const char *typeName(HeldMessages::Type type);
 
 /// What the scenario command `damage` has done to the file of a crashed server.
 struct FileDamage {
     bool isWiped = false;
-    std::uint32_t lostEntries = 0; ///< at its end; the server's log is shown without them
-    Index unreadable;              ///< the first such entry, which the log still shows; 0: none
+    /// The number of entries lost from the end of the log. The displayed log omits them.
+    std::uint32_t lostEntries = 0;
+    /// The index of the first unreadable entry, or 0. The displayed log still has that entry.
+    Index unreadable;
 
     [[nodiscard]] bool any() const { return *this != FileDamage{}; }
     bool operator==(const FileDamage &) const = default;
 };
 
-/// A server's disk at one time.
+/// The state of a server's virtual disk at one point in time.
 struct DiskView {
     DiskOptions options;
-    DiskContent saved;   ///< by the last save that has ended; it survives a crash
-    DiskContent flushed; ///< it survives a power failure too
+    DiskContent saved;   ///< The result of the last completed save. It survives a crash.
+    DiskContent flushed; ///< The state that has reached the disk. It also survives a power failure.
     std::optional<SaveInProgress> save;
-    Instant nextFlush = Instant::never(); ///< never: the cache holds nothing new
+    /// The time of the next flush; Instant::never() if the cache has nothing new.
+    Instant nextFlush = Instant::never();
     std::vector<HeldMessages> waiting;
     FileDamage damage;
 
-    /// True while the server handles no event.
+    /// True while a blocking save keeps the server from handling events.
     [[nodiscard]] bool isBlocked() const { return options.blocking && save.has_value(); }
     bool operator==(const DiskView &) const = default;
 };
 
-/// A shared DiskView that never changes. It is empty for a sound disk that saves at once, so that
-/// runs without the disk's commands pay for one pointer.
+/// A shared pointer to an immutable DiskView. It is null for an undamaged disk that saves
+/// instantly, so a run without disk commands pays for only one pointer per server.
 class DiskRef {
 public:
     DiskRef() = default;

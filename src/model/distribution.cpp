@@ -60,7 +60,7 @@ std::vector<Duration> histogramEdges(Duration shortest, Duration longest, int ta
     }
     std::int64_t step = kMinBarWidthMicros;
     for (int i = 0; step * targetBarCount < (longest - shortest).micros; ++i)
-        step = i % 3 == 1 ? step * 5 / 2 : step * 2; // 1, 2, 5, 10 ..
+        step = i % 3 == 1 ? step * 5 / 2 : step * 2; // The steps grow as 1, 2, 5, 10 and so on.
     for (std::int64_t at = shortest.micros / step * step; at <= longest.micros + step; at += step)
         edges.push_back({at});
     return edges;

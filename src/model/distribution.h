@@ -9,30 +9,33 @@
 
 namespace flotilla {
 
-/// The time that one wait took in each of many runs; nothing for a run in which it never ended.
+/// The duration of the same wait in each of many runs. An item is empty if the wait never ended in
+/// that run.
 using Samples = std::vector<std::optional<Duration>>;
 
-/// Samples in the order of their lengths.
+/// Statistics over the durations that a wait took in many runs.
 class Distribution {
 public:
     struct Sample {
         Duration duration;
-        std::size_t run = 0; ///< its place in the Samples
+        std::size_t run = 0; ///< The run's position in the Samples vector.
     };
 
     explicit Distribution(const Samples &samples = {});
 
     [[nodiscard]] std::size_t runs() const { return m_runCount; }
     [[nodiscard]] std::size_t notReached() const { return m_runCount - m_finishedRuns.size(); }
-    /// Returns the runs that ended, the shortest first.
+    /// Returns the runs in which the wait ended, sorted by duration, shortest first.
     [[nodiscard]] const std::vector<Sample> &finishedRuns() const { return m_finishedRuns; }
-    /// Returns those from one length up to, but without, another.
+    /// Returns the samples whose duration is at least `from` and less than `to`.
     [[nodiscard]] std::span<const Sample> between(Duration from, Duration to) const;
 
-    // Of the runs that ended; nothing if there is none.
+    // mean() and longest() cover the runs in which the wait ended. Both return nothing if there is
+    // no such run.
     [[nodiscard]] std::optional<Duration> mean() const;
     [[nodiscard]] std::optional<Duration> longest() const;
-    /// Returns the time within which so many of 1,000 runs ended; nothing if fewer ended at all.
+    /// Returns a quantile: the time within which the wait ended in `perMille` thousandths of all
+    /// runs. Returns nothing if it ended in fewer runs than that.
     [[nodiscard]] std::optional<Duration> within(std::size_t perMille) const;
 
 private:
@@ -40,8 +43,8 @@ private:
     std::vector<Sample> m_finishedRuns;
 };
 
-/// Returns the round limits of about `most` bars that hold all these lengths. The bars of a very
-/// wide range grow in a constant ratio.
+/// Returns round bin edges for a histogram that covers `shortest` to `longest`, with roughly
+/// `targetBarCount` bars. A very wide range gets logarithmic bins instead, however many that takes.
 [[nodiscard]] std::vector<Duration> histogramEdges(Duration shortest, Duration longest,
                                                    int targetBarCount);
 

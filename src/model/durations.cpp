@@ -126,8 +126,8 @@ std::optional<Wait> waitForAnswer(const Timeline &timeline, std::uint64_t moment
         return statusIn(view).op == op && statusIn(view).open;
     });
     if (!sent.open || (end && statusIn(past.view(*end)).answered == sent.answered))
-        return std::nullopt;       // it has given up
-    if (cause == timeline.first()) // it may have been sent earlier
+        return std::nullopt;       // No command is open, or the client has given up.
+    if (cause == timeline.first()) // The command may be older than the timeline.
         return std::nullopt;
     const Instant from = timeline.moment(cause).at;
     return Wait{client, cause, from, end,

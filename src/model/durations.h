@@ -8,45 +8,51 @@
 
 namespace flotilla {
 
-/// Returns "4.2 ms", "187 ms" or "1.25 s", in the user's language. isExact: it is not rounded.
+/// Formats `duration` in the user's language, such as "4.2 ms", "187 ms" or "1.25 s". The number is
+/// rounded unless `isExact` is true.
 [[nodiscard]] std::string durationWords(Duration duration, bool isExact = false);
 
-/// False for a recording. It does not show cut links, so a leader seems to work until its successor
-/// has votes, and no time with or without a working leader is known.
+/// True if a run with these traits shows when it has no working leader. False for a recorded
+/// program: its recording shows no cut links, so a leader seems to work until its successor has
+/// votes.
 [[nodiscard]] bool showsOutages(const ServerTraits &traits);
 
-/// A time in which a cluster waits for a leader, or a client for an answer.
+/// A time range in which the cluster waits for a leader, or a client waits for an answer.
 struct Wait {
-    NodeId client;           ///< NodeId{} if it is for a leader
-    std::uint64_t cause = 0; ///< the moment with which it begins
+    NodeId client;           ///< The waiting client; NodeId{} if the cluster waits for a leader.
+    std::uint64_t cause = 0; ///< The moment at which the wait begins.
     Instant from;
-    std::optional<std::uint64_t> end; ///< nothing while it lasts
-    Duration length;                  ///< up to its end, or so far
+    std::optional<std::uint64_t> end; ///< The moment that ends the wait; empty while it lasts.
+    Duration length; ///< The total length, or the length so far if the wait has not ended.
 
     bool operator==(const Wait &) const = default;
 };
 
-/// Returns the time without a working leader (model/working_leader.h) that a moment is in, or else
-/// the one that its leader has ended.
+/// Returns the period without a working leader (model/working_leader.h) that contains `moment`. If
+/// a leader works at `moment`, returns the period just before that leader took over. Returns
+/// nothing if the timeline does not show the start of such a period.
 [[nodiscard]] std::optional<Wait> waitForLeader(const Timeline &timeline, std::uint64_t moment);
-/// Returns a leader that still ran, even paused or cut off, when it was lost before or during a
-/// wait. Other settings might have prevented that loss altogether.
+/// Returns a leader that stopped working without having crashed, for example because it was paused
+/// or cut off, and so left the cluster without a leader for some or all of `wait`. With other
+/// settings, that leader might have stayed in office. Returns nothing if there is no such leader.
 [[nodiscard]] std::optional<NodeId> uncrashedLostLeaderOf(const Timeline &timeline,
                                                           const Wait &wait);
-/// Returns the wait for the last command that a client has sent up to a moment.
+/// Returns the wait for the answer to the last command that `client` had sent by `moment`. Returns
+/// nothing if the client gave up, or if the timeline does not show when the command was sent.
 [[nodiscard]] std::optional<Wait> waitForAnswer(const Timeline &timeline, std::uint64_t moment,
                                                 NodeId client);
-/// True if a timeline has a wait that was found in another branch. A wait without an end only has
-/// to last as long there.
+/// True if `timeline` also contains `wait`, which was found in another branch. If `wait` has not
+/// ended, the wait in `timeline` only needs the same start and at least the same length.
 [[nodiscard]] bool containsWait(const Timeline &timeline, const Wait &wait);
 
 /// What a run's outages have cost within a time range.
 struct OutageStatistics {
     Duration timeWithoutLeader; ///< The total time without a working leader.
-    /// The longest wait of a client that overlaps the range, from the first sending of its command
-    /// up to the answer or to the end of the range. Empty if no client has waited.
+    /// The longest client wait that overlaps the range. It counts from when the command was first
+    /// sent until the answer or the end of the range. Empty if no client has waited.
     std::optional<Duration> longestClientWait;
-    bool isLongestWaitOngoing = false; ///< That wait has not ended within the range.
+    bool isLongestWaitOngoing =
+        false; ///< True if the longest wait had not ended by the end of the range.
 
     bool operator==(const OutageStatistics &) const = default;
 };

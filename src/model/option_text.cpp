@@ -23,7 +23,8 @@ void parseOptionValue(std::optional<std::uint32_t> &value, std::string_view text
     value = parseOptionNumber<std::uint32_t>(text);
 }
 
-/// The digits are read here, since the C library reads numbers by the user's locale.
+/// Parses a fraction from 0 to 1. The digits are converted by hand, because the C library's
+/// functions depend on the user's locale.
 void parseOptionValue(std::optional<double> &share, std::string_view text)
 {
     constexpr std::size_t kExactDigits = 15;
@@ -41,7 +42,8 @@ void parseOptionValue(std::optional<double> &share, std::string_view text)
 
 void parseOptionValue(std::optional<Duration> &value, std::string_view text)
 {
-    constexpr std::uint64_t kMost = std::uint64_t{1} << 42U; // so sums of times cannot overflow
+    // This limit keeps sums of durations from overflowing.
+    constexpr std::uint64_t kMost = std::uint64_t{1} << 42U;
     if (!text.ends_with("ms") && !text.ends_with("us"))
         return;
     if (const auto number = parseOptionNumber<std::uint64_t>(text.substr(0, text.size() - 2));
@@ -62,7 +64,7 @@ void parseOptionValue(std::optional<std::pair<Duration, Duration>> &range, std::
         range.emplace(*least, *most);
 }
 
-/// Reads a switch or an enumerator.
+/// Parses a boolean or an enumerator, by comparing `text` with the text of each possible value.
 template <typename Choice>
 void parseOptionValue(std::optional<Choice> &value, std::string_view text)
 {

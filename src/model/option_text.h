@@ -1,6 +1,7 @@
 #pragma once
 
-// The options of `set` and `net` as records and traces have them. One list serves writing and reading.
+// The text form of the options of the scenario commands `set` and `net`, as recorded runs and
+// traces contain them. Writing and reading both use the list in forEachValue().
 
 #include "model/action.h"
 #include "model/message_fields.h"
@@ -15,7 +16,7 @@ namespace flotilla {
 /// Returns the shortest decimal that reads back to the same number.
 [[nodiscard]] std::string shortestDecimalText(double number);
 
-/// Returns the value of an option as the language writes it.
+/// Returns the value of an option as the scenario language spells it.
 template <typename T>
 std::string valueText(const T &value)
 {
@@ -41,8 +42,9 @@ std::string valueText(const T &value)
         return numeral(value);
 }
 
-/// Calls visit(name, optional value) for each option of a TraitsChange or an OptionsChange, in the
-/// order of a line. The rules are not among them.
+/// Calls visit(name, value) for each option of `change`, which is a TraitsChange or an
+/// OptionsChange. Each value is a std::optional. The options come in the order in which a scenario
+/// line lists them. The `rule.*` switches are not visited.
 template <typename Change, typename Visit>
 void forEachValue(Change &change, const Visit &visit)
 {
@@ -59,7 +61,9 @@ void forEachValue(Change &change, const Visit &visit)
     }
 }
 
-/// Sets one option from the text that actionText() writes for it. Any other text is ignored.
+/// Sets the option `name` in `change` by parsing `text`, which has the form that actionText()
+/// writes. An unknown name is ignored, and so is a value in another form. For a `rule.*` option,
+/// any text except "off" enables the rule.
 void readOption(OptionsChange &change, std::string_view name, std::string_view text);
 void readOption(TraitsChange &change, std::string_view name, std::string_view text);
 

@@ -13,7 +13,8 @@ struct ElectoralLog {
     NodeSet candidates; ///< The servers that start elections if they have this log.
 };
 
-/// The log of each server, by id, after the entries that are under way have arrived or not.
+/// The log of each server, indexed by server id, under one assumption about which entries in flight
+/// will arrive.
 using AssumedLogs = std::array<ElectoralLog, kMaxServers>;
 
 class ProspectPredictor {
@@ -29,9 +30,10 @@ public:
         }
     }
 
-    /// Entries that are under way can change who is electable, and by which configuration. The
-    /// result is certain only if it is the same whether they reach all, one or no receiver, and
-    /// whether or not a leader gets to append its next configuration.
+    /// Returns the prospect of the cluster. Entries in flight can change who is electable, and by
+    /// which configuration. So the prediction is repeated under several assumptions: the entries
+    /// reach all receivers, one or none, and a leader does or does not append its next
+    /// configuration. If the results differ, the prospect is Uncertain.
     [[nodiscard]] Prospect predict() const
     {
         AssumedLogs logs = m_logs;
@@ -86,8 +88,8 @@ private:
         return {endOf(owner.status.lastLogTerm, owner.status.lastLogIndex), members, candidates};
     }
 
-    /// Returns the running servers that would still accept entries of `sender` that they lack.
-    /// A leader that has crashed may have sent such entries before.
+    /// Returns the running servers that lack entries of `sender` and would still accept them. The
+    /// sender may also be a crashed leader, whose entries can still be in flight.
     [[nodiscard]] NodeSet serversLaggingBehind(NodeId sender) const
     {
         const Status &status = server(sender).status;
@@ -113,8 +115,9 @@ private:
         return logs;
     }
 
-    /// Returns the configuration that `leader` may reach even without a majority. The
-    /// confirmations of a joint configuration may be under way, and a single change needs none.
+    /// Returns the next configuration that `leader` may append even though it cannot reach a
+    /// majority now. The acknowledgements of a joint configuration may already be in flight, and a
+    /// single-server change needs no acknowledgements.
     [[nodiscard]] Configuration nextConfigurationOf(NodeId leader) const
     {
         const Configuration &members = m_logs.at(leader.value).members;
@@ -129,7 +132,8 @@ private:
         return members;
     }
 
-    /// Returns `logs` after `leader` has appended `members`, and its followers have stored that.
+    /// Returns `logs` as they are after `leader` has appended the configuration `members`, and its
+    /// reachable followers have stored that entry.
     [[nodiscard]] AssumedLogs withConfiguration(NodeId leader, const Configuration &members,
                                                 AssumedLogs logs) const
     {
@@ -162,8 +166,8 @@ private:
         return own.candidates.contains(candidate) && isQuorum(candidate, own.members, willing);
     }
 
-    /// Returns the servers that adopt the higher term of `candidate`, which does not follow the
-    /// leader. `followers` are the servers that do.
+    /// Returns the servers that adopt a higher term because `candidate`, which does not follow the
+    /// leader, starts elections. `followers` are the servers that do follow the leader.
     [[nodiscard]] NodeSet serversDisruptedBy(NodeId candidate, NodeSet followers,
                                              const AssumedLogs &logs) const
     {
@@ -181,8 +185,8 @@ private:
                | (m_receivers.at(candidate.value) & own.members.allVoters()).where(listens);
     }
 
-    /// Returns `leader` and the servers whose election timers it restarts for good. The set is
-    /// empty if a higher term will reach the leader.
+    /// Returns `leader` and the servers that will keep following it, because its heartbeats keep
+    /// resetting their election timers. The set is empty if a higher term will reach the leader.
     [[nodiscard]] NodeSet lastingFollowersOf(NodeId leader, const AssumedLogs &logs) const
     {
         const auto peersOf = [&](NodeId id) {
@@ -208,7 +212,8 @@ private:
         return isDeposed ? NodeSet() : followers;
     }
 
-    /// Returns the voters that `leader` will have after its change of members, if there is one.
+    /// Returns the voters that `leader` will have once its pending membership change is complete.
+    /// Returns the current voters if no change is pending, or if the change cannot begin.
     [[nodiscard]] NodeSet finalVotersOf(NodeId leader, const Configuration &members) const
     {
         if (members.isJoint())
@@ -224,7 +229,7 @@ private:
         return changes ? m_cluster.requestedVoters : members.voters;
     }
 
-    /// True if the cluster can still commit once `leader` has finished its change of members. A
+    /// True if the cluster can still commit once `leader` has finished its membership change. A
     /// leader that removes itself needs a successor.
     [[nodiscard]] bool canCommitAfterChange(NodeId leader, const AssumedLogs &logs) const
     {
@@ -240,7 +245,8 @@ private:
     {
         NodeSet workingLeaders;
         NodeSet lastingLeaders;
-        NodeSet idleFollowers; // They follow a leader without a majority, and start no election.
+        // These servers follow a leader that lacks a majority, so they start no election.
+        NodeSet idleFollowers;
         runningLeaders().forEach([&](NodeId leader) {
             const Configuration &members = logs.at(leader.value).members;
             const NodeSet followers = lastingFollowersOf(leader, logs);
@@ -266,9 +272,10 @@ private:
 
     const CommitProspectInput &m_cluster;
     NodeSet m_running;
-    std::array<NodeSet, kMaxServers> m_receivers; ///< The results of receiversOf(), by server.
-    std::array<NodeSet, kMaxServers>
-        m_reachable;    ///< The results of reachableServersOf(), by server.
+    /// The result of receiversOf() for each server, indexed by server id.
+    std::array<NodeSet, kMaxServers> m_receivers;
+    /// The result of reachableServersOf() for each server, indexed by server id.
+    std::array<NodeSet, kMaxServers> m_reachable;
     AssumedLogs m_logs; ///< The logs as they are now.
 };
 

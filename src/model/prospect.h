@@ -8,8 +8,8 @@ namespace flotilla {
 
 /// Whether a cluster can commit new entries, if no further fault or repair happens.
 enum class Prospect {
-    CanCommit,   ///< A running server can keep or win the lead, and a majority can follow it.
-    Uncertain,   ///< That depends on timing, or a leader without a majority prevents elections.
+    CanCommit, ///< A running server can stay or become leader, and a majority can follow it.
+    Uncertain, ///< The result depends on timing, or a leader without a majority prevents elections.
     CannotCommit ///< No running server can get a majority.
 };
 
@@ -19,14 +19,15 @@ struct CommitProspectInput {
     const LinkTable &links;
     ServerOptions options;
     NodeSet firstVoters; ///< The voters of a server whose log has no configuration.
-    /// The voters that the leader was asked for, while it waits for new servers to catch up.
-    /// Empty if there is no such request, or if it is not known.
+    /// The new voters of a requested membership change, while the leader waits for new servers to
+    /// catch up. Empty if no change was requested, or if the request is not known.
     NodeSet requestedVoters = {};
 };
 
-/// Predicts whether the cluster can commit. Each server counts by the newest configuration in its
-/// own log, committed or not, and gets no vote from a server whose log is more up to date.
-/// Delays, partial loss and held messages are ignored, since they only postpone the result.
+/// Predicts whether the cluster can commit. Each server counts majorities by the newest
+/// configuration in its own log, committed or not. A candidate gets no vote from a server whose log
+/// is more up to date. Delays, partial loss and held messages are ignored, since they only postpone
+/// the result.
 [[nodiscard]] Prospect prospectOf(const CommitProspectInput &cluster);
 
 } // namespace flotilla

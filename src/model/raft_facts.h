@@ -1,7 +1,7 @@
 #pragma once
 
-// The rules of Figure 2 that explanations, checks and drawings need. The core and the tests'
-// referees have their own, so that they check each other.
+// The rules of Figure 2, restated for explanations, checks and drawings. The Raft core and the
+// tests' checkers have separate implementations, so that each can reveal mistakes in the others.
 
 #include "core/configuration.h"
 #include "core/effects.h"
@@ -16,8 +16,8 @@
 
 namespace flotilla {
 
-/// The last entry of a log. The greater one is more up to date (§5.4.1). The numbers are signed,
-/// since other people's programs send -1.
+/// The term and index of a log's last entry. A greater LogEnd means a more up-to-date log (§5.4.1).
+/// The numbers are signed, because recorded third-party programs may send -1.
 struct LogEnd {
     std::int64_t term = 0;
     std::int64_t index = 0;
@@ -39,17 +39,20 @@ struct LogEnd {
     return endOf(request.lastLogTerm, request.lastLogIndex);
 }
 
-/// Returns the size of the smallest majority of so many voters.
+/// Returns the smallest number of servers that is a majority of `voters` servers.
 [[nodiscard]] constexpr std::size_t majorityOf(std::size_t voters)
 {
     return voters / 2 + 1;
 }
-/// True if these servers are a majority of the voters; in joint consensus of the old and of the new ones (§6).
+/// True if `servers` includes a majority of the voters in `members`. In joint consensus, it needs a
+/// majority of both the old and the new voters (§6).
 [[nodiscard]] bool isMajorityOf(const Configuration &members, NodeSet servers);
-/// Returns the first set of voters of which these servers are no majority; an empty set if there is none.
+/// Returns the set of voters in which `servers` lacks a majority. In joint consensus, the old
+/// voters are checked before the new voters. Returns an empty set if no majority is lacking.
 [[nodiscard]] NodeSet votersWithoutMajority(const Configuration &members, NodeSet servers);
 
-/// The count of some servers against one set of voters.
+/// A count towards a majority: how many servers of one set of voters were counted, and how many are
+/// needed.
 struct Tally {
     /// In joint consensus the old and the new voters are counted separately (§6).
     enum class Set { All, Old, New };
@@ -65,25 +68,29 @@ struct Tally {
     }
 };
 
-/// Returns one count for each set of voters that has to agree, as a server with these disabled
-/// rules counts them.
+/// Counts `servers` against each set of voters in `members` that has to agree: one set normally,
+/// two in joint consensus. `disabledRules` are the rules that the counting server has turned off,
+/// which can lower the requirement.
 [[nodiscard]] std::vector<Tally> talliesOf(const Configuration &members, NodeSet servers,
                                            RuleSet disabledRules = {});
-/// Returns the count that is furthest from its majority.
+/// Returns the tally that lacks the most servers for its majority.
 [[nodiscard]] Tally tallyFurthestFromMajority(const std::vector<Tally> &tallies);
 
-/// What decides a server's answer to a RequestVote.
+/// The values that decide a server's answer to a RequestVote.
 struct VoteDecisionInput {
-    std::int64_t term = 0;         ///< of the request
-    LogEnd candidateLog;           ///< as the request gives it
-    std::int64_t currentTerm = 0;  ///< of the voter, before the request
-    bool hasVotedForOther = false; ///< in its currentTerm
+    std::int64_t term = 0;        ///< The term in the request.
+    LogEnd candidateLog;          ///< The end of the candidate's log, as stated in the request.
+    std::int64_t currentTerm = 0; ///< The voter's term before it handles the request.
+    /// True if the voter has voted for another candidate in `currentTerm`.
+    bool hasVotedForOther = false;
     LogEnd voterLog;
 };
 
-/// Returns StaleTerm, AlreadyVoted, LogBehind or Granted: the first that applies (Figure 2).
+/// Decides a vote by the rules of Figure 2. Returns the first verdict that applies: StaleTerm,
+/// AlreadyVoted, LogBehind or Granted.
 [[nodiscard]] Verdict verdictOnVote(const VoteDecisionInput &vote);
-/// The same for a message that is a RequestVote, and a voter's state before it.
+/// Decides the vote on `message`, which must be a RequestVote. `voter` and `log` are the receiver's
+/// state before it handles the message.
 [[nodiscard]] Verdict verdictOnVote(const Message &message, const Status &voter, const Log &log);
 
 /// Returns the result of the consistency check of an AppendEntries (§5.3): NoSuchEntry,

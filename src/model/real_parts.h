@@ -8,26 +8,28 @@
 
 namespace flotilla {
 
-/// What an endpoint's thread has measured while it handled one event.
+/// The measurements that an endpoint's thread took while it handled one event.
 struct Observation {
-    std::uint64_t seq = 0; ///< as of the event's Moment
+    std::uint64_t seq = 0; ///< The trace's sequence number after the event, as in Moment::seq.
     NodeId endpoint;
-    bool savedTermAndVote = false; ///< the row with currentTerm and votedFor was written
-    std::uint16_t port = 0;        ///< its own end of the connection that brought the message
-    std::uint16_t fromPort = 0;    ///< the sender's end
-    std::uint32_t bytes = 0;       ///< read from that connection; 0 if there was no message
-    Index firstSavedIndex;         ///< of the log's rows that were written; 0 if there were none
+    /// True if a changed currentTerm or votedFor was written to the server's file.
+    bool savedTermAndVote = false;
+    std::uint16_t port = 0; ///< The local TCP port of the connection that delivered the message.
+    std::uint16_t fromPort = 0; ///< The sender's TCP port on that connection.
+    std::uint32_t bytes = 0;    ///< The number of bytes received; 0 if the event was not a message.
+    /// The first log index that was written to the file; 0 if no entry was written.
+    Index firstSavedIndex;
     Index lastSavedIndex;
-    std::uint64_t threadId = 0; ///< as the system lists it; 0 if that is unknown
+    std::uint64_t threadId = 0; ///< The operating system's id of the thread; 0 if it is unknown.
 };
 
 /// The observations of a branch's latest events, in order. Cheap to copy.
 class Observations {
 public:
     void add(const Observation &observation);
-    /// Returns those with after < seq <= last.
+    /// Returns the observations with `after` < seq <= `last`.
     [[nodiscard]] std::vector<Observation> between(std::uint64_t after, std::uint64_t last) const;
-    /// Returns those with seq <= last.
+    /// Returns a copy that has only the observations with seq <= `last`.
     [[nodiscard]] Observations upTo(std::uint64_t last) const;
 
 private:
@@ -36,21 +38,27 @@ private:
     Series<Observation> m_observations;
 };
 
-/// The sockets and files of a run on this computer. They are no part of its trace or its pictures.
+/// The state of the real sockets and files that a run uses on this computer. They are not part of
+/// the run's trace or of exported pictures.
 struct RealParts {
     enum class Files {
-        None,       ///< the servers are simulated, or another program's
-        Written,    ///< they have all that has happened
-        Locked,     ///< another program has locked one, and time waits
-        Unwritable, ///< the run continues in memory
+        None,    ///< There are no files: the servers are simulated, or belong to another program.
+        Written, ///< The files are up to date.
+        Locked,  ///< Another program has locked a file, so virtual time is stopped.
+        /// The files cannot be written. A run in the window continues in memory.
+        Unwritable,
     };
 
     Files files = Files::None;
-    Index lastIndexInLedgerFile;      ///< with Locked and Unwritable: the last row in the file
-    std::vector<std::uint16_t> ports; ///< by server; 0 if it is closed. Empty without sockets
+    /// The last index up to which leader_logs.db agrees with the run's ledger. Set only if `files`
+    /// is Locked or Unwritable.
+    Index lastIndexInLedgerFile;
+    /// The listening port of each server, or 0 while that port is closed. Empty if the run has no
+    /// sockets.
+    std::vector<std::uint16_t> ports;
 
     [[nodiscard]] bool hasAllRows() const { return files == Files::Written; }
-    /// True if a row of the run's ledger is in leader_logs.db.
+    /// True if the ledger row at the index `at` has been written to leader_logs.db.
     [[nodiscard]] bool isInLedgerFile(Index at) const
     {
         return hasAllRows() || at <= lastIndexInLedgerFile;

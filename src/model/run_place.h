@@ -8,26 +8,31 @@
 
 namespace flotilla {
 
-/// Something that was done, and when.
+/// An action of a run, and the point at which it happened.
 struct RecordedAction {
     Instant at;
-    std::uint64_t turnsFirst = 0; ///< turns of that instant that came before it
+    /// The number of turns before the action at the time `at`, counted as in RunPlace.
+    std::uint64_t turnsFirst = 0;
     Action action;
 };
-/// All of them, in order; cheap to copy.
+/// All actions of a run, in order. Cheap to copy.
 using Recording = Series<RecordedAction>;
 
-/// A point of a run between two of its steps, by what has happened until then.
+/// A position in a run, between two turns or actions. It is identified by what has happened up to
+/// that position.
 struct RunPlace {
-    std::size_t actions = 0; ///< done
+    std::size_t actions = 0; ///< The number of actions that have been applied.
     Instant at;
-    std::uint64_t turnsFirst =
-        0; ///< turns of that instant since the last action, or since it began
+    /// The number of turns at the time `at`. If there was an action at that time, only the turns
+    /// after the last action count.
+    std::uint64_t turnsFirst = 0;
     // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 takes the implied 0 for a pointer
     auto operator<=>(const RunPlace &) const = default;
 };
 
-/// Returns the last place at which a run had done so many actions. end: where the run is now.
+/// Returns the last place at which the run had applied exactly `count` of its `actions`. That is
+/// the place just before the next action. If there is no next action, returns `end`, the run's
+/// current place.
 [[nodiscard]] inline RunPlace lastPlaceWith(std::size_t count, const Recording &actions,
                                             const RunPlace &end)
 {
@@ -35,7 +40,7 @@ struct RunPlace {
                                   : end;
 }
 
-/// Returns the place before all events and actions of a time.
+/// Returns the place just before the first event or action at the time `at`.
 [[nodiscard]] inline RunPlace firstPlaceAt(Instant at, const Recording &actions)
 {
     RunPlace place{0, at, 0};

@@ -6,8 +6,8 @@
 
 namespace flotilla {
 
-/// Returns the sides of a partition: sets of members between which every link is cut both ways. It
-/// is empty if there is no partition.
+/// Returns the sides of a network partition: groups of members such that every link between two
+/// groups is cut in both directions. Returns an empty list if there is no partition.
 [[nodiscard]] std::vector<NodeSet> partitionOf(const ClusterView &view);
 
 } // namespace flotilla

@@ -15,21 +15,23 @@ struct ClusterView;
 
 namespace flotilla::situation {
 
-/// The value of votedFor=none.
+/// The value of Row::votedFor for a server that is known not to have voted (`votedFor=none`).
 inline constexpr NodeId kVotedForNobody{};
 
-/// One entry of a log.
+/// One log entry in a table of logs.
 struct Cell {
-    std::uint32_t term = 0;   ///< 0: unknown, because a snapshot has replaced the entry
-    std::string command = {}; ///< empty: not given
-    bool isHole = false;      ///< the table has no entry here, but later ones
+    /// The entry's term; 0 if it is unknown because a snapshot has replaced the entry.
+    std::uint32_t term = 0;
+    std::string command = {}; ///< Empty if the table gives no command.
+    bool isHole = false;      ///< True if the table has no entry here, but has later entries.
 
     [[nodiscard]] static Cell hole() { return {0, {}, true}; }
     bool operator==(const Cell &) const = default;
 };
 using Cells = std::vector<Cell>;
 
-/// One server. A value that is not given can be anything.
+/// One server in a table of logs. An optional field is empty if the table does not give it, and
+/// then it may have any value.
 struct Row {
     std::string name;
     Cells log = {};
@@ -37,10 +39,10 @@ struct Row {
     std::optional<NodeId> votedFor = {};
     std::optional<std::uint32_t> commitIndex = {};
     bool leads = false;
-    bool isCrashed = false; ///< the other values are those before the crash
+    bool isCrashed = false; ///< If true, the other fields show the state before the crash.
 
     [[nodiscard]] std::uint32_t length() const { return static_cast<std::uint32_t>(log.size()); }
-    /// Returns 0 where there is no entry.
+    /// Returns the term of the entry at the 1-based `index`, or 0 if there is no such entry.
     [[nodiscard]] std::uint32_t termAt(std::uint32_t index) const
     {
         return index >= 1 && index <= log.size() ? log[index - 1].term : 0;
@@ -48,7 +50,8 @@ struct Row {
     bool operator==(const Row &) const = default;
 };
 
-/// Index and term, which identify an entry and all entries before it (§5.3).
+/// The index and term of an entry. Together they identify the entry and all entries before it
+/// (§5.3).
 struct EntryKey {
     std::uint32_t index = 0;
     std::uint32_t term = 0;
@@ -56,7 +59,8 @@ struct EntryKey {
     bool operator==(const EntryKey &) const = default;
 };
 
-/// A table of logs, as people write it: a cluster with fixed members and no message in flight.
+/// A table of logs, as people write it down. It describes a cluster with fixed members and no
+/// messages in flight.
 struct Situation {
     std::vector<Row> rows;
 
@@ -72,23 +76,22 @@ struct Situation {
     }
     [[nodiscard]] NodeSet up() const;
     [[nodiscard]] NodeSet holders(EntryKey entry) const;
-    /// Returns the length of the longest log.
     [[nodiscard]] std::uint32_t longestLogLength() const;
 
     bool operator==(const Situation &) const = default;
 };
 
-/// The future of an entry.
+/// What can still happen to a log entry.
 enum class EntryFate {
-    Safe,   ///< every later leader has it
-    Open,   ///< it can still be committed, and it can be lost
-    Doomed, ///< no later leader has it
+    Safe,   ///< Every future leader will have the entry.
+    Open,   ///< The entry can still be committed, but it can also be lost.
+    Doomed, ///< No future leader will have the entry.
     Undecided,
 };
 /// Returns "safe", "open", "doomed" or "undecided".
 [[nodiscard]] const char *fateName(EntryFate fate);
 
-/// The entry at an index of a server's log.
+/// The position of a cell in a table of logs: a server and a log index.
 struct CellPosition {
     NodeId server;
     std::uint32_t index = 0;
@@ -96,22 +99,25 @@ struct CellPosition {
     bool operator==(const CellPosition &) const = default;
 };
 
-/// The answers that a drawing of a situation shows, in the user's language.
+/// The results of analysing a situation, as a drawing of its table shows them. The texts are in the
+/// user's language.
 struct Annotation {
     std::string headline = {};
     std::vector<std::pair<EntryKey, EntryFate>> fates = {};
-    std::vector<std::string> electionChanceLabels =
-        {}; ///< for each row: "can win", "1 of 5 votes" or ""
-    std::vector<CellPosition> impossibleCells = {}; ///< the cells that make it impossible
+    /// The election result that each row's server could get: "can win", "1 of 5 votes" or "".
+    std::vector<std::string> electionChanceLabels = {};
+    /// The cells that make the situation impossible in Raft.
+    std::vector<CellPosition> impossibleCells = {};
 };
 
-/// Returns a fate in a few words of the user's language, such as "can never be committed".
+/// Describes `fate` in a few words of the user's language, such as "can never be committed".
 [[nodiscard]] std::string fateWords(EntryFate fate);
 
-/// Returns the members of a set, in order.
+/// Returns the ids in `servers`, in ascending order.
 [[nodiscard]] std::vector<NodeId> idsOf(NodeSet servers);
 
-/// Returns the logs, terms, leaders and crashed servers among the voters of a view.
+/// Converts `view` to a table of logs. Each voter gets a row with its log, its term, and the flags
+/// `leads` and `isCrashed`.
 [[nodiscard]] Situation situationOf(const ClusterView &view);
 
 } // namespace flotilla::situation

@@ -11,7 +11,8 @@ constexpr int kDigitsOfMillis = 3;
 
 enum class DigitRounding { Truncated, Rounded };
 
-/// `exactDigits`: those after the point that show whole microseconds.
+/// Formats `micros` with `digits` decimal places. `exactDigits` selects the unit: it is the number
+/// of decimal places that shows whole microseconds, so 6 for seconds and 3 for milliseconds.
 std::string fixedPointText(std::int64_t micros, int exactDigits, int digits, DigitRounding last)
 {
     std::int64_t step = 1;

@@ -6,7 +6,7 @@ namespace flotilla::timeline {
 
 namespace {
 
-// The first byte of a disk.
+// The flags in the first byte of an encoded DiskRef.
 constexpr unsigned kHasDisk = 1;
 constexpr unsigned kDiskIsBlocking = 2;
 constexpr unsigned kDiskIsSaving = 4;

@@ -13,7 +13,8 @@ bool isRemovedFlight(const FlightState &flight)
     return flight.id == 0;
 }
 
-/// Returns a number below 16 that tells requests, replies, refusals and heartbeats apart.
+/// Returns the category of a message, as a number below 16. A MessageKind has up to two categories,
+/// which separate heartbeats from appends with entries, and refusals from successful replies.
 unsigned flightCategoryOf(const FlightState &flight)
 {
     const bool isMarked =
@@ -39,7 +40,8 @@ std::size_t countRemainingFlights(const std::vector<FlightState> &flights)
            - static_cast<std::size_t>(std::ranges::count_if(flights, isRemovedFlight));
 }
 
-/// Decides for one message after the other whether a view lists it.
+/// Decides for each message, in the order of ids, whether a ClusterView lists it individually or
+/// only counts it; see BuriedMessages.
 class FlightLister {
 public:
     FlightLister(std::size_t total, Instant now, const Flights::Visit &visit)

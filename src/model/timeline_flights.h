@@ -10,7 +10,7 @@
 
 namespace flotilla::timeline {
 
-/// What a message says, without its entries and texts.
+/// The type of the message that a FlightState stores in packed form.
 enum class MessageKind : std::uint8_t {
     RequestVote,
     RequestVoteReply,
@@ -18,31 +18,38 @@ enum class MessageKind : std::uint8_t {
     AppendEntriesReply,
     ClientRequest,
     ClientReply,
-    Odd, ///< one that no server would send, or not now: kept as it is
+    Odd, ///< A message that does not fit the packed form, and is stored whole elsewhere.
     None
 };
 
-/// A message in flight.
+/// A message in flight, in the timeline's packed form. The meaning of `bits`, `wide` and `a` to `d`
+/// depends on `kind`; see TimelineRecorder::describeBody().
 struct FlightState {
-    std::uint32_t id = 0; ///< 0: it is gone
+    std::uint32_t id = 0; ///< The message's id; 0 after the message was removed.
     NodeId from;
     NodeId to;
     MessageKind kind = MessageKind::None;
     bool doomed = false;
-    std::uint8_t bits = 0; ///< granted, success, conflict, outcome …
+    /// Small fields of a reply, such as voteGranted, success or the outcome.
+    std::uint8_t bits = 0;
     Term term;
     Instant sent;
-    Instant arrives = Instant::never(); ///< never: it waits until told to be delivered
-    std::uint64_t wide = 0;             ///< a term, or a client's number
-    std::uint64_t lease = 0;            ///< of an AppendEntries
+    /// The arrival time; Instant::never() while the message is held until an action delivers it.
+    Instant arrives = Instant::never();
+    /// A 64-bit field: the round of an AppendEntries, the conflicting term of its reply, or the
+    /// number of a client's command.
+    std::uint64_t wide = 0;
+    std::uint64_t lease = 0; ///< The `lease` field of an AppendEntries.
     std::uint32_t a = 0;
     std::uint32_t b = 0;
     std::uint32_t c = 0;
     std::uint32_t d = 0;
-    Duration delay; ///< as in MessageView
+    Duration delay; ///< The time by which actions have postponed the arrival.
+    /// The part of the flight time that had passed when the arrival was postponed; see arriveAt().
     Duration flown;
 
-    /// Changes its arrival, and keeps how far it has come. A held message is at its receiver.
+    /// Changes the arrival time to `due`, and records how far the message has travelled by `now`,
+    /// so that its drawing does not jump. A held message counts as having reached its receiver.
     void arriveAt(Instant due, Instant now)
     {
         if (!due.isNever() && arrives.isNever()) {
@@ -55,11 +62,12 @@ struct FlightState {
     }
 };
 
-/// Messages that have been in flight for long. It never changes, so chunks share it.
+/// A block of messages that have been in flight for a long time. A block is immutable, so several
+/// chunks of the timeline can share it.
 struct FlightBlock {
-    /// The messages of one sort on one link.
+    /// The block's messages of one category (such as heartbeats or refusals) on one link.
     struct Group {
-        std::size_t firstPosition = 0; ///< the place of the oldest one
+        std::size_t firstPosition = 0; ///< The position of the oldest message in `flights`.
         std::size_t count = 0;
     };
 
@@ -67,11 +75,12 @@ struct FlightBlock {
 
     std::vector<FlightState> flights;
     std::vector<Group> groups;
-    Instant lastArrival; ///< of those that have one
+    Instant lastArrival; ///< The latest arrival time in the block, not counting held messages.
 };
 using FlightBlocks = std::vector<std::shared_ptr<const FlightBlock>>;
 
-/// The messages in flight, by id. The oldest of a long queue are in blocks; the others are loose.
+/// The messages in flight, ordered by id. If there are many, the oldest are kept in shared
+/// FlightBlock objects. The messages outside these blocks are called loose.
 class Flights {
 public:
     using Visit = std::function<void(const FlightState &)>;
@@ -79,27 +88,30 @@ public:
     explicit Flights(const FlightBlocks &blocks);
     Flights() = default;
 
-    /// Its id is higher than all before.
+    /// Adds `flight`, whose id must be higher than every id added before.
     void add(const FlightState &flight);
-    /// Returns nullptr if the id is unknown.
+    /// Returns the message with this `id` for modification, or nullptr if it is not in flight.
     [[nodiscard]] FlightState *find(std::uint32_t id);
     static void remove(FlightState &flight) { flight.id = 0; }
-    /// Forgets those that are gone, and renews the blocks. Returns the bytes of the new blocks.
+    /// Erases removed messages, rebuilds modified blocks, and packs surplus loose messages into new
+    /// blocks. Returns the size of the newly built blocks in bytes.
     std::size_t settle();
     /// Returns the blocks as of the last settle().
     [[nodiscard]] FlightBlocks blocks() const;
 
-    /// The visitor may change or remove its message through find().
+    /// Calls `visit` for each message, in the order of ids. The visitor may change or remove the
+    /// visited message through find().
     void forEach(const Visit &visit) const;
     void forEachLoose(const Visit &visit) const;
-    /// Visits those that a view lists, and returns the numbers of the others: see BuriedMessages.
+    /// Calls `visit` for each message that a ClusterView lists individually. Returns how many other
+    /// messages each link has; see BuriedMessages.
     [[nodiscard]] BuriedMessages::Counts forEachListed(Instant now, const Visit &visit) const;
 
 private:
     struct BlockSlot {
         std::shared_ptr<const FlightBlock> block;
-        std::vector<FlightState> modifiedCopy =
-            {}; ///< a copy of the block; empty until it is needed
+        /// A writable copy of the block's messages; empty until find() returns one of them.
+        std::vector<FlightState> modifiedCopy = {};
 
         [[nodiscard]] const std::vector<FlightState> &flights() const
         {
@@ -112,8 +124,10 @@ private:
 
     std::vector<BlockSlot> m_blockSlots;
     std::vector<FlightState> m_oldLooseFlights;
-    std::vector<std::uint32_t> m_oldLooseFlightIds; ///< of m_old, also of those that are gone
-    std::vector<FlightState> m_recentFlights;       ///< all ids from m_base on
+    std::vector<std::uint32_t>
+        m_oldLooseFlightIds; ///< The id of each item in m_old, even if it was removed.
+    /// The newest messages. Their ids are consecutive, starting at m_firstRecentId.
+    std::vector<FlightState> m_recentFlights;
     std::uint32_t m_firstRecentId = 1;
 };
 

@@ -14,7 +14,8 @@ LedgerView::LedgerView(std::shared_ptr<const Timeline> timeline, std::uint32_t r
 
 Index LedgerView::lastIndex() const
 {
-    // Rows are in the order of their indexes, except where a leader has filled a gap.
+    // Rows are in the order of their indexes, except where a leader has filled a gap later. So the
+    // highest index is searched for among the last rows.
     constexpr std::uint32_t kLongestGap = 256;
     Index last;
     for (std::uint32_t place = m_rowCount - std::min(m_rowCount, kLongestGap); place < m_rowCount;

@@ -13,12 +13,12 @@ namespace flotilla {
 
 class Timeline;
 
-/// The rows of leader_logs.db at one time of a run.
+/// The rows of the ledger (leader_logs.db) at one point in a run.
 class LedgerView {
 public:
-    /// A run without a ledger, such as etcd's.
+    /// Creates the view for a run that has no ledger, such as a run on etcd.
     LedgerView() = default;
-    /// The first `rows` rows of a timeline's ledger.
+    /// Creates a view of the first `rows` rows of the ledger in `timeline`.
     LedgerView(std::shared_ptr<const Timeline> timeline, std::uint32_t rows);
 
     [[nodiscard]] bool exists() const { return m_timeline != nullptr; }
@@ -34,34 +34,39 @@ private:
 
 /// A client's last command, and the value of the reply that acknowledged it.
 struct ClientAnswer {
-    CommandPtr command; ///< null if the last command has no answer
+    CommandPtr command; ///< Null if the last command has no answer.
     std::string value;
-    Duration took = {};       ///< since the command was first sent; 0 if that is unknown
-    Duration timeQueued = {}; ///< before that, as of Timeline::timeInQueue()
+    /// The time from first sending the command until the reply; 0 if it is unknown.
+    Duration took = {};
+    /// The time that the command spent in the client's queue before it was sent; see
+    /// Timeline::timeInQueue().
+    Duration timeQueued = {};
 
     bool operator==(const ClientAnswer &) const = default;
 };
 
-/// The commands that wait behind a client's open one.
+/// The commands that a client has queued behind its unanswered command.
 struct ClientQueue {
     static constexpr std::size_t kMostNamed = 12;
 
     std::size_t count = 0;
-    std::vector<CommandPtr>
-        next; ///< the first of them, as far as the timeline has kept their texts
+    /// The first queued commands, at most kMostNamed, as far as the timeline has kept their texts.
+    std::vector<CommandPtr> next;
 
     bool operator==(const ClientQueue &) const = default;
 };
 
-/// Facts about the run up to a view that its servers and clients may have forgotten. Only views from
-/// a Timeline have them.
+/// Information about the run's past that its servers and clients may no longer have. It is filled
+/// in only for views that come from a Timeline.
 struct ViewHistory {
-    /// The longest part of a log that a server has known to be committed.
+    /// The longest log prefix that any server has known to be committed.
     Log committed;
     LedgerView ledger;
-    NodeSet firstVoters;               ///< at the start of the run
-    std::vector<ClientAnswer> answers; ///< by client
-    std::vector<ClientQueue> queues;   ///< likewise
+    NodeSet firstVoters; ///< The voters at the start of the run.
+    /// The last answer of each client, indexed by NodeId::clientPlace().
+    std::vector<ClientAnswer> answers;
+    /// The queue of each client, indexed by NodeId::clientPlace().
+    std::vector<ClientQueue> queues;
 };
 
 } // namespace flotilla

@@ -14,54 +14,61 @@ struct CalledSpan {
     NodeId client;
     std::string clientName;
     std::string command;
-    std::optional<std::string> answer; ///< empty if the client has no result
+    std::optional<std::string> answer; ///< The result; empty if the client has not received one.
     Instant from;
-    std::optional<Instant> to; ///< empty while the call is open
+    std::optional<Instant> to; ///< The time of the reply; empty while the call is open.
 };
 
-/// The ways in which a property can be violated, each with its arguments.
-/// explain/violation_words.cpp has their sentences.
+/// The ways in which a property can be violated. The comment of each kind lists its
+/// Violation::arguments. explain/violation_words.cpp turns them into sentences.
 enum class ViolationKind {
     // Found by SafetyMonitor.
-    TwoLeaders,            ///< server, server, term
-    SecondVoteSent,        ///< voter, candidate, term, earlier candidate
-    TermNotSaved,          ///< server, term
-    VoteNotSaved,          ///< server, candidate, term
-    EntriesNotSaved,       ///< server, index
-    AppliedTwice,          ///< number of the command, client, index, earlier number, its index
-    LeaderChangedLog,      ///< server, term, index
-    LogDiffersFromEarlier, ///< server, index, term
-    LogsDiffer,            ///< server, index, term, other server
-    LeaderLacksEntries,    ///< server, term, index, term of the commit
-    LeaderLackedEntries,   ///< the same, of a server that no longer leads that term
-    OtherEntriesCommitted, ///< server, index
-    CommitOfOlderTerm,     ///< server, term, index, term of the entry
-    CommittedOnNoVoter,    ///< server, index, number of voters
-    CommittedOnMinority,   ///< server, index, voters with the entry, their number, number of all
-    SnapshotBeyondCommit,  ///< server, lastIncludedIndex, commitIndex
-    SnapshotDiffers,       ///< server, lastIncludedIndex
-    TermDecreased,         ///< server, old term, new term
-    CommitIndexDecreased,  ///< server, old index, new index
+    TwoLeaders,      ///< Arguments: server, server, term.
+    SecondVoteSent,  ///< Arguments: voter, candidate, term, earlier candidate.
+    TermNotSaved,    ///< Arguments: server, term.
+    VoteNotSaved,    ///< Arguments: server, candidate, term.
+    EntriesNotSaved, ///< Arguments: server, index.
+    /// Arguments: command number, client, index, earlier command number, earlier index.
+    AppliedTwice,
+    LeaderChangedLog,      ///< Arguments: server, term, index.
+    LogDiffersFromEarlier, ///< Arguments: server, index, term.
+    LogsDiffer,            ///< Arguments: server, index, term, other server.
+    LeaderLacksEntries,    ///< Arguments: server, term, index, term of the commit.
+    /// Like LeaderLacksEntries, for a server that is no longer the leader of that term.
+    LeaderLackedEntries,
+    OtherEntriesCommitted, ///< Arguments: server, index.
+    CommitOfOlderTerm,     ///< Arguments: server, term, index, term of the entry.
+    CommittedOnNoVoter,    ///< Arguments: server, index, number of voters.
+    /// Arguments: server, index, names of the voters that have the entry, number of these voters,
+    /// number of all voters.
+    CommittedOnMinority,
+    SnapshotBeyondCommit, ///< Arguments: server, lastIncludedIndex, commitIndex.
+    SnapshotDiffers,      ///< Arguments: server, lastIncludedIndex.
+    TermDecreased,        ///< Arguments: server, old term, new term.
+    CommitIndexDecreased, ///< Arguments: server, old index, new index.
     // Found by Linearizability.
-    AnsweredOutOfOrder, ///< client, quoted command, its index, index answered before
-    NoOrderOfCalls,     ///< key and its earlier value, if it had one; see Violation::calls
+    AnsweredOutOfOrder, ///< Arguments: client, quoted command, its index, index answered before.
+    /// Arguments: the key and its earlier value, or none at all if the key had no value.
+    /// Violation::calls has the calls.
+    NoOrderOfCalls,
     // Found by LedgerModel.
-    LedgerRowDiffers,     ///< index, term of the row, leader, term of its entry
-    LedgerRowOfOldLeader, ///< leader, index, its term, highest term that has written
+    LedgerRowDiffers,     ///< Arguments: index, term of the row, leader, term of its entry.
+    LedgerRowOfOldLeader, ///< Arguments: leader, index, its term, highest term that has written.
     // Found by TraceChecker.
-    VoteChanged,         ///< server, earlier candidate, term, candidate
-    VoteCleared,         ///< server, earlier candidate, term
-    EntriesLost,         ///< server, last index, last index before
-    AppliedOutOfOrder,   ///< server, quoted command, index, index applied before
-    AppliedNotInLog,     ///< server, quoted command, index
-    AppliedOtherCommand, ///< server, quoted command, index, other server, its quoted command
+    VoteChanged,       ///< Arguments: server, earlier candidate, term, candidate.
+    VoteCleared,       ///< Arguments: server, earlier candidate, term.
+    EntriesLost,       ///< Arguments: server, last index, last index before.
+    AppliedOutOfOrder, ///< Arguments: server, quoted command, index, index applied before.
+    AppliedNotInLog,   ///< Arguments: server, quoted command, index.
+    /// Arguments: server, quoted command, index, other server, its quoted command.
+    AppliedOtherCommand,
     // Found by a search, after the last fault.
     NoLeader,
-    LeaderDeposed,    ///< term
-    ClientUnanswered, ///< client, number of the command
-    // These have a finished sentence as their argument.
-    RuleBroken, ///< by a recorded program; Violation::property names the rule
-    Other       ///< any other sentence from or about a trace file; keep it last
+    LeaderDeposed,    ///< Arguments: term.
+    ClientUnanswered, ///< Arguments: client, number of the command.
+    // The single argument of these kinds is a complete sentence.
+    RuleBroken, ///< A recorded program broke the rule that Violation::property names.
+    Other       ///< Any other sentence from or about a trace file. Keep this kind last.
 };
 
 /// A violation of a safety property (§5, Figure 3).
@@ -70,27 +77,38 @@ struct Violation {
     ViolationKind kind = ViolationKind::Other;
     std::vector<std::string> arguments = {};
     Instant at = {};
-    std::uint64_t seq = 0;              ///< of its event
-    std::vector<CalledSpan> calls = {}; ///< that contradict each other
-    Index committed = {};               ///< of Commit on Majority: the entry that lacks one
+    std::uint64_t seq = 0; ///< The sequence number of the violation's trace event.
+    /// The client calls that contradict each other, for a violation of linearizability.
+    std::vector<CalledSpan> calls = {};
+    /// For the property "Commit on Majority": the index that was committed without a majority.
+    Index committed = {};
 };
 
-/// A part of a run that a checker has not judged.
+/// A check that was skipped for a part of a run, and the reason.
 struct Unchecked {
     enum class Cause {
-        ChecksOff,         ///< invariants=off
-        RuleOff,           ///< a violation that only repeats this was left out; subjects: servers
-        Overlap,           ///< the calls have too many orders; subjects: keys, count: replies
-        OldLeaders,        ///< a commit became known after their logs were forgotten
-        Snapshots,         ///< their data, or that of their entries, is unknown; subjects: servers
-        MissingLedgerRows, ///< a trace lacks those that its run began with
-        Unreadable         ///< the rest of a trace; subjects: the error
+        ChecksOff, ///< The checks were turned off (`invariants=off`).
+        /// A violation was not reported, because it was the direct effect of a disabled rule. The
+        /// subjects are servers.
+        RuleOff,
+        /// Too many calls overlapped to check linearizability. The subjects are keys, and `count`
+        /// is the number of unchecked replies.
+        Overlap,
+        /// A commit became known after the checker had discarded the logs of earlier leaders.
+        OldLeaders,
+        /// The data of a snapshot, or the entries that it replaced, are unknown. The subjects are
+        /// servers.
+        Snapshots,
+        MissingLedgerRows, ///< The trace lacks the ledger rows that its run began with.
+        Unreadable ///< The rest of the trace cannot be read. The subject is the error message.
     };
     static constexpr std::size_t kMostNamed = kMaxServers;
 
     Cause cause = Cause::ChecksOff;
-    std::string property = {};              ///< "" if it concerns all
-    std::vector<std::string> subjects = {}; ///< more than kMostNamed mean that some are missing
+    std::string property = {}; ///< The property that was not checked; "" for all properties.
+    /// The servers, keys or error that `cause` refers to. If the list has more than kMostNamed
+    /// items, it may be incomplete.
+    std::vector<std::string> subjects = {};
     std::uint64_t count = 1;
 };
 

@@ -6,7 +6,8 @@ namespace flotilla {
 
 namespace {
 
-/// isEligible: has to hold for the leader, and for each server of its majority.
+/// Returns the leader with the highest term that can exchange messages with a majority, or nullptr.
+/// The predicate `isEligible` must hold for the leader and for each server of that majority.
 const ServerView *findLeaderWithMajority(const std::vector<ServerView> &servers,
                                          const LinkTable &links, ServerOptions options,
                                          const auto &isEligible)

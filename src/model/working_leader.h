@@ -8,48 +8,57 @@
 
 namespace flotilla {
 
-/// The options of all servers at one time, by server, as Timeline::options() returns them.
+/// The options of all servers at one time, indexed by server id, as Timeline::options() returns
+/// them.
 using ServerOptions = std::span<const RaftOptions>;
 
-/// Returns the default options if those of the server are not known.
+/// Returns the options of `server`, or the default options if `options` has no item for that
+/// server.
 [[nodiscard]] const RaftOptions &optionsIn(ServerOptions options, NodeId server);
 
-/// True if a server is up and not paused, so it will handle its messages without any action.
+/// True if `server` is up and not paused.
 [[nodiscard]] bool isRunning(const ServerView &server);
-/// True if it runs, and is not stalled: blocked by a save that takes more than a third of its
-/// shortest election timeout.
+/// True if `server` is running and not stalled. A server is stalled while it is blocked by a save
+/// that takes more than a third of its minimum election timeout.
 [[nodiscard]] bool canAct(const ServerView &server, ServerOptions options);
-/// Returns the servers that run.
+/// Returns the servers that are up and not paused.
 [[nodiscard]] NodeSet runningAmong(const std::vector<ServerView> &servers);
-/// True if a link loses every message that is delivered automatically.
+/// True if the link's loss rate is 100 %. The rate does not apply to messages that are delivered
+/// manually.
 [[nodiscard]] bool losesAll(const LinkTable &links, NodeId from, NodeId to);
-/// True unless a link is cut, or loses every message.
+/// True if messages can pass from `from` to `to`: the link is not cut, and does not lose every
+/// message.
 [[nodiscard]] bool carriesMessages(const LinkTable &links, NodeId from, NodeId to);
-/// Returns a server itself, and the running servers that get its messages, even if they cannot answer.
+/// Returns `server` and the running servers that its messages reach, even if their replies cannot
+/// get back.
 [[nodiscard]] NodeSet receiversOf(NodeId server, const std::vector<ServerView> &servers,
                                   const LinkTable &links);
-/// Returns those of a leader's receivers that have no higher term.
+/// Returns `leader` and the running servers that receive its messages and accept them, because they
+/// do not have a higher term.
 [[nodiscard]] NodeSet acceptingReceiversOf(const ServerView &leader,
                                            const std::vector<ServerView> &servers,
                                            const LinkTable &links);
-/// Returns a server itself, and the running servers with which it can exchange messages.
+/// Returns `server` and the running servers with which it can exchange messages in both directions.
 [[nodiscard]] NodeSet reachableServersOf(NodeId server, const std::vector<ServerView> &servers,
                                          const LinkTable &links);
-/// Returns those of a leader's contacts that have no higher term.
+/// Returns `leader` and the running servers that can exchange messages with it in both directions
+/// and do not have a higher term.
 [[nodiscard]] NodeSet reachableSupportersOf(const ServerView &leader,
                                             const std::vector<ServerView> &servers,
                                             const LinkTable &links);
-/// Returns the configuration that a server acts on; all voters if that is not known.
+/// Returns the configuration that `server` uses. If that is not known, returns a configuration with
+/// all voters among `servers`.
 [[nodiscard]] Configuration configurationOf(const ServerView &server,
                                             const std::vector<ServerView> &servers);
 
-/// Returns the leader that runs, and can exchange messages with a majority of running voters that
-/// have no higher term. Returns nullptr if there is none. options: by server, for the rules by
-/// which it counts; may be empty.
+/// Returns the running leader that can exchange messages with a majority of running voters whose
+/// term is not higher than its own. Returns nullptr if there is no such leader. `options` supplies
+/// each server's disabled rules, which can change what counts as a majority; it may be empty.
 [[nodiscard]] const ServerView *connectedLeaderAmong(const std::vector<ServerView> &servers,
                                                      const LinkTable &links,
                                                      ServerOptions options = {});
-/// As connectedLeaderAmong(), but the leader and that majority also have to be able to act.
+/// Returns the working leader, or nullptr. The conditions are those of connectedLeaderAmong(), but
+/// the leader and the servers of its majority must also not be stalled (see canAct()).
 [[nodiscard]] const ServerView *workingLeaderAmong(const std::vector<ServerView> &servers,
                                                    const LinkTable &links, ServerOptions options);
 

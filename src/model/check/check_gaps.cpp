@@ -29,7 +29,8 @@ void CheckGaps::add(const CheckGaps &other)
 bool CheckGaps::excuses(const Violation &violation, const std::string &server,
                         RuleSet rulesOffAtServer, RuleSet rulesOffAnywhere)
 {
-    // Followers take a commit from their leader, whatever their own rules are.
+    // A follower adopts its leader's commitIndex, whatever its own rules are. So for an index that
+    // was already excused, the disabled rules of all servers count.
     const bool isPassedOn =
         violation.committed != Index{} && violation.committed <= m_highestExcusedCommit;
     if (!saysWhatIsBroken(violation.property, isPassedOn ? rulesOffAnywhere : rulesOffAtServer))

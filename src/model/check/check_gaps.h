@@ -8,21 +8,22 @@
 
 namespace flotilla {
 
-/// Collects what a checker has left out, with one item for each cause and property.
+/// Collects the checks that a checker has skipped, merged into one item per cause and property.
 class CheckGaps {
 public:
     void add(const Unchecked &gap);
     void add(const CheckGaps &other);
     [[nodiscard]] const std::vector<Unchecked> &all() const { return m_skippedChecks; }
 
-    /// True if a violation at a server only repeats that a rule is off. It then becomes a gap.
-    /// own: the rules that are off at that server; anywhere: those that are off at any server.
+    /// Returns true if `violation` at `server` is merely the direct effect of a disabled rule. In
+    /// that case the violation is recorded as a skipped check, and the caller should not report it.
     [[nodiscard]] bool excuses(const Violation &violation, const std::string &server,
                                RuleSet rulesOffAtServer, RuleSet rulesOffAnywhere);
 
 private:
     std::vector<Unchecked> m_skippedChecks;
-    Index m_highestExcusedCommit; ///< the highest one that lacked a majority because a rule is off
+    /// The highest committed index whose missing majority was excused by a disabled rule.
+    Index m_highestExcusedCommit;
 };
 
 } // namespace flotilla

@@ -41,7 +41,8 @@ LeaderLoss lossOfLeader(const ServerView &former, ServerOptions options)
     return canAct(former, options) ? LeaderLoss::LostMajority : LeaderLoss::None;
 }
 
-/// One turn can have two commits: that of a joint configuration, and that of the new one.
+/// Marks every commit of a turn as written to the ledger. A turn can have two commits: the joint
+/// configuration and the new configuration.
 void markAsInLedger(std::vector<StoryFact> &facts)
 {
     for (StoryFact &fact : facts)
@@ -123,8 +124,9 @@ void Chronicler::addBreach(NodeId id, const fact::RuleBreach &breach)
         m_turnFacts.pop_back();
 }
 
-/// Once a step has said that they repeat, rounds need a new one only if many go by without any.
-/// A waiting client matters more than elections.
+/// Retries that already have a summary step get another one only for a new cause, or after many
+/// uncaptioned retries. Unless the cause is new, one summary step does not directly follow another.
+/// A client's summary step is an exception, because a waiting client matters more than elections.
 void Chronicler::addFailedRetry(NodeId who, fact::FailedRetries failedRetries, bool hasSummaryStep)
 {
     constexpr std::uint32_t kMostUncaptionedRounds = 8;
@@ -193,7 +195,7 @@ void Chronicler::handleServerEvent(const Event &event)
         return;
     }
     if (change.received == nullptr && diskEventIn(event.body) != nullptr) {
-        m_turn.mayChangeLeader = true; // a stall may begin or end
+        m_turn.mayChangeLeader = true; // A slow save may block or unblock a server.
         return;
     }
     checkTransferTimeout(change);
@@ -229,7 +231,8 @@ void Chronicler::handleServerEvent(const Event &event)
     known = change.after;
 }
 
-/// A small deed gets no step beside another deed of the same event.
+/// Removes the captions of minor facts, such as learning of a commit, if the same turn has a more
+/// important fact.
 void Chronicler::uncaptionMinorFacts()
 {
     const auto isMinor = [](const StoryFact &one) {
@@ -255,8 +258,9 @@ void Chronicler::uncaptionMinorFacts()
         addConcession(stepDown);
 }
 
-/// An election needs its ending. If the leader's message also makes the candidate store or refuse
-/// entries, the caption of that deed says that it has given up.
+/// Adds a fact::Conceded for a candidate's `stepDown` that has lost its caption, so that the story
+/// still shows how the candidacy ends. This applies only if the leader's message also makes the
+/// candidate store, refuse or delete entries; the caption of that fact then says that it gives up.
 void Chronicler::addConcession(const StoryFact &stepDown)
 {
     const auto mainFact = std::ranges::find_if(m_turnFacts, [&](const StoryFact &one) {
@@ -271,7 +275,8 @@ void Chronicler::addConcession(const StoryFact &stepDown)
                             fact::Conceded{std::get<fact::Yielded>(stepDown.body).sender}});
 }
 
-/// The usual reasons assume a real sender, and the general rules hold only for our servers.
+/// Returns how much the captions of this turn may say. The usual reasons do not apply to a forged
+/// message, and general rules hold only for built-in servers with all rules enabled.
 StoryFact::CaptionDepth Chronicler::maxCaptionDepth() const
 {
     if (m_turn.isForged)
@@ -302,8 +307,10 @@ void Chronicler::trackWorkingLeader(std::uint64_t moment)
 
 void Chronicler::endTurn(std::uint64_t moment)
 {
+    // Sending a message can move a leader's nextIndex. The engine reports no event for sending to
+    // another server, unless it has a sink such as a trace.
     for (const ServerView &one : m_scene.servers)
-        if (one.leads()) // sending may move nextIndex, and is an event only for a trace
+        if (one.leads())
             m_statuses.at(one.id.value).nextIndex = one.status.nextIndex;
     if (m_turn.isAction)
         finishActionFacts();

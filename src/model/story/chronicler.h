@@ -19,48 +19,55 @@ namespace flotilla {
 
 class Timeline;
 
-/// Turns the events of a run into the facts of its story. No other code finds causes for the
-/// headline, the timeline or the diagram.
+/// Turns the events of a run into the facts of its story. The headline, the timeline and the
+/// diagram take the causes of events from these facts.
 ///
-/// The owner hands in each event after it has changed the scene, and calls endTurn() after the
-/// events of one timer, message or action.
+/// The owner passes each event to take() after applying it to the Scene. It calls endTurn() after
+/// the events of one timer, message or action.
 class Chronicler {
 public:
-    /// The current state of the run. It must outlive the chronicler.
+    /// References to the current state of the run. The referenced objects must outlive the
+    /// chronicler.
     struct Scene {
         const Names &names;
         const std::vector<ServerView> &servers;
         const std::vector<ClientView> &clients;
         const LinkTable &links;
-        const std::vector<RaftOptions> &options; ///< by server
+        const std::vector<RaftOptions> &options; ///< Indexed by server id.
         NodeSet firstVoters;
-        /// Returns the last entry that a server with persist=explicit has saved. It may be empty.
+        /// Returns the last log index that a server with persist=explicit has saved. The function
+        /// may be null.
         std::function<Index(NodeId)> lastSaved = {};
     };
 
-    /// committed: by an earlier run, beyond what the servers know.
+    /// Starts a new story at the time `now`. `committed` is the highest index that an earlier run
+    /// has committed, which may be higher than any server's commitIndex.
     Chronicler(Scene scene, Instant now, Index committed = {});
-    /// Continues the story of a timeline right after a moment.
+    /// Continues the story of the timeline `before`, right after `moment`.
     Chronicler(Scene scene, const Timeline &before, std::uint64_t moment);
 
-    /// Takes the log of the next event's server as it was, if that event may delete entries.
+    /// Keeps a copy of a server's log, so that deleted entries can be found. Call it before an
+    /// event that may delete entries changes the log.
     void keepOldLog(const Log &log) { m_logBeforeDeletion = log; }
     /// Sets the author of the next action.
     void setAuthor(Author author) { m_nextActionAuthor = author; }
     void take(const Event &event);
-    /// moment: of the timeline, that the events since the last call belong to.
+    /// Completes the facts of the events since the last call, and adds them to the story. `moment`
+    /// is the moment of the timeline to which these events belong.
     void endTurn(std::uint64_t moment);
 
     [[nodiscard]] std::shared_ptr<const RunStory> story();
 
 private:
-    /// One event of a server.
+    /// One event of a server, with the server's status before and after it.
     struct ServerEventContext {
-        const ServerView &server; ///< its log may have later entries of the same turn
+        /// The server's current state. Its log may already include entries from later events of the
+        /// turn.
+        const ServerView &server;
         const Status &before;
         const Status &after;
         const EventBody &body;
-        const what::Receive *received; ///< null if it handles no message
+        const what::Receive *received; ///< Null if the event is not the receipt of a message.
 
         [[nodiscard]] NodeId sender() const
         {
@@ -74,29 +81,36 @@ private:
     };
     struct TrackedClient {
         NodeId lastAskedServer;
-        bool isPausingAfterRedirect = false; ///< that server has named no leader
+        /// True from a redirect until the client sends its request again.
+        bool isPausingAfterRedirect = false;
         Instant commandSentAt = Instant::never();
-        /// The commands in its queue. They are counted here, since a trace does not show them.
+        /// The number of commands in the client's queue. It is counted here, since a trace does not
+        /// show the queue.
         std::size_t queuedCommands = 0;
     };
-    /// The leader whose message has last restarted a follower's timer.
+    /// The leader whose message last restarted a follower's election timer, and the time of the
+    /// last restart.
     struct LeaderContact {
         NodeId leader;
         Instant at;
     };
     /// What the events since the last endTurn() have shown.
     struct TurnState {
-        NodeId redirectTarget;        ///< by a redirect that a client has received
-        NodeId transferringLeader;    ///< the sender of a TimeoutNow
-        MessagePtr unappendedRequest; ///< of a client, that a leader has received and not appended
-        bool hasAnsweredRequest = false; ///< that leader
+        NodeId redirectTarget;     ///< The leader named by a redirect that a client has received.
+        NodeId transferringLeader; ///< The sender of a TimeoutNow that was received.
+        /// A client request that a leader has received, but neither appended nor redirected.
+        MessagePtr unappendedRequest;
+        /// True if the leader has already answered `unappendedRequest`.
+        bool hasAnsweredRequest = false;
         bool hasPreVoteReply = false;
         bool isAction = false;
-        bool hasSameTimeAsLastAction = false; ///< in the same instant
+        /// True if the previous action has the same timestamp as this turn's action.
+        bool hasSameTimeAsLastAction = false;
         bool isForged = false;
         bool mayChangeLeader = false;
     };
-    /// What a crash has cost, until it is known to be a power failure.
+    /// The effects of a crash that is part of a power failure, or of file damage that is part of a
+    /// restart. They are kept until that power failure or restart is reported.
     struct PendingFailureEffects {
         bool wasLeader = false;
         bool wasCandidate = false;
@@ -113,7 +127,7 @@ private:
              isCaptioned ? StoryFact::StepRole::JoinsStep : StoryFact::StepRole::Uncaptioned,
              std::move(body)});
     }
-    /// Returns the last fact of this kind in the current turn, or nullptr.
+    /// Returns the current turn's last fact of type `Body`, or nullptr.
     template <typename Body>
     [[nodiscard]] Body *findInTurn()
     {
@@ -127,17 +141,23 @@ private:
     [[nodiscard]] NodeSet allServers() const { return NodeSet::first(m_scene.servers.size()); }
     [[nodiscard]] const RaftOptions &optionsOf(NodeId id) const;
     [[nodiscard]] const ServerTraits &traits() const { return m_scene.servers.front().traits; }
-    /// True if the run shows all causes: it is not etcd's, and not a recording.
+    /// True if the servers are Flotilla's own, so that the run shows the cause of every change.
+    /// False for etcd and for recordings of other programs.
     [[nodiscard]] bool hasBuiltInServers() const { return traits() == ServerTraits{}; }
+    /// True if Raft's guarantees are known to apply: the servers are the built-in ones, no disk has
+    /// a write cache, and StoryMemory::assumptionsHold is set.
     [[nodiscard]] bool assumptionsHold() const;
     [[nodiscard]] bool isRuleOff(NodeId id, Rule rule) const;
-    /// Adds a breach if its rule is off on that server, unless it repeats the last one.
+    /// Adds `breach` if its rule is off on the server `id`. Skips a breach that a forged message
+    /// has caused, and one that repeats the server's last breach in a turn with no other fact so
+    /// far.
     void addBreach(NodeId id, const fact::RuleBreach &breach);
-    /// Adds a round that changes nothing. isKnown: a step has said that it repeats.
+    /// Records another failed election round or client retry. `hasSummaryStep` is true if a summary
+    /// step (fact::FailedRetries) already covers these retries.
     void addFailedRetry(NodeId who, fact::FailedRetries failedRetries, bool hasSummaryStep);
     [[nodiscard]] NodeId workingLeader() const { return m_builder.reigns().back().leader; }
     [[nodiscard]] NodeSet reachableFrom(NodeId id) const;
-    /// Returns the voters by which a server counts while it has this status.
+    /// Returns the voters among which `server` needs a majority while it has `status`.
     [[nodiscard]] fact::Quorum quorumOf(const ServerView &server, const Status &status) const;
     void handleServerEvent(const Event &event);
     void uncaptionMinorFacts();
@@ -146,7 +166,7 @@ private:
     void trackWorkingLeader(std::uint64_t moment);
 
     // chronicler_actions.cpp
-    /// True if the action of this instant is of one of these kinds.
+    /// True if the last action happened at the current time, and has one of the types `Acts`.
     template <typename... Acts>
     [[nodiscard]] bool isCurrentActionOneOf() const
     {
@@ -172,15 +192,16 @@ private:
     lostStateOf(const ServerEventContext &change) const;
     void recordLeadersLastCommand(const ServerView &leader);
     void recordLinkChanges();
-    /// Returns the running voters and leaders that reach a majority of their own configuration.
+    /// Returns the running voters and leaders that can reach a majority of their own configuration.
     [[nodiscard]] NodeSet serversWithMajority() const;
-    /// Predicts whether a true majority can work, even if a rule lets servers count otherwise.
+    /// Predicts whether the cluster can commit. It requires true majorities, even if a disabled
+    /// rule lets servers settle for less.
     [[nodiscard]] Prospect prospect() const;
-    /// Says why no majority can work. Call it only if prospect() is CannotCommit.
+    /// Returns the reason why no majority can work. Call it only if prospect() is CannotCommit.
     [[nodiscard]] fact::MajorityOutlook noMajorityOutlook() const;
-    /// Returns shortage() as the cause of failed tries.
+    /// Returns a fact that gives noMajorityOutlook() as the cause of failed retries.
     [[nodiscard]] fact::FailedRetries noMajorityRetries() const;
-    /// Returns the voters by the most up-to-date log.
+    /// Returns the voters according to the most up-to-date log.
     [[nodiscard]] fact::Quorum latestQuorum() const;
     void recordMajorityOutlook();
 
@@ -209,7 +230,8 @@ private:
     [[nodiscard]] bool wouldLoseByLogAnyway(NodeId candidate, const TermVotes &termVotes) const;
     [[nodiscard]] NodeSet splitVoteRivalsOf(NodeId candidate, const TermVotes &termVotes) const;
     [[nodiscard]] fact::FailedRetries splitVoteRetriesOf(const TermVotes &termVotes) const;
-    /// True if a leader's messages get to a majority that accepts them, but too few can answer.
+    /// True if the messages of `leader` reach a majority that accepts them, but too few replies can
+    /// get back.
     [[nodiscard]] bool cannotGetReplies(const ServerView &leader) const;
     [[nodiscard]] bool reachesMajority(NodeId id) const;
     [[nodiscard]] bool hasMajorityPendingWork() const;
@@ -220,7 +242,8 @@ private:
     void recordCommit(const ServerEventContext &change);
     [[nodiscard]] NodeSet serversCountedForCommit(const ServerEventContext &change,
                                                   const fact::Quorum &quorum) const;
-    /// Returns the first index that is new in the log.
+    /// Adds a fact::DeletedEntries if the event has deleted entries. Returns the first index at
+    /// which the log can have new entries.
     [[nodiscard]] Index recordDeletion(const ServerEventContext &change);
     void handleAppendEntries(const ServerEventContext &change, const AppendEntries &request,
                              Index firstNew);
@@ -229,7 +252,8 @@ private:
     void recordAppendEntriesRefusal(const ServerEventContext &change, const AppendEntries &request);
     void recordStoredEntries(const ServerEventContext &change, const AppendEntries &request,
                              Index firstNew);
-    /// Returns where a log has a client's command, at or before an index; 0 if it is not found.
+    /// Returns the index at which `log` has `command`, searching a limited distance back from
+    /// `last`. Returns 0 if the command is not found.
     [[nodiscard]] static Index earlierIndexOfCommand(const Log &log, Index last,
                                                      const Command &command);
 
@@ -253,24 +277,30 @@ private:
     void finishClientFacts();
     [[nodiscard]] fact::SentCommand::Obstacle obstacleBetween(NodeId client, NodeId to) const;
     [[nodiscard]] bool hasOpenCommand() const;
-    /// True if a series is told briefly. `commands` counts its members, except the queued ones.
+    /// True if the current commands count as a long series, whose routine steps get no captions. In
+    /// a lesson and for the autopilot, a series of any length counts as long. `commands` is the
+    /// length of the series, not counting the commands that are still queued at clients.
     [[nodiscard]] bool isLongCommandSeries(std::size_t commands) const;
 
     Scene m_scene;
     StoryBuilder m_builder;
     Instant m_now;
-    std::array<Status, kMaxServers> m_statuses; ///< before the next event
+    /// Each server's status after its last handled event.
+    std::array<Status, kMaxServers> m_statuses;
     std::array<LeaderContact, kMaxServers> m_leaderContacts;
     std::array<TrackedClient, kMaxClients> m_clients;
-    LinkTable m_linksBeforeAction;                  ///< before the action of this turn
-    std::vector<RaftOptions> m_optionsBeforeAction; ///< likewise
+    LinkTable m_linksBeforeAction; ///< The links before this turn's action.
+    std::vector<RaftOptions>
+        m_optionsBeforeAction; ///< The servers' options before this turn's action.
     std::optional<Log> m_logBeforeDeletion;
-    std::shared_ptr<const Action> m_lastAction; ///< the last one; may be null
+    /// Null if there has been no action, or if its event did not carry it.
+    std::shared_ptr<const Action> m_lastAction;
     Author m_nextActionAuthor = Author::Script;
     Instant m_lastActionAt = Instant::never();
     TurnState m_turn;
-    std::vector<StoryFact> m_turnFacts; ///< of the current turn
-    /// A power failure crashes all its servers first, and may take several turns.
+    std::vector<StoryFact> m_turnFacts;
+    /// Indexed by server id. A power failure first crashes all affected servers, and may take
+    /// several turns.
     std::array<PendingFailureEffects, kMaxServers> m_pendingFailureEffects;
 };
 

@@ -14,7 +14,8 @@ bool isOneOf(const Action &action)
     return (std::holds_alternative<Acts>(action) || ...);
 }
 
-/// Returns nothing for an action whose effects are facts.
+/// Returns the kind of fact::GenericAction for `action`. Returns nullopt if other facts describe
+/// the action's effects, as for a crash.
 std::optional<fact::GenericAction::Kind> kindOfAction(const Action &action)
 {
     using Kind = fact::GenericAction::Kind;
@@ -45,8 +46,8 @@ fact::GenericAction::MessageContent messageContentOf(const Message &message)
                                                              : MessageContent::Mixed;
 }
 
-/// Removes the options that alter none of these settings. Returns true if it has removed some, and
-/// others remain.
+/// Removes the options of `change` that would alter no item of `before`. Returns true if some
+/// options were removed and others remain.
 template <typename Change, typename Settings>
 bool removeUnchangedOptions(Change &change, const std::vector<Settings> &before)
 {
@@ -132,12 +133,13 @@ void Chronicler::handleInjectedMessage(const Message &message)
     m_turn.isForged = message.from.isServer();
     if (auto *acted = findInTurn<fact::GenericAction>(); acted && m_turn.isForged)
         acted->kind = fact::GenericAction::Kind::Forgery;
-    if (auto *sent = findInTurn<fact::SentCommand>()) // of an external client
+    if (auto *sent = findInTurn<fact::SentCommand>()) // An external client has sent the message.
         sent->to = message.to;
 }
 
-/// True if a crash takes its server's messages along: in a lesson, and when a click crashes a leader
-/// before it has sent a new entry. The window writes that drop with ids and without a receiver.
+/// True if `acted` drops messages of the server that has just crashed, as part of that crash. This
+/// applies in a lesson, and when the user crashes a leader before it has sent a new entry. The
+/// window writes such a drop with message ids and without a receiver.
 bool Chronicler::isPartOfCrash(const fact::GenericAction &acted) const
 {
     const StoryMemory::LastStep &lastStep = memory().lastStep;
@@ -150,15 +152,16 @@ bool Chronicler::isPartOfCrash(const fact::GenericAction &acted) const
                                      + " type=AppendEntries id=");
 }
 
-/// The user sees each of their own actions. Of a script, those are left out that only arrange the
-/// messages of another step.
+/// True if an action gets a caption. The user's own actions normally do, unless another fact
+/// describes their effect. A script's actions get none if they only arrange the messages of another
+/// step.
 bool Chronicler::isWorthAStep(const fact::GenericAction &acted) const
 {
     const StoryMemory::LastStep &lastStep = memory().lastStep;
     if (isPartOfCrash(acted))
         return false;
     if (isCurrentActionOneOf<act::Compact, act::Reconfig, act::Learner>() && m_turnFacts.size() > 1)
-        return false; // its effect is told
+        return false; // Another fact describes the effect.
     if (isCurrentActionOneOf<act::Inject>())
         return acted.kind == fact::GenericAction::Kind::Forgery;
     if (acted.isByUser

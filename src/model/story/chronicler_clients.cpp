@@ -6,7 +6,8 @@
 
 namespace flotilla {
 
-/// A client that waits in vain does not count.
+/// True if a client has an open command that can be answered: it has been sent to the working
+/// leader or to a server that forwards requests, and that server is reachable and running.
 bool Chronicler::hasOpenCommand() const
 {
     return std::ranges::any_of(m_scene.clients, [this](const ClientView &client) {
@@ -59,12 +60,13 @@ void Chronicler::handleClientEvent(const Event &event)
             && received->message->from == known.lastAskedServer
             && reply->op == m_scene.clients[id.clientPlace()].status.op) {
             m_turn.redirectTarget = reply->leader.value_or(NodeId{});
-            known.isPausingAfterRedirect = true; // until it sends again
+            known.isPausingAfterRedirect = true; // handleSentRequest() resets the flag.
         }
     }
 }
 
-/// That a client follows a redirect, or tries the next server after one, is told with the redirect.
+/// Handles a request that a client sends. Following a redirect adds no fact, because the redirect's
+/// caption covers it.
 void Chronicler::handleSentRequest(const Message &message)
 {
     using Cause = fact::SentCommand::Cause;
@@ -92,7 +94,9 @@ void Chronicler::handleSentRequest(const Message &message)
     recordClientRetry(message.from, std::move(sent), isExplainedByRedirect);
 }
 
-/// With a working leader, the next server may well answer. Without one, all tries are alike.
+/// Records a client's retry. With a working leader, up to three retries get captions, since the
+/// next server may well answer. Without a leader all retries are alike, so only the first gets a
+/// caption. Further retries share a summary step.
 void Chronicler::recordClientRetry(NodeId client, fact::SentCommand sent,
                                    bool isExplainedByRedirect)
 {
@@ -102,7 +106,7 @@ void Chronicler::recordClientRetry(NodeId client, fact::SentCommand sent,
     const bool isLed = workingLeader().isServer();
     const bool lacksMajority = !isLed && prospect() == Prospect::CannotCommit;
     if (isExplainedByRedirect && !lacksMajority) {
-        if (rounds.hasSummaryStep) // It counts as a try of that step.
+        if (rounds.hasSummaryStep) // The summary step counts this try.
             add(client, std::move(sent), false);
         return;
     }
@@ -114,7 +118,7 @@ void Chronicler::recordClientRetry(NodeId client, fact::SentCommand sent,
                                             .reachableServers = runningAmong(m_scene.servers),
                                             .quorum = latestQuorum()};
     failedRetries.command = sent.command;
-    // The advice to restart servers would not fit.
+    // The caption for TooFewRunning advises a restart, which does not help a paused server.
     if (failedRetries.cause == Cause::TooFewRunning
         && std::ranges::any_of(m_scene.servers, &ServerView::paused))
         failedRetries.cause = Cause::NoMajority;
@@ -191,7 +195,8 @@ void Chronicler::handleClientTraffic(const ServerEventContext &change)
         add(change.server.id, redirected);
 }
 
-/// A leader has neither appended nor refused a request: it is a read, or one that it knows.
+/// Records a request that a leader has neither appended nor redirected. Such a request is a read,
+/// or a duplicate of an earlier command.
 void Chronicler::recordReadOrDuplicate(const Message &message)
 {
     using Method = fact::AcceptedRead::Method;
@@ -222,8 +227,9 @@ void Chronicler::recordReadOrDuplicate(const Message &message)
                                                                       : Rule::ConfirmRead});
 }
 
-/// Completes the facts of clients. Of the autopilot's commands, and of those in a long series, only
-/// the commit is told.
+/// Completes the facts about clients in this turn. For the autopilot's commands and those in a long
+/// series, it removes the captions of uneventful requests and answers, so that only the commit is
+/// shown.
 void Chronicler::finishClientFacts()
 {
     bool hasNoObstacle = true;

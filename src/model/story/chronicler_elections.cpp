@@ -10,7 +10,8 @@ namespace flotilla {
 
 namespace {
 
-/// Returns nothing if the run does not show why a vote was not given.
+/// Converts the verdict on a RequestVote to a vote's answer. Returns nullopt if the run does not
+/// show why the vote was refused.
 std::optional<fact::Voted::Answer> voteAnswerOf(Verdict verdict)
 {
     using Answer = fact::Voted::Answer;
@@ -37,7 +38,7 @@ fact::FailedRetries droppedVoteRetriesOf(NodeSet candidates, const TermVotes &te
     return failedRetries;
 }
 
-/// True if the last configuration in a server's log is committed, and lacks the other server.
+/// True if the last configuration in the log of `server` is committed and does not include `other`.
 bool isRemovedIn(const ServerView &server, NodeId other)
 {
     const auto last = server.log.membersAt(server.log.lastIndex());
@@ -59,7 +60,8 @@ bool Chronicler::cannotGetReplies(const ServerView &leader) const
            && !quorum.isMetBy(reachableSupportersOf(leader, m_scene.servers, m_scene.links));
 }
 
-/// True while the side that can decide has something to decide: a leader, an entry or an answer.
+/// True while the majority has work to do: electing a leader, committing an entry or answering a
+/// client.
 bool Chronicler::hasMajorityPendingWork() const
 {
     if (!workingLeader().isServer())
@@ -87,7 +89,7 @@ void Chronicler::recordRoleChange(const ServerEventContext &change)
         return;
     m_turn.mayChangeLeader = true;
     const NodeId id = change.server.id;
-    // Other programs may change role and term in two steps.
+    // Other Raft implementations may change role and term in two separate events.
     const bool isNewCandidacy =
         isNewTerm
         || (after.votedFor == id && memory().of(id).lastCandidacyTerm != after.currentTerm);
@@ -117,7 +119,8 @@ void Chronicler::trackLeaderContact(const ServerEventContext &change)
         contact.at = m_now;
 }
 
-/// A leader gives up without an event of its own, so it is told with the next message.
+/// Records that a leadership transfer has timed out. The leader aborts it without an event, so the
+/// fact is added when the leader receives its next message.
 void Chronicler::checkTransferTimeout(const ServerEventContext &change)
 {
     const StoryMemory::Transfer &transfer = memory().transfer;
@@ -186,7 +189,8 @@ fact::FailedRetries Chronicler::splitVoteRetriesOf(const TermVotes &termVotes) c
             .hasEqualTimeouts = hasBuiltInServers() && rivals.size() > 1 && limits.size() == 1};
 }
 
-/// Returns nothing unless the candidacy follows tries that the story has told, and that have failed.
+/// Returns the summary fact for a candidacy that repeats earlier failed elections. Returns nullopt
+/// if the candidacy is not such a repetition.
 std::optional<fact::FailedRetries>
 Chronicler::failedRetriesOf(const ServerEventContext &change,
                             const fact::StartedElection &candidacy) const
@@ -207,7 +211,7 @@ Chronicler::failedRetriesOf(const ServerEventContext &change,
                                .leader = workingLeader()};
 }
 
-/// Works like failedRetriesOf(), for a candidate that reaches no majority.
+/// Works like failedRetriesOf(), for a candidate that cannot reach a majority.
 std::optional<fact::FailedRetries>
 Chronicler::cutOffRetriesOf(NodeId candidate, const fact::StartedElection &candidacy) const
 {
@@ -229,7 +233,7 @@ Chronicler::cutOffRetriesOf(NodeId candidate, const fact::StartedElection &candi
         .reachesElectableServer = !(serversWithMajority() & candidacy.reachableServers).empty()};
 }
 
-/// Says why the round of elections before this candidacy has brought no leader.
+/// Returns the reason why the election round before `candidacy` has produced no leader.
 fact::FailedRetries Chronicler::whyLastRoundFailed(const ServerEventContext &change,
                                                    const fact::StartedElection &candidacy,
                                                    ElectionRounds rounds) const
@@ -266,22 +270,24 @@ fact::FailedRetries Chronicler::whyLastRoundFailed(const ServerEventContext &cha
     };
     if (failed.winners.empty() && allServers().where(couldWin).empty())
         return splitVoteRetriesOf(failed);
-    if (!lastNetworkDefeat.downVoters
-             .empty()) // That was before the restart with which these rounds began.
+    // Voters that were down are not given as the cause, because these rounds began only with a
+    // later restart.
+    if (!lastNetworkDefeat.downVoters.empty())
         return {Cause::NoWinner};
     const bool isLate = lastNetworkDefeat.reason == fact::NotElected::Reason::VotesLate;
     return {.cause = isLate ? Cause::VotesLate : Cause::VotesDropped,
             .term = lastNetworkDefeat.term};
 }
 
-/// A cut-off candidate is left out while the majority has something to decide.
+/// Records a candidacy. A candidate that cannot reach a majority gets no caption while the majority
+/// has work to do, unless its timeout is forced or it can depose a leader.
 void Chronicler::recordCandidacy(const ServerEventContext &change)
 {
     const NodeId id = change.server.id;
     const fact::StartedElection candidacy = candidacyOf(change);
     const bool isCutOff = !candidacy.quorum.isMetBy(candidacy.reachableServers);
     const bool isForced = candidacy.cause == fact::StartedElection::Cause::Action;
-    // Even a hopeless election deposes a leader that it reaches.
+    // Even a candidate that cannot win deposes a leader that it reaches.
     const bool reachesLeader =
         !candidacy.isPreVote
         && !candidacy.reachableServers.where([this](NodeId one) { return server(one).leads(); })
@@ -305,8 +311,9 @@ void Chronicler::recordCandidacy(const ServerEventContext &change)
         addFailedRetry(id, *repeat, rounds.hasSummaryStep);
 }
 
-/// Returns the rivals that have competed for the same voters, if no candidate can still get a
-/// majority, and the votes that nobody got would not have elected this one.
+/// Returns the rivals with which `candidate` has split the vote, or an empty set. The vote is split
+/// if the rivals got votes that the candidate needed, and no candidate can still win. It is not
+/// split if the servers that refused without voting for anyone would have been enough.
 NodeSet Chronicler::splitVoteRivalsOf(NodeId candidate, const TermVotes &termVotes) const
 {
     const TermVotes::CandidateVotes &own = termVotes.of(candidate);
@@ -331,7 +338,8 @@ NodeSet Chronicler::splitVoteRivalsOf(NodeId candidate, const TermVotes &termVot
     });
 }
 
-/// True if a candidate needed voters that had voted for a rival, and would have refused it anyway.
+/// True if `candidate` would have lost even without rivals, because voters that it needed have more
+/// up-to-date logs.
 bool Chronicler::wouldLoseByLogAnyway(NodeId candidate, const TermVotes &termVotes) const
 {
     const TermVotes::CandidateVotes &own = termVotes.of(candidate);
@@ -340,7 +348,7 @@ bool Chronicler::wouldLoseByLogAnyway(NodeId candidate, const TermVotes &termVot
                    .isMetBy(own.granted | (own.votedForRival - own.rivalVotersWithNewerLog));
 }
 
-/// Adds to a defeat what became of the votes that the candidate has lacked.
+/// Returns `defeat` with details on why the missing votes did not arrive.
 fact::NotElected Chronicler::withMissingVotes(fact::NotElected defeat,
                                               const ServerEventContext &change) const
 {
@@ -403,7 +411,9 @@ fact::NotElected Chronicler::defeatOf(const ServerEventContext &change) const
     return because(hasBuiltInServers() ? Reason::VotesLate : Reason::Unknown);
 }
 
-/// A recording does not show when a leader was cut off, so it has no evidence of the wait.
+/// Sets the former leader and the time without a leader in `elected`, if the election ends such a
+/// time. Does nothing for a recording of another program, which does not show when a leader was cut
+/// off.
 void Chronicler::fillInTimeWithoutLeader(NodeId winner, fact::Elected &elected) const
 {
     const Series<Reign> &reigns = m_builder.reigns();
@@ -432,8 +442,8 @@ void Chronicler::recordElectionWin(const ServerEventContext &change)
         elected.countedServers.insert(change.sender());
     if (!elected.quorum.isMetBy(elected.countedServers) && optionsOf(id).broken.empty()
         && memory().assumptionsHold)
-        elected.countedServers = {}; // the run does not show all votes
-    if (hasBuiltInServers())         // a recording may lack the end of a leadership
+        elected.countedServers = {}; // The run does not show all votes.
+    if (hasBuiltInServers())         // A recording may omit that a leader has stepped down.
         elected.staleLeaders = allServers().where([&](NodeId other) {
             return server(other).leads() && !server(other).paused
                    && server(other).status.currentTerm < elected.term;
@@ -451,7 +461,8 @@ void Chronicler::recordElectionWin(const ServerEventContext &change)
     const auto hasLast = [&](NodeId one) {
         return server(one).log.mayHold(last, log.hashAt(last));
     };
-    // As in Figure 8, a running server's further entries matter more: they may be overwritten.
+    // If a running server has further entries, the risk that they are overwritten (Figure 8)
+    // matters more than the pending entry.
     const auto hasMore = [last](const ServerView &one) {
         return one.up && one.log.lastIndex() > last;
     };
@@ -466,7 +477,8 @@ void Chronicler::recordElectionWin(const ServerEventContext &change)
     fillInTimeWithoutLeader(id, elected);
     const bool hasBreach = findInTurn<fact::RuleBreach>() != nullptr;
     add(id, elected);
-    if (hasBreach) // the vote that it should not have counted has decided
+    // If a wrongly counted vote has decided the election, put its breach after the fact::Elected.
+    if (hasBreach)
         std::iter_swap(m_turnFacts.end() - 1, m_turnFacts.end() - 2);
     else if (change.after.lastLogIndex > change.after.commitIndex)
         addBreach(id, {Rule::Noop});
@@ -487,12 +499,14 @@ void Chronicler::recordStepDown(const ServerEventContext &change)
         yielded.cause = Cause::Leader;
     else if (const auto *reply = change.message<RequestVoteReply>(); reply && reply->removed)
         yielded.cause = Cause::Removed;
-    // A leader that has missed commits may have missed a new member too.
+    // A leader that has missed commits may not know of a new member, so it cannot tell who is a
+    // non-member.
     yielded.isCausedByNonMember =
         yielded.wasLeader && hasBuiltInServers() && change.message<RequestVote>()
         && !m_turn.isForged && change.before.commitIndex >= memory().committed
         && isRemovedIn(change.server, yielded.sender) && server(yielded.sender).up;
-    // The vote in the next election tells that a candidate has given up, unless it was about to win.
+    // A candidate that steps down for a RequestVote needs no caption, because its vote shows that
+    // it has given up. The exception is a candidate that was about to win.
     const NodeSet granted = memory().votesOf(yielded.term).of(change.server.id).granted;
     const bool wasWinning = change.before.role == Role::Candidate
                             && quorumOf(change.server, change.before).isMetBy(granted);

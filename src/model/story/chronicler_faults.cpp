@@ -9,7 +9,8 @@ namespace flotilla {
 
 namespace {
 
-/// Counts the links that are up in one table and cut in the other, and names the first one.
+/// Returns the number of links that are up in `up` and cut in `cut`. Stores the ends of the first
+/// such link in `network`.
 std::uint32_t countLinks(const Names &names, const LinkTable &up, const LinkTable &cut,
                          fact::NetworkChange &network)
 {
@@ -35,7 +36,7 @@ const ServerView &mostUpToDate(const std::vector<ServerView> &servers)
     });
 }
 
-/// True unless a configuration without this server is known to be committed.
+/// True unless a configuration without the server `id` is known to be committed.
 bool isCommittedMember(NodeId id, const std::vector<ServerView> &servers, Index committed)
 {
     const ServerView &best = mostUpToDate(servers);
@@ -43,7 +44,7 @@ bool isCommittedMember(NodeId id, const std::vector<ServerView> &servers, Index 
     return !known || known->configuration.members().contains(id);
 }
 
-/// Returns all that two failures in a row have cost.
+/// Returns the state that a server has lost in two consecutive failures together.
 std::optional<fact::LostState> combinedLostState(std::optional<fact::LostState> earlier,
                                                  const Status &now,
                                                  const std::optional<fact::LostState> &later)
@@ -61,7 +62,8 @@ std::optional<fact::LostState> combinedLostState(std::optional<fact::LostState> 
 
 } // namespace
 
-/// A leader of an older term does not decide, since it may have missed the removal.
+/// True if the event's server still counts as a member of the cluster. The configuration of a
+/// leader of an older term is ignored, since that leader may have missed the removal.
 bool Chronicler::isMember(const ServerEventContext &change) const
 {
     const NodeId id = change.server.id;
@@ -134,7 +136,7 @@ std::optional<fact::LostState> Chronicler::lostStateOf(const ServerEventContext 
 
 void Chronicler::recordLeadersLastCommand(const ServerView &leader)
 {
-    constexpr std::size_t kMostEntriesSearched = 8; // an older command is on nobody's mind
+    constexpr std::size_t kMostEntriesSearched = 8; // An older command is not worth mentioning.
     Index at = leader.log.lastIndex();
     for (std::size_t back = 0; back < kMostEntriesSearched && leader.log.has(at);
          ++back, at = at.previous()) {
@@ -147,7 +149,8 @@ void Chronicler::recordLeadersLastCommand(const ServerView &leader)
     }
 }
 
-/// Returns false if the event is not about the health of its server.
+/// Records a crash, restart, pause or similar change of a server. Returns false if the event is no
+/// such change.
 bool Chronicler::recordHealthChange(const ServerEventContext &change)
 {
     using To = fact::Health::Change;
@@ -162,7 +165,8 @@ bool Chronicler::recordHealthChange(const ServerEventContext &change)
         before.wasLeader || workingLeader() == id,
         before.wasCandidate || (*to == To::Crash && change.before.role == Role::Candidate),
         combinedLostState(before.lostState, change.after, lostStateOf(change))};
-    // A power failure includes a crash, and a restart the cut at the damage of its file.
+    // A crash may be part of a power failure, and cutting off the end of a damaged file may be part
+    // of a restart. Report such a change together with that later event.
     const bool isCrash = *to == To::Crash || *to == To::Stop;
     if ((isCrash && isCurrentActionOneOf<act::PowerFail>())
         || (*to == To::Damage && isCurrentActionOneOf<act::Restart>()
@@ -240,11 +244,13 @@ void Chronicler::recordMajorityOutlook()
         return;
     const Prospect future = prospect();
     fact::MajorityOutlook outlook{State::Uncertain, runningAmong(m_scene.servers), latestQuorum()};
-    bool isWorthReporting =
-        health != nullptr; // An uncertain outlook keeps its caption from claiming more.
+    // Even an uncertain outlook is recorded after a health change, to keep the caption from
+    // claiming that a majority can go on.
+    bool isWorthReporting = health != nullptr;
     if (future == Prospect::CannotCommit) {
         outlook = noMajorityOutlook();
-        // Of links, it is said only when it changes, and when a repair is not enough.
+        // After a change of links, report the missing majority only if that is new, or if a repair
+        // was not enough.
         isWorthReporting = isWorthReporting || !memory().lacksMajority
                            || (network != nullptr && network->healedLinkCount > 0);
     } else if (future == Prospect::CanCommit) {
@@ -254,7 +260,8 @@ void Chronicler::recordMajorityOutlook()
     }
     if (!isWorthReporting)
         return;
-    // In a trace, later deeds of the same instant may be in this turn.
+    // Insert the outlook after its cause. In a trace, this turn may include later facts with the
+    // same timestamp.
     const auto last =
         std::ranges::find_if(m_turnFacts.rbegin(), m_turnFacts.rend(), [](const StoryFact &one) {
             return one.as<fact::Health>() || one.as<fact::NetworkChange>()
@@ -275,7 +282,8 @@ void Chronicler::recordLinkChanges()
     ClusterView view;
     view.servers = m_scene.servers;
     view.members = readMembers(view.servers, m_scene.firstVoters);
-    // Servers may differ about the members, so each one is listed that runs or may still be needed.
+    // Servers may disagree about the members, so list every server that is up or may still be a
+    // member.
     const NodeSet named = allServers().where([this](NodeId id) {
         return server(id).up || isCommittedMember(id, m_scene.servers, memory().committed);
     });

@@ -7,7 +7,8 @@ namespace flotilla {
 
 namespace {
 
-/// etcd keeps the addresses of its members and its version in the log.
+/// True if the entry at `at` is one of etcd's housekeeping entries, which hold its members'
+/// addresses and its version.
 bool holdsHousekeepingAt(const ServerView &server, Index at)
 {
     if (server.traits != kEtcdTraits || !server.log.has(at) || !server.log.at(at).command)
@@ -23,7 +24,8 @@ bool holdsCommandAt(const ServerView &server, Index at)
            && !holdsHousekeepingAt(server, at);
 }
 
-/// True if these entries are housekeeping, perhaps after a no-op.
+/// True if the entries from `from` to `to` end with a housekeeping entry, and contain only
+/// housekeeping entries and no-ops.
 bool areHousekeeping(const ServerView &server, Index from, Index to)
 {
     for (Index at = to; at >= from && server.log.has(at); at = at.previous())
@@ -32,7 +34,8 @@ bool areHousekeeping(const ServerView &server, Index from, Index to)
     return holdsHousekeepingAt(server, to);
 }
 
-/// Returns 0 if these entries have no command.
+/// Returns the index of the last command from `from` to `to`, or 0 if there is no command in that
+/// range.
 Index lastCommandIn(const ServerView &server, Index from, Index to)
 {
     for (Index at = to; at >= from && server.log.has(at); at = at.previous())
@@ -41,7 +44,8 @@ Index lastCommandIn(const ServerView &server, Index from, Index to)
     return {};
 }
 
-/// Returns the entry that names a commit.
+/// Returns the entry that a caption names for the commit of the entries from `from` to `to`. It
+/// prefers the last command.
 fact::EntrySummary entryNamingCommit(const ServerView &leader, Index from, Index to)
 {
     if (const Index command = lastCommandIn(leader, from, to); command != Index{})
@@ -53,7 +57,8 @@ fact::EntrySummary entryNamingCommit(const ServerView &leader, Index from, Index
     return fact::EntrySummary::of(leader.log, to);
 }
 
-/// Returns the old voters in joint consensus, and no server if a snapshot hides them.
+/// Returns the voters before the index `at`, or `first` if the log has no configuration. For a
+/// joint configuration, these are the old voters. Returns an empty set if a snapshot hides them.
 NodeSet votersBefore(const Log &log, Index at, NodeSet first)
 {
     const auto members = log.membersAt(at.previous());
@@ -62,10 +67,10 @@ NodeSet votersBefore(const Log &log, Index at, NodeSet first)
     return members->index < at ? members->configuration.voters : NodeSet();
 }
 
-/// A client sends a command again soon, if at all.
+/// The number of entries to search for a duplicate of a command. A client retries soon, if at all.
 constexpr std::size_t kMostCopyDistance = 1024;
 
-/// Returns where a log has a client's command again, or 0.
+/// Returns the first index from `from` to `to` that has the same client command as `entry`, or 0.
 Index indexOfSameCommand(const ServerView &server, Index from, Index to, const Entry &entry)
 {
     for (Index at = from; entry.fromClient() && at <= std::min(to, from.plus(kMostCopyDistance));
@@ -111,7 +116,8 @@ void Chronicler::handleLeaderEvent(const ServerEventContext &change)
 void Chronicler::recordAppend(const ServerEventContext &change, Index at)
 {
     const ServerView &leader = change.server;
-    if (holdsHousekeepingAt(leader, at)) // its commit tells it
+    // Of etcd's housekeeping entries, only the commit gets a caption.
+    if (holdsHousekeepingAt(leader, at))
         return;
     const Entry &entry = leader.log.at(at);
     const bool isOfSettle = isCurrentActionOneOf<act::Settle>() && !optionsOf(leader.id).noop;
@@ -142,7 +148,9 @@ void Chronicler::recordAppend(const ServerEventContext &change, Index at)
         m_turnFacts.pop_back();
 }
 
-/// A leader counts its own copy once it is saved (dissertation, 10.2.1).
+/// Returns the voters whose copies the leader has counted for its new commitIndex, or an empty set
+/// if the run does not show them. A leader counts its own copy only once it is saved (dissertation,
+/// 10.2.1).
 NodeSet Chronicler::serversCountedForCommit(const ServerEventContext &change,
                                             const fact::Quorum &quorum) const
 {
@@ -280,7 +288,8 @@ void Chronicler::handleAppendEntries(const ServerEventContext &change, const App
                                 fact::EntrySummary::of(log, at)});
 }
 
-/// Only the first loss of an entry is kept.
+/// Records that an AppendEntries with entries from the working leader was lost, or dropped by an
+/// action. Only the first drop of an entry is recorded for each follower.
 void Chronicler::recordDroppedEntries(const what::Drop &drop)
 {
     const Message &message = *drop.message;
@@ -306,7 +315,8 @@ void Chronicler::recordIfFromFormerLeader(const ServerEventContext &change, std:
         add(change.server.id, fact::FromFormerLeader{sender.id, term});
 }
 
-/// A leader repeats a message until it has the refusal, which is told once.
+/// Records that a server refuses an AppendEntries. The leader resends the message until the refusal
+/// arrives, so a repetition of the last refusal is left out.
 void Chronicler::recordAppendEntriesRefusal(const ServerEventContext &change,
                                             const AppendEntries &request)
 {
@@ -351,7 +361,8 @@ void Chronicler::recordStoredEntries(const ServerEventContext &change, const App
                                   isUncommittedOlderTerm, isSaving},
                    matchesLeaderLog || !hasDeleted);
     }
-    // A copy after the commit is a latecomer, and the no-op is told by its commit.
+    // A copy that is stored after the commit gets no caption. Neither does a copy of the no-op,
+    // which is shown when it is committed.
     if (works
         && (memory().captionsOnlyCommits() || last <= memory().committed
             || (last == firstNew && log.has(last) && !log.at(last).command)))

@@ -1,4 +1,4 @@
-// Finds the deeds that a rule would have prevented, while it is off.
+// The part of Chronicler that detects behaviour that a disabled rule would have prevented.
 
 #include "model/story/chronicler.h"
 
@@ -6,7 +6,8 @@
 
 namespace flotilla {
 
-/// heard: the leader whose messages it has got in its term, if any.
+/// Checks whether a disabled rule has caused an election timeout. `lastLeader` is the leader from
+/// which the server has received messages in its term, or NodeId{}.
 void Chronicler::checkCandidacyRules(NodeId id, const fact::StartedElection &candidacy,
                                      NodeId lastLeader)
 {
@@ -40,7 +41,7 @@ void Chronicler::checkVoteRules(NodeId id, const fact::Voted &vote)
             return addBreach(id, {rule, earlier, vote.term});
 }
 
-/// Of an election or a commit.
+/// Checks whether an election or a commit has relied on less than the required majority.
 void Chronicler::checkMajorityRules(const ServerEventContext &change, NodeSet counted,
                                     const fact::Quorum &quorum)
 {
@@ -75,7 +76,8 @@ void Chronicler::checkReplyRules(const ServerEventContext &change)
         addBreach(id, {Rule::CountOnce, sender, term});
 }
 
-/// The follower has accepted the message.
+/// Checks whether a disabled rule has affected how a follower handled `request`. Call it only if
+/// the follower has accepted the request.
 void Chronicler::checkFollowerRules(const ServerEventContext &change, const AppendEntries &request)
 {
     const NodeId id = change.server.id;

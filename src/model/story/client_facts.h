@@ -23,8 +23,10 @@ struct SentCommand {
     NodeId to = {};
     Cause cause = {};
     Obstacle obstacle = {};
-    NodeId triedServer = {}; ///< the server that was silent, knew no leader, or was asked before
-    bool isAutopilotCommand = false; ///< it is the autopilot's
+    /// For a retry, the server that `cause` refers to: it did not answer, it knew no leader, or a
+    /// redirect has named it although the client had already tried it.
+    NodeId triedServer = {};
+    bool isAutopilotCommand = false; ///< True if the autopilot has issued the command.
 
     static void fields(auto &it, auto &&visit)
     {
@@ -37,14 +39,15 @@ struct SentCommand {
     }
 };
 
+/// A server declines a client's command, and names the leader if it knows one.
 struct Redirected {
     static constexpr const char *kName = "redirect";
 
     NodeId client = {};
-    NodeId leader = {};            ///< NodeId{} if it names none
-    bool isLeaderOutdated = false; ///< that server does not lead any more
+    NodeId leader = {}; ///< The leader named in the reply; NodeId{} if the server knows no leader.
+    bool isLeaderOutdated = false; ///< True if the named server is no longer leader.
     bool isTransferringLeadership = false;
-    bool isReplyDropped = false; ///< the reply is dropped as it leaves
+    bool isReplyDropped = false; ///< True if the reply is dropped as soon as it is sent.
 
     static void fields(auto &it, auto &&visit)
     {
@@ -56,7 +59,7 @@ struct Redirected {
     }
 };
 
-/// A leader knows a client's command already.
+/// A leader receives a command that it has already appended, and does not append it again.
 struct DuplicateCommand {
     static constexpr const char *kName = "repeat";
 
@@ -70,7 +73,7 @@ struct DuplicateCommand {
     }
 };
 
-/// A leader takes a read that does not go through its log.
+/// A leader accepts a read request that it serves without a log entry.
 struct AcceptedRead {
     static constexpr const char *kName = "read";
     enum class Method { AfterHeartbeatRound, AtOnce, AfterCommit };
@@ -88,6 +91,7 @@ struct AcceptedRead {
     }
 };
 
+/// A client gets the result of its command.
 struct Answered {
     static constexpr const char *kName = "answer";
     enum class Kind { Done, Read, NoEffect, Unconfirmed };
@@ -98,11 +102,14 @@ struct Answered {
 
     Excerpt command = {};
     Kind result = {};
-    Excerpt value = {};           ///< of a read
-    Duration latency = {};        ///< 0 if that is not known
-    bool hasMoreCommands = false; ///< other commands are open
-    std::uint64_t op = 0;         ///< the serial number of the command
-    bool isInLongSeries = false; ///< So many commands follow each other that they are told briefly.
+    Excerpt value = {};    ///< The value that a read has returned.
+    Duration latency = {}; ///< The time from first sending the command to its result; 0 if unknown.
+    /// True if a client is still waiting for the answer to another command, and has sent that
+    /// command to a server that can answer it.
+    bool hasMoreCommands = false;
+    std::uint64_t op = 0; ///< The command's serial number.
+    /// True if the command is part of a long series, whose routine steps get no captions.
+    bool isInLongSeries = false;
 
     static void fields(auto &it, auto &&visit)
     {

@@ -16,16 +16,21 @@ struct StartedElection {
         return std::array{"unknown", "timer", "action", "transfer", "preVote"};
     }
 
-    Term term = {}; ///< of the election
+    Term term = {}; ///< The term of the election; for a pre-vote, the term that it asks about.
     bool isPreVote = false;
     Cause cause = {};
-    NodeId leader = {}; ///< that hands over, or that still leads although it is not heard
-    Duration timeSinceLeaderContact =
-        {};                        ///< since the last message of its leader; 0 if that is not known
-    bool followsSplitVote = false; ///< the votes of the term before were split
+    /// The leader that has transferred its leadership to the candidate, or a leader that is still
+    /// running although the candidate has timed out. Otherwise NodeId{}.
+    NodeId leader = {};
+    /// The time since the candidate last heard from its leader, or since it granted a vote after
+    /// that; 0 if unknown.
+    Duration timeSinceLeaderContact = {};
+    bool followsSplitVote = false; ///< True if the previous term has ended in a split vote.
+    /// The candidate and the running servers with which it can exchange messages.
     NodeSet reachableServers = {};
     Quorum quorum = {};
-    NodeSet receivers = {}; ///< as of receiversOf()
+    /// The candidate and the running servers that its requests reach, even if they cannot reply.
+    NodeSet receivers = {};
 
     static void fields(auto &it, auto &&visit)
     {
@@ -41,7 +46,7 @@ struct StartedElection {
     }
 };
 
-/// A candidate's timer expires.
+/// Gives the reason why a candidate had not won when its election timer expired.
 struct NotElected {
     static constexpr const char *kName = "notElected";
     enum class Reason {
@@ -64,14 +69,19 @@ struct NotElected {
     Term term = {};
     Reason reason = {};
     NodeSet countedServers = {};
-    NodeSet responsibleServers =
-        {}; ///< by the reason: the rivals, those that refused, or whose votes were lost
-    bool isNonMember = false; ///< it is no member by the configuration of the term's leader
-    /// Lost: the voters that it has lacked because they were down. If this is empty, the network
-    /// has dropped a request or a vote.
+    /// The servers that `reason` refers to: the rival candidates, the servers that refused their
+    /// vote, or the servers whose request or vote was dropped.
+    NodeSet responsibleServers = {};
+    /// True if the candidate is not in the configuration of the term's leader.
+    bool isNonMember = false;
+    /// For Reason::VotesDropped: the voters whose votes were missing because they were down. If
+    /// this is empty, the network has dropped a request or a vote.
     NodeSet downVoters = {};
-    bool areMessagesHeld = false; ///< Late: messages are delivered only by hand.
-    bool isLogBehind = false; ///< Split: its log would have cost it the votes that its rivals got.
+    /// For Reason::VotesLate: true if messages are held for manual delivery.
+    bool areMessagesHeld = false;
+    /// For Reason::SplitVote: true if the candidate's log is so far behind that it would have lost
+    /// even without rivals.
+    bool isLogBehind = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -116,10 +126,11 @@ struct Voted {
     Term term = {};
     bool isPreVote = false;
     Answer answer = {};
-    bool matchesFigure2 = false;     ///< Figure 2 gives the same answer
-    bool isSavedBeforeReply = false; ///< a vote is on the disk before it is sent
-    Term currentTerm = {};           ///< before the request
-    NodeId votedFor = {};            ///< in the request's term, before it
+    bool matchesFigure2 = false;     ///< True if the rules of Figure 2 give the same answer.
+    bool isSavedBeforeReply = false; ///< True if the server saves a vote to disk before it replies.
+    Term currentTerm = {};           ///< The voter's term before it handled the request.
+    /// The voter's earlier vote in the request's term; NodeId{} if it had not voted.
+    NodeId votedFor = {};
     Index lastLogIndex = {};
     Term lastLogTerm = {};
     Index candidateLogIndex = {};
@@ -142,26 +153,38 @@ struct Voted {
     }
 };
 
+/// A server becomes leader.
 struct Elected {
     static constexpr const char *kName = "elected";
 
     Term term = {};
-    NodeSet countedServers = {}; ///< empty if the run does not show them
+    /// The servers whose votes the winner has counted; empty if the run does not show all of them.
+    NodeSet countedServers = {};
     Quorum quorum = {};
     bool appendsNoop = false;
-    NodeId formerLeader = {};         ///< the last working leader, if the run shows the wait since
-    LeaderLoss formerLeaderLoss = {}; ///< None if more has happened to `former` since
+    /// The previous working leader. NodeId{} if there was none, or if the run does not show that
+    /// this election ends a time without a working leader.
+    NodeId formerLeader = {};
+    /// Why `formerLeader` stopped working. None if that server is the winner, or if it has failed,
+    /// resumed or won again since then.
+    LeaderLoss formerLeaderLoss = {};
     Duration timeWithoutLeader = {};
-    NodeSet staleLeaders = {};    ///< they still act as leaders of earlier terms
-    bool assumptionsHold = false; ///< Raft's assumptions have held so far
-    bool lacksMajority = false;   ///< no majority within its reach accepts its term
-    NodeSet learners = {};        ///< of its configuration; a new leader promotes none of them
-    bool followsSummarisedElections =
-        false; ///< elections have repeated, so no step has told its votes
-    /// A majority has its last entry, which is beyond its commitIndex, and it appends no no-op.
+    NodeSet staleLeaders = {};    ///< The servers that still act as leaders of earlier terms.
+    bool assumptionsHold = false; ///< True if Raft's assumptions have held so far in this run.
+    /// True if the new leader cannot exchange messages with a majority that accepts its term.
+    bool lacksMajority = false;
+    /// The learners in the leader's configuration. A new leader does not promote them.
+    NodeSet learners = {};
+    /// True if elections have failed so often that the votes of this one got no caption.
+    bool followsSummarisedElections = false;
+    /// True if the leader's last entry is from an older term, is beyond its commitIndex and is
+    /// stored on a majority, but the leader appends no no-op that would commit it. False if a
+    /// running server has a longer log.
     bool hasPendingOlderEntry = false;
-    bool isOlderEntryCommitted = false; ///< an earlier leader has committed that entry
-    bool cannotGetReplies = false;      ///< it is stranded only because answers cannot return
+    /// True if `hasPendingOlderEntry` is set, and an earlier leader has committed that entry.
+    bool isOlderEntryCommitted = false;
+    /// True if `lacksMajority` is set only because replies cannot get back to the leader.
+    bool cannotGetReplies = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -193,11 +216,14 @@ struct Yielded {
     }
 
     bool wasLeader = false;
-    Term term = {}; ///< its own, before
+    Term term = {}; ///< The server's term before it stepped down.
     Term newTerm = {};
     Cause cause = {};
-    NodeId sender = {};               ///< of the message that showed it
-    bool isCausedByNonMember = false; ///< the sender asks a leader for its vote, and is no member
+    /// The sender of the message that caused the step-down; NodeId{} if there was no message.
+    NodeId sender = {};
+    /// True if a leader steps down because of a RequestVote from a server that was removed from the
+    /// cluster.
+    bool isCausedByNonMember = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -210,7 +236,8 @@ struct Yielded {
     }
 };
 
-/// A candidate becomes a follower by the message that also causes the deed of its step.
+/// A candidate becomes a follower because of a leader's message. The same message also causes the
+/// main fact of the step, such as storing entries.
 struct Conceded {
     static constexpr const char *kName = "concede";
 
@@ -224,7 +251,7 @@ struct StartedTransfer {
     static constexpr const char *kName = "handOver";
 
     NodeId to = {};
-    Duration timeout = {}; ///< after which it gives up
+    Duration timeout = {}; ///< The time after which the leader aborts the transfer; 0 if unknown.
 
     static void fields(auto &it, auto &&visit)
     {
@@ -233,7 +260,8 @@ struct StartedTransfer {
     }
 };
 
-/// A leader ends a change of members, or a transfer of its leadership.
+/// A leader aborts a membership change or a leadership transfer, because another server has not
+/// responded in time.
 struct AbortedChangeOrTransfer {
     static constexpr const char *kName = "giveUp";
 

@@ -12,8 +12,9 @@ namespace flotilla {
 
 namespace {
 
-// A fact is a row of numbers, and most of them are as in the last fact of its kind. So a mask says
-// which of the first ones differ, and only the differences follow.
+// A fact is packed as a row of numbers, most of which equal those of the previous fact of the same
+// kind. A bit mask therefore says which of the first 64 numbers differ, and only the differences
+// follow. Any further numbers are written in full.
 
 constexpr std::size_t kMostDeltaCodedNumbers = 64;
 constexpr std::size_t kMostBytesPerNumber = 10;
@@ -97,7 +98,7 @@ void unpackValue(FactRowReader &in, Value &value)
     }
 }
 
-/// Returns the place of a text in a list, to which it is added if it is new.
+/// Returns the index of `text` in `texts`, and appends it first if it is new.
 std::size_t findOrAddText(std::vector<CommandPtr> &texts, const CommandPtr &text)
 {
     for (std::size_t place = 0; place < texts.size(); ++place)
@@ -113,7 +114,8 @@ void makeBody(FactBody &body, std::size_t kind, std::index_sequence<kinds...>)
     ((kind == kinds ? void(body.emplace<kinds>()) : void()), ...);
 }
 
-/// Programs that read the facts compare the first 20 characters of a command or value.
+/// Returns the first 20 characters of a command or value, keeping its quotes. Programs that read
+/// the JSON compare exactly that many.
 std::string beginningForJson(std::string_view shown, bool mayHaveQuotes)
 {
     constexpr std::size_t kCharacters = 20;
@@ -153,7 +155,7 @@ void writeFactValue(JsonWriter &json, const Value &value, const Names &names)
         json.value(value);
     else
         json.array([&] { std::ranges::for_each(value, writeItem); });
-    (void)writeItem; // not every branch needs it
+    (void)writeItem; // Not every branch uses the lambda.
 }
 
 } // namespace

@@ -10,16 +10,18 @@ namespace flotilla {
 
 class JsonWriter;
 
-/// Facts as a story keeps them in memory. They are never stored in a file.
+/// A compressed list of facts. This format exists only in memory, and is never written to a file.
 struct PackedFacts {
     std::vector<std::uint8_t> bytes;
-    std::vector<CommandPtr> fullTexts; ///< of their excerpts
+    /// The shared full texts of the facts' shortened commands and values.
+    std::vector<CommandPtr> fullTexts;
 };
 
 [[nodiscard]] PackedFacts packFacts(const std::vector<StoryFact> &facts);
 [[nodiscard]] std::vector<StoryFact> unpackFacts(const PackedFacts &packed);
 
-/// Writes a flat object. Keys whose value is false, empty or unknown are left out.
+/// Writes `fact` as a flat JSON object. Omits keys that begin with _, and values that are false,
+/// empty or NodeId{}.
 void writeFact(JsonWriter &json, const StoryFact &fact, const Names &names);
 
 } // namespace flotilla

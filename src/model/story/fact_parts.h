@@ -14,8 +14,9 @@ namespace flotilla::fact {
 /// The voters among which a server looks for a majority.
 struct Quorum {
     NodeSet voters;
-    NodeSet newVoters;         ///< in joint consensus
-    bool halfSuffices = false; ///< a rule is off
+    NodeSet newVoters; ///< The new voters during joint consensus; otherwise empty.
+    /// True if Rule::Majority is off, so that half of the voters suffice.
+    bool halfSuffices = false;
 
     [[nodiscard]] static Quorum of(const Configuration &members, RuleSet off);
     [[nodiscard]] Configuration members() const { return {voters, newVoters}; }
@@ -30,19 +31,22 @@ struct Quorum {
     }
 };
 
-/// A command or a value in a fact. A long text is shared, so that facts stay small.
+/// A command or value in a fact. The fact holds a shortened copy and shares the full text, so that
+/// facts stay small.
 struct Excerpt {
-    std::string text = {};    ///< as of shownCommand() or shortenedText(), with kShownCharacters
-    CommandPtr fullText = {}; ///< null if nothing is left out
+    /// The text as shownCommand() or shortenedText() has cut it to kShownCharacters.
+    std::string text = {};
+    CommandPtr fullText = {}; ///< The unshortened text; null if `text` is complete.
 
     [[nodiscard]] static Excerpt ofCommand(const CommandPtr &command);
     [[nodiscard]] static Excerpt ofValue(const std::string &value);
-    /// These return as much as the SentenceRoom allows.
+    /// Returns the text formatted as a command, at the length that the current SentenceRoom allows.
     [[nodiscard]] std::string asCommand() const;
+    /// Returns the text as a value, at the length that the current SentenceRoom allows.
     [[nodiscard]] std::string asValue() const;
 };
 
-/// An entry, as far as a sentence needs it.
+/// The properties of a log entry that a caption needs.
 struct EntrySummary {
     enum class Type { Unknown, Noop, Command, JointConfig, NewConfig, EtcdHousekeeping };
     friend constexpr auto namesOf(Type)
@@ -54,8 +58,8 @@ struct EntrySummary {
     Index index;
     Term term;
     Excerpt command;
-    NodeSet addedLearners =
-        {}; ///< that a configuration adds, if it is no part of a change of voters
+    /// The learners that a configuration entry adds. Empty if the entry also changes the voters.
+    NodeSet addedLearners = {};
 
     [[nodiscard]] static EntrySummary of(const Log &log, Index at);
 

@@ -1,8 +1,9 @@
 #pragma once
 
-// The facts of a run's story. fields() lists the members of each with their keys in JSON; the
-// bytes in memory follow from the same list. namesOf() has the words of an enumeration.
-// A key that begins with _ only chooses words, and JSON leaves it out.
+// The facts of a run's story. Each kind of fact has a function fields() that lists its members with
+// their JSON keys; the packed form in memory is made from the same list. namesOf() returns the JSON
+// names of an enumeration's values. A key that begins with _ is for internal use, such as the
+// wording of captions, and is left out of JSON.
 
 #include "model/story/client_facts.h"
 #include "model/story/election_facts.h"
@@ -14,8 +15,9 @@
 
 namespace flotilla {
 
-/// The kinds before Breach have no title: they follow a deed, and give its reason. Of the facts of
-/// one step, the last kind gives the title.
+/// The content of a fact. The order matters: among the facts of a step, the kind that is listed
+/// last supplies the title. The kinds up to RuleBreach are supporting facts, which follow a main
+/// fact and give its reason. Of these, only a RuleBreach can also supply a title.
 using FactBody =
     std::variant<fact::NotElected, fact::VoteDropped, fact::EntriesDropped, fact::FromFormerLeader,
                  fact::LostState, fact::LeadersLastCommand, fact::MajorityOutlook, fact::Conceded,
@@ -30,14 +32,16 @@ using FactBody =
 
 /// One thing that happened in a run.
 struct StoryFact {
-    /// Its part in the steps. An aside gets no sentence.
+    /// Whether a fact opens a new step, joins the current step, or is recorded without a caption.
     enum class StepRole { OpensStep, JoinsStep, Uncaptioned };
-    /// How much its caption may say: only the deed, its reason too, or also a general rule.
+    /// How much a fact's caption may say: only what happened, also the reason, or also a general
+    /// rule of Raft.
     enum class CaptionDepth { TitleOnly, WithReason, WithGeneralRule };
 
     std::uint64_t moment = 0;
     Instant at;
-    NodeId who; ///< a server or a client; NodeId{} if it is about the cluster
+    /// The server or client that acts; NodeId{} if the fact is about the whole cluster.
+    NodeId who;
     StepRole stepRole = StepRole::JoinsStep;
     FactBody body;
     CaptionDepth captionDepth = CaptionDepth::WithReason;
@@ -48,9 +52,10 @@ struct StoryFact {
         return std::get_if<Body>(&body);
     }
     [[nodiscard]] bool isCaptioned() const { return stepRole != StepRole::Uncaptioned; }
-    /// True if it belongs to the deed before it.
+    /// True if this fact only adds a reason or a detail to the main fact before it.
     [[nodiscard]] bool isSupporting() const;
-    /// Returns a number that facts share if one sentence can tell them all.
+    /// Returns a hash that is equal for facts that one sentence can describe together, such as the
+    /// votes of one term.
     [[nodiscard]] std::uint64_t groupKey() const;
 };
 

@@ -10,9 +10,11 @@
 
 namespace flotilla::fact {
 
-/// An action that has no fact of its own.
+/// An action for which there is no more specific kind of fact.
 struct GenericAction {
     static constexpr const char *kName = "action";
+    /// Timers stands for any action that may move election timers, such as a change of options or a
+    /// clock jump. Forgery is an injected message that claims to come from a server.
     enum class Kind { Other, DisablesRule, Timers, Drop, Forgery };
     friend constexpr auto namesOf(Kind)
     {
@@ -25,16 +27,20 @@ struct GenericAction {
     }
 
     Kind kind = {};
-    std::string text = {};              ///< in the scenario language
-    bool isByUser = false;              ///< the user has done it, and not a script
-    std::uint32_t messageCount = 0;     ///< that it drops or duplicates
-    NodeId sender = {};                 ///< of all of them, if they have one
-    MessageContent messageContent = {}; ///< of all of them
-    std::string textWithoutUnchangedOptions =
-        {}; ///< `text` without the settings that stay as they are; "" if that is the same
-    bool isSenderDown = false; ///< of one of the messages that is no heartbeat
-    NodeSet requestedVoters =
-        {}; ///< The voters that it asks the leader for; empty for other actions.
+    std::string text = {}; ///< The action in the scenario language.
+    bool isByUser = false; ///< True if the user has performed the action, and not a script.
+    std::uint32_t messageCount = 0; ///< The number of messages that the action drops or duplicates.
+    /// The sender of the affected messages; NodeId{} if they have different senders.
+    NodeId sender = {};
+    /// What the affected messages carry; Mixed if they differ or fit no other value.
+    MessageContent messageContent = {};
+    /// `text` without the options that change nothing. Empty if that would remove no option or
+    /// every option; use `text` then.
+    std::string textWithoutUnchangedOptions = {};
+    /// True if an affected message, other than a heartbeat, is from a server that is down.
+    bool isSenderDown = false;
+    /// The voters that a membership change asks for; empty for other actions.
+    NodeSet requestedVoters = {};
 
     static void fields(auto &it, auto &&visit)
     {
@@ -50,9 +56,11 @@ struct GenericAction {
     }
 };
 
-/// A server fails or returns.
+/// A server fails, pauses, or starts running again.
 struct Health {
     static constexpr const char *kName = "health";
+    /// Stop is the crash of a server that is no longer a member. Rebuild is a restart with a copy
+    /// of the leader's log. Start is the first start of a new server.
     enum class Change {
         Crash,
         Stop,
@@ -74,10 +82,11 @@ struct Health {
     }
 
     Change change = {};
-    bool wasLeader = false;    ///< the working one
-    bool wasCandidate = false; ///< until this crash or power failure
+    bool wasLeader = false; ///< True if the server was the working leader.
+    /// True if the server was a candidate until this crash or power failure.
+    bool wasCandidate = false;
 
-    /// True if the server runs afterwards.
+    /// True if the server is running after the change. Relies on the order of the enumerators.
     [[nodiscard]] bool isRunningAfterwards() const { return change >= Change::Restart; }
 
     static void fields(auto &it, auto &&visit)
@@ -88,7 +97,7 @@ struct Health {
     }
 };
 
-/// A server loses a part of its state by a failure.
+/// A server loses log entries, its term or its vote in a failure.
 struct LostState {
     static constexpr const char *kName = "forget";
     enum class Cause { Unsaved, WriteCache, Damage, DisabledRule };
@@ -98,11 +107,14 @@ struct LostState {
     }
 
     Cause cause = {};
-    Index lastIndex = {}; ///< afterwards, as are term and votedFor
+    /// The server's last log index after the failure. `term` and `votedFor` are also the values
+    /// after the failure.
+    Index lastIndex = {};
     Term term = {};
     NodeId votedFor = {};
-    Index lostUpToIndex = {}; ///< the end of its log before, if it has lost a part of it
-    Term lostTerm = {};       ///< its term before, if it has lost that term or the vote in it
+    Index lostUpToIndex = {}; ///< The last log index before the failure; 0 if the log is unchanged.
+    /// The term before the failure; 0 if the server has kept both its term and its vote.
+    Term lostTerm = {};
 
     static void fields(auto &it, auto &&visit)
     {
@@ -115,7 +127,7 @@ struct LostState {
     }
 };
 
-/// The last command in the log of a leader that fails.
+/// The last command in the log of a leader that has just crashed or lost power.
 struct LeadersLastCommand {
     static constexpr const char *kName = "atStake";
 
@@ -133,15 +145,22 @@ struct LeadersLastCommand {
 struct NetworkChange {
     static constexpr const char *kName = "network";
 
-    std::vector<NodeSet> sides = {}; ///< of a partition that is new
-    NodeSet majoritySide = {}; ///< the only side that has one, if the servers agree on the voters
-    std::uint32_t cutLinkCount = 0; ///< links; both directions are one
+    /// The sides of the partition, if the action has changed them; otherwise empty.
+    std::vector<NodeSet> sides = {};
+    /// The only one of `sides` that has a majority. Empty if there is no such side, or if its
+    /// servers disagree about the voters.
+    NodeSet majoritySide = {};
+    /// The number of newly cut links. The two directions of a link count as one.
+    std::uint32_t cutLinkCount = 0;
     std::uint32_t healedLinkCount = 0;
-    NodeId from = {}; ///< of the first one that is cut, or else healed
+    /// `from` and `to` are the ends of the first newly cut link, or of the first healed link if no
+    /// link was cut.
+    NodeId from = {};
     NodeId to = {};
     bool isOneWay = false;
-    bool isFullyHealed = false; ///< no link is cut any more
-    NodeId cutOffLeader = {};   ///< the leader that has lost its majority by it
+    bool isFullyHealed = false; ///< True if no link is cut any more.
+    /// The leader that this change has cut off from its majority; otherwise NodeId{}.
+    NodeId cutOffLeader = {};
 
     static void fields(auto &it, auto &&visit)
     {
@@ -157,13 +176,13 @@ struct NetworkChange {
     }
 };
 
-/// Says after a fault or a repair whether a majority can work (model/prospect.h).
+/// Predicts, after a fault or a repair, whether the cluster can commit (see model/prospect.h).
 struct MajorityOutlook {
     static constexpr const char *kName = "outlook";
     enum class State {
         Restored,
-        Uncertain,     ///< The caption claims nothing.
-        TooFewRunning, ///< Too few voters run.
+        Uncertain,     ///< The caption makes no prediction.
+        TooFewRunning, ///< Too few voters are running.
         Partitioned,   ///< Enough voters run, but no voter can exchange messages with a majority.
         LogsOutdated   ///< Only servers whose logs are behind reach a majority.
     };
@@ -186,7 +205,9 @@ struct MajorityOutlook {
     }
 };
 
-/// Elections, or the requests of a client, repeat without a result.
+/// Elections, or a client's requests, keep failing. A captioned fact of this kind starts a summary
+/// step, which replaces the captions of the individual retries. An uncaptioned one continues that
+/// step.
 struct FailedRetries {
     static constexpr const char *kName = "stall";
     enum class Cause {
@@ -210,20 +231,31 @@ struct FailedRetries {
     }
 
     Cause cause = {};
-    Excerpt command = {};          ///< of a client
-    NodeSet reachableServers = {}; ///< Alone: those of the candidate; else the running servers.
+    Excerpt command = {}; ///< The command that a client keeps sending; empty for elections.
+    /// For Cause::CutOff: the servers with which the candidate can exchange messages. For a client,
+    /// or if no majority can work: the running servers.
+    NodeSet reachableServers = {};
     Quorum quorum = {};
-    NodeSet candidates = {}; ///< Alone, Led: those that have tried; Lost: whom the vote was for
-    NodeId leader = {};      ///< Led: the working one
-    Term term = {};          ///< Split, Late, Lost: in which that happened to the votes
-    /// The rounds since its step began, until another step begins. RetryCounter has the total.
+    /// For Cause::CutOff and LeaderExists: the candidates that have tried. For VotesDropped: the
+    /// candidates whose votes were dropped.
+    NodeSet candidates = {};
+    NodeId leader = {}; ///< For Cause::LeaderExists: the working leader.
+    /// For Cause::SplitVote, VotesLate and VotesDropped: the term of the failed election.
+    Term term = {};
+    /// The number of retries since the summary step began. It counts only until another step
+    /// begins; RetryCounter has the total.
     std::uint32_t rounds = 0;
-    NodeSet droppedVoters = {}; ///< Lost: the servers whose votes for `candidates` were dropped
-    /// Alone: the candidate; NoLeader: a leader. Its messages get to a majority, but too few answers can return.
+    /// For Cause::VotesDropped: the servers whose votes for `candidates` were dropped.
+    NodeSet droppedVoters = {};
+    /// A server whose messages reach a majority, but that gets too few replies: the candidate for
+    /// Cause::CutOff, or a leader for NoLeader. Otherwise NodeId{}.
     NodeId serverLackingReplies = {};
-    bool heartbeatsPreventElection = false; ///< that leader's heartbeats get to all running voters
-    bool hasEqualTimeouts = false;          ///< Split: the candidates have the same fixed timeout
-    /// Alone: one of the contacts has a majority, by other links or another configuration.
+    /// True if `serverLackingReplies` is a leader whose heartbeats reach all running voters.
+    bool heartbeatsPreventElection = false;
+    /// For Cause::SplitVote: true if the candidates have the same fixed election timeout.
+    bool hasEqualTimeouts = false;
+    /// For Cause::CutOff: true if one of `reachableServers` has a majority, because it has other
+    /// links or another configuration.
     bool reachesElectableServer = false;
 
     static void fields(auto &it, auto &&visit)
@@ -244,12 +276,13 @@ struct FailedRetries {
     }
 };
 
-/// A server does what a rule would have prevented if it were on.
+/// A server does something that a disabled rule would have prevented.
 struct RuleBreach {
     static constexpr const char *kName = "breach";
 
     Rule rule = {};
-    NodeId otherServer = {}; ///< whom the deed is about, if anyone
+    /// The other server involved, such as the candidate; NodeId{} if there is no such server.
+    NodeId otherServer = {};
     Term term = {};
     Index index = {};
 
@@ -262,11 +295,12 @@ struct RuleBreach {
     }
 };
 
+/// A checked property, such as Election Safety, is violated.
 struct Violated {
     static constexpr const char *kName = "violation";
 
     std::string property = {};
-    std::uint32_t code = 0; ///< its ViolationKind
+    std::uint32_t code = 0; ///< The ViolationKind, as a number.
     std::vector<std::string> arguments = {};
 
     static void fields(auto &it, auto &&visit)

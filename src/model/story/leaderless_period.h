@@ -6,8 +6,9 @@
 
 namespace flotilla {
 
-/// True if this reign only interrupts a time without a leader: the former leader has worked again,
-/// for no time at all. A resumed leader does that if a message with a higher term has waited.
+/// True if the reign at `index` interrupts a leaderless period for zero time, because the former
+/// leader has briefly worked again. This happens when a paused leader resumes and at once receives
+/// a waiting message with a higher term.
 template <typename Reigns>
 [[nodiscard]] bool isZeroLengthLeaderReturn(const Reigns &reigns, std::size_t index)
 {
@@ -19,7 +20,8 @@ template <typename Reigns>
            && reigns[index - 2].leader == reign.leader;
 }
 
-/// Returns where the time without a leader begins that includes this place.
+/// Returns the index of the first reign of the leaderless period that includes the reign at
+/// `index`. Zero-length returns of the former leader do not end such a period.
 template <typename Reigns>
 [[nodiscard]] std::size_t firstLeaderlessReignIndex(const Reigns &reigns, std::size_t index)
 {
@@ -28,7 +30,8 @@ template <typename Reigns>
     return index;
 }
 
-/// Returns the place of the reign that ends it, or the number of reigns.
+/// Returns the index of the reign that ends the leaderless period at `index`, or the number of
+/// reigns if the period has not ended.
 template <typename Reigns>
 [[nodiscard]] std::size_t reignIndexAfterLeaderless(const Reigns &reigns, std::size_t index)
 {

@@ -6,15 +6,19 @@
 
 namespace flotilla::fact {
 
+/// A leader appends an entry to its log.
 struct Appended {
     static constexpr const char *kName = "append";
 
     EntrySummary entry = {};
-    NodeSet reachableServers = {}; ///< as of reachableSupportersOf()
+    /// The leader and the running servers that accept its term and can exchange messages with it.
+    NodeSet reachableServers = {};
     Quorum quorum = {};
-    bool isAutopilotCommand = false; ///< the autopilot has proposed it
-    NodeSet receivers = {};          ///< as of acceptingReceiversOf()
-    NodeSet learners = {};           ///< The learners among the receivers.
+    bool isAutopilotCommand = false; ///< True if the autopilot has issued the command.
+    /// The leader and the running servers that receive and accept its messages, even if they cannot
+    /// reply.
+    NodeSet receivers = {};
+    NodeSet learners = {}; ///< The learners among the receivers.
 
     static void fields(auto &it, auto &&visit)
     {
@@ -31,8 +35,8 @@ struct Appended {
 struct EntriesDropped {
     static constexpr const char *kName = "entriesLost";
 
-    Index index = {};            ///< of the last one
-    std::uint32_t messageId = 0; ///< its id
+    Index index = {}; ///< The index of the last entry in the message.
+    std::uint32_t messageId = 0;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -41,21 +45,23 @@ struct EntriesDropped {
     }
 };
 
-/// A voter stores entries that are not committed.
+/// A voter stores entries that their sender has not yet reported as committed.
 struct Stored {
     static constexpr const char *kName = "store";
 
     NodeId leader = {};
-    Term term = {}; ///< of the message
+    Term term = {}; ///< The term of the AppendEntries.
     Index prevLogIndex = {};
     Term prevLogTerm = {};
     Index from = {};
-    EntrySummary entry = {}; ///< the last one
-    bool isResent = false;   ///< an earlier message with the first one was dropped
-    bool isUncommittedOlderTerm =
-        false;             ///< the entry is of an older term, so its copies decide nothing
-    Term currentTerm = {}; ///< before the message
-    bool isSaving = false; ///< its disk is slow, so the entries are not saved yet
+    EntrySummary entry = {}; ///< The last of the stored entries.
+    bool isResent = false;   ///< True if an earlier message with these entries was dropped.
+    /// True if `entry` is uncommitted and from an older term, so that a majority of copies does not
+    /// commit it (§5.4.2).
+    bool isUncommittedOlderTerm = false;
+    Term currentTerm = {}; ///< The voter's term before it handled the message.
+    /// True if the voter's disk is slow, so that the entries are not saved yet.
+    bool isSaving = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -79,9 +85,12 @@ struct CaughtUp {
     NodeId leader = {};
     Index from = {};
     Index to = {};
-    bool matchesLeaderLog = false;       ///< its log is the working leader's now
-    bool isUncommittedOlderTerm = false; ///< as of Stored, for the last entry
-    bool isSaving = false;               ///< as of Stored
+    bool matchesLeaderLog = false; ///< True if the follower's log now equals the working leader's.
+    /// True if the entry at `to` is uncommitted and from an older term, so that a majority of
+    /// copies does not commit it (§5.4.2).
+    bool isUncommittedOlderTerm = false;
+    /// True if the follower's disk is slow, so that the entries are not saved yet.
+    bool isSaving = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -94,28 +103,38 @@ struct CaughtUp {
     }
 };
 
+/// A leader commits entries that no leader had committed before.
 struct Committed {
     static constexpr const char *kName = "commit";
 
-    Index from = {};             ///< the first entry that no leader had committed
-    Index index = {};            ///< the entry whose copies it counted
-    NodeSet countedServers = {}; ///< empty if the run does not show them
+    Index from = {};  ///< The index of the first newly committed entry.
+    Index index = {}; ///< The new commitIndex: the entry whose copies the leader has counted.
+    /// The servers whose copies the leader has counted; empty if the run does not show them.
+    NodeSet countedServers = {};
     Quorum quorum = {};
-    Term term = {};             ///< of the leader
-    Term countedEntryTerm = {}; ///< of the entry at `index`
+    Term term = {};             ///< The leader's term.
+    Term countedEntryTerm = {}; ///< The term of the entry at `index`.
     bool countsNoop = false;
-    std::uint32_t commandCount = 0; ///< among the entries
-    EntrySummary entry = {};        ///< the last command; without one, the entry at `index`
-    bool includesOlderTerm = false; ///< the entry at `from` is of an older term
-    NodeSet resultingVoters = {};   ///< the voters, if the entries end a change of members
-    NodeSet formerVoters =
-        {};                  ///< then those before that change; empty if the log does not show them
-    NodeSet downVoters = {}; ///< the voters that are down
+    std::uint32_t commandCount = 0; ///< The number of commands among the newly committed entries.
+    /// The last newly committed command. If there is no command, the last entry, ignoring etcd's
+    /// housekeeping entries unless nothing else is committed.
+    EntrySummary entry = {};
+    /// True if the entry at `from` is from an older term than the leader's.
+    bool includesOlderTerm = false;
+    /// The voters of a newly committed configuration that is not a joint one. Empty if the entries
+    /// complete no membership change.
+    NodeSet resultingVoters = {};
+    /// The voters before the membership change that this commit completes. Empty if there is no
+    /// such change, or if the log no longer shows them.
+    NodeSet formerVoters = {};
+    NodeSet downVoters = {};
+    /// True if the commit was written to leader_logs.db.
     bool isInLedger = false;
-    bool assumptionsHold = false; ///< Raft's assumptions have held so far
-    bool hasMoreCommands = false; ///< other commands are under way
-    bool isInLongSeries = false; ///< So many commands follow each other that they are told briefly.
-    NodeSet newLearners = {};    ///< The learners that the configuration among the entries adds.
+    bool assumptionsHold = false; ///< True if Raft's assumptions have held so far in this run.
+    bool hasMoreCommands = false; ///< True if further commands are waiting to be committed.
+    /// True if the commit is part of a long series, whose routine steps get no captions.
+    bool isInLongSeries = false;
+    NodeSet newLearners = {}; ///< The learners that a newly committed configuration adds.
 
     static void fields(auto &it, auto &&visit)
     {
@@ -165,7 +184,7 @@ struct LearnedCommit {
     NodeId leader = {};
     Index leaderCommit = {};
     Index commitIndex = {};
-    EntrySummary entry = {}; ///< the last command up to there
+    EntrySummary entry = {}; ///< The last command at or before `commitIndex`.
 
     static void fields(auto &it, auto &&visit)
     {
@@ -176,12 +195,13 @@ struct LearnedCommit {
     }
 };
 
-/// An AppendEntries ends before the follower's log does, and deletes nothing.
+/// A follower keeps the entries that come after the end of a late AppendEntries, because nothing
+/// conflicts.
 struct KeptEntries {
     static constexpr const char *kName = "keep";
 
     NodeId leader = {};
-    Index index = {}; ///< where the message ends
+    Index index = {}; ///< The last index that the message covers.
     Index lastIndex = {};
 
     static void fields(auto &it, auto &&visit)
@@ -192,12 +212,12 @@ struct KeptEntries {
     }
 };
 
-/// A server refuses the AppendEntries of an older term.
+/// A server rejects an AppendEntries because the message's term is outdated.
 struct RejectedStaleLeader {
     static constexpr const char *kName = "reject";
 
     NodeId leader = {};
-    Term term = {}; ///< of the message
+    Term term = {}; ///< The term of the AppendEntries.
     Term currentTerm = {};
 
     static void fields(auto &it, auto &&visit)
@@ -216,10 +236,11 @@ struct FailedConsistencyCheck {
     Term term = {};
     Index prevLogIndex = {};
     Term prevLogTerm = {};
-    Term followerTermAtPrevIndex = {}; ///< of its entry there; 0 if it has none
+    /// The term of the follower's entry at `prevLogIndex`; 0 if it has no entry there.
+    Term followerTermAtPrevIndex = {};
     Index lastIndex = {};
     bool isHeartbeat = false;
-    Term currentTerm = {}; ///< before the message
+    Term currentTerm = {}; ///< The follower's term before it handled the message.
 
     static void fields(auto &it, auto &&visit)
     {
@@ -242,7 +263,8 @@ struct LoweredNextIndex {
     Index from = {};
     Index to = {};
     Index matchIndex = {};
-    // The refusal's Conflict, if it has let the leader skip entries; otherwise 0.
+    // The conflict hint of the follower's reply, if the leader has used it to skip entries.
+    // Otherwise both are 0.
     Index conflictHintIndex = {};
     Term conflictHintTerm = {};
 
@@ -257,17 +279,21 @@ struct LoweredNextIndex {
     }
 };
 
+/// A server deletes entries from the end of its log.
 struct DeletedEntries {
     static constexpr const char *kName = "delete";
 
-    NodeId leader = {}; ///< NodeId{} if the cause is not known
+    /// The leader whose AppendEntries caused the deletion; NodeId{} if the cause is unknown.
+    NodeId leader = {};
     Index from = {};
     Index to = {};
-    EntrySummary entry = {};     ///< the first one
-    Term newTerm = {};           ///< of the entry in its place; 0 if there is none
-    bool wasUncommitted = false; ///< false also if that is not known
-    Index committedCopyIndex =
-        {}; ///< a committed entry that has the same command; 0 if there is none
+    EntrySummary entry = {}; ///< The first deleted entry.
+    /// The term of the entry that is now at `from`; 0 if the log ends before that index.
+    Term newTerm = {};
+    /// True if the deleted entries are known to have been uncommitted.
+    bool wasUncommitted = false;
+    /// The index of a committed entry that has the same command as `entry`, or 0.
+    Index committedCopyIndex = {};
 
     static void fields(auto &it, auto &&visit)
     {
@@ -285,7 +311,7 @@ struct InstalledSnapshot {
     static constexpr const char *kName = "install";
 
     NodeId leader = {};
-    Index index = {}; ///< the last one that the snapshot includes
+    Index index = {}; ///< The snapshot's lastIncludedIndex.
 
     static void fields(auto &it, auto &&visit)
     {
@@ -294,15 +320,17 @@ struct InstalledSnapshot {
     }
 };
 
+/// A server takes a snapshot of its state.
 struct Compacted {
     static constexpr const char *kName = "snapshot";
 
-    Index index = {}; ///< the last one that the snapshot includes
+    Index index = {}; ///< The snapshot's lastIncludedIndex.
 
     static void fields(auto &it, auto &&visit) { visit("index", it.index); }
 };
 
-/// The message that a follower has just acted on is from a server that no longer leads its term.
+/// Notes that the sender of the message that a follower has just handled is no longer the leader of
+/// that message's term.
 struct FromFormerLeader {
     static constexpr const char *kName = "formerLeader";
 

@@ -7,21 +7,22 @@
 
 namespace flotilla {
 
-/// How a leader has stopped working.
+/// The reason why a server has stopped being the working leader.
 enum class LeaderLoss { None, Crash, Pause, StepDown, LostMajority };
 [[nodiscard]] constexpr auto namesOf(LeaderLoss)
 {
     return std::array{"none", "crash", "pause", "stepDown", "majority"};
 }
 
-/// A time range with one working leader (model/working_leader.h), or without any. It lasts until
-/// the next one begins.
+/// A time range that has one working leader (see model/working_leader.h), or no working leader. It
+/// lasts until the next reign begins.
 struct Reign {
     std::uint64_t moment = 0;
     Instant from;
-    NodeId leader = {}; ///< NodeId{} if none works
+    NodeId leader = {}; ///< The working leader; NodeId{} if there is no working leader.
     Term term = {};
-    LeaderLoss formerLeaderLoss = LeaderLoss::None; ///< of the leader before
+    /// Why the leader of the previous reign stopped working.
+    LeaderLoss formerLeaderLoss = LeaderLoss::None;
 
     [[nodiscard]] bool isLed() const { return leader.isServer(); }
 };

@@ -4,7 +4,7 @@ namespace flotilla {
 
 namespace {
 
-/// How a fact affects a count that continues.
+/// How a fact affects a running count.
 enum class CountEffect { None, Adds, Ends };
 
 CountEffect effectOnRequests(const RetryCount &count, const StoryFact &fact)
@@ -78,7 +78,8 @@ void RetryCounter::record(const StoryFact &fact, std::size_t step, bool beginsRo
     }
 }
 
-/// The try that causes the step comes before it, so an earlier count has to give that try up.
+/// Starts the count of a new summary step, and ends earlier counts of the same retries. The try
+/// that causes the step was recorded just before it, so it is subtracted from the earlier count.
 void RetryCounter::beginCount(const StoryFact &fact, const fact::FailedRetries &failedRetries,
                               std::size_t step)
 {

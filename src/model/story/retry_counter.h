@@ -7,13 +7,13 @@
 
 namespace flotilla {
 
-/// The number of failed tries that one step with a fact::FailedRetries stands for.
+/// The number of failed tries that one summary step (a step with a fact::FailedRetries) represents.
 struct RetryCount {
     enum class Kind {
         ClientRequests,       ///< The retries of one client.
-        CutOffElections,      ///< The elections of servers that reach no majority.
-        ElectionsUnderLeader, ///< The elections of one server while another one leads.
-        LeaderlessRounds      ///< The rounds of elections without a leader; rivals share a round.
+        CutOffElections,      ///< The elections of servers that cannot reach a majority.
+        ElectionsUnderLeader, ///< The elections of one server while another server is leader.
+        LeaderlessRounds      ///< Election rounds without a leader; rival candidates share a round.
     };
 
     std::size_t step = 0;
@@ -25,19 +25,21 @@ struct RetryCount {
     bool isFinal = false;
 };
 
-/// Counts the tries that get no step of their own. A count continues while other steps are told.
-/// It ends when its client or servers get another step for a try, or when the situation changes.
+/// Counts the retries that get no step of their own. A count continues while unrelated steps are
+/// added. It ends when a retry of its client or servers gets a step again, or when the situation
+/// changes, for example by a fault or a new leader.
 class RetryCounter {
 public:
-    /// Takes the next fact of the story, which belongs to `step` or follows it. `beginsRound` is
-    /// true if the fact is the first candidacy of a round of elections.
+    /// Updates the counts with the next fact of the story. `step` is the number of the latest step.
+    /// `beginsRound` is true if the fact is the first candidacy of an election round.
     void record(const StoryFact &fact, std::size_t step, bool beginsRound);
-    /// Ends the counts that a fault, an action or a change of leader ends. Servers without a
-    /// majority are not affected by those.
+    /// Ends the counts after a fault, an action or a change of leader. Counts of
+    /// Kind::CutOffElections continue, because those servers still cannot reach a majority.
     void endAllExceptCutOff();
     void endCounts(RetryCount::Kind kind);
 
-    /// Returns the counts that continue, and those that have ended since removeFinalCounts().
+    /// Returns the running counts, and the counts that have ended since the last
+    /// removeFinalCounts().
     [[nodiscard]] const std::vector<RetryCount> &counts() const { return m_counts; }
     void removeFinalCounts();
 

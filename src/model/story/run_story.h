@@ -15,22 +15,25 @@ namespace flotilla {
 
 struct StoryMemory;
 
-/// A server that does the same deed so much later does not join a step. After so much run time
-/// without a step, the headline of a still picture tells the state.
+/// How long a step stays open after its last fact, in run time. A server that does the same thing
+/// later gets a new step. After this time without a step, a paused view shows the headline of the
+/// cluster state instead of the caption, except after a summary step (fact::FailedRetries).
 inline constexpr Duration kStepStaysOpenFor = Duration::millis(50);
 
-/// Facts that a teacher would tell in one sentence, in order. There is at least one.
+/// The facts that one caption describes, in order. A step has at least one fact.
 struct StoryStep {
     std::vector<StoryFact> facts;
-    std::size_t number = 0; ///< from 0
-    std::uint32_t failedTries =
-        0; ///< The tries of a fact::FailedRetries once they are over; else 0.
+    std::size_t number = 0; ///< The step's position in the story, counted from 0.
+    /// For a summary step (fact::FailedRetries), the number of tries once they have ended;
+    /// otherwise 0.
+    std::uint32_t failedTries = 0;
 
-    /// Returns the fact that gives the title.
+    /// Returns the fact that supplies the caption's title: the last captioned fact of the kind that
+    /// comes last in FactBody.
     [[nodiscard]] const StoryFact &titleFact() const;
     [[nodiscard]] const StoryFact &first() const { return facts.front(); }
     [[nodiscard]] const StoryFact &last() const { return facts.back(); }
-    /// Returns its last fact of a kind, or nullptr. Asides do not count.
+    /// Returns the step's last captioned fact of type `Body`, or nullptr.
     template <typename Body>
     [[nodiscard]] const Body *find() const
     {
@@ -46,47 +49,53 @@ struct AnsweredClientWait {
     Instant from;
     Instant to;
 
-    /// For this time after a wait has ended, the story omits waits that are not longer.
+    /// The story omits a wait that ends less than this time after the last stored wait, unless it
+    /// is longer than that wait.
     static constexpr Duration kOmissionWindow = Duration::seconds(1);
 };
 
-/// The facts, steps and working leaders of a run, as Chronicler has found them. It never changes,
-/// so any thread may read it.
+/// The facts, steps and working leaders of a run, as recorded by Chronicler. The object is
+/// immutable, so any thread may read it.
 class RunStory {
 public:
-    /// Returns false to stop.
+    /// A callback that gets each fact, and returns false to stop the iteration.
     using Visitor = std::function<bool(const StoryFact &)>;
-    /// Visits the facts from a moment on, in order.
+    /// Visits the facts of `moment` and all later moments, in order.
     void forEachFrom(std::uint64_t moment, const Visitor &visit) const;
-    /// Visits the facts up to a moment, the latest first.
+    /// Visits the facts of `moment` and all earlier moments, the latest first.
     void forEachBackFrom(std::uint64_t moment, const Visitor &visit) const;
 
     [[nodiscard]] std::size_t stepCount() const { return m_stepCount; }
-    /// Returns the number of steps that have begun by a moment.
+    /// Returns the number of steps that have begun at or before `moment`.
     [[nodiscard]] std::size_t stepsUpTo(std::uint64_t moment) const;
-    /// Returns a step without its asides. number: below stepCount().
+    /// Returns a step without its uncaptioned facts. `number` must be less than stepCount().
     [[nodiscard]] StoryStep step(std::size_t number) const;
-    /// Visits all steps of a run that has ended. Asides go with the next step, unless they are the
-    /// rounds of a fact::FailedRetries or the last elections.
+    /// Visits all steps of a run that has ended, including their uncaptioned facts. Uncaptioned
+    /// facts between two steps go with the later step, except for the retries that a summary step
+    /// counts. Those at the end of the run go with the last step.
     void forEachStep(const std::function<void(const StoryStep &)> &visit) const;
 
-    /// Returns the count of a step with a fact::FailedRetries, or nullptr for another step.
+    /// Returns the retry count of a summary step (fact::FailedRetries), or nullptr for any other
+    /// step.
     [[nodiscard]] const RetryCount *retryCountOf(std::size_t step) const;
 
-    /// Returns the fact with which an index was first committed, if that was in this run.
+    /// Returns the fact::Committed that first committed the index `at`, if that happened in this
+    /// run.
     [[nodiscard]] std::optional<StoryFact> firstCommitFactOf(Index at) const;
 
     [[nodiscard]] const Series<Reign>::Published &reigns() const { return m_reigns; }
-    /// Returns the place in reigns(), which must not be empty, of the one after a moment.
+    /// Returns the index in reigns() of the reign that is current right after `moment`. reigns()
+    /// must not be empty.
     [[nodiscard]] std::size_t reignIndexAt(std::uint64_t moment) const;
 
     /// Returns the waits of clients, in the order of their ends. To save memory, some are omitted
-    /// (see AnsweredWait::kOmissionWindow).
+    /// (see AnsweredClientWait::kOmissionWindow).
     [[nodiscard]] const Series<AnsweredClientWait>::Published &answeredWaits() const
     {
         return m_answeredWaits;
     }
-    /// Returns when the oldest command without an answer was first sent; never if there is none.
+    /// Returns when the oldest unanswered command was first sent, or Instant::never() if all
+    /// commands are answered.
     [[nodiscard]] Instant oldestOpenWaitStart() const { return m_oldestOpenWaitStart; }
 
     [[nodiscard]] std::size_t bytes() const { return m_bytes; }
@@ -96,24 +105,28 @@ private:
 
     struct Page {
         std::uint64_t firstMoment = 0;
-        Index committed;       ///< after its facts
-        std::size_t steps = 0; ///< likewise
+        Index committed;       ///< The highest committed index at the end of the page.
+        std::size_t steps = 0; ///< The number of steps that have begun by the end of the page.
         PackedFacts facts;
         std::vector<RetryCount> retries; ///< The counts that continue or end on this page.
-        std::shared_ptr<const StoryMemory> memory; ///< after its facts; most pages have none
+        /// The StoryMemory at the end of the page; null for most pages.
+        std::shared_ptr<const StoryMemory> memory;
     };
     using Pages = Series<std::shared_ptr<const Page>, 64>;
 
-    /// Returns the last page that begins before a moment, or 0. The open page has the last number.
+    /// Returns the number of the last page that begins before `moment`, or 0. The open page has the
+    /// number m_pages.size().
     [[nodiscard]] std::size_t pageBefore(std::uint64_t moment) const;
     /// Returns the page on which a step begins.
     [[nodiscard]] std::size_t pageOfStep(std::size_t number) const;
     [[nodiscard]] std::size_t stepsBeforePage(std::size_t number) const;
-    /// room: takes the facts if they have to be unpacked.
+    /// Returns the facts of a page. A packed page is unpacked into `buffer`, to which the result
+    /// then refers.
     [[nodiscard]] const std::vector<StoryFact> &page(std::size_t number,
                                                      std::vector<StoryFact> &buffer) const;
 
     Pages::Published m_pages;
+    /// The latest facts, which do not fill a page yet and are not packed.
     std::vector<StoryFact> m_openPage;
     std::vector<RetryCount> m_openRetries;
     std::shared_ptr<const StoryMemory> m_initialMemory;

@@ -14,7 +14,7 @@ constexpr std::size_t kPagesPerMemoryCopy = 32;
 
 std::size_t bytesOfPage(const auto &page)
 {
-    std::size_t texts = 0; // the timeline counts the commands of clients
+    std::size_t texts = 0; // Client commands are left out, because the timeline counts their size.
     for (const CommandPtr &fullText : page.facts.fullTexts)
         texts += sizeof(CommandPtr) + (fullText->client.empty() ? fullText->text.size() : 0);
     return sizeof page + page.facts.bytes.capacity() + texts
@@ -24,7 +24,8 @@ std::size_t bytesOfPage(const auto &page)
                   : 0);
 }
 
-/// True if a server or a client does both deeds in one event, so that one caption tells them.
+/// True if one caption describes both facts, because the same server or client does both things at
+/// the same time. An example is a leader that steps down and votes.
 bool sharesCaption(const StoryFact &first, const StoryFact &second)
 {
     using namespace fact;
@@ -77,7 +78,8 @@ StoryBuilder::StoryBuilder(const RunStory &before, std::uint64_t moment, Instant
                 append(fact);
 }
 
-/// The same deed of several servers is one step.
+/// True if `next` joins the last step, for example because another server does the same thing
+/// within kStepStaysOpenFor.
 bool StoryBuilder::continuesStep(const StoryFact &next) const
 {
     const StoryMemory::LastStep &lastStep = m_memory.lastStep;
@@ -89,7 +91,7 @@ bool StoryBuilder::continuesStep(const StoryFact &next) const
         rival && isNewActor && !rival->isPreVote
         && rival->cause != fact::StartedElection::Cause::Action) {
         const StoryFact vote{{}, {}, {}, {}, fact::Voted{.term = rival->term}};
-        if (vote.groupKey() == lastStep.groupKey) // it joins the votes of its term
+        if (vote.groupKey() == lastStep.groupKey) // A rival candidate joins the votes of its term.
             return true;
     }
     const bool mayRepeat = next.as<fact::Voted>() || next.as<fact::Stored>()
@@ -102,9 +104,11 @@ void StoryBuilder::add(std::vector<StoryFact> &facts, StoryFact::CaptionDepth ma
 {
     using StepRole = StoryFact::StepRole;
     bool followsMainFact = false;
-    bool followsStepDown = false; // which is never what a rule forbids
+    // A step-down never breaks a rule, so a breach that follows one counts as a main fact.
+    bool followsStepDown = false;
     const bool hasBreach = std::ranges::any_of(facts, &StoryFact::as<fact::RuleBreach>);
-    const StoryFact *lastMainFact = nullptr; // that may have a sequel
+    // The fact whose caption the next main fact may share; null if there is no such fact.
+    const StoryFact *lastMainFact = nullptr;
     for (StoryFact &fact : facts) {
         const bool isMainFact =
             !fact.isSupporting()

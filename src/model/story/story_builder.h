@@ -8,14 +8,15 @@
 
 namespace flotilla {
 
-/// Groups facts into steps, and keeps them for a RunStory.
+/// Groups facts into steps, packs them into pages, and publishes them as a RunStory.
 class StoryBuilder {
 public:
     explicit StoryBuilder(StoryMemory initialMemory);
     /// Continues the story `before` right after `moment`, whose time is `at`.
     StoryBuilder(const RunStory &before, std::uint64_t moment, Instant at);
 
-    /// Adds the facts of one event or action, and empties the list. most: that their captions may say.
+    /// Adds the facts of one event or action, and clears `facts`. `maxDepth` limits how much their
+    /// captions may say.
     void add(std::vector<StoryFact> &facts, StoryFact::CaptionDepth maxDepth);
     void add(const Reign &reign);
     void add(const AnsweredClientWait &wait);
@@ -38,7 +39,8 @@ private:
     Series<AnsweredClientWait> m_answeredWaits;
     Instant m_oldestOpenWaitStart = Instant::never();
     std::size_t m_pageBytes = 0;
-    std::shared_ptr<const RunStory> m_cachedPublishedStory; ///< null after a change
+    /// The cached result of publish(); null after a change.
+    std::shared_ptr<const RunStory> m_cachedPublishedStory;
 };
 
 } // namespace flotilla

@@ -8,7 +8,8 @@ namespace flotilla {
 
 namespace {
 
-/// Each kind of fact is a topic, and some have a second one.
+/// The topics for which a general rule is stated once. Each kind of fact is a topic, numbered by
+/// its index in FactBody. These enumerators add topics for special cases.
 enum RuleTopic : std::size_t {
     NoopCommit = std::variant_size_v<FactBody>,
     CommitWithVotersDown,
@@ -37,7 +38,8 @@ std::size_t ruleTopicOf(const StoryFact &one)
     return one.body.index();
 }
 
-/// A server that has lost its votes can give them again.
+/// Removes the votes that `voter` has lost in a failure, since it can now vote again in those
+/// terms.
 void forgetVotes(std::vector<TermVotes> &votesByTerm, NodeId voter,
                  const fact::LostState &lostState)
 {
@@ -69,7 +71,7 @@ ElectionRounds ElectionRounds::withCandidacy(NodeId candidate,
     using Cause = fact::StartedElection::Cause;
     if (candidacy.cause == Cause::Action || candidacy.cause == Cause::Transfer)
         return {1, candidacy.term, only(candidate)};
-    if (candidacy.cause == Cause::PreVote) // its round has begun with the pre-vote
+    if (candidacy.cause == Cause::PreVote) // The round was counted at the pre-vote.
         return *this;
     ElectionRounds next = *this;
     if (candidacy.term > term || candidates.contains(candidate)) {
@@ -111,7 +113,8 @@ TermVotes &StoryMemory::findOrAddVotes(Term term)
         return *found;
     if (votesByTerm.size() < kMostRememberedTerms)
         return votesByTerm.emplace_back(TermVotes{term});
-    // A cut-off candidate runs through many terms that nobody asks about again.
+    // Reuse the least useful record. A cut-off candidate goes through many terms that are never
+    // looked up again.
     const auto worth = [this](const TermVotes &termVotes) {
         return std::tuple(std::ranges::count(servers, termVotes.term, &Server::lastCandidacyTerm)
                               > 0,
@@ -207,7 +210,8 @@ void StoryMemory::rememberElectionFact(const StoryFact &fact)
     if (const auto *candidacy = fact.as<fact::StartedElection>()) {
         rememberCandidacy(fact, *candidacy);
     } else if (const auto *defeat = fact.as<fact::NotElected>()) {
-        if (elections.count > 1) // the first round follows something else
+        // A defeat that is reported in the first round happened before these rounds.
+        if (elections.count > 1)
             elections.noteDefeat(*defeat);
     } else if (const auto *vote = fact.as<fact::Voted>()) {
         rememberVote(who, *vote);
@@ -264,7 +268,7 @@ void StoryMemory::rememberLogFact(const StoryFact &fact)
         server.lastDroppedEntries = *lost;
     } else if (const auto *refused = fact.as<fact::FailedConsistencyCheck>()) {
         server.lastRefusalKey = fact.groupKey();
-        if (fact.captionDepth != StoryFact::CaptionDepth::TitleOnly) // else the message was made up
+        if (fact.captionDepth != StoryFact::CaptionDepth::TitleOnly) // Ignore forged messages.
             server.refusedPrevLogIndex = refused->prevLogIndex;
     } else if (fact.as<fact::RejectedStaleLeader>()) {
         server.lastRefusalKey = fact.groupKey();

@@ -10,20 +10,23 @@
 
 namespace flotilla {
 
-/// The answers that the candidates of one term were given, whether or not they arrived.
+/// The voters' answers to the candidates of one term, whether or not the replies have arrived.
 struct TermVotes {
     struct CandidateVotes {
-        NodeSet responded; ///< they have handled its request
+        NodeSet responded; ///< The servers that have handled the candidate's RequestVote.
         NodeSet granted;
-        NodeSet refused;       ///< for any reason
-        NodeSet votedForRival; ///< of those: they had voted for a rival
-        NodeSet refusedForLog; ///< of those: their logs were more up to date
-        NodeSet
-            rivalVotersWithNewerLog; ///< The contested voters whose logs were more up to date too.
-        NodeSet dropped;             ///< the request or the vote was dropped
-        NodeSet
-            droppedWhileDown; ///< The lost voters that were down, so that the request was dropped.
-        NodeSet votersThatLostVote; ///< they have lost their vote for it
+        NodeSet refused;       ///< The servers that have refused their vote, for any reason.
+        NodeSet votedForRival; ///< The servers that refused because they had voted for a rival.
+        /// The servers that refused because their logs were more up to date.
+        NodeSet refusedForLog;
+        /// The servers in `votedForRival` whose logs were also more up to date than the
+        /// candidate's.
+        NodeSet rivalVotersWithNewerLog;
+        NodeSet dropped; ///< The servers whose request or vote was dropped.
+        /// The servers in `dropped` whose request was dropped because they were down.
+        NodeSet droppedWhileDown;
+        /// The servers that voted for the candidate, and then lost that vote in a failure.
+        NodeSet votersThatLostVote;
     };
 
     Term term;
@@ -38,54 +41,67 @@ struct TermVotes {
     [[nodiscard]] NodeSet voters() const;
 };
 
-/// The elections that have a majority within reach, since a result or a fault.
+/// The election rounds since the last change of leader, fault or action. Only candidates that can
+/// reach a majority are counted.
 struct ElectionRounds {
     std::uint32_t count = 0;
     Term term;
-    NodeSet candidates;          ///< of the last round
-    bool hasSummaryStep = false; ///< a step has said that they repeat
-    fact::NotElected lastNetworkDefeat =
-        {}; ///< the last defeat by votes that were late or lost, if any
-    /// The causes that a step has given for their repetition, by fact::FailedRetries::Cause.
+    NodeSet candidates; ///< The candidates of the last round.
+    /// True if a summary step (fact::FailedRetries) covers these rounds.
+    bool hasSummaryStep = false;
+    /// The last defeat that was caused by late or dropped votes. Its term is 0 if there was no such
+    /// defeat.
+    fact::NotElected lastNetworkDefeat = {};
+    /// The causes that summary steps have given for these rounds, indexed by
+    /// fact::FailedRetries::Cause.
     std::bitset<namesOf(fact::FailedRetries::Cause{}).size()> captionedCauses = {};
 
     void noteDefeat(const fact::NotElected &defeat);
-    /// True if a fold has a cause that no fold of these rounds has told.
+    /// True if `cause` is late, dropped or held messages, and no summary step of these rounds has
+    /// given that cause yet.
     [[nodiscard]] bool isNewCause(fact::FailedRetries::Cause cause) const;
 
-    /// Returns the rounds as they are with one more candidate.
+    /// Returns a copy of these rounds that includes the new candidacy of `candidate`.
     [[nodiscard]] ElectionRounds withCandidacy(NodeId candidate,
                                                const fact::StartedElection &candidacy) const;
-    /// True once the first round, and the reason for a second one, have been told.
+    /// True from the third round on. The first two rounds get their own captions; later rounds
+    /// share a summary step.
     [[nodiscard]] bool areSummarised() const { return count > 2; }
 };
 
-/// What has been told of a client's open command, since a result or a fault.
+/// What the story has reported about a client's open command, since the last change of leader,
+/// fault or action.
 struct ClientRetries {
     std::uint32_t captionedRetries = 0;
     NodeSet leadersNamedInRedirects;
     bool gotNoLeaderReply = false;
     bool hasReadOrDuplicateFact = false;
-    bool hasSummaryStep = false; ///< a step has said that its requests repeat
+    /// True if a summary step (fact::FailedRetries) covers the client's retries.
+    bool hasSummaryStep = false;
 };
 
-/// The part of a run's past that later facts and steps depend on. It follows from the facts alone,
-/// so a branch can continue the story at any moment.
+/// The part of a run's past that later facts and steps depend on. It is computed from the facts
+/// alone, so a branch can continue the story from any moment.
 struct StoryMemory {
-    /// Up to so many commands in a row get all their steps.
+    /// The longest series of commands in which each command gets all of its steps. In a longer
+    /// series, the steps before and after each commit are left out.
     static constexpr std::size_t kMostFullyCaptionedCommands = 3;
 
     struct Server {
-        /// The entry for whose lack it has refused the latest leader; 0 once it has got entries.
+        /// The prevLogIndex of the server's last failed consistency check. 0 once it has caught up,
+        /// or a new leader is elected.
         Index refusedPrevLogIndex;
         fact::EntriesDropped lastDroppedEntries;
-        std::uint64_t lastRefusalKey = 0; ///< as of StoryFact::deed()
-        std::uint64_t lastBreachKey = 0;  ///< likewise
+        /// The StoryFact::groupKey() of the server's last refusal of an AppendEntries.
+        std::uint64_t lastRefusalKey = 0;
+        /// The StoryFact::groupKey() of the server's last fact::RuleBreach.
+        std::uint64_t lastBreachKey = 0;
         Term lastCandidacyTerm;
-        Term lastCandidacyOrPreVoteTerm; ///< the same, with pre-votes
-        std::uint64_t lastFaultOrWinMoment =
-            0;                            ///< the moment at which it last failed, resumed or won
-        Instant electionTimerDisturbedAt; ///< by anything but a message
+        Term lastCandidacyOrPreVoteTerm; ///< The term of the server's last candidacy or pre-vote.
+        /// The moment at which the server last failed, paused, resumed or won an election.
+        std::uint64_t lastFaultOrWinMoment = 0;
+        /// When a fault, a restart or an action may last have changed the server's election timer.
+        Instant electionTimerDisturbedAt;
         bool isDamaged = false;
     };
     struct Transfer {
@@ -97,31 +113,38 @@ struct StoryMemory {
         std::uint64_t groupKey = 0;
         std::size_t titlePriority = 0;
         NodeSet actors = {};
-        Instant at = Instant::never(); ///< of its last fact
-        std::uint32_t rounds = 0;      ///< 0 unless it is a fact::FailedRetries
+        Instant at = Instant::never(); ///< The time of the step's last captioned fact.
+        /// The retries of a summary step (fact::FailedRetries); otherwise 0.
+        std::uint32_t rounds = 0;
         bool isClientStep = false;
-        std::uint32_t uncaptionedRetryCount = 0; ///< since it began
+        /// The number of uncaptioned candidacies and client retries since the step began.
+        std::uint32_t uncaptionedRetryCount = 0;
     };
 
-    Index committed;                    ///< the highest commitIndex of any leader
-    std::uint64_t lastCommitMoment = 0; ///< its moment
-    bool assumptionsHold = true;        ///< no violation, forgery or lost state so far
-    bool isInLongSeries = false;        ///< A long series of commands is under way.
-    std::uint32_t consecutiveCommitCount =
-        0; ///< The commands that were committed while others followed.
-    std::uint32_t consecutiveAnswerCount =
-        0; ///< The answers that clients got while other commands were open.
-    bool isAutopilotCommand = false; ///< the last command is the autopilot's
+    Index committed;                    ///< The highest commitIndex of any leader.
+    std::uint64_t lastCommitMoment = 0; ///< The moment at which `committed` last rose.
+    /// False after a violation, a forged message, a disabled rule, a damaged file or a loss of
+    /// saved state.
+    bool assumptionsHold = true;
+    bool isInLongSeries = false; ///< A long series of commands is under way.
+    /// The number of commands committed in a row while further commands were waiting.
+    std::uint32_t consecutiveCommitCount = 0;
+    /// The number of answers that clients got in a row while further commands were open.
+    std::uint32_t consecutiveAnswerCount = 0;
+    bool isAutopilotCommand = false; ///< True if the autopilot has issued the last command.
     bool lacksMajority = false;
-    std::vector<TermVotes> votesByTerm; ///< of the latest terms
+    /// The votes of recent terms; the number of terms is limited.
+    std::vector<TermVotes> votesByTerm;
     std::array<Server, kMaxServers> servers = {};
     Transfer transfer;
-    /// The voters that the leader was asked for, until it appends their configuration.
+    /// The voters of a requested membership change, until the leader appends their configuration.
     NodeSet requestedVoters;
 
     ElectionRounds elections;
-    NodeSet cutOffCandidates; ///< a step has told their candidacy without a majority within reach
-    NodeSet summarisedCutOffServers; ///< a step has said that their elections repeat
+    /// The servers that have had a captioned candidacy while they could not reach a majority.
+    NodeSet cutOffCandidates;
+    /// The servers without a majority whose repeated elections a summary step covers.
+    NodeSet summarisedCutOffServers;
     std::array<ClientRetries, kMaxClients> clients = {};
     RetryCounter retries;
 
@@ -129,12 +152,13 @@ struct StoryMemory {
     std::size_t stepCount = 0;
 
     void remember(const StoryFact &fact);
-    /// True if a command gets only its commit told.
+    /// True if the routine steps before and after a commit get no captions. This applies in a long
+    /// series of commands, and to the autopilot's commands.
     [[nodiscard]] bool captionsOnlyCommits() const { return isInLongSeries || isAutopilotCommand; }
-    /// True if a step has had the general rule of such a fact.
+    /// True if an earlier caption has already stated the general rule for this kind of fact.
     [[nodiscard]] bool hasStatedRuleFor(const StoryFact &fact) const;
     [[nodiscard]] const Server &of(NodeId server) const { return servers.at(server.value); }
-    /// Returns an empty one for a term that is not known.
+    /// Returns the votes of `term`, or an empty record if that term is not remembered.
     [[nodiscard]] const TermVotes &votesOf(Term term) const;
     [[nodiscard]] TermVotes &findOrAddVotes(Term term);
 

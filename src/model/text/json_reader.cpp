@@ -16,7 +16,8 @@ constexpr int kMostStrictJsonDepth = 32;
 constexpr int kMostTolerantJsonDepth = 512;
 constexpr std::size_t kUnicodeEscapeLength = 6;
 
-/// Returns the UTF-16 unit of the \uXXXX that the text begins with.
+/// Parses the \uXXXX escape at the start of `text`, and returns its UTF-16 code unit. Returns
+/// nothing if `text` does not start with such an escape.
 std::optional<char32_t> parseUnicodeEscape(std::string_view text)
 {
     if (text.size() < kUnicodeEscapeLength || !text.starts_with("\\u"))
@@ -222,7 +223,8 @@ void JsonReader::checkEscape()
         return failHere(phrase("Json", "\\u needs four hexadecimal digits"));
     if (isHighSurrogate(*unit))
         m_at += kUnicodeEscapeLength;
-    // A low surrogate must follow a high one, and may follow nothing else.
+    // A high surrogate must be followed by a low surrogate, and a low surrogate must not appear
+    // alone.
     if (isHighSurrogate(*unit)
         != isLowSurrogate(parseUnicodeEscape(m_line.substr(m_at)).value_or(0)))
         return failHere(
@@ -276,7 +278,8 @@ void JsonReader::skip()
     else if (next == 't' || next == 'f')
         flag();
     else if (!m_isStrict && std::string_view("-0123456789NI").find(next) != std::string_view::npos)
-        m_at = std::min(m_line.find_first_of(",]} \t", m_at), m_line.size()); // also NaN, Infinity
+        // Skip a number, NaN or Infinity.
+        m_at = std::min(m_line.find_first_of(",]} \t", m_at), m_line.size());
     else
         number();
 }

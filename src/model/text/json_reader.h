@@ -13,16 +13,18 @@ namespace flotilla {
 class JsonReader {
 public:
     enum class Mode {
-        /// For recordings, which other programs write: null is read as an empty value, numbers may
-        /// be negative, and digits after a point are ignored.
+        /// For recordings, which other programs write. null is read as an empty value, numbers may
+        /// be negative, and the digits after a decimal point are ignored.
         Tolerant,
-        /// For traces: UTF-8 only, no null, and every syntax error names its column.
+        /// For traces. The text must be UTF-8, null is an error, and every syntax error names its
+        /// column.
         Strict
     };
 
     JsonReader(std::string_view line, Mode mode) : m_line(line), m_isStrict(mode == Mode::Strict) {}
 
-    /// Calls visit(key) for each member. It must read or skip the value.
+    /// Reads an object, and calls visit(key) for each member. `visit` must read or skip the
+    /// member's value.
     template <typename Visit>
     void object(const Visit &visit)
     {
@@ -33,7 +35,8 @@ public:
                 visit(std::string_view(key));
         }
     }
-    /// Calls visit(position) for each item, counted from 0. It must read or skip the item.
+    /// Reads an array, and calls visit(position) for each item, counting from 0. `visit` must read
+    /// or skip the item.
     template <typename Visit>
     void array(const Visit &visit)
     {
@@ -46,45 +49,48 @@ public:
     std::uint64_t unsignedNumber();
     std::string text() { return unescaped(rawText()); }
     bool flag();
-    /// Returns the characters of a string, or any other value as it is written.
+    /// Reads a value of any type. Returns the content if the value is a string, and otherwise the
+    /// value's JSON text.
     std::string valueAsText();
     void skip();
-    /// Fails unless the line ends here.
+    /// Records an error if more text follows on the line.
     void finish();
 
-    /// Keeps the problem, unless there is an earlier one.
+    /// Records `problem` as the error, unless an earlier error has been recorded.
     void fail(std::string problem);
     [[nodiscard]] bool failed() const { return !m_problem.empty(); }
     [[nodiscard]] const std::string &problem() const { return m_problem; }
-    /// True if the problem is that the line ends too early.
+    /// True if the error looks like the result of a truncated line.
     [[nodiscard]] bool isCutOff() const;
 
 private:
     friend class JsonLine;
 
-    /// Reads an opening bracket. Returns false if the object or array is empty, and reads its end.
+    /// Consumes the opening `bracket`, and returns true if an item follows. For an empty object or
+    /// array, also consumes the closing bracket and returns false.
     bool enter(char bracket);
-    /// Reads a comma and returns true, or reads the closing bracket.
+    /// Consumes a comma and returns true, or consumes the closing `bracket` and returns false.
     bool hasMore(char bracket);
-    /// Returns a string as it is written, without its quotes.
+    /// Reads a string, and returns the text between its quotes with the escapes still in it.
     std::string_view rawText();
     [[nodiscard]] static std::string unescaped(std::string_view raw);
     void checkStringCharacters();
     void checkEscape();
-    /// Skips blanks and returns the next character; 0 at the end and after an error.
+    /// Skips blanks, and returns the next character without consuming it. Returns 0 at the end of
+    /// the line and after an error.
     char peek();
     bool take(char c);
     void expect(char c);
     bool consumeNull();
     void failAtColumn(const std::string &problem);
-    /// Names the column in strict mode only.
+    /// Records `problem` as the error. In strict mode, the message also names the current column.
     void failHere(const std::string &problem);
 
     std::string_view m_line;
     bool m_isStrict;
     std::size_t m_at = 0;
     int m_depth = 0;
-    bool m_isValueComplete = false; ///< finish() was reached without an error
+    bool m_isValueComplete = false; ///< True if finish() was reached without an error.
     std::string m_problem;
 };
 

@@ -15,7 +15,7 @@ namespace flotilla {
 ///     JsonWriter json(out);
 ///     json.object([&] { json.field("ok", true).key("ids").array([&] { json.value(7); }); });
 ///
-/// The string is its only state, so several writers can continue the same one.
+/// The writer keeps no state besides the string, so several writers can append to the same string.
 class JsonWriter {
 public:
     explicit JsonWriter(std::string &out) : m_out(out) {}
@@ -36,7 +36,8 @@ public:
     }
     /// Writes the key of the next value.
     JsonWriter &key(std::string_view name);
-    /// The same for a literal that needs no escapes. Traces have millions of these.
+    /// Writes a key that is a string literal and needs no escapes. This is a fast path, because a
+    /// trace has millions of such keys.
     template <std::size_t size>
     JsonWriter &key(const char (&name)[size])
     {
@@ -71,7 +72,7 @@ private:
         const char last = m_out.empty() ? '\n' : m_out.back();
         return last != ':' && last != '{' && last != '[' && last != ',' && last != '\n';
     }
-    /// Appends JSON as it is, after a comma if a value precedes it.
+    /// Appends `json` unchanged, with a comma in front if it follows another value.
     JsonWriter &writeToken(std::string_view json)
     {
         if (needsComma())

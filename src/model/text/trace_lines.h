@@ -8,7 +8,8 @@
 
 namespace flotilla {
 
-/// A line at the beginning of a text, and how much of the text it takes with its end: LF, CRLF or CR.
+/// The first line of a text. `line` excludes the line ending (LF, CRLF or CR), and `length`
+/// includes it. `hasEnd` is false if the text ends without a line ending.
 struct CutLine {
     std::string_view line;
     std::size_t length = 0;
@@ -16,19 +17,21 @@ struct CutLine {
 };
 [[nodiscard]] CutLine firstLine(std::string_view text);
 
-/// The lines of a trace in UTF-8, one after another and as often as they are needed.
+/// An interface for reading the lines of a UTF-8 trace in order. The lines can be read several
+/// times.
 class TraceLines {
 public:
     virtual ~TraceLines() = default;
     /// Goes back to the first line.
     virtual Result<Done> rewind() = 0;
-    /// Returns the next line without its end, which lasts until the next call; nothing after the last.
+    /// Returns the next line without its line ending, or nothing after the last line. The returned
+    /// view is valid until the next call.
     virtual Result<std::optional<std::string_view>> next() = 0;
-    /// Returns the share of the text that has been read, 0 to 1.
+    /// Returns the fraction of the text that has been read, from 0 to 1.
     [[nodiscard]] virtual double share() const = 0;
 };
 
-/// The lines of a text in memory, which must outlive it.
+/// Reads the lines of a text in memory. The text must outlive this object.
 class TextLines final : public TraceLines {
 public:
     explicit TextLines(std::string_view text) : m_text(text) {}
