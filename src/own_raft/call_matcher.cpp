@@ -12,12 +12,14 @@ namespace flotilla {
 namespace {
 
 constexpr std::size_t kNone = RecordedStep::kNone;
-/// From a reply that leaves early to the Unlock of its section.
+/// The longest expected time between a reply and the Unlock of a handler that replies under lock.
 constexpr std::int64_t kReplyToUnlockMicros = 50'000;
 /// A request may still arrive this long after its sender has given up.
 constexpr std::int64_t kLateArrivalMicros = 2'000'000;
 
-/// Links returns with their calls, the sections of a handler, and the steps of a server.
+/// Clears all links between steps, and sets those that need no comparison of messages. Links each
+/// return and reply-handling section to its call, the sections of one handler to each other, and
+/// each step to the next step of the same server.
 void linkByCallAndHandlerIds(std::vector<RecordedStep> &steps)
 {
     using Numbered = std::map<std::pair<std::uint8_t, std::int64_t>, std::size_t>;
@@ -64,7 +66,8 @@ void linkCallToHandler(std::vector<RecordedStep> &steps, std::size_t call, std::
     steps[handler].isAnswered = steps[call].isAnswered;
 }
 
-/// Lower is better: first a call that returns with this very reply, then one that never returns.
+/// Ranks how well `call` fits `handler`, a section that handles an equal request; lower is better.
+/// A call that returns with the handler's reply fits best, followed by a call that gets no reply.
 std::pair<int, std::size_t> callMatchRank(const std::vector<RecordedStep> &steps, std::size_t call,
                                           const RecordedStep &handler)
 {
@@ -76,13 +79,13 @@ std::pair<int, std::size_t> callMatchRank(const std::vector<RecordedStep> &steps
     return {steps[callReturn].reply == handler.reply ? 0 : 2, callReturn};
 }
 
-/// Links requests with the sections that handle them. Returns the calls that were open together with
-/// an equal one (twins), and so may be mixed up.
+/// Links each call to the section that handles an equal request. Returns the calls that may have
+/// been mixed up, because an equal call was open at the same time or had failed shortly before.
 std::set<std::size_t> matchByContent(std::vector<RecordedStep> &steps)
 {
     std::map<RequestMatchKey, std::vector<std::size_t>> open;
     std::array<std::size_t, kMaxServers> lastSection{};
-    std::map<RequestMatchKey, std::int64_t> givenUp; // when
+    std::map<RequestMatchKey, std::int64_t> givenUp; // The time at which such a call last failed.
     std::set<std::size_t> ambiguousCalls;
     for (std::size_t at = 0; at < steps.size(); ++at) {
         RecordedStep &step = steps[at];
@@ -121,8 +124,9 @@ std::set<std::size_t> matchByContent(std::vector<RecordedStep> &steps)
     return ambiguousCalls;
 }
 
-/// Returns how many fields of a request have changed on its way; 0 if it has to be another request.
-/// A field that is not sent arrives as 0, which may be recorded as 1.
+/// Returns how many fields of the request changed in transit from `call` to `handler`, or 0 if the
+/// two must be different requests. Several fields may differ only if they all arrive blank. A field
+/// that is not transmitted arrives as 0, which becomes 1 if it is a zero-based index.
 int countAlteredFields(const RecordedStep &call, const RecordedStep &handler)
 {
     const RequestMatchKey sent = matchKeyOf(call.to, call.request);
@@ -138,8 +142,9 @@ int countAlteredFields(const RecordedStep &call, const RecordedStep &handler)
     return fields == 1 || areBlank ? fields : 0;
 }
 
-/// A call that has returned with a reply was handled. If no section has its request, then one that
-/// no call has sent is its own.
+/// Links and marks the requests that changed in transit. A call that returned with a reply must
+/// have been handled. If it has no handler yet, it is linked to a section that handles a similar
+/// request and has no call yet.
 void matchAlteredRequests(std::vector<RecordedStep> &steps)
 {
     std::vector<std::size_t> open;
@@ -162,10 +167,11 @@ void matchAlteredRequests(std::vector<RecordedStep> &steps)
     }
 }
 
-/// A field that handlers fill in and that no caller ever sees is lost on the way.
+/// Marks the replies that changed in transit. If handlers fill in a field and no caller ever
+/// receives a value in it, that field is lost on the way.
 void markAlteredReplies(std::vector<RecordedStep> &steps)
 {
-    std::map<RequestKind, RecordedReply> arrived; // the highest values
+    std::map<RequestKind, RecordedReply> arrived; // The highest value received in each field.
     for (const RecordedStep &callReturn : steps) {
         if (callReturn.kind != RecordedStep::Kind::Return || callReturn.callStep == kNone
             || !callReturn.reply)
@@ -184,10 +190,11 @@ void markAlteredReplies(std::vector<RecordedStep> &steps)
     }
 }
 
-/// Returns false if no section had to be moved.
+/// Moves each `Handler` step that was recorded after the return of its call to just before that
+/// return. Returns false if no step had to be moved.
 bool moveHandlersBeforeReturns(std::vector<RecordedStep> &steps)
 {
-    std::vector<std::pair<std::size_t, std::size_t>> order; // place, step
+    std::vector<std::pair<std::size_t, std::size_t>> order; // Pairs of sort key and step index.
     bool isMoved = false;
     for (std::size_t at = 0; at < steps.size(); ++at) {
         RecordedStep &step = steps[at];
@@ -210,8 +217,11 @@ bool moveHandlersBeforeReturns(std::vector<RecordedStep> &steps)
     return true;
 }
 
-/// Some handlers finish their reply after Unlock; then the one that the caller got counts, and one
-/// that it did not get is unknown. The reply to a twin may belong to the other request.
+/// Completes each section that handles a request with the true sender and the final reply.
+///
+/// Some handlers finish their reply after Unlock. Then the reply that the caller received counts,
+/// and a recorded refusal that did not reach the caller becomes unknown. The reply to one of
+/// `ambiguousCalls` is not used, because it may belong to another request.
 void completeReplies(RaftRecording &recording, const std::set<std::size_t> &ambiguousCalls)
 {
     std::vector<RecordedStep> &steps = recording.steps;
@@ -253,8 +263,8 @@ void completeReplies(RaftRecording &recording, const std::set<std::size_t> &ambi
     }
 }
 
-/// The recorder takes a flag of the reply for "success". It is another one if leaders mostly count
-/// the replies that say no.
+/// Removes the success flag from all AppendEntries replies if the recorder has read the wrong flag.
+/// That is assumed if leaders mostly update matchIndex after replies in which the flag is false.
 void dropMisreadSuccessFlags(std::vector<RecordedStep> &steps)
 {
     std::int64_t balance = 0;
@@ -274,8 +284,8 @@ void dropMisreadSuccessFlags(std::vector<RecordedStep> &steps)
     }
 }
 
-/// Some programs mark a heartbeat with one entry of a term below 1. It counts as an entry only in a
-/// program that also stores such entries.
+/// Removes the dummy entry, of a term below 1, with which some programs mark a heartbeat. Does
+/// nothing if the program also stores such entries in its log.
 void dropHeartbeatMarkers(std::vector<RecordedStep> &steps)
 {
     const auto isMarker = [](const Entry &entry) { return entry.term.value == 0; };

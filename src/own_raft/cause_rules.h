@@ -8,37 +8,46 @@
 
 namespace flotilla {
 
-/// What a broken rule must have in common with some trouble to be its cause, as bits.
+/// The conditions that a broken rule must meet to count as the cause of a symptom, as bit flags.
+/// A symptom is a test's complaint, a stall, or another broken rule.
 namespace cause_condition {
-constexpr unsigned kOverlapsInTime = 1U << 0U;        ///< it lasts into the time of the trouble
-constexpr unsigned kBrokenBySymptomServer = 1U << 1U; ///< the trouble's server has broken it
-constexpr unsigned kBrokenByPeer = 1U << 2U;          ///< the trouble's peer has
-constexpr unsigned kBrokenBetweenServerAndPeer =
-    1U << 3U; ///< one of the two has, in a message to the other
+/// The rule is still being broken when the symptom begins, or is broken while the symptom lasts.
+constexpr unsigned kOverlapsInTime = 1U << 0U;
+/// The symptom's server broke the rule. Any server will do if the symptom names no server.
+constexpr unsigned kBrokenBySymptomServer = 1U << 1U;
+/// The symptom's peer broke the rule.
+constexpr unsigned kBrokenByPeer = 1U << 2U;
+/// The symptom's server or its peer broke the rule, in an exchange between these two.
+constexpr unsigned kBrokenBetweenServerAndPeer = 1U << 3U;
 constexpr unsigned kSameTerm = 1U << 4U;
 constexpr unsigned kSameEntries = 1U << 5U;
-constexpr unsigned kAboutVoteRequest = 1U << 6U;    ///< it is about a RequestVote
-constexpr unsigned kNotAboutVoteRequest = 1U << 7U; ///< it is about another request
-constexpr unsigned kOnlyPossibleCause = 1U << 8U;   ///< even so it is only a possible cause
-constexpr unsigned kRefusesUpToDateLog = 1U
-                                         << 9U; ///< it refuses a candidate whose log is up to date
-constexpr unsigned kBrokenByNamedServer =
-    1U << 10U; ///< as kSameServer, and the trouble has to name a server
+/// The rule was broken while sending or handling a RequestVote or its reply.
+constexpr unsigned kAboutVoteRequest = 1U << 6U;
+/// The rule was broken at a step that neither sends nor handles a RequestVote or its reply.
+constexpr unsigned kNotAboutVoteRequest = 1U << 7U;
+/// Even if it meets all other conditions, the broken rule is just a possible cause.
+constexpr unsigned kOnlyPossibleCause = 1U << 8U;
+/// The rule was broken while refusing a vote to a candidate whose log is up to date.
+constexpr unsigned kRefusesUpToDateLog = 1U << 9U;
+/// The symptom names a server, and that server broke the rule.
+constexpr unsigned kBrokenByNamedServer = 1U << 10U;
 constexpr unsigned kFindingIsProgramFault = 1U << 11U;
 } // namespace cause_condition
 
-/// A rule whose breach can cause some trouble.
+/// A rule that can cause a given symptom when it is broken, with the conditions for that.
 struct CauseRule {
     RuleId rule;
     unsigned conditions;
 };
 
-/// These return the likeliest cause first.
+/// Returns the rules that can cause this complaint when they are broken, the likeliest first.
 [[nodiscard]] std::vector<CauseRule> causeRulesOf(TestComplaint::Kind complaint);
+/// Returns the rules that can cause this stall when they are broken, the likeliest first.
 [[nodiscard]] std::vector<CauseRule> causeRulesOf(Stall::Kind stall);
-/// Returns the rules whose breach makes a server break this one.
+/// Returns the rules that, when they are broken, can lead to `rule` being broken too.
 [[nodiscard]] std::vector<CauseRule> causeRulesOf(RuleId rule);
-/// True for a finding that describes a run and breaks no rule. It is at most a possible cause.
+/// True if findings about `rule` describe a pattern in the run, such as split votes, and not a
+/// violation of Raft. A pattern is at most a possible cause of a failure.
 [[nodiscard]] bool isPatternRatherThanViolation(RuleId rule);
 
 } // namespace flotilla

@@ -53,7 +53,7 @@ TestComplaint::Kind kindOfComplaint(std::string_view line)
     return line.find("DATA RACE") != std::string_view::npos ? Race : Unknown;
 }
 
-/// Higher says more about a failure; 0 says nothing.
+/// Rates how much a line of a test's output says about the failure, from 0 for an empty line to 6.
 int outputLineRelevance(std::string_view line)
 {
     if (const TestComplaint::Kind kind = kindOfComplaint(line);
@@ -97,7 +97,8 @@ TestComplaint parseComplaint(const std::string &output)
     int highest = 0;
     for (std::string_view rest = output; !rest.empty();) {
         const std::string_view line = takeOutputLine(rest);
-        // A crash ends a test, and other lines lead up to the failure.
+        // Among equally relevant error messages the first counts, because a crash ends the test.
+        // Among ordinary lines the last counts, because they lead up to the failure.
         const int weight = outputLineRelevance(line);
         if (weight > highest || (weight == highest && weight < 4)) {
             best = line;

@@ -6,7 +6,8 @@
 
 namespace flotilla {
 
-/// What a failed test complains about. The words of the MIT labs and of Go's runtime are understood.
+/// The reason that a failed test gives in its output. The error messages of the MIT labs and of
+/// Go's runtime are recognised.
 struct TestComplaint {
     enum class Kind {
         Unknown,
@@ -14,11 +15,11 @@ struct TestComplaint {
         Race,
         Hang,
         NoLeader,
-        IllegitimateLeader, ///< two in a term, or one without a majority
-        TermDisagreement,   ///< they differ, or change without need
+        IllegitimateLeader, ///< Two leaders in one term, or a leader without a majority.
+        TermDisagreement,   ///< The servers' terms differ, or change needlessly.
         NoAgreement,
-        AppliedMismatch, ///< servers have applied different commands
-        ApplyOutOfOrder, ///< on applyCh
+        AppliedMismatch, ///< Servers have applied different commands.
+        ApplyOutOfOrder, ///< Entries arrive on applyCh in the wrong order.
         EarlyCommit,
         StartIndex,
         TooManyOrTooFewRpcs,
@@ -27,14 +28,16 @@ struct TestComplaint {
     };
 
     Kind kind = Kind::Unknown;
-    std::string line;                   ///< that says most about the failure; "" if there is none
-    std::optional<std::int64_t> server; ///< its id
-    std::optional<std::int64_t> index;
-    std::string command; ///< that the test waits for; "" if it does not tell
+    /// The line of the output that says most about the failure; "" if the output is blank.
+    std::string line;
+    std::optional<std::int64_t> server; ///< The server id that `line` names, if any.
+    std::optional<std::int64_t> index;  ///< The log index that `line` names, if any.
+    std::string command; ///< The command that the test waits for; "" if `line` does not name it.
 };
 
 [[nodiscard]] TestComplaint parseComplaint(const std::string &output);
-/// Returns the first line that has a text, without the blanks before it; "" if there is none.
+/// Returns the first line of `output` that contains `text`, without its leading blanks. Returns ""
+/// if no line contains the text.
 [[nodiscard]] std::string firstLineContaining(const std::string &output, const char *text);
 
 } // namespace flotilla

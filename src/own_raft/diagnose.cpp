@@ -19,7 +19,7 @@ namespace flotilla {
 
 namespace {
 
-/// A test stops its servers within this time.
+/// At its end, a test stops all of its servers within this time.
 constexpr std::int64_t kCleanUpMicros = 300'000;
 
 } // namespace
@@ -27,7 +27,9 @@ constexpr std::int64_t kCleanUpMicros = 300'000;
 std::size_t lastStepBeforeShutdown(const RaftRecording &recording)
 {
     const std::vector<RecordedStep> &steps = recording.steps;
-    std::vector<std::size_t> kills(recording.servers(), 0); // kNone: it runs
+    // For each server, the step at which it was stopped; kNone while the server is running, and 0
+    // if it has never started.
+    std::vector<std::size_t> kills(recording.servers(), 0);
     for (std::size_t at = 0; at < steps.size(); ++at) {
         std::size_t &kill = kills[steps[at].server];
         if (steps[at].kind == RecordedStep::Kind::Start)
@@ -55,8 +57,8 @@ Diagnosis diagnose(const RaftRecording &recording)
     if (recording.steps.empty()) {
         diagnosis.finalStateText = phrase("Recording", "The recording has no events.");
         for (const RecorderSetupMistake &note : recording.setupMistakes)
-            if (diagnosis.finalStateText.find(note.text)
-                == std::string::npos) // each server has said it
+            // Several servers may have recorded the same note.
+            if (diagnosis.finalStateText.find(note.text) == std::string::npos)
                 diagnosis.finalStateText += ' ' + note.text + '.';
         return diagnosis;
     }
@@ -81,7 +83,7 @@ Diagnosis diagnose(const RaftRecording &recording)
             finish();
         const RecordedServer &now = evidence.cluster.at(step.server);
         if (step.kind != RecordedStep::Kind::Start && !now.isUp)
-            continue; // a program that was told to stop may go on for a while
+            continue; // A server may keep writing lines for a while after it was stopped.
         std::optional<RecordedServer> before;
         if (step.isLockedSection() || step.kind == RecordedStep::Kind::Start
             || step.kind == RecordedStep::Kind::Kill) {

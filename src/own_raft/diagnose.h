@@ -5,17 +5,18 @@
 
 namespace flotilla {
 
-/// Checks a recording against the rules of Figure 2, and tells how it ended.
+/// Checks a recording against the rules of Figure 2, and describes how the test ended.
 ///
-/// A rule is only applied where the recording has what it is about. A program that keeps the rules gets
-/// no finding, whatever its network, its tester and the load of the computer do.
+/// A rule is checked only if the recording contains the data that it needs. A correct program must
+/// get no finding, regardless of its network, its tester and the load on the computer.
 [[nodiscard]] Diagnosis diagnose(const RaftRecording &recording);
 
-/// Returns the step at which the test begins to stop all servers; the last step if it does not.
-/// The recording must have steps.
+/// Returns the step at which the test begins its final shutdown of all servers, or the last step of
+/// the recording if there is no such shutdown. The recording must have at least one step.
 [[nodiscard]] std::size_t lastStepBeforeShutdown(const RaftRecording &recording);
 
-/// True if a user should look at the first test before the second.
+/// True if a user should look at the test of `a` before the test of `b`. Failed tests come first.
+/// Otherwise, the most serious kind of finding decides.
 [[nodiscard]] bool isWorse(const Diagnosis &a, const Diagnosis &b);
 
 } // namespace flotilla

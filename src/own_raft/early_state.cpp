@@ -8,9 +8,11 @@ namespace flotilla {
 
 namespace {
 
-/// A section sends to every peer, and other calls return meanwhile.
+/// The search for the end of a locked section stops after this many steps. A section can span many
+/// steps, because it sends to every peer while other calls return.
 constexpr int kMostStepsInSection = 256;
-/// A section that waits for no call goes on within this time, or is reported as held.
+/// The longest expected pause between two steps within a locked section. A longer pause is allowed
+/// if the section waits for a call, or if the recorder reports that the lock is being held.
 constexpr std::int64_t kSectionPauseMicros = 50'000;
 
 /// True if a request carries the first entries that a section appends to the sender's log.
@@ -31,7 +33,7 @@ void copyCandidateChanges(RecordedStep &early, const RecordedStep &section,
                           const RecordedServer &sender)
 {
     const Role role = section.role.value_or(sender.role);
-    if (role == Role::Follower) // the program has no role for a candidate, or has given up
+    if (role == Role::Follower) // The program has no candidate role, or the candidate gave up.
         return;
     early.term = section.term;
     early.vote = section.vote;

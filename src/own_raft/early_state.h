@@ -7,15 +7,18 @@
 
 namespace flotilla {
 
-/// Returns the sender's next section that changes its term, role, log or commitIndex, if that section
-/// may have made the call. Returns nullptr if the sender is idle or repeats the request in between.
+/// Returns the locked section from which the request at step `call` may have been sent. That is the
+/// sender's next section that changes its term, role, log or commitIndex. Returns nullptr if no
+/// such section follows soon, or if the sender first idles, stops or repeats the request.
 [[nodiscard]] const RecordedStep *lockedSectionAroundCall(const RaftRecording &recording,
                                                           std::size_t call);
 
-/// A section is recorded at its Unlock, so a request that it sends comes before its cause.
+/// Returns an extra step with the state change that caused the request at step `call`.
 ///
-/// Returns that cause as a section of its own: the changes of enclosingSectionOf() that the
-/// request of a call shows. Returns nothing if the request fits the sender's current state.
+/// A locked section is recorded at its Unlock, so a request that it sends is recorded before its
+/// cause. The extra step has those changes of lockedSectionAroundCall() that the request reveals.
+/// `sender` is the sender's recorded state at step `call`. Returns nothing if the request already
+/// fits that state, or if no such change is found.
 [[nodiscard]] std::optional<RecordedStep> stateChangeBeforeCall(const RaftRecording &recording,
                                                                 std::size_t call,
                                                                 const RecordedServer &sender);

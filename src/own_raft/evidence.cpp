@@ -12,16 +12,20 @@ namespace flotilla {
 
 namespace {
 
-/// A running cluster writes lines more often than this.
+/// A running cluster writes lines at shorter intervals than this. The rest of a longer gap does not
+/// count as running time.
 constexpr std::int64_t kLongestRunningGap = 250'000;
-/// A recorder writes Alive within 300 ms of its server's last line, unless its process is held up.
+/// An "alive" line is overdue after this time. A recorder writes it within 300 ms of its server's
+/// last line, unless the process is suspended.
 constexpr std::int64_t kPromptAliveMicros = 350'000;
-/// A handler that passes its request to another thread may return before that has finished.
+/// A handler may pass its request to another thread and return before that thread has finished. So
+/// sections within this time of the handler's first section may still belong to the request.
 constexpr std::int64_t kHandOverMicros = 20'000;
 constexpr int kMostHandlerSections = 64;
 constexpr std::ptrdiff_t kManyInstantTimeouts = 30;
 
-/// Adds the line that mends the set-up, in the language of the first source file that is named.
+/// Returns the advice of a rule. If the rule has a line of code that fixes the set-up, appends that
+/// line in the programming language of the first source file that the recording names.
 std::string adviceOf(const RuleDefinition &row, const RaftRecording &recording)
 {
     static constexpr auto kEndings =
@@ -62,7 +66,9 @@ Evidence::Evidence(const RaftRecording &recorded)
           std::ranges::any_of(recorded.steps, &RecordedStep::hasZeroBasedLogIndexes) ? 1 : 0)
 {
     m_runningTimeByStep.reserve(recording.steps.size());
-    std::int64_t counted = 0; // up to this time, which is ahead while a recorder is late
+    // The time up to which the recording is accounted for. While a recorder is late, this is the
+    // time of its next line, so that the wait adds no running time.
+    std::int64_t counted = 0;
     std::vector<bool> writesAlive(recording.servers());
     for (const RecordedStep &each : recording.steps) {
         const auto gap = std::clamp<std::int64_t>(each.micros - counted, 0, kLongestRunningGap);
@@ -79,15 +85,15 @@ Evidence::Evidence(const RaftRecording &recorded)
     measureElectionTimeouts();
 }
 
-/// A timeout runs from the last event that has to set the timer. If the recording does not confirm
-/// that it was set there, the timeout is not known.
+/// Measures the election timeouts, each from the last event that must reset the timer to the start
+/// of an election. A timeout is skipped if the recording has timer resets, but not at that event.
 void Evidence::measureElectionTimeouts()
 {
     struct Timer {
         std::int64_t term = 0;
         Role role = Role::Follower;
         std::optional<std::int64_t> setAtMicros;
-        std::int64_t lastTimeout = 0; ///< timeout
+        std::int64_t lastTimeout = 0;
     };
     std::vector<Timer> timers(recording.servers());
     std::vector<std::int64_t> timeouts;
@@ -116,7 +122,8 @@ void Evidence::measureElectionTimeouts()
         if (timer.role == Role::Leader)
             timer.setAtMicros.reset();
     }
-    // Some programs hold their first election at once, and an election may follow one that was lost.
+    // Ignore very short timeouts unless there are many. Some programs start their first election at
+    // once, or start a new election as soon as they have lost one.
     const auto isInstant = [](std::int64_t timeout) {
         return timeout < kNegligibleTimeoutDiffMicros;
     };
@@ -171,9 +178,10 @@ bool Evidence::mayHoldInHandler(std::size_t handler, const StatePredicate &test)
         return true;
     const std::size_t back = first.returnStep;
     bool hasReturned = first.isAnswered && first.reply;
+    // If the server is stopped before the call returns, the rest of the handler is not recorded.
     for (std::size_t next = handler; hasReturned && next < back;
          next = step(next).nextStepOfSameServer)
-        hasReturned = step(next).kind != RecordedStep::Kind::Kill; // the rest is not recorded
+        hasReturned = step(next).kind != RecordedStep::Kind::Kill;
     if (!hasReturned && recording.handlersOutlastFirstSection)
         return true;
     std::size_t last =
@@ -235,7 +243,8 @@ void Evidence::report(RuleId rule, std::size_t at, std::string text, FindingOpti
     RecordedFinding &finding = found.finding;
     const bool isHint = !extras.isCertain || !extras.harmlessReason.empty();
     finding.kind = isHint ? RecordedFinding::Kind::Hint : extras.kind.value_or(row.kind);
-    // A handler may begin with a getter that locks.
+    // A handler may first call a getter that takes the lock. If its first section changes nothing,
+    // the finding points at its last section.
     const bool decidesLater = where.handlerLastSectionStep != RecordedStep::kNone && !where.term
                               && !where.vote && !where.role && !where.log && !where.commit
                               && !where.snapshotIndex;
@@ -288,7 +297,7 @@ SourceCodeLocation Evidence::placeOf(std::size_t at) const
     if (own.kind == RecordedStep::Kind::Handler || own.callStep == RecordedStep::kNone)
         return own.place;
     SourceCodeLocation place = own.isLockedSection() ? own.place : step(own.callStep).place;
-    place.callers = step(own.callStep).place.callers; // the thread of a call handles its reply
+    place.callers = step(own.callStep).place.callers; // The calling thread also handles the reply.
     return place;
 }
 

@@ -18,33 +18,46 @@
 
 namespace flotilla {
 
-/// A step of a recording, with its server before and after it.
+/// A step of a recording that is being checked, with the state of its server before and after it.
 struct StepWithServerStates {
     std::size_t stepIndex;
     const RecordedStep &step;
     const RecordedServer &before;
     const RecordedServer &after;
-    const std::string &serverName; ///< the name of the server
+    const std::string &serverName;
 };
 
-/// What a check may tell of a finding beside its text.
+/// The optional arguments of Evidence::report(), which describe a finding beyond its text.
 struct FindingOptions {
     std::vector<FindingDetail> details = {};
-    std::optional<RecordedFinding::Kind> kind = {}; ///< unless it is the rule's
-    bool isCertain = true;                          ///< otherwise it is only a hint
-    std::string harmlessReason = {}; ///< why it does no harm this time, and is only a hint
-    std::optional<SourceCodeLocation> place = {}; ///< unless it is the step's
-    std::optional<std::uint8_t> server = {};      ///< the same
-    std::optional<std::uint8_t> peer = {};        ///< unless it is that of the step's message
-    IndexRange entries = {};                      ///< that it puts at risk
-    bool fitsUsualCause = true;                   ///< the recording fits the rule's usual cause
-    bool mayBeCausedByLoad = false;               ///< load can cause it, so it has no usual cause
-    bool isBasedOnStatesOnly = false;             ///< so a wrong request does not excuse it
-    bool usesProgramIndexes = false;              ///< its indexes are those of the program
+    /// The kind of the finding; by default, the kind of its rule.
+    std::optional<RecordedFinding::Kind> kind = {};
+    /// False if the recording does not prove the fault. The finding is then just a hint.
+    bool isCertain = true;
+    /// Why the broken rule does no harm this time. If this is not empty, the finding is a hint.
+    std::string harmlessReason = {};
+    /// The source location of the finding; by default, the location of the reported step.
+    std::optional<SourceCodeLocation> place = {};
+    /// The server that broke the rule; by default, the server of the reported step.
+    std::optional<std::uint8_t> server = {};
+    /// The other server involved; by default, the other end of the reported step's message.
+    std::optional<std::uint8_t> peer = {};
+    /// The log entries that the broken rule puts at risk.
+    IndexRange entries = {};
+    /// False if the recording does not fit the rule's usual cause, which is then not shown.
+    bool fitsUsualCause = true;
+    /// True if a busy computer can have the same effect. The finding then says so, and does not
+    /// show the rule's usual cause.
+    bool mayBeCausedByLoad = false;
+    /// True if the finding follows from the servers' states alone. It is then reported even at a
+    /// step that was passed to Evidence::suppressFindingsAt().
+    bool isBasedOnStatesOnly = false;
+    /// True if the text counts log indexes as the recorded program does, which may be from 0.
+    bool usesProgramIndexes = false;
 };
 
-/// What all checks of one recording share: its steps, the servers as far as the steps have been
-/// taken, and the findings.
+/// The state that all checks of one recording share: the recorded steps, the servers as of the step
+/// that is being checked, timing statistics, and the findings so far.
 class Evidence {
 public:
     using StatePredicate = std::function<bool(const RecordedServer &)>;
@@ -55,71 +68,79 @@ public:
     const StateHistory history;
     const TestComplaint complaint;
     RecordedCluster cluster;
-    std::size_t currentStep = 0; ///< the step that is being judged
+    std::size_t currentStep = 0; ///< The index of the step that is being checked.
     FindingList findings;
 
     [[nodiscard]] const RecordedStep &step(std::size_t at) const { return recording.steps[at]; }
     [[nodiscard]] std::string name(std::int64_t server) const;
-    /// Returns an index of a server's state as the program has it: from 0 if it counts so.
+    /// Formats a log index from a server's state as the recorded program counts it. Flotilla counts
+    /// entries from 1, but some programs count them from 0.
     [[nodiscard]] std::string programIndexText(std::int64_t index) const
     {
         return std::to_string(index - m_indexShiftFromProgram);
     }
     [[nodiscard]] bool hasTestFailed() const { return recording.result == TestResult::Failed; }
     [[nodiscard]] bool hasTestPassed() const { return recording.result == TestResult::Passed; }
-    /// True if the test has failed and printed this text.
+    /// True if the test has failed and its output contains `text`.
     [[nodiscard]] bool hasFailedAndPrinted(const char *text) const;
 
-    /// Returns the microseconds between two steps, without long pauses of the whole recording and
-    /// times in which an Alive is overdue: a busy computer may stop a program for seconds.
+    /// Returns for how many microseconds the program ran between the steps `from` and `to`. A busy
+    /// computer may suspend a program for seconds. So long pauses of the whole recording are left
+    /// out, and so are periods in which a server's "alive" line is overdue.
     [[nodiscard]] std::int64_t runningMicrosBetween(std::size_t from, std::size_t to) const;
-    /// Returns the longest wait for an overdue Alive, in microseconds; 0 if all were in time.
+    /// Returns the longest time for which a server wrote nothing although its "alive" line was
+    /// overdue, in microseconds. Returns 0 if no such line was late.
     [[nodiscard]] std::int64_t longestProcessPause() const { return m_longestProcessPause; }
-    /// Returns the median of the election timeouts that have expired, in microseconds; 0 if none has.
+    /// Returns the median of the measured election timeouts in microseconds; 0 if there are none.
     [[nodiscard]] std::int64_t medianElectionTimeout() const { return m_medianElectionTimeout; }
-    /// Returns the shortest of them.
+    /// Returns the shortest measured election timeout in microseconds; 0 if there are none.
     [[nodiscard]] std::int64_t shortestElectionTimeout() const { return m_shortestElectionTimeout; }
-    /// True if most of them differ from the one before on their server.
+    /// True if most election timeouts differ noticeably from the previous one of the same server.
     [[nodiscard]] bool hasRandomTimeouts() const
     {
         return m_medianSuccessiveTimeoutDiff > kNegligibleTimeoutDiffMicros;
     }
 
-    /// True if the test holds after one of the server's next sections that handle no other request.
-    /// last: the sections up to this step count in addition.
+    /// True if `test` holds for the server of step `at` after one of its next locked sections.
+    /// Looks ahead by `sections` sections or up to step `last`, whichever is further. Sections that
+    /// begin to handle another request are counted, but `test` is not evaluated after them.
     [[nodiscard]] bool holdsInNextSections(std::size_t at, int sections, const StatePredicate &test,
                                            std::size_t last = 0) const;
-    /// True if the test holds after a Got or after a later section of its handler, or if the end of the
-    /// handler is not recorded.
+    /// True if `test` holds after step `handler`, which handles a request, or later while that
+    /// handler may still be running. Also true if the program's handlers continue after their first
+    /// locked section, and this handler's call does not return with a reply.
     [[nodiscard]] bool mayHoldInHandler(std::size_t handler, const StatePredicate &test) const;
-    /// True if the handler of a Got may have decided on another state than that of its first section.
+    /// True if another section may have changed the server's state while the request handler that
+    /// begins at step `handler` was running. The handler may then have acted on the changed state.
     [[nodiscard]] bool mayHandlerBeInterleaved(std::size_t handler) const;
 
-    /// Leaves out the rules that need one of these premises.
+    /// Turns off the rules that need any of `premises`, a bit mask of parts of the recording.
     void distrustPremises(unsigned premises) { m_distrustedPremises |= premises; }
     [[nodiscard]] bool trustsPremises(unsigned premises) const
     {
         return (m_distrustedPremises & premises) == 0;
     }
-    /// Notes that these rules are checked at most in part, because the recording lacks something.
+    /// Notes that `rules` cannot be checked fully. `missingData` says what the recording lacks.
     void markRulesPartlyChecked(std::initializer_list<RuleId> rules,
                                 const std::string &missingData);
 
-    /// Reports nothing at this section: its server acts on a request that is wrong.
+    /// Suppresses findings at step `handler`, because its server acts on a wrong request. Set-up
+    /// mistakes, crashes, wrong field names and findings based on states only are still reported.
     void suppressFindingsAt(std::size_t handler) { m_stepsWithSuppressedFindings.insert(handler); }
-    /// Adds a finding, or counts it if the rule was broken at this place before.
+    /// Adds a finding about `rule` at step `at`, unless the rule is turned off or the finding is
+    /// suppressed. A repetition at the same source line is counted with the earlier finding.
     void report(RuleId rule, std::size_t at, std::string text, FindingOptions extras = {});
-    /// Returns a detail that ends with the step's source line.
+    /// Returns a detail for step `at`: `text`, followed by the step's source line if it is known.
     [[nodiscard]] FindingDetail detailAt(std::size_t at, std::string text) const;
-    /// Returns where a step is in the source; of a return, where its call is.
+    /// Returns the source location of step `at`. For the return of a call, that is the call's line.
     [[nodiscard]] SourceCodeLocation placeOf(std::size_t at) const;
-    /// Returns the detail that a step sends its request.
+    /// Returns a detail that says which request is sent at step `call`, and to which server.
     [[nodiscard]] FindingDetail sentRequestDetail(std::size_t call) const;
-    /// Returns the detail that a step sends an entry or a snapshot to the service.
+    /// Returns a detail that says which entry or snapshot is applied at step `apply`.
     [[nodiscard]] FindingDetail appliedEntryDetail(std::size_t apply) const;
     [[nodiscard]] bool hasFinding(RuleId rule) const { return findings.has(rule); }
 
-    /// Returns the rules that were left out.
+    /// Returns the rules that were turned off or could not be checked fully.
     [[nodiscard]] std::vector<Diagnosis::SkippedRule> rulesNotFullyChecked() const;
 
 private:
@@ -128,20 +149,21 @@ private:
     void measureElectionTimeouts();
 
     std::vector<RuleDefinition> m_rules;
-    std::int64_t
-        m_indexShiftFromProgram; ///< that the recorder has added to the indexes of the state
-    std::vector<std::int64_t> m_runningTimeByStep; ///< by step
+    /// The amount that the recorder has added to the log indexes in the servers' states: 0 or 1.
+    std::int64_t m_indexShiftFromProgram;
+    /// For each step, the running time since the first step, in microseconds.
+    std::vector<std::int64_t> m_runningTimeByStep;
     std::int64_t m_longestProcessPause = 0;
     std::int64_t m_medianElectionTimeout = 0;
     std::int64_t m_shortestElectionTimeout = 0;
-    std::int64_t m_medianSuccessiveTimeoutDiff =
-        0; ///< the median, from one timeout of a server to its next
+    /// The median difference between successive election timeouts of a server, in microseconds.
+    std::int64_t m_medianSuccessiveTimeoutDiff = 0;
     unsigned m_distrustedPremises = 0;
     std::vector<std::pair<RuleId, std::string>> m_partlyCheckedRules;
     std::set<std::size_t> m_stepsWithSuppressedFindings;
 };
 
-/// Returns the middle one of some numbers; 0 of none.
+/// Returns the median of `numbers` (the upper one for an even count), or 0 if the list is empty.
 [[nodiscard]] std::int64_t medianOf(std::vector<std::int64_t> numbers);
 
 template <typename Number>

@@ -15,15 +15,17 @@ namespace flotilla {
 
 namespace {
 
-/// A test notices within this time what it complains about at once.
+/// If a test fails as soon as it sees an error, the error is at most this much older than the end
+/// of the test.
 constexpr std::int64_t kComplaintDelayMicros = 3'000'000;
 constexpr std::size_t kMostChainFindings = 5;
 
-/// What is to be explained, from a step on.
+/// An effect whose cause is sought: a test's complaint, a stall, or a broken rule.
 struct FailureSymptom : ProblemScope {
-    std::size_t sinceStep = 0;
-    std::size_t middleStep =
-        0; ///< of a stall: a fault that has ended before does not explain the rest
+    std::size_t sinceStep = 0; ///< The step at which the symptom begins.
+    /// For a stall, the step halfway between its start and the end of the test; otherwise 0.
+    /// A fault that has ended before this step does not explain the rest of the stall.
+    std::size_t middleStep = 0;
 };
 
 struct SuspectedCause {
@@ -63,7 +65,8 @@ bool meetsCauseConditions(const Evidence &evidence, const FindingOccurrence &fou
                     refusesUpToDateCandidate(evidence, found.finding.step));
 }
 
-/// Returns the first lead that is certain, or else the first possible one.
+/// Returns an occurrence of the first of `causeRules` that explains `symptom` for certain. Failing
+/// that, returns the first possible cause, preferring faults to hints, or else an empty result.
 SuspectedCause findSuspectedCause(const Evidence &evidence,
                                   const std::vector<CauseRule> &causeRules,
                                   const FailureSymptom &symptom)
@@ -90,7 +93,7 @@ SuspectedCause findSuspectedCause(const Evidence &evidence,
     return possible;
 }
 
-/// Returns the earliest fault that has led to another one; nullptr if there is none.
+/// Returns the earliest fault that can have caused the finding `effect`; nullptr if there is none.
 const FindingOccurrence *earliestCauseOf(const Evidence &evidence, const FindingOccurrence &effect)
 {
     const FailureSymptom symptom{static_cast<const ProblemScope &>(effect), effect.finding.step};
@@ -125,7 +128,7 @@ FailureSymptom symptomOfComplaint(const Evidence &evidence, std::size_t end)
     return symptom;
 }
 
-/// True if a point at which the cluster has stopped can be what the test complains about.
+/// True if this kind of stall can be the reason for this kind of complaint.
 bool fitsComplaint(Stall::Kind stall, TestComplaint::Kind complaint)
 {
     using enum TestComplaint::Kind;
@@ -219,7 +222,8 @@ ExplainedFailure explainFailure(const Evidence &evidence, const std::vector<Stal
     if (chosen)
         appendStallLinks(evidence, result.chain, *chosen, suspect.found);
     appendFindingLinks(evidence, result, suspect);
-    // The line of a crash does not tell how its values came about.
+    // Add the last messages if the cause is uncertain. Add them after a crash too, because the
+    // source line of a crash does not show where its values came from.
     if (result.chain.certainty != FailureChain::Certainty::Found
         || complaint.kind == TestComplaint::Kind::Crash)
         result.chain.lastRpcExchanges = lastRpcExchangeDetails(

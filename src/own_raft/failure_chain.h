@@ -11,11 +11,13 @@ namespace flotilla {
 
 struct ExplainedFailure {
     FailureChain chain;
-    const FindingOccurrence *cause = nullptr; ///< in Evidence::findings
+    /// Points into Evidence::findings; nullptr if unknown.
+    const FindingOccurrence *cause = nullptr;
 };
 
-/// Follows a test's complaint back to a broken rule. A rule is a cause only if it can have that effect
-/// and was broken by the servers, in the time or with the entries concerned. end: the test's last step.
+/// Traces the complaint of a failed test back to a broken rule; `end` is the test's last step.
+/// A broken rule counts as a cause only if causeRulesOf() lists it for that effect, and if it meets
+/// the listed conditions on servers, time and log entries.
 [[nodiscard]] ExplainedFailure explainFailure(const Evidence &evidence,
                                               const std::vector<Stall> &stalls, std::size_t end);
 

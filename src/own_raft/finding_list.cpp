@@ -12,14 +12,15 @@ namespace {
 constexpr std::size_t kMostFindings = 200;
 constexpr std::ptrdiff_t kMostOccurrences = 256;
 
-/// Causes come before their consequences, and both before faults that only cost time.
+/// Returns the rank of a rule in the list of findings. Causes come before their consequences, and
+/// both come before faults that only cost time.
 int ruleSortRank(RuleId rule)
 {
     return rule < RuleId::NoLeader ? 0 : rule < RuleId::CandidateFollows ? 1 : 2;
 }
 
-/// True if a later finding tells the defect of an earlier one again: the same rule behind the same
-/// Lock, or a hint or a consequence at the same section.
+/// True if `later` just repeats the defect of `earlier`. Either the same rule is broken at the same
+/// source line or Lock call, or `later` is a hint or a consequence at the step of an earlier fault.
 bool isSameDefect(const FindingOccurrence &later, const FindingOccurrence &earlier)
 {
     const SourceCodeLocation &place = later.finding.place;
@@ -48,7 +49,7 @@ FindingList::Key FindingList::keyOf(const FindingOccurrence &found)
 
 void FindingList::add(FindingOccurrence found)
 {
-    // Faults decide the verdict, so hints leave room for them.
+    // Faults decide the verdict, so they are still accepted when the list is too full for hints.
     if (m_groups.size() >= (found.finding.isCertainProgramBug() ? 2 : 1) * kMostFindings
         && !m_groupIndexByKey.contains(keyOf(found)))
         return;
@@ -94,7 +95,8 @@ std::vector<RecordedFinding> FindingList::sortedFindings(const FindingOccurrence
     for (const OccurrenceGroup &place : m_groups) {
         const FindingOccurrence &first = place.occurrences.front();
         const bool isCause = cause && keyOf(*cause) == keyOf(first);
-        // Many handlers leave the term out where no caller needs it.
+        // A hint about reply fields is shown only if it is the cause, because many handlers omit
+        // the term where no caller needs it.
         if (isCause || first.rule != RuleId::ReplyFields || first.finding.isCertainProgramBug())
             shown.emplace_back(isCause ? cause : &first, &place);
     }
@@ -104,7 +106,8 @@ std::vector<RecordedFinding> FindingList::sortedFindings(const FindingOccurrence
                           found.finding.step);
     });
     std::vector<RecordedFinding> findings;
-    std::vector<const FindingOccurrence *> listed; // for each of the findings
+    // The occurrence behind each element of `findings`.
+    std::vector<const FindingOccurrence *> listed;
     for (const auto &each : shown) {
         const auto &[found, place] = each;
         const auto same = std::ranges::find_if(listed, [&each](const FindingOccurrence *earlier) {

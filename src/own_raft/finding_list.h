@@ -14,7 +14,7 @@
 
 namespace flotilla {
 
-/// Indexes of a log, both included. By default there are none.
+/// A range of log indexes that includes both ends. The default range is empty.
 struct IndexRange {
     std::int64_t first = 1;
     std::int64_t last = 0;
@@ -26,35 +26,40 @@ struct IndexRange {
     }
 };
 
-/// The servers, the time and the entries that some trouble is about.
+/// The servers, the time and the log entries that a problem, such as a broken rule, concerns.
 struct ProblemScope {
-    std::int64_t server = -1; ///< -1: none in particular
-    std::int64_t peer = -1;   ///< the other end of its messages
+    std::int64_t server = -1; ///< The server concerned; -1 for no particular server.
+    std::int64_t peer = -1;   ///< The other end of the messages concerned; -1 if there is none.
     std::int64_t term = 0;
     IndexRange entries;
-    std::size_t untilStep = 0; ///< the step up to which it has lasted
+    std::size_t untilStep = 0; ///< The step up to which the problem lasted.
 };
 
-/// One time that a rule was broken.
+/// A single occasion on which a rule was broken.
 struct FindingOccurrence : ProblemScope {
     RuleId rule = RuleId::StateIsPersistent;
-    RequestKind request = RequestKind::Other; ///< that its step sends or handles
+    /// The kind of request that the reported step sends or handles, or whose reply it handles.
+    RequestKind request = RequestKind::Other;
     RecordedFinding finding;
-    bool mayBeCausedByLoad = false; ///< so it is at most a possible cause
+    /// True if a busy computer can have the same effect. The occurrence then does not count as a
+    /// certain explanation of a test's complaint.
+    bool mayBeCausedByLoad = false;
 };
 
-/// The findings of a recording. Each stands for all times that a rule was broken at one place.
+/// Collects the findings of a recording. One finding groups the occasions on which a rule was
+/// broken at the same source line.
 class FindingList {
 public:
     void add(FindingOccurrence found);
-    /// Adds a detail to the occurrences that were added last at its section.
+    /// Adds `detail` to the newest occurrence of each finding, if it is at the step `section`.
     void addDetailToFindingsAtStep(std::size_t section, const FindingDetail &detail);
 
     [[nodiscard]] bool has(RuleId rule) const;
-    /// Returns the occurrences of a rule by their steps. Of very many, those in the middle are left out.
+    /// Returns the occurrences of `rule`, ordered by step. If a finding has very many occurrences,
+    /// only its first and its last ones are kept.
     [[nodiscard]] std::vector<const FindingOccurrence *> occurrencesOf(RuleId rule) const;
-    /// Returns one finding per defect, the worst first. cause: it comes before all others, or is
-    /// nullptr.
+    /// Returns one finding per defect, the most serious first. If `cause` is not nullptr, its
+    /// finding comes before all others.
     [[nodiscard]] std::vector<RecordedFinding> sortedFindings(const FindingOccurrence *cause) const;
 
 private:
@@ -66,7 +71,7 @@ private:
     [[nodiscard]] static Key keyOf(const FindingOccurrence &found);
 
     std::vector<OccurrenceGroup> m_groups;
-    std::map<Key, std::size_t> m_groupIndexByKey; ///< in m_places
+    std::map<Key, std::size_t> m_groupIndexByKey;
 };
 
 } // namespace flotilla

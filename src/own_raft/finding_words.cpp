@@ -11,7 +11,7 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the line number of "raft.go:212"; 0 if it has none.
+/// Returns the line number in a source location such as "raft.go:212", or 0 if it has no number.
 int lineNumberOf(const std::string &source)
 {
     return leadingNumber<int>(source.substr(source.rfind(':') + 1));

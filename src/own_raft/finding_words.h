@@ -12,21 +12,25 @@ namespace flotilla {
 
 /// Returns "endangers safety", "costs progress", "mistake in the set-up" or "hint".
 [[nodiscard]] std::string findingKindWords(RecordedFinding::Kind kind);
-/// Returns the lines from Lock to Unlock, as in "raft.go:200-268", or the one line that is known.
+/// Returns the source lines of a locked section from Lock to Unlock, as in "raft.go:200-268".
+/// Returns a single line if only one is known.
 [[nodiscard]] std::string sourceLinesWords(const SourceCodeLocation &place);
-/// Returns these lines with their function, as in "raft.go:200-268 in AppendEntries".
+/// Returns the source lines of `place` and its function, as in "raft.go:200-268 in AppendEntries".
 [[nodiscard]] std::string sourcePlaceWords(const SourceCodeLocation &place);
-/// Returns "Called from" with the callers; "" if they are unknown.
+/// Returns "Called from" followed by the callers of `place`, or "" if the callers are unknown.
 [[nodiscard]] std::string callersWords(const SourceCodeLocation &place);
-/// Returns the text with its rule, as in "S0 votes for S2, ... (RequestVote 2, §5.4)".
+/// Returns a finding's text and rule, as in "S0 votes for S2, ... (RequestVote 2, §5.4)". For a
+/// set-up mistake, returns just the text.
 [[nodiscard]] std::string findingWords(const RecordedFinding &finding);
-/// Returns a finding in one line, as a compiler words it: place, kind, text.
+/// Formats a finding as one line in the style of a compiler message: "location: kind: text".
 [[nodiscard]] std::string compilerStyleFindingLine(const RecordedFinding &finding);
-/// Returns the usual cause as a sentence, or the line to add; "" if there is neither.
+/// Returns a sentence with the usual cause of a finding or, for a set-up mistake, with the fix.
+/// Returns "" if the finding has no advice.
 [[nodiscard]] std::string adviceWords(const RecordedFinding &finding);
-/// Returns the names of the rules that were left out and what they need, in one line.
+/// Returns one line that names the rules that were not fully checked, and what the recording lacks.
 [[nodiscard]] std::string leftOutRulesWords(const Diagnosis &diagnosis);
-/// Returns the heading of the first finding, or that none is the cause.
+/// Returns the heading for the first finding of a failed test: "The cause", "A possible cause" or
+/// "No finding explains this failure".
 [[nodiscard]] std::string causeHeadingWords(const FailureChain &failure);
 
 /// Returns a length of time, as in "250 ms" or "3.2 s".
@@ -35,7 +39,8 @@ namespace flotilla {
 [[nodiscard]] std::string recordedTimeWords(std::int64_t micros);
 /// Returns "entry 7" or "entries 7 to 9".
 [[nodiscard]] std::string indexRangeWords(std::int64_t first, std::int64_t last);
-/// Returns each field with the value that the program has given it; "" for one that is unknown.
+/// Returns one text per field of a request, as in "term 3", with the value that the program sent.
+/// The text for an unknown field is "".
 [[nodiscard]] std::vector<std::string> messageFieldWords(const RecordedRequest &request);
 [[nodiscard]] std::vector<std::string> messageFieldWords(const RecordedReply &reply,
                                                          RequestKind kind);

@@ -14,12 +14,12 @@ namespace flotilla {
 namespace {
 
 constexpr std::size_t kMostExchanges = 10;
-/// From one server to another, so that one busy link does not hide the others.
+/// The limit for requests from one server to another, so that a busy link does not hide the others.
 constexpr int kMostExchangesPerLink = 3;
 constexpr std::size_t kMostSearchedSteps = 5000;
 constexpr std::size_t kMostTermRuns = 4;
 
-/// Returns the last runs of equal terms, as in "1-3 (term 1), 4 (term 2)".
+/// Describes the end of a log as ranges of equal terms, as in "log [1-3 (term 1), 4 (term 2)]".
 std::string logTermRunsWords(const RecordedRaftState &state)
 {
     std::vector<std::string> runs;
@@ -35,7 +35,7 @@ std::string logTermRunsWords(const RecordedRaftState &state)
     return "log [" + joinedWords(runs) + ']';
 }
 
-/// Returns the variables that a section has changed.
+/// Describes the variables that the locked section at step `at` has changed; "" if there are none.
 std::string stateChangeWords(const Evidence &evidence, std::size_t at)
 {
     const RecordedStep &section = evidence.step(at);
@@ -58,7 +58,8 @@ std::string stateChangeWords(const Evidence &evidence, std::size_t at)
                        : phrase("Recording", "%1 sets %2").arg(evidence.name(section.server), all);
 }
 
-/// end: the handling of the reply is told only up to this step.
+/// Describes a request, its effect on the receiver, its reply, and the reply's effect on the
+/// sender. The effect on the sender is left out if it comes after step `end`.
 std::string exchangeWords(const Evidence &evidence, const RecordedStep &call, std::size_t end)
 {
     constexpr std::size_t kUnrecorded = RecordedStep::kNone;

@@ -10,8 +10,9 @@ namespace flotilla {
 
 class Evidence;
 
-/// Returns the last requests up to a step, each with its reply and with what it has changed, and then
-/// the state of each server. Equal ones are told once. server: only those with it; -1: all.
+/// Describes the last requests up to step `end`, each with its reply and the state changes that it
+/// caused, followed by the state of each server. Equal exchanges are listed once, with a count.
+/// If `server` is not -1, only requests from or to that server are listed.
 [[nodiscard]] std::vector<FindingDetail>
 lastRpcExchangeDetails(const Evidence &evidence, std::size_t end, std::int64_t server);
 

@@ -12,7 +12,8 @@ namespace flotilla {
 
 namespace {
 
-/// Far more than a test can have; a wrong number must not take all memory.
+/// The highest log index that is accepted. It is far more than a test needs, and keeps a wrong
+/// index from using up all memory.
 constexpr std::int64_t kMostRecordedIndex = 1'000'000;
 constexpr std::int64_t kMostMicros = 1'000'000'000'000'000;
 
@@ -30,7 +31,7 @@ RequestKind kindOfRequest(const RecordedRequest &request)
     return has("vote") && !has("pre") ? RequestKind::Vote : RequestKind::Other;
 }
 
-/// Digits after a point are ignored.
+/// Parses a JSON number as an integer and drops its fraction. Returns nothing for other text.
 std::optional<std::int64_t> wholeNumberIn(std::string_view text)
 {
     std::int64_t value = 0;
@@ -76,7 +77,7 @@ std::vector<LongLockHoldReport::Waiter> parseLockWaiters(const std::string &json
     return scan.failed() ? std::vector<LongLockHoldReport::Waiter>() : all;
 }
 
-/// Takes the keys of one line.
+/// Parses the JSON object on one line of a recording, key by key.
 class RecordedLineScanner {
 public:
     RecordedLineScanner(std::string_view text, ServerIdNumbering &ids)
@@ -194,7 +195,7 @@ void RecordedLineScanner::readRequest()
             request.commit = readIndex();
         else if (key == "entries")
             request.entries = readEntries();
-        else if (key == "pre" || key == "yes") // a flag in RequestVote asks for a pre-vote
+        else if (key == "pre" || key == "yes") // Either flag marks a RequestVote as a pre-vote.
             m_isPreVote = m_json.valueAsText() == "true";
         else
             m_json.skip();
@@ -271,7 +272,8 @@ void RecordedLineScanner::readEventKey(std::string_view key)
         readStateKey(key);
 }
 
-/// A value of another type than expected counts as missing, since the key may be the program's own.
+/// Reads the value of an optional or unknown key. A value of an unexpected type is not an error,
+/// because the program may use the key for its own purposes.
 void RecordedLineScanner::readOptionalKey(std::string_view key)
 {
     std::string value = m_json.valueAsText();
@@ -382,7 +384,7 @@ LineScanResult RecordedLineScanner::scanLine()
     return std::move(m_result);
 }
 
-/// True if the line is whole JSON, and its event is none of those that every recording has.
+/// True if the line is a complete JSON object whose event is not one of the format's basic events.
 bool isForeignEvent(std::string_view text)
 {
     JsonReader scan(text, JsonReader::Mode::Tolerant);

@@ -13,7 +13,7 @@
 
 namespace flotilla {
 
-/// The ids that a program gives its servers, numbered in the order in which they are read.
+/// Numbers the ids that a recorded program gives its servers, in the order of their first mention.
 class ServerIdNumbering {
 public:
     std::size_t numberOf(std::string id);
@@ -24,7 +24,8 @@ private:
     std::vector<std::string> m_idsByNumber;
 };
 
-/// One line of a recording. Servers are still numbers of ServerIds, also in `vote` and `from`.
+/// One parsed line of a recording. Servers are identified by their provisional numbers from
+/// ServerIdNumbering. That includes the vote and the request's sender within `step`.
 struct ScannedLine {
     enum class Kind { Header, Step, Setup, End, Unknown };
     using LogIndexesByServer = std::vector<std::pair<std::size_t, std::int64_t>>;
@@ -37,12 +38,14 @@ struct ScannedLine {
     LogIndexesByServer match;
 };
 
-/// The keys that only headers, set-up notes and the end of a test have.
+/// The fields of the lines that are not steps: the header, set-up notes, and the end of a test.
 struct NonStepFields {
     std::string schema;
     std::string test;
     std::int64_t servers = 0;
-    std::optional<std::int64_t> startUnixMicros; ///< Unix time of t = 0, in microseconds
+    /// The Unix time at which the recording's clock was 0, in microseconds.
+    std::optional<std::int64_t> startUnixMicros;
+    /// The part of the recording that a set-up note warns about, such as "log".
     std::string untrustedRecordingPart;
     std::optional<bool> failed;
     std::string output;
@@ -51,11 +54,12 @@ struct NonStepFields {
 struct LineScanResult {
     ScannedLine line;
     NonStepFields extras;
-    std::string problem;   ///< why the line cannot be understood; "" if it can
-    bool isCutOff = false; ///< the problem is that it ends too early
+    std::string problem;   ///< Why the line cannot be parsed; "" if it was parsed.
+    bool isCutOff = false; ///< True if parsing failed because the line ends too early.
 };
 
-/// Reads one line. An unknown event has no problem, whatever JSON it holds.
+/// Parses one line of a recording, and adds new server ids to `ids`. A line with an unknown event
+/// is not an error as long as it is a valid JSON object.
 [[nodiscard]] LineScanResult scanRecordedLine(std::string_view text, ServerIdNumbering &ids);
 
 } // namespace flotilla

@@ -9,7 +9,7 @@ namespace flotilla {
 
 namespace {
 
-/// A command that is stored at a wrong index is looked for within this distance.
+/// A command that may be stored at a wrong index is searched for this many entries to either side.
 constexpr std::int64_t kMostMisplacedDistance = 64;
 
 std::string_view recordedCommand(const RecordedRaftState &state, std::int64_t index)
@@ -57,7 +57,8 @@ FindingDetail LogSafety::commitDetail(std::int64_t index) const
 }
 
 /// "If two logs contain an entry with the same index and term, then the logs are identical in all
-/// entries up through the given index" (Figure 3). By induction, the entry before it is enough.
+/// entries up through the given index" (Figure 3). By induction, it is enough to compare each new
+/// entry and the term of the entry before it.
 void LogSafety::checkLogMatching(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;
@@ -91,8 +92,10 @@ void LogSafety::checkLogMatching(const StepWithServerStates &section)
     }
 }
 
-/// Returns false after a finding. A server that has forgotten its state can lead a term again, and
-/// append another command at the same index. As a leader, it has recorded both in the same way.
+/// Checks that a restarted leader does not append a different command with the index and term of an
+/// entry that it stored at step `first`. A server that lost its state can lead the same term again.
+/// It recorded both commands as leader, so their texts can be compared. Returns false if it reports
+/// a finding.
 bool LogSafety::checkAppendAfterRestart(const StepWithServerStates &section, std::int64_t index,
                                         std::size_t first)
 {
@@ -116,8 +119,11 @@ bool LogSafety::checkAppendAfterRestart(const StepWithServerStates &section, std
     return false;
 }
 
-/// Returns false after a finding. Two servers may record one command differently, so a difference
-/// proves a fault only if the test has failed, or if the other log has that text at another index.
+/// Checks that the command at `index` equals the command that another server stored at step `first`
+/// with the same index and term. Returns false if it reports a finding.
+///
+/// Two servers may record one command as different texts. So a difference proves a fault only if
+/// the test has failed, or if the other log has the same text at a nearby index.
 bool LogSafety::checkSameEntryHasSameCommand(const StepWithServerStates &section,
                                              std::int64_t index, std::size_t first)
 {
@@ -127,7 +133,7 @@ bool LogSafety::checkSameEntryHasSameCommand(const StepWithServerStates &section
         return true;
     const RecordedServer &other = m_evidence.cluster.at(m_evidence.step(first).server);
     if (other.termAt(index) == section.after.termAt(index) && recordedCommand(other, index) == own)
-        return true; // its text has changed since
+        return true; // The other server has since recorded the same text for this entry.
     if (!m_evidence.hasTestFailed() && (own.empty() || !hasCommandNear(other, index, own))) {
         if (std::exchange(m_areCommandsComparable, false))
             m_evidence.markRulesPartlyChecked(
@@ -176,7 +182,8 @@ void LogSafety::checkStateMachineSafety(const StepWithServerStates &section)
                 {.details = {commitDetail(index)},
                  .entries = {index, last},
                  .isBasedOnStatesOnly = true});
-        // An old leader may commit after the next one was elected.
+        // An old leader may commit an entry after its successor was elected, so check the
+        // successor's log now.
         if (const auto next = m_electionWinSteps.upper_bound(commit.committedInTerm);
             isNew && index == last && next != m_electionWinSteps.end())
             checkLeaderCompleteness(next->second, index);

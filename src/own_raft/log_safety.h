@@ -9,8 +9,8 @@
 
 namespace flotilla {
 
-/// Checks Log Matching, Leader Completeness and State Machine Safety (Figure 3). It reads the
-/// servers' states and no message.
+/// Checks Log Matching, Leader Completeness and State Machine Safety (Figure 3). The checks use
+/// only the servers' states, not their messages.
 class LogSafety {
 public:
     explicit LogSafety(Evidence &evidence) : m_evidence(evidence) {}
@@ -18,7 +18,7 @@ public:
     void checkStep(const StepWithServerStates &judged);
 
 private:
-    /// An entry, as the first server has committed it.
+    /// The first commit of a log index by any server.
     struct FirstCommitOfIndex {
         std::int64_t entryTerm = 0;
         std::int64_t committedInTerm = 0;
@@ -34,16 +34,18 @@ private:
     void checkNewLeaderHasCommitted(const StepWithServerStates &section);
     void checkLeaderCompleteness(std::size_t election, std::int64_t index);
 
-    /// Returns the state of a step's server after that step.
+    /// Returns the state of the server that recorded `step`, as it was after that step.
     [[nodiscard]] const PastState &stateAfter(std::size_t step) const;
     [[nodiscard]] std::string serverNameAt(std::size_t step) const;
     [[nodiscard]] FindingDetail commitDetail(std::int64_t index) const;
 
     Evidence &m_evidence;
-    /// The step at which a log first had an entry, by its index and term.
+    /// For each entry, identified by index and term, the step at which any server first stored it.
     std::map<std::pair<std::int64_t, std::int64_t>, std::size_t> m_firstStoredStepByEntry;
-    std::map<std::int64_t, FirstCommitOfIndex> m_firstCommitByIndex; ///< by index
-    std::multimap<std::int64_t, std::size_t> m_electionWinSteps;     ///< steps, by term
+    std::map<std::int64_t, FirstCommitOfIndex> m_firstCommitByIndex; ///< Keyed by log index.
+    /// Keyed by the term that was won.
+    std::multimap<std::int64_t, std::size_t> m_electionWinSteps;
+    /// False once two servers seem to have recorded the same command as different texts.
     bool m_areCommandsComparable = true;
 };
 

@@ -12,7 +12,8 @@ namespace flotilla {
 
 namespace {
 
-/// All requests with the same content and receiver: sent, handled, and answered.
+/// Counts the requests that have the same content and receiver, in three stages: sent (0), handled
+/// (1) and returned with a reply (2).
 struct EqualRequests {
     struct Stage {
         std::size_t total = 0;
@@ -23,12 +24,12 @@ struct EqualRequests {
     std::array<Stage, 3> stages;
 };
 
-/// The stage of a request that a step is.
+/// The request that a step belongs to, and its stage. `requests` is nullptr for other steps.
 struct RequestStage {
     EqualRequests *requests = nullptr;
     std::size_t stage = 0;
 
-    /// True if the stage before it has yet to be merged.
+    /// True if this step must wait until a step of the request's previous stage has been merged.
     [[nodiscard]] bool mustWait() const
     {
         if (!requests || stage == 0)
@@ -62,12 +63,14 @@ std::vector<RequestStage> requestStagesOf(const std::vector<RecordedStep> &steps
     return stages;
 }
 
-/// Returns what has to be added to the clock of each machine. The fastest messages in the two
-/// directions are assumed to take equally long.
+/// Returns the microseconds to add to each machine's clock. Assumes that the fastest messages
+/// between two machines take equally long in both directions.
 std::vector<std::int64_t> clockOffsets(const std::vector<MachineSteps> &machines,
                                        const RequestTable &table)
 {
-    std::map<std::pair<std::size_t, std::size_t>, std::int64_t> fastest; // by the two clocks
+    // The shortest delay for each (sender, receiver) pair of machines, including their clock
+    // offset.
+    std::map<std::pair<std::size_t, std::size_t>, std::int64_t> fastest;
     for (const auto &[matchKey, requests] : table) {
         for (std::size_t stage = 1; stage < requests.stages.size(); ++stage) {
             const auto &from = requests.stages[stage - 1];
@@ -120,7 +123,7 @@ std::vector<RecordedStep> mergeMachineSteps(std::vector<MachineSteps> machines)
     std::vector<std::size_t> heads(machines.size());
     std::vector<RecordedStep> merged;
     while (true) {
-        std::optional<std::pair<bool, std::int64_t>> best; // waits, time
+        std::optional<std::pair<bool, std::int64_t>> best; // (must wait, corrected time)
         std::size_t chosen = 0;
         for (std::size_t machine = 0; machine < machines.size(); ++machine) {
             const std::size_t head = heads[machine];

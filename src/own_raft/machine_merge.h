@@ -7,14 +7,16 @@
 
 namespace flotilla {
 
-/// The steps of the servers of one machine, by its own clock.
+/// The steps of all servers on one machine, timed by that machine's clock.
 struct MachineSteps {
-    std::int64_t startUnixMicros = 0; ///< Unix time of t = 0, in microseconds; 0 if unknown
+    /// The Unix time at which the steps' clock was 0; 0 if unknown.
+    std::int64_t startUnixMicros = 0;
     std::vector<RecordedStep> steps;
 };
 
-/// Puts the steps of several machines into one order, in which a request is handled after it is sent,
-/// and its reply returns after that. The messages also show how far the clocks differ.
+/// Merges the steps of several machines into one sequence, in which a request is sent, then
+/// handled, and then answered. Corrects the steps' times for clock offsets, which it estimates from
+/// the messages.
 [[nodiscard]] std::vector<RecordedStep> mergeMachineSteps(std::vector<MachineSteps> machines);
 
 } // namespace flotilla

@@ -4,10 +4,11 @@ namespace flotilla {
 
 class Evidence;
 
-/// Compares each field of every request with the state of its sender. A server that acts on a wrong
-/// field is excused, so this runs before the rules.
+/// Compares the fields of sent requests with the states of their senders. Call this before checking
+/// the other rules, because it suppresses findings against a receiver that acts on a wrong field.
 void checkRequestFields(Evidence &evidence);
-/// Compares every reply with the state of its sender, and all messages as sent with as received.
+/// Compares the replies that have arrived with the states of their senders, and reports requests
+/// and replies that have changed in transit.
 void checkRepliesAndTransit(Evidence &evidence);
 
 } // namespace flotilla

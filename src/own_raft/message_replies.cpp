@@ -10,7 +10,8 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the fields that differ, as they were sent and as they have arrived.
+/// Returns the fields that have changed in transit as two texts: their values when sent, and their
+/// values on arrival.
 std::pair<std::string, std::string> changedFields(std::vector<std::string> sent,
                                                   std::vector<std::string> arrived)
 {
@@ -60,9 +61,10 @@ void reportAlteredMessage(Evidence &evidence, std::size_t at)
         evidence.suppressFindingsAt(at);
 }
 
-/// "term: currentTerm, for leader to update itself" (Figure 2). Many handlers reply with the term that
-/// they had before the request, or with none if they accept it. That does no harm unless the caller
-/// looks at it.
+/// "term: currentTerm, for leader to update itself" (Figure 2).
+///
+/// Many handlers reply with the term that they had before the request, or leave the term unset when
+/// they accept. This is harmless unless the caller reads the term.
 void checkReplyTerm(Evidence &evidence, std::size_t at, std::int64_t term)
 {
     const RecordedStep &handler = evidence.step(at);
@@ -86,7 +88,8 @@ void checkReplyTerm(Evidence &evidence, std::size_t at, std::int64_t term)
                      .fitsUsualCause = term == 0 && before > 0});
 }
 
-/// A handler that does what a request asks for has to say so.
+/// Reports a handler that grants the vote or stores the entries, but replies false. Applies to
+/// failed tests only.
 void checkReplyFlag(Evidence &evidence, std::size_t at)
 {
     const RecordedStep &handler = evidence.step(at);

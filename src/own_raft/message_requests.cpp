@@ -15,12 +15,14 @@ namespace {
 
 /// A request is compared with at most this many states of its sender.
 constexpr std::size_t kMostSenderStates = 2000;
-/// The recorders report a section that lasts longer as held.
+/// The recorders write a `LockHeld` step for a locked section that lasts longer than this.
 constexpr std::int64_t kHeldLockThresholdMicros = 500'000;
 
-/// A request is made some time before it is sent, so a field is right if it fits any state that its
-/// sender has had in the term. A wrong field is a fault if it changes the receiver's answer. Otherwise
-/// it is a hint for a test that has failed.
+/// Checks the fields of requests against the states of their senders.
+///
+/// A request is built some time before it is sent, so a field is correct if it matches any state
+/// that the sender has had in that term. In general, a wrong field is a fault if it changes the
+/// receiver's answer, and a hint otherwise. Hints are reported only if the test has failed.
 class RequestCheck {
 public:
     explicit RequestCheck(Evidence &evidence) : m_evidence(evidence), m_history(evidence.history) {}
@@ -32,15 +34,18 @@ private:
     using Severity = RecordedFinding::Kind;
     static constexpr std::size_t kNone = RecordedStep::kNone;
 
-    /// A request that is sent, with the states of its sender in its term.
+    /// A sent request, with its sender's states from the request's term onwards.
     struct SentRequest {
         std::size_t at;
         const RecordedStep &call;
         std::span<const PastState> states;
-        const PastState &sender;     ///< the last of them in the role that sends it
-        const RecordedStep *handler; ///< nullptr unless it is handled as it was sent
+        /// The sender's last state in the request's term in which it had the role for this request.
+        const PastState &sender;
+        /// The step that handles the request; nullptr if the request was lost or changed in
+        /// transit.
+        const RecordedStep *handler;
     };
-    /// A lastLogIndex that is not the candidate's last index.
+    /// A RequestVote whose lastLogIndex differs from the candidate's real last index.
     struct LastIndexMismatch {
         std::size_t at;
         std::string text;
@@ -65,8 +70,10 @@ private:
     Evidence &m_evidence;
     const StateHistory &m_history;
     std::vector<LastIndexMismatch> m_lastIndexMismatches;
-    std::set<std::int64_t> m_lastIndexOffsets; ///< of lastLogIndex from the last index
-    bool m_doVotersShareOffset = false;        ///< a voter has counted in the same way
+    /// The differences seen between lastLogIndex and the candidate's real last index.
+    std::set<std::int64_t> m_lastIndexOffsets;
+    /// True if a voter's answer has shown that it counts lastLogIndex with the candidate's offset.
+    bool m_doVotersShareOffset = false;
 };
 
 void RequestCheck::report(std::size_t at, std::string text, Severity severity, IndexRange entries,
@@ -149,7 +156,9 @@ void RequestCheck::checkCall(std::size_t at)
     checkEntriesAndCommit(sent);
 }
 
-/// The sender has not had the role for this request in its term. inTerm: its first state in that term.
+/// Checks a request whose sender never had the required role (candidate or leader) in the request's
+/// term. `firstInTerm` is the sender's first state in that term, or nullptr if it has no such
+/// state.
 void RequestCheck::checkSenderRole(std::size_t at, std::span<const PastState> states,
                                    const PastState *firstInTerm)
 {
@@ -157,7 +166,8 @@ void RequestCheck::checkSenderRole(std::size_t at, std::span<const PastState> st
     const RecordedRequest &request = call.request;
     const std::int64_t term = request.term.value_or(0);
     const PastState &now = m_history.after(call.server, at);
-    // The section that has made it may never end, and a late Watch misses the first ones.
+    // The sender's state change may be missing from the recording: the locked section that built
+    // the request may never end, or the recording may have begun late.
     const bool mayBeUnrecorded =
         states.back().step < at && term <= now.term + 1 && term >= now.term
         && now.term == states.back().term
@@ -189,7 +199,8 @@ void RequestCheck::checkSenderRole(std::size_t at, std::span<const PastState> st
 void RequestCheck::checkLastLogFields(const SentRequest &sent)
 {
     const RecordedRequest &request = sent.call.request;
-    // A negative term before the first entry is a convention only if voters accept it.
+    // A negative lastLogTerm for an empty log is tolerated as a convention, unless the voter
+    // refuses it and no leader is ever elected.
     const bool isRefused = sent.handler && sent.handler->accepted() == false
                            && request.indexShift == 0 && !m_history.hasLeaders();
     auto claimed = request.logEnd();
@@ -245,7 +256,8 @@ void RequestCheck::checkLastLogFields(const SentRequest &sent)
          severity, entries});
 }
 
-/// A program may count differently in its RequestVote, if it always does and its voters know.
+/// Reports the collected lastLogIndex mismatches. A constant offset is tolerated if the voters use
+/// it too, or if it does not change their answer.
 void RequestCheck::finish()
 {
     const bool isRegular = m_lastIndexOffsets.size() == 1;
@@ -254,8 +266,8 @@ void RequestCheck::finish()
             report(each.at, std::move(each.text), each.severity, each.entries);
 }
 
-/// True if prevLogIndex is beyond the sender's log. An entry that is recorded later counts only if the
-/// sender may have had it already.
+/// True if prevLogIndex is beyond the end of the sender's log. An entry that is recorded after the
+/// call counts as present only if the sender may have had it when it sent the request.
 bool RequestCheck::isPrevIndexBeyondLog(const SentRequest &sent) const
 {
     const RecordedRequest &request = sent.call.request;
@@ -311,7 +323,8 @@ void RequestCheck::checkPrevLogFields(const SentRequest &sent)
            misleads ? IndexRange{follower.firstDifferingIndex(leader), prev} : IndexRange{});
 }
 
-/// Checks the entries and leaderCommit. A leaderCommit may be lower than commitIndex.
+/// Checks the entries and leaderCommit of an AppendEntries. leaderCommit may be lower than the
+/// leader's commitIndex.
 void RequestCheck::checkEntriesAndCommit(const SentRequest &sent)
 {
     const RecordedRequest &request = sent.call.request;

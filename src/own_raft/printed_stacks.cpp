@@ -20,15 +20,16 @@ constexpr std::size_t kMostCallers = 3;
 struct PrintedFrame {
     std::string_view function;
     std::string_view folder;
-    std::string_view fileAndLine; ///< as in "raft.go:212"
+    std::string_view fileAndLine; ///< For example "raft.go:212".
 };
 
 struct PrintedGoroutine {
-    std::string_view state;           ///< as in "chan send, 6 minutes"
-    std::vector<PrintedFrame> frames; ///< the innermost first
+    std::string_view state;           ///< For example "chan send, 6 minutes".
+    std::vector<PrintedFrame> frames; ///< The innermost frame comes first.
 };
 
-/// call: as in "6.5840/raft.(*Raft).Start(...)". source: as in "\t/src/raft/raft.go:32 +0x27d".
+/// Parses the two lines that Go prints for a stack frame. `call` looks like
+/// "6.5840/raft.(*Raft).Start(...)", and `source` like "\t/src/raft/raft.go:32 +0x27d".
 PrintedFrame parsePrintedFrame(std::string_view call, std::string_view source)
 {
     call = call.substr(0, call.rfind('('));
@@ -76,7 +77,7 @@ void checkHungCall(Evidence &evidence, const PrintedGoroutine &goroutine)
     const auto own = std::find_if(frames.begin(), test, [&](const PrintedFrame &frame) {
         return frame.folder == test->folder && !isRecorder(frame);
     });
-    // The tester of the labs is in the same folder.
+    // Skip the test framework of the MIT labs, which is in the same folder as the Raft code.
     if (own == test || own->fileAndLine.starts_with("config.go:")
         || own->fileAndLine.starts_with("test.go:"))
         return;
@@ -85,7 +86,9 @@ void checkHungCall(Evidence &evidence, const PrintedGoroutine &goroutine)
     if (!locks && !state.starts_with("chan ") && !state.starts_with("select")
         && !state.starts_with("sync.") && !state.starts_with("semacquire"))
         return;
-    // Go tells the time from a minute on. A call that waits for an answer may be meant to.
+    // Go prints the waiting time only if it is a minute or more. Such a long wait is a certain
+    // fault if the call waits to lock or to send. A call that waits to receive may do so on
+    // purpose.
     const bool isCertain = state.find("minutes") != std::string_view::npos
                            && (locks || state.starts_with("chan send"));
     evidence.report(
@@ -97,7 +100,8 @@ void checkHungCall(Evidence &evidence, const PrintedGoroutine &goroutine)
          .fitsUsualCause = locks || state.starts_with("chan ")});
 }
 
-/// The goroutine that has crashed is printed first.
+/// Reports where the program has crashed. `goroutine` is the first one in the output, because Go
+/// prints the crashed goroutine first.
 void checkCrash(Evidence &evidence, const PrintedGoroutine &goroutine)
 {
     const auto own = std::ranges::find_if(goroutine.frames, [](const PrintedFrame &frame) {
@@ -108,7 +112,7 @@ void checkCrash(Evidence &evidence, const PrintedGoroutine &goroutine)
     });
     if (own == goroutine.frames.end())
         return;
-    // Only a deferred Unlock tells on which server it was.
+    // The recording shows which server has crashed only if a deferred Unlock ran during the panic.
     std::size_t at = evidence.recording.steps.size() - 1;
     for (std::size_t each = 0; each < evidence.recording.steps.size(); ++each)
         at = evidence.step(each).hasPanicked ? each : at;
@@ -124,7 +128,8 @@ void checkCrash(Evidence &evidence, const PrintedGoroutine &goroutine)
     if (const RecordedStep &section = evidence.step(at);
         section.hasPanicked && section.callStep != RecordedStep::kNone)
         extras.details.push_back(evidence.sentRequestDetail(section.callStep));
-    // Entries that are to be applied and are not in the log lead to an index out of range.
+    // A likely cause of "index out of range" is a server that has to apply entries that are not in
+    // its log. Look for such a server.
     for (std::size_t each = 0;
          each < evidence.cluster.size() && evidence.hasFailedAndPrinted("out of range")
          && !evidence.step(at).hasPanicked;

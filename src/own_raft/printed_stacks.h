@@ -4,8 +4,8 @@ namespace flotilla {
 
 class Evidence;
 
-/// Reads the stacks that Go has printed. Reports where the program has crashed, or the calls of the
-/// test that had not returned at its timeout.
+/// Reads the goroutine stacks in the output of a Go test. Reports where the program has crashed, or
+/// which of the test's calls had not returned when it timed out.
 void checkPrintedStacks(Evidence &evidence);
 
 } // namespace flotilla

@@ -12,7 +12,8 @@ namespace flotilla {
 namespace {
 
 constexpr std::int64_t kStuckMicros = 1'000'000;
-/// With this many answers from a server, the network is not the reason.
+/// If a lagging server has replied this many times, over at least two seconds, the network is not
+/// the reason for its lag.
 constexpr std::ptrdiff_t kRepliesProvingReachable = 15;
 
 } // namespace
@@ -54,7 +55,7 @@ void ProgressAnalysis::recordStep(const StepWithServerStates &judged)
     const RecordedServer &sender = m_cluster.at(leader);
     if (line.kind == Kind::Handler && (!request.from || !sender.hasStarted)
         && request.term == after.term)
-        m_lastMajorityContactStep = at; // by a leader that is not recorded
+        m_lastMajorityContactStep = at; // The request comes from a leader that is not recorded.
     if (sender.role != Role::Leader || request.term.value_or(sender.term) != sender.term)
         return;
     LeaderRequestsToPeer &traffic =
@@ -115,7 +116,8 @@ std::string ProgressAnalysis::noEntryOfOwnTermWords(std::uint8_t leader) const
         .arg(name(leader), integerText(m_cluster.at(leader).term));
 }
 
-/// Returns why a server lacks an entry of the leader, or has not committed it.
+/// Returns a detail that explains why `peer` lacks the leader's entry at `index`, or has not
+/// committed it. The leader has had the entry from step `since` on.
 FindingDetail ProgressAnalysis::lagReasonDetail(std::uint8_t leader, std::size_t peer,
                                                 std::int64_t index, std::size_t since) const
 {
@@ -144,7 +146,8 @@ FindingDetail ProgressAnalysis::lagReasonDetail(std::uint8_t leader, std::size_t
             .arg(serverName, requestWords(call.request), integerText(server.lastIndex())));
 }
 
-/// Reports the first entry of the leader that some running server has not committed.
+/// Reports an entry that the leader has had for at least kStuckMicros, and that the leader itself
+/// or another running server has still not committed.
 void ProgressAnalysis::reportStuckEntry(std::uint8_t leader, std::int64_t micros)
 {
     const RecordedServer &state = m_cluster.at(leader);

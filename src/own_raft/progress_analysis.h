@@ -16,18 +16,20 @@ namespace flotilla {
 
 class RuleJudge;
 
-/// Tells how a recording ends, and what kept its cluster from making progress.
+/// Finds out what kept a recorded cluster from making progress, and describes its final state.
 ///
-/// Testers cut servers off on purpose. So a cluster without progress is only reported if the test has
-/// failed, or if its result is unknown and the messages have arrived.
+/// Tests disconnect servers on purpose. So a missing leader or a stuck entry is reported only if
+/// the test has failed, or if its result is unknown and the network is not to blame.
 class ProgressAnalysis {
 public:
     ProgressAnalysis(Evidence &evidence, const RuleJudge &judge);
 
     void recordStep(const StepWithServerStates &judged);
-    /// The test ends with this step. Reports the trouble, and returns the state of the cluster.
+    /// Ends the analysis at the test's last step `at` and at the time `micros`. Reports the
+    /// findings, and returns a description of the cluster's final state.
     [[nodiscard]] std::string finish(std::size_t at, std::int64_t micros);
-    /// Returns where the cluster of a failed test has stopped, the likeliest first. Call it after finish.
+    /// Returns the ways in which the cluster of a failed test is stuck, with the likeliest reason
+    /// for the failure first. Call finish() before this function.
     [[nodiscard]] const std::vector<Stall> &stalls() const { return m_stalls; }
 
 private:
@@ -35,42 +37,51 @@ private:
     static constexpr std::size_t kNone = RecordedStep::kNone;
 
     struct Election {
+        /// What has become of the candidate's RequestVote to one server.
         struct VoterState {
             bool wasAskedForVote = false;
             bool hasReplyArrived = false;
             bool isGranted = false;
-            std::string refusalReason; ///< "" unless it has refused
-            bool isRivalCandidate =
-                false; ///< it has become candidate in this term at the same time
-            std::size_t handlerStep = kNone;
+            /// Why the voter refused its vote; "" if it has not refused.
+            std::string refusalReason;
+            /// True if the voter started its own election in this term at about the same time.
+            bool isRivalCandidate = false;
+            std::size_t handlerStep = kNone; ///< The step at which the voter handled the request.
         };
-        std::size_t step = 0;
+        std::size_t step = 0; ///< The step at which the election started.
         std::int64_t term = 0;
         std::array<VoterState, kMaxServers> voters{};
-        std::size_t majorityStep = kNone; ///< the reply that has brought a majority of prompt votes
+        /// The step of the reply with which promptVoteCount reached a majority; kNone until then.
+        std::size_t majorityStep = kNone;
+        /// The number of votes that arrived without much delay, including the candidate's own.
         std::size_t promptVoteCount = 1;
     };
-    /// The messages from a leader to one server, in one term.
+    /// The AppendEntries and InstallSnapshot requests from a leader to one server, in one term.
     struct LeaderRequestsToPeer {
         std::size_t lastCallStep = kNone;
         std::size_t lastHandledStep = kNone;
-        std::vector<std::size_t> answeredCallSteps; ///< calls
+        std::vector<std::size_t> answeredCallSteps; ///< The steps of the calls that got a reply.
     };
     struct LeaderActivity {
         std::size_t electedStep = 0;
         std::array<LeaderRequestsToPeer, kMaxServers> trafficByPeer;
-        std::map<std::int64_t, std::size_t> appendStepByFirstIndex; ///< steps, by the first index
+        /// The steps at which the leader appended entries, by the first index of each append.
+        /// Index 0 stands for the entries that it already had, and maps to its election.
+        std::map<std::int64_t, std::size_t> appendStepByFirstIndex;
     };
-    /// A follower has started an election although its leader was up and no message was lost.
+    /// An election that a follower started although its leader was up, and although the last
+    /// request of that leader had arrived.
     struct NeedlessElection {
         std::size_t step = 0;
         std::size_t lastHandledStep = 0;
-        bool hadAnsweredSeveralRequests = false; ///< it has had several requests of this leader
+        /// True if the follower had answered several requests of this leader.
+        bool hadAnsweredSeveralRequests = false;
     };
 
     // progress_analysis_elections.cpp
     void trackElections(const StepWithServerStates &judged);
-    /// Returns nullptr if there is no such election since the last one that was won.
+    /// Returns the election of `candidate` in `term`, or nullptr if it is not among the elections
+    /// that have started since a leader was last elected.
     [[nodiscard]] Election *findElection(std::int64_t candidate, std::optional<std::int64_t> term);
     [[nodiscard]] std::string voteRefusalWords(const StepWithServerStates &handler) const;
     [[nodiscard]] std::string electionOutcomeWords(const Election &election) const;
@@ -87,6 +98,8 @@ private:
     void addLagStalls(std::uint8_t leader);
     [[nodiscard]] Stall makeStall(Stall::Kind kind, std::uint8_t leader, std::size_t peer,
                                   std::int64_t index) const;
+    /// Adds the stall for a cluster in which no reachable server lags. Either the leader lacks the
+    /// command that the test waits for, or the cluster has done its work.
     void addStallWhenNoServerLags(std::uint8_t leader);
     void reportLogTooLarge();
     void reportWrongStartIndex(std::uint8_t leader);
@@ -119,23 +132,28 @@ private:
     Evidence &m_evidence;
     const RuleJudge &m_judge;
     const RecordedCluster &m_cluster;
-    std::vector<LeaderActivity> m_leaderActivityByServer; ///< by server
-    std::size_t m_lastMajorityContactStep =
-        0; ///< the last step at which a leader had reached a majority
-    std::vector<Election> m_electionsSinceLastWin; ///< since the last one that was won
-    std::vector<std::size_t> m_electionWinSteps;   ///< the steps at which terms were won
-    /// Elections with a majority that were not won, each with how long its candidate had it.
+    /// For each server, what it did in its latest term as leader.
+    std::vector<LeaderActivity> m_leaderActivityByServer;
+    /// The last step at which a leader was in contact with a majority of the servers.
+    std::size_t m_lastMajorityContactStep = 0;
+    std::vector<Election> m_electionsSinceLastWin;
+    std::vector<std::size_t> m_electionWinSteps;
+    /// The elections whose candidate got a majority of the votes and did not become leader. Each is
+    /// paired with the time for which the candidate had that majority, in microseconds.
     std::vector<std::pair<Election, std::int64_t>> m_electionsWithIgnoredMajority;
-    std::size_t m_fewestWinningVotes = kMaxServers + 1; ///< that have won an election
-    /// The term of each entry, and the section in which a leader has appended it.
+    std::size_t m_fewestWinningVotes = kMaxServers + 1;
+    /// For each log index, the highest term in which a leader has appended an entry there, and the
+    /// step of that append.
     std::map<std::int64_t, std::pair<std::int64_t, std::size_t>> m_newestAppendByIndex;
-    std::vector<std::size_t> m_lastApplySteps; ///< the last one, by server
+    /// For each server, the step at which it last applied an entry or a snapshot; kNone if it has
+    /// applied nothing since it last started.
+    std::vector<std::size_t> m_lastApplySteps;
     std::int64_t m_endMicros = 0;
     std::vector<Stall> m_stalls;
     std::size_t m_lastElectionStep = kNone;
-    bool m_hasAnyVoteRequest = false; ///< a candidate has asked for a vote
+    bool m_hasAnyVoteRequest = false; ///< True once any candidate has asked for a vote.
     std::vector<NeedlessElection> m_needlessElections;
-    std::vector<std::int64_t> m_heartbeatIntervals; ///< the gaps between equal ones
+    std::vector<std::int64_t> m_heartbeatIntervals; ///< Microseconds between equal heartbeats.
     std::size_t m_firstHeartbeatStep = 0;
 };
 

@@ -11,19 +11,20 @@ namespace flotilla {
 
 namespace {
 
-/// Elections that a majority has answered in vain: more than split votes explain.
+/// If this many elections fail although a majority replies, ordinary split votes cannot explain it.
 constexpr std::size_t kManyElections = 8;
-/// Of more elections, the first and the last ones are told.
+/// A finding shortens a long list of failed elections to this many: the first and the last ones.
 constexpr std::size_t kMostListedElections = 8;
 
-/// A program may give up waiting for a vote that takes longer.
+/// A vote is prompt if it arrives within this time. A program may stop waiting for slower votes.
 constexpr std::int64_t kPromptVoteMicros = 30'000;
 /// A single election whose votes are not counted for this long can fail a test.
 constexpr std::int64_t kLongUncountedMicros = 300'000;
 constexpr std::size_t kManyUncounted = 4;
 constexpr std::size_t kManyUncountedIfFailed = 3;
 constexpr std::size_t kManySplitVoteTerms = 5;
-/// Candidates that start further apart have got each other's request in time.
+/// Two candidates are rivals if they start their elections less than this time apart. With a longer
+/// gap, the RequestVote of the first candidate has had time to arrive.
 constexpr std::int64_t kRivalStartGapMicros = 50'000;
 
 } // namespace
@@ -44,7 +45,7 @@ void ProgressAnalysis::trackElections(const StepWithServerStates &judged)
     const auto &[at, line, before, after, serverName] = judged;
     const bool starts =
         line.kind == Kind::State && after.role == Role::Candidate && after.term > before.term;
-    // Requests may leave before the section that starts the election has ended.
+    // A RequestVote may be sent before the locked section that starts the election has ended.
     const bool asksEarly = line.kind == Kind::Call && line.request.kind == RequestKind::Vote
                            && line.request.term > after.term;
     const std::int64_t term = line.request.term.value_or(after.term);
@@ -111,10 +112,12 @@ void ProgressAnalysis::endCandidacy(std::uint8_t server, std::int64_t term, bool
                 .arg(name(server), integerText(term)));
 }
 
+/// Reports candidates that got a majority of the votes and did not become leader.
 /// "If votes received from majority of servers: become leader" (Figure 2).
 void ProgressAnalysis::reportUncountedVotes()
 {
-    // Load delays the count of any votes. A fault needs more votes every time.
+    // A busy computer can delay the counting of any number of votes. So the fault is certain only
+    // if each of these candidates had fewer votes than every winner of an election.
     const auto hasFewerThanWinners = [this](const auto &uncounted) {
         const auto granted =
             std::ranges::count_if(uncounted.first.voters, &Election::VoterState::isGranted);
@@ -144,6 +147,7 @@ void ProgressAnalysis::reportUncountedVotes()
     }
 }
 
+/// Reports a cluster in which votes are split in term after term.
 /// "Raft uses randomized election timeouts to ensure that split votes are rare" (§5.2).
 void ProgressAnalysis::reportSplitVotes()
 {

@@ -9,9 +9,10 @@ namespace flotilla {
 
 namespace {
 
-/// A test that fails has waited longer than this.
+/// Progress is overdue after this time. A test waits longer than this before it fails.
 constexpr std::int64_t kOverdueMicros = 400'000;
-/// The labs wait this long for a leader to commit an entry, and a little longer.
+/// The length of the final period of a test, in which changes of leader can explain a failure. It
+/// covers the time for which the MIT labs wait for a leader to commit an entry.
 constexpr std::int64_t kFinalPeriodMicros = 3'000'000;
 constexpr std::size_t kQuotedCommands = 5;
 constexpr int kManyRefusals = 8;
@@ -49,7 +50,8 @@ void ProgressAnalysis::findStalls(bool hasWorkingLeader)
         reportWrongStartIndex(*leader);
     if (m_evidence.complaint.kind == TestComplaint::Kind::LogTooLarge)
         reportLogTooLarge();
-    // Without a majority, a leader's lags follow from having none.
+    // Move the less likely stalls to the end. Without a working leader the order is kept, because
+    // lagging servers are then just a consequence of the missing majority.
     if (hasWorkingLeader)
         std::ranges::stable_sort(m_stalls, {}, [&](const Stall &stall) {
             return stall.mayPeerBeDisconnected
@@ -131,7 +133,7 @@ void ProgressAnalysis::addLagStalls(std::uint8_t leader)
             stall.reasons.push_back(lagReasonDetail(leader, peer, index, stall.sinceStep));
         return stall;
     };
-    // An entry of an older term is committed only with a later one.
+    // Skip entries of older terms, which can be committed only together with a later entry.
     std::int64_t open = state.commit + 1;
     while (isDue(open + 1) && state.termAt(open) < state.term)
         ++open;
@@ -200,7 +202,7 @@ void ProgressAnalysis::addStallWhenNoServerLags(std::uint8_t leader)
                || (complaint.kind == TestComplaint::Kind::NoAgreement
                    && !isOverdue(appendStepOf(index)))))
         --index;
-    // A long command is recorded in part.
+    // Recorders truncate long commands, so a long command cannot be found in the log by its text.
     constexpr std::size_t kLongestCommand = 48;
     const bool isMissing = index == 0 && complaint.kind == TestComplaint::Kind::NoAgreement
                            && m_evidence.trustsPremises(premise::kLog)
@@ -229,8 +231,8 @@ void ProgressAnalysis::addStallWhenNoServerLags(std::uint8_t leader)
     m_stalls.push_back(std::move(stall));
 }
 
-/// The test has measured what the servers have saved. A snapshot replaces the entries that it covers
-/// (§7). Reports the server with the most entries.
+/// Reports the server with the most entries after its snapshot, for a test that complains about
+/// the size of the saved state. A snapshot replaces the entries that it covers (§7).
 void ProgressAnalysis::reportLogTooLarge()
 {
     const auto length = [this](std::size_t server) {
@@ -255,7 +257,8 @@ void ProgressAnalysis::reportLogTooLarge()
              .fitsUsualCause = !hasShortened});
 }
 
-/// The test has compared the result of Start with the index that it expects.
+/// Reports a hint that lists the leader's first commands, for a test that complains about the index
+/// that the program's Start() has returned.
 void ProgressAnalysis::reportWrongStartIndex(std::uint8_t leader)
 {
     const RecordedServer &state = m_cluster.at(leader);
@@ -273,8 +276,8 @@ void ProgressAnalysis::reportWrongStartIndex(std::uint8_t leader)
                       {.isCertain = false});
 }
 
-/// The cluster has done what the test waits for, so the test is told something else. The results of
-/// Start and GetState are not recorded.
+/// Reports why a test may have failed although the cluster has done what the test waits for. The
+/// suspects are the program's GetState() and Start(), whose results are not recorded, and applyCh.
 void ProgressAnalysis::reportProgressUnseenByTest(std::uint8_t leader, std::int64_t index)
 {
     const TestComplaint &complaint = m_evidence.complaint;
@@ -290,7 +293,7 @@ void ProgressAnalysis::reportProgressUnseenByTest(std::uint8_t leader, std::int6
                           {.place = SourceCodeLocation{}});
     if (complaint.kind != TestComplaint::Kind::NoAgreement || index == 0 || index > state.commit)
         return;
-    // A server that has got the entry only in a snapshot never shows it to the test.
+    // A server that received the entry in a snapshot never passes the entry itself to the test.
     for (const LeaderRequestsToPeer &traffic : m_leaderActivityByServer[leader].trafficByPeer)
         if (std::ranges::any_of(traffic.answeredCallSteps, [&](std::size_t call) {
                 return step(call).request.kind == RequestKind::Snapshot

@@ -11,15 +11,18 @@ namespace {
 
 constexpr std::size_t kLeastHeartbeats = 15;
 constexpr std::size_t kLeastSampleSize = 4;
-/// The paper has an order of magnitude between heartbeats and election timeouts (§5.6).
+/// Heartbeats may be excessive if more than this many fit into the shortest election timeout. The
+/// paper asks for just one order of magnitude between broadcast time and timeout (§5.6).
 constexpr std::int64_t kExcessHeartbeatsPerTimeout = 25;
 constexpr std::int64_t kTooShortIntervalMicros = 20'000;
-/// The labs allow ten heartbeats per second.
+/// The MIT labs allow ten heartbeats per second. An interval below this limit is reported if the
+/// test complains about the number of RPCs.
 constexpr std::int64_t kLabHeartbeatLimitMicros = 90'000;
 
 } // namespace
 
-/// Measures the heartbeats of an idle leader: equal ones, each after the reply to the one before.
+/// Records the interval between two heartbeats of an idle leader. The two requests must be equal,
+/// and the follower must have answered the first, without refusing it, before the second is sent.
 void ProgressAnalysis::recordHeartbeatInterval(const StepWithServerStates &call)
 {
     const RecordedStep &line = call.step;
@@ -57,8 +60,9 @@ void ProgressAnalysis::recordNeedlessElection(const StepWithServerStates &start)
                                        traffic.answeredCallSteps.size() >= kLeastSampleSize});
 }
 
-/// "broadcastTime ≪ electionTimeout" (§5.6). A busy computer may delay some heartbeats, but then
-/// the others show that the two fit.
+/// Reports election timeouts that are too short, or that a leader's requests do not reset:
+/// "broadcastTime ≪ electionTimeout" (§5.6). A busy computer may delay some heartbeats, but the
+/// other heartbeats then show that their interval fits the timeout.
 void ProgressAnalysis::reportTimeoutProblems()
 {
     if (const std::int64_t usual = m_evidence.medianElectionTimeout();
@@ -136,8 +140,8 @@ void ProgressAnalysis::reportExcessRpcs()
                  isRpcComplaint ? RecordedFinding::Kind::Progress : RecordedFinding::Kind::Hint});
     if (!isRpcComplaint)
         return;
-    std::map<std::string, std::pair<std::size_t, std::int64_t>>
-        calls; // the first, and their number
+    // For each RPC type and source line: the step of the first call, and the number of calls.
+    std::map<std::string, std::pair<std::size_t, std::int64_t>> calls;
     std::int64_t entries = 0;
     for (std::size_t at = 0; at < m_evidence.recording.steps.size(); ++at) {
         if (const RecordedStep &call = step(at); call.kind == Kind::Call) {

@@ -8,11 +8,13 @@ namespace flotilla {
 
 namespace {
 
-/// The network of the labs gives up a call after 7 s at the latest.
+/// A call that lasts longer than this is stuck: the simulated network of the MIT labs fails a call
+/// after at most 7 s.
 constexpr std::int64_t kLongestCallMicros = 8'000'000;
 constexpr std::size_t kLeastUnansweredCalls = 3;
 
-/// Returns what the holder of a lock does; "" if that is not known to be a fault.
+/// Describes why the holder of `lock` does not release it. Returns "" if the recorded reason is not
+/// a known fault.
 std::string blockedWords(const LongLockHoldReport &lock)
 {
     if (lock.blockedOn == "chan send")
@@ -28,7 +30,9 @@ std::string blockedWords(const LongLockHoldReport &lock)
 
 } // namespace
 
-/// Returns true if it is reported. A busy computer may hold up a right program for a while.
+/// Checks the `LockHeld` step `held`, and returns true if it reports a finding. `isReleased` is
+/// true if the server has released the lock since. A lock that is held for a while is not always a
+/// fault, because a busy computer can pause a correct program.
 bool ProgressWatch::checkHeldLock(std::size_t held, bool isReleased)
 {
     const RecordedStep &line = step(held);
@@ -39,7 +43,8 @@ bool ProgressWatch::checkHeldLock(std::size_t held, bool isReleased)
     const bool hasLasted =
         !isReleased
         && m_evidence.runningMicrosBetween(begin, m_evidence.currentStep) >= idleLimitMicros() / 2;
-    // Another function may unlock, so only time shows that an Unlock is missing.
+    // A function may return and leave the unlocking to another function. So Unlock counts as
+    // missing only if the lock stays held for a long time.
     const std::string why = lock.blockedOn == "returned" && !hasLasted ? "" : blockedWords(lock);
     const bool runs = lock.blockedOn == "running" || lock.blockedOn == "runnable";
     const bool isStuck =
@@ -73,8 +78,11 @@ bool ProgressWatch::checkHeldLock(std::size_t held, bool isReleased)
     return true;
 }
 
-/// A request whose term is not recorded yet was sent from a section that has not ended. If two servers
-/// wait for each other like that, neither handler gets the lock. Returns true if it is reported.
+/// Reports two servers that call each other while holding their locks, so that neither handler can
+/// run. Returns true if it reports `server`.
+///
+/// A request was sent with the lock held if its term is newer than its sender's recorded term,
+/// because a state change is recorded only at the unlock.
 bool ProgressWatch::checkRpcDeadlock(std::uint8_t server)
 {
     const auto waitsLocked = [this](std::uint8_t caller, std::size_t callee) {
@@ -103,8 +111,11 @@ bool ProgressWatch::checkRpcDeadlock(std::uint8_t server)
     return false;
 }
 
-/// A server that is cut off still sends, and calls to one that is gone fail. Calls that never return
-/// wait for its lock. Returns true if it is reported.
+/// Reports a server that neither handles nor sends anything while calls to it never return. Returns
+/// true if it reports `server`.
+///
+/// Such calls are waiting for the server's lock. A partitioned server would still send requests,
+/// and calls to a stopped server would fail.
 bool ProgressWatch::checkSilentServer(std::uint8_t server, std::size_t at)
 {
     const WatchedServer &watched = m_watchedServers[server];
@@ -124,7 +135,7 @@ bool ProgressWatch::checkSilentServer(std::uint8_t server, std::size_t at)
         std::ranges::any_of(watched.incomingCallStepsWhileSilent,
                             [this](std::size_t call) { return step(call).returnStep != kNone; });
     const bool isCertain = longest > kLongestCallMicros;
-    // A recorder that knows the process would have told of a held lock.
+    // A recorder that writes `Alive` lines would also have reported a lock that is held for long.
     const bool reportsHeldLocks = step(watched.startStep).writesAliveLines;
     if (!isCertain && (someReturn || reportsHeldLocks))
         return false;

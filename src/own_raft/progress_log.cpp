@@ -10,11 +10,12 @@ namespace flotilla {
 
 namespace {
 
-/// A program may give up waiting for a reply that takes longer.
+/// A reply is prompt if it arrives within this time. A program may stop waiting for slower replies.
 constexpr std::int64_t kPromptReplyMicros = 30'000;
 constexpr int kLongStreakMisses = 8;
 constexpr std::int64_t kLongStreakMicros = 700'000;
-/// A leader that goes back further at once follows a hint, and does not just miss some replies.
+/// A leader that lowers prevLogIndex by more than this at once is following a hint from the
+/// follower. Smaller jumps can result from missed replies.
 constexpr std::int64_t kMostBacktrackEntries = 3;
 
 } // namespace
@@ -116,7 +117,8 @@ void ProgressWatch::handleRefusalReply(const StepWithServerStates &callReturn,
             link.refusedAppendStreak.missCount > 0 ? link.refusedAppendStreak.stuckValue : prev);
         link.lastRefusedCallStep = sending;
     }
-    // Late replies and heartbeats from the end of the log do not interrupt the way back.
+    // Ignore late replies and refused heartbeats from the end of the log. They do not interrupt the
+    // leader's backtracking.
     MissedProgressStreak &backtrackingStreak = link.backtrackingStreak;
     const std::int64_t next = callReturn.after.next[call.to];
     if (backtrackingStreak.missCount > 0 ? prev >= backtrackingStreak.expectedValue
@@ -155,7 +157,8 @@ void ProgressWatch::handleSection(const StepWithServerStates &section)
         watched.uncommittedStreak.add(at, at, after.commit, due);
 }
 
-/// Returns the reply to a call with all its fields, since they may tell the leader where to go on.
+/// Returns a detail that quotes all fields of the reply to `call`, because extra fields may tell
+/// the leader which nextIndex to try.
 FindingDetail ProgressWatch::refusalDetail(const RecordedStep &call) const
 {
     const RecordedStep &callReturn = step(call.returnStep);
@@ -206,7 +209,7 @@ void ProgressWatch::checkRepeatedRefusals(std::uint8_t server, std::uint8_t peer
              .fitsUsualCause = false});
     if (isKnown && prev >= follower.snapshotIndex && prev <= leader.lastIndex()
         && follower.mayHaveEntryOf(leader, prev) && m_evidence.hasFinding(RuleId::RequestFields))
-        return; // nextIndex is right, and the request is wrong
+        return; // nextIndex is correct. The wrong request is already reported.
     const std::int64_t indexShift = call.request.indexShift;
     std::vector<FindingDetail> details;
     if (isKnown)
@@ -238,7 +241,8 @@ void ProgressWatch::checkRepeatedRefusals(std::uint8_t server, std::uint8_t peer
          .usesProgramIndexes = true});
 }
 
-/// Figure 2 lets a leader go back one entry at a time, so this only explains a test that has failed.
+/// Ends the backtracking streak for `peer`, and reports it if the leader went back only about one
+/// entry per request. Figure 2 allows that, so it is reported only if the test has failed.
 void ProgressWatch::checkSlowBacktracking(std::uint8_t server, std::uint8_t peer, bool isCaughtUp)
 {
     MissedProgressStreak &streak = m_watchedServers[server].links[peer].backtrackingStreak;

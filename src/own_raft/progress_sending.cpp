@@ -11,13 +11,14 @@ namespace {
 
 /// A busy computer may delay a heartbeat for almost this long.
 constexpr std::int64_t kLeastHeartbeatGapMicros = 500'000;
-/// From the end of one round of heartbeats to the next.
+/// The longest expected time from the end of one round of heartbeats to the next round.
 constexpr std::int64_t kHeartbeatRoundMicros = 250'000;
-/// The calls of one round leave within this time.
+/// All calls of one round of heartbeats are sent within this time.
 constexpr std::int64_t kSendBurstMicros = 50'000;
-/// A process that runs writes Alive more often than this.
+/// A running process writes a line (at least `Alive`) more often than this.
 constexpr std::int64_t kLongestAliveGapMicros = 450'000;
-/// So many heartbeats beside an unanswered call show that rounds do not wait for replies.
+/// If this many heartbeats are sent while an older call is unanswered, the program evidently does
+/// not wait for replies between rounds.
 constexpr int kManyOverlappingHeartbeats = 12;
 
 } // namespace
@@ -50,8 +51,8 @@ void ProgressWatch::trackOutgoingRequest(const StepWithServerStates &call)
         link.repeatedSnapshotStreak = {};
 }
 
-/// Returns the call that a leader has waited for from a step until now, without sending any other
-/// request; kNone if there is no such call.
+/// Returns the step of a call that `leader` has been waiting for since step `begin`, without
+/// sending any other request. Returns kNone if there is no such call.
 std::size_t ProgressWatch::findBlockingCall(std::uint8_t leader, std::size_t begin) const
 {
     const std::int64_t from = step(begin).micros;
@@ -72,7 +73,8 @@ std::size_t ProgressWatch::findBlockingCall(std::uint8_t leader, std::size_t beg
     return call == calls.rend() ? kNone : *call;
 }
 
-/// Returns for how long the process of a step's server has not run since that step.
+/// Returns how long the process of the server of step `begin` has been paused since that step. Each
+/// gap between its lines that exceeds kLongestAliveGapMicros counts as a pause.
 std::int64_t ProgressWatch::processPauseMicros(std::size_t begin) const
 {
     std::int64_t micros = 0;
@@ -86,7 +88,10 @@ std::int64_t ProgressWatch::processPauseMicros(std::size_t begin) const
 }
 
 /// "Send initial empty AppendEntries RPCs (heartbeat) to each server; repeat during idle periods to
-/// prevent election timeouts" (Figure 2). The pause of a leader's requests to a peer ends now.
+/// prevent election timeouts" (Figure 2).
+///
+/// Checks the time from the leader's last request to `peer` until the current step.
+/// `startsElection` is true if `peer` starts an election at this step.
 void ProgressWatch::checkHeartbeatGap(std::uint8_t leader, std::uint8_t peer, bool startsElection)
 {
     const WatchedServer &watched = m_watchedServers[leader];
@@ -106,7 +111,8 @@ void ProgressWatch::checkHeartbeatGap(std::uint8_t leader, std::uint8_t peer, bo
             {.peer = peer, .fitsUsualCause = false});
     if (m_evidence.runningMicrosBetween(begin, m_evidence.currentStep) < kLeastHeartbeatGapMicros)
         return;
-    // Its process may have been held up, or it may have been killed without Killed.
+    // Do not blame a leader whose process was paused, or that may have been stopped without a
+    // `Kill` step.
     const bool runs = step(watched.startStep).writesAliveLines
                           ? 2 * processPauseMicros(begin) < pause
                           : m_evidence.hasTestFailed();
@@ -115,12 +121,13 @@ void ProgressWatch::checkHeartbeatGap(std::uint8_t leader, std::uint8_t peer, bo
         last != kNone
         && (lastReturn == kNone || step(lastReturn).micros >= end - kHeartbeatRoundMicros);
     const bool hasArrived = last != kNone && step(last).handlerStep != kNone;
-    // If the follower's timeout has taken much longer than usual, the computer has held up both.
+    // If the follower's timeout took much longer than usual, a busy computer has paused both
+    // servers.
     const bool doesHarm = startsElection && hasArrived && !waits && pause < 2 * timeout;
     if (!runs || (!doesHarm && (!m_evidence.hasTestFailed() || pause < timeout)))
         return;
     if (watched.held != kNone && m_evidence.hasTestFailed())
-        return; // the finding is the lock
+        return; // Leave this to checkHeldLock(), because the held lock explains the gap.
     const std::string serverName = name(leader);
     const std::size_t awaited = waits || m_overlappingHeartbeatCount == kManyOverlappingHeartbeats
                                     ? kNone
@@ -129,7 +136,8 @@ void ProgressWatch::checkHeartbeatGap(std::uint8_t leader, std::uint8_t peer, bo
     FindingOptions extras{.peer = peer,
                           .fitsUsualCause = waitsForOther && watched.lastLockHeldStep < begin};
     extras.mayBeCausedByLoad = !waits && !waitsForOther;
-    // One call at a time is allowed.
+    // A leader may wait for a peer's reply before it calls that peer again, so that case is only a
+    // hint.
     extras.isCertain = !waits && (m_hasKillSteps || doesHarm || waitsForOther)
                        && pause >= kLeastHeartbeatGapMicros + m_evidence.longestProcessPause();
     if (last != kNone)
@@ -152,8 +160,8 @@ void ProgressWatch::checkHeartbeatGap(std::uint8_t leader, std::uint8_t peer, bo
         std::move(extras));
 }
 
-/// "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at
-/// nextIndex" (Figure 2).
+/// "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting
+/// at nextIndex" (Figure 2).
 void ProgressWatch::checkReplicationProgress(std::uint8_t leader, std::uint8_t peer,
                                              const RecordedServer &state)
 {

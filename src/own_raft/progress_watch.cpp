@@ -118,8 +118,8 @@ void ProgressWatch::checkStep(const StepWithServerStates &judged)
         watched.unappliedStreak.add(at, at, after.applied);
 }
 
-/// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower"
-/// (Figure 2).
+/// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to
+/// follower" (Figure 2).
 void ProgressWatch::handleNewerTermReply(const StepWithServerStates &callReturn,
                                          const RecordedStep &call)
 {
@@ -134,7 +134,8 @@ void ProgressWatch::handleNewerTermReply(const StepWithServerStates &callReturn,
             replies.hasAdoptedTerm = replies.hasAdoptedTerm
                                      || (later.kind == Kind::State && later.handlerStep == kNone
                                          && later.term >= term && later.role != Role::Candidate);
-            // Only a section after it is sure to have come too late.
+            // The server may be reacting to the reply here. The reply counts as ignored only if an
+            // earlier locked section has handled it, and it arrived at least 20 ms ago.
             if (section == kNone || later.micros - callReturn.step.micros < 20'000)
                 return;
             break;
@@ -271,7 +272,8 @@ void ProgressWatch::checkCandidateTimeout(std::uint8_t server, const RecordedSer
                                           std::size_t at, bool isKilled)
 {
     const WatchedServer &watched = m_watchedServers[server];
-    // A request of the leader may set the timer of a server that wrongly stays candidate.
+    // A server that wrongly stays candidate may still reset its timer for the leader's requests, so
+    // measure from the last reset.
     const std::int64_t since =
         step(std::max(watched.electionStartStep, watched.timerResetStep)).micros;
     const std::int64_t end =
@@ -295,8 +297,8 @@ void ProgressWatch::checkCandidateTimeout(std::uint8_t server, const RecordedSer
         {.mayBeCausedByLoad = m_hasRetriedElection && !waits});
 }
 
-/// "If election timeout elapses without receiving AppendEntries RPC from current leader or granting vote
-/// to candidate: convert to candidate" (Figure 2).
+/// "If election timeout elapses without receiving AppendEntries RPC from current leader or granting
+/// vote to candidate: convert to candidate" (Figure 2).
 void ProgressWatch::checkFollowerTimeout(std::uint8_t server, const RecordedServer &state,
                                          std::size_t at)
 {
@@ -319,7 +321,7 @@ void ProgressWatch::finish(std::size_t at, bool isStopped)
     for (std::size_t server = 0; server < m_watchedServers.size(); ++server)
         if (const RecordedServer &state = m_evidence.cluster.at(server); state.isUp)
             checkAtServerStop(static_cast<std::uint8_t>(server), state, at, isStopped);
-    // Single replies may be dropped, but not all of them.
+    // A program may drop some replies with a newer term, but must not ignore all of them.
     for (const auto &[kind, replies] : m_newerTermReplies)
         if (!replies.hasAdoptedTerm && replies.ignoredReplyScore >= kLeastIgnoredScore
             && !m_evidence.hasFinding(RuleId::NewerTerm))

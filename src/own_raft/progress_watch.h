@@ -10,73 +10,95 @@
 
 namespace flotilla {
 
-/// Checks the rules of Figure 2 that say what has to happen sooner or later.
+/// Checks the liveness rules of Figure 2, which say what has to happen eventually.
 ///
-/// No single step breaks such a rule: a message may be lost, and a program may drop a late reply. So
-/// the watch counts the occasions that a server has missed in a row, and reports them if the server
-/// has not caught up when its role, its life or the recording ends.
+/// No single step breaks such a rule, because a message may be lost and a program may drop a late
+/// reply. So this class counts the consecutive opportunities that a server has missed. It reports
+/// them if the server has not caught up when it changes its role or stops, or when the recording
+/// ends.
 class ProgressWatch {
 public:
     explicit ProgressWatch(Evidence &evidence);
 
     void checkStep(const StepWithServerStates &judged);
-    /// The test ends with this step. isStopped: it stops its servers there.
+    /// Runs the final checks when the test ends at step `at`. `isStopped` is true if the test stops
+    /// its servers at that step.
     void finish(std::size_t at, bool isStopped);
 
 private:
     using Kind = RecordedStep::Kind;
     static constexpr std::size_t kNone = RecordedStep::kNone;
 
-    /// Occasions in a row at which the same thing did not happen.
+    /// A series of consecutive missed opportunities to make the same progress.
     struct MissedProgressStreak {
-        std::int64_t stuckValue = 0;    ///< that should have changed
-        std::int64_t expectedValue = 0; ///< what it should have become
+        std::int64_t stuckValue = 0;    ///< The index or term that should have changed.
+        std::int64_t expectedValue = 0; ///< The value that `stuckValue` should have reached.
         int missCount = 0;
         std::size_t firstStep = 0;
         std::size_t lastStep = 0;
 
-        /// An occasion that began at one step and ended at another. Those that overlap count once.
+        /// Counts a missed opportunity that lasted from step `begin` to step `end`. Overlapping
+        /// opportunities count once. Starts a new streak if `stuck` differs from `stuckValue`.
         void add(std::size_t begin, std::size_t end, std::int64_t stuck, std::int64_t wanted = 0);
     };
-    /// What a leader has to do with one of its followers.
+    /// Tracks a server's requests to one peer, mainly a leader's replication to one follower.
     struct ReplicationToPeer {
         std::size_t lastCallStep = 0;
         std::int64_t acknowledgedIndex = 0;
         MissedProgressStreak refusedAppendStreak;
         MissedProgressStreak staleLeaderCommitStreak;
-        MissedProgressStreak backtrackingStreak;     ///< refusals, each a little further back
-        std::size_t lastRefusedCallStep = kNone;     ///< the call
-        std::size_t lastLeaderRequestStep = kNone;   ///< the last AppendEntries or InstallSnapshot
-        std::size_t nextIndexChangeStep = kNone;     ///< where nextIndex was set last
-        MissedProgressStreak unsentEntryStreak;      ///< accepted requests without the next entry
-        MissedProgressStreak repeatedSnapshotStreak; ///< answered ones, all with the same snapshot
+        /// Consecutive refusals with ever lower prevLogIndex. `stuckValue` is the first refused
+        /// index, and `expectedValue` the latest.
+        MissedProgressStreak backtrackingStreak;
+        /// The step of the last call that was refused promptly.
+        std::size_t lastRefusedCallStep = kNone;
+        /// The step of the leader's last request to this peer, not counting RequestVote.
+        std::size_t lastLeaderRequestStep = kNone;
+        std::size_t nextIndexChangeStep = kNone; ///< The step that last set the peer's nextIndex.
+        /// Requests that the peer has accepted, but that lacked the next entry it needs.
+        MissedProgressStreak unsentEntryStreak;
+        /// Answered InstallSnapshot requests that all carried the same snapshot.
+        MissedProgressStreak repeatedSnapshotStreak;
     };
+    /// The progress of one server since it last started. Members of type size_t are step indexes.
     struct WatchedServer {
         std::array<ReplicationToPeer, kMaxServers> links;
         MissedProgressStreak uncommittedStreak;
         MissedProgressStreak unappliedStreak;
         MissedProgressStreak ignoredNewerTermStreak;
         std::size_t startStep = 0;
-        std::size_t termOrRoleChangeStep = 0; ///< where its term or role has changed last
-        std::size_t timerResetStep = 0;       ///< where it last had a reason to set its timer
+        /// The step at which the server's term or role last changed.
+        std::size_t termOrRoleChangeStep = 0;
+        /// The last step at which the server had a reason to reset its election timer.
+        std::size_t timerResetStep = 0;
         std::size_t commitChangeStep = 0;
-        std::size_t electionStartStep = 0; ///< where the last one began
+        /// The step at which the server started its last election.
+        std::size_t electionStartStep = 0;
         std::size_t lastActiveStep = 0;
         std::size_t latestStep = 0;
-        std::int64_t lastAppliedIndex = 0; ///< to the service; a program may do without lastApplied
+        /// The log index that the server's last `Apply` step has applied. It is needed because a
+        /// program may have no lastApplied variable.
+        std::int64_t lastAppliedIndex = 0;
         std::size_t lastPreVoteStep = 0;
+        /// The latest `LockHeld` step while that lock is still held; otherwise kNone.
         std::size_t held = kNone;
-        std::size_t lastLockHeldStep = 0;                   ///< also if the lock is free again
-        std::vector<std::size_t> lateOrUnansweredCallSteps; ///< its own
-        std::vector<std::size_t>
-            incomingCallStepsWhileSilent; ///< calls to it since it was active last
+        /// The latest `LockHeld` step, even if the lock has been released since.
+        std::size_t lastLockHeldStep = 0;
+        /// The calls that this server has made as leader and that return late or never.
+        std::vector<std::size_t> lateOrUnansweredCallSteps;
+        /// The calls to this server since it last ran a locked section or sent a request.
+        std::vector<std::size_t> incomingCallStepsWhileSilent;
     };
-    /// Replies with a newer term to one kind of request.
+    /// Tracks how servers react to replies with a newer term, for one kind of request.
     struct NewerTermReplies {
         bool hasAdoptedTerm = false;
+        /// Grows by 2 for an ignored reply that a locked section has handled, and by at most 1 for
+        /// any other ignored reply.
         int ignoredReplyScore = 0;
         std::size_t firstStep = kNone;
-        std::size_t section = kNone; ///< that has handled one
+        /// The locked section that handled the reply of `firstStep`; kNone if there is no such
+        /// section.
+        std::size_t section = kNone;
     };
 
     // progress_log.cpp
@@ -122,24 +144,30 @@ private:
 
     [[nodiscard]] const RecordedStep &step(std::size_t at) const { return m_evidence.step(at); }
     [[nodiscard]] std::string name(std::int64_t server) const { return m_evidence.name(server); }
-    /// Returns how long a server may do nothing, in microseconds.
+    /// Returns how long a server may stay idle before that counts as a fault: four median election
+    /// timeouts, but at least 2 s.
     [[nodiscard]] std::int64_t idleLimitMicros() const;
 
     Evidence &m_evidence;
     std::vector<WatchedServer> m_watchedServers;
     std::map<RequestKind, NewerTermReplies> m_newerTermReplies;
-    /// Of sections that have done these things, on any server.
+    /// The places in the program's source that apply entries and that start elections.
     SourceCodeLocation m_applySourcePlace;
     SourceCodeLocation m_electionStartSourcePlace;
     std::size_t m_lastLeaderCommitStep = kNone;
-    int m_overlappingHeartbeatCount =
-        0; ///< heartbeats that leaders have sent while an older call was unanswered
+    /// The number of heartbeats that leaders have sent while an older call was still unanswered.
+    /// Counting stops at kManyOverlappingHeartbeats.
+    int m_overlappingHeartbeatCount = 0;
     bool m_hasKillSteps = false;
-    bool m_hasLeaderRequests = false;          ///< a leader has sent a request to another server
-    bool m_isMatchIndexRecorded = false;       ///< matchIndex is recorded
-    bool m_isLastAppliedEverAboveZero = false; ///< lastApplied has changed somewhere
-    bool m_isCommitIndexEverAboveZero = false; ///< commitIndex has
-    bool m_hasRetriedElection = false;         ///< a candidate has started another election
+    /// True if any request other than RequestVote is ever sent to another server.
+    bool m_hasLeaderRequests = false;
+    bool m_isMatchIndexRecorded = false; ///< True if matchIndex is recorded.
+    bool m_isLastAppliedEverAboveZero =
+        false; ///< True if any locked section sets lastApplied above 0.
+    bool m_isCommitIndexEverAboveZero =
+        false; ///< True if any server's commitIndex is ever above 0.
+    /// True if any candidate has started another election so far.
+    bool m_hasRetriedElection = false;
 };
 
 } // namespace flotilla

@@ -38,7 +38,9 @@ std::int64_t RecordedRaftState::firstDifferingIndex(const RecordedRaftState &oth
     return index + 1;
 }
 
-/// The entries that a snapshot stands for are in the log of a server that had committed them.
+/// Reconstructs the log of `server` up to `index`, for entries that a snapshot has replaced. Copies
+/// them from a server that has committed them. If there is no such server, pads the log with
+/// entries of term 0.
 void RecordedCluster::fillLogFromPeersUpTo(std::size_t server, std::int64_t index)
 {
     Log &log = m_servers[server].log;
@@ -60,14 +62,16 @@ void RecordedCluster::applyStep(const RecordedStep &step)
         return;
     }
     if (step.kind == RecordedStep::Kind::Start) {
-        const Log before = server.log; // what its snapshot stands for
+        // The old log supplies the entries that the snapshot has replaced.
+        const Log before = server.log;
         server = {};
         server.hasStarted = server.isUp = true;
         const std::int64_t snapshotIndex = step.snapshotIndex.value_or(0);
         server.log = before.prefix({static_cast<std::uint32_t>(
             std::min<std::int64_t>(snapshotIndex, before.lastIndex().value))});
     }
-    // A server's own snapshot ends at what it has committed.
+    // A snapshot beyond commitIndex must come from a leader, because a server takes its own
+    // snapshots only of committed entries.
     const bool isInstalled =
         step.snapshotIndex.value_or(0) > server.commit && step.kind != RecordedStep::Kind::Start;
     server.term = step.term.value_or(server.term);

@@ -11,15 +11,17 @@
 
 namespace flotilla {
 
-/// The variables that every server has, in the paper's words. The log keeps the entries that a snapshot
-/// has replaced; entries that no server is known to have had are of term 0.
+/// The Raft state that every server has, whatever its role. `log` keeps the entries that a snapshot
+/// has replaced. An entry that the recording does not reveal has term 0.
 struct RecordedRaftState {
     bool hasStarted = false;
     std::int64_t term = 0;
-    std::int64_t vote = -1; ///< any number but a server's: none
+    /// The server's votedFor. A number that is not a server's means no vote.
+    std::int64_t vote = -1;
     Role role = Role::Follower;
     std::int64_t commit = 0;
-    std::int64_t snapshotIndex = 0; ///< the last entry that is in its snapshot
+    /// The index of the last entry in the server's snapshot; 0 without a snapshot.
+    std::int64_t snapshotIndex = 0;
     Log log;
 
     [[nodiscard]] std::int64_t lastIndex() const { return log.lastIndex().value; }
@@ -29,31 +31,34 @@ struct RecordedRaftState {
                           : static_cast<std::int64_t>(
                               log.termAt({static_cast<std::uint32_t>(index)}).value);
     }
-    /// Returns nothing if the last entry is unknown.
+    /// Returns the term and index of the last entry, or nullopt if that entry is unknown.
     [[nodiscard]] std::optional<LogEnd> logEnd() const;
-    /// True unless the log is known to lack the entry before the new ones of an AppendEntries.
+    /// True unless this log is known to lack an entry that matches the prevLogIndex and prevLogTerm
+    /// of `request`.
     [[nodiscard]] bool mayHavePrevEntry(const RecordedRequest &request) const;
-    /// True unless the log is known to lack an entry of another log.
+    /// True unless this log is known to lack the entry that `other` has at `index`.
     [[nodiscard]] bool mayHaveEntryOf(const RecordedRaftState &other, std::int64_t index) const;
-    /// Returns the first index at which another log may lack an entry of this one.
+    /// Returns the index after the last position at which this log and the log of `other` have the
+    /// same term.
     [[nodiscard]] std::int64_t firstDifferingIndex(const RecordedRaftState &other) const;
 };
 
-/// A recorded server at one time.
+/// The complete state of a recorded server at one point in time.
 struct RecordedServer : RecordedRaftState {
     bool isUp = false;
     std::int64_t applied = 0;
-    std::optional<std::string> savedSnapshotFingerprint; ///< as in RecordedStep
+    std::optional<std::string>
+        savedSnapshotFingerprint; ///< See RecordedStep::savedSnapshotFingerprint.
     std::array<std::int64_t, kMaxServers> next{};
     std::array<std::int64_t, kMaxServers> match{};
 };
 
-/// The servers of a recording as its steps tell them, one after another.
+/// The current state of all servers while a recording is replayed step by step.
 class RecordedCluster {
 public:
     explicit RecordedCluster(std::size_t servers) : m_servers(servers) {}
 
-    /// Changes what the step tells to have changed.
+    /// Applies the state changes that `step` records to the step's server.
     void applyStep(const RecordedStep &step);
 
     [[nodiscard]] const RecordedServer &at(std::size_t server) const { return m_servers[server]; }

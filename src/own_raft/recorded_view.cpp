@@ -16,7 +16,8 @@ NodeId nodeIdFromRecording(std::size_t server)
     return {static_cast<std::uint8_t>(server)};
 }
 
-/// A number of a recording, which may be any, as an index.
+/// Converts a recorded number to an Index. Clamps it, because a faulty program can record any
+/// value.
 Index indexFromRecording(std::int64_t value)
 {
     return {static_cast<std::uint32_t>(std::clamp<std::int64_t>(value, 0, 0x7fffffff))};
@@ -53,7 +54,8 @@ void RecordedView::updateServer(const RecordedStep &step, const RecordedServer &
         status.votedFor = nodeIdFromRecording(static_cast<std::size_t>(now.vote));
     status.lastLogIndex = now.log.lastIndex();
     status.lastLogTerm = now.log.lastTerm();
-    // A broken program can commit what it does not have; what is drawn are entries.
+    // A faulty program can commit entries that it does not have, but only existing entries can be
+    // drawn as committed.
     status.commitIndex = std::min(indexFromRecording(now.commit), status.lastLogIndex);
     status.lastApplied = std::min(indexFromRecording(now.applied), status.commitIndex);
     if (now.role != status.role || isNewTerm)

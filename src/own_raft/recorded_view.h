@@ -13,9 +13,9 @@ class RecordedView {
 public:
     explicit RecordedView(const std::vector<std::string> &names);
 
-    /// Brings a server up to date with its state after a step.
+    /// Updates the view of the step's server. `now` is the server's state after `step`.
     void updateServer(const RecordedStep &step, const RecordedServer &now);
-    /// A vote that a candidate has got.
+    /// Adds `voter` to the votes of `candidate`, if that server is still a candidate.
     void addGrantedVote(std::uint8_t candidate, std::uint8_t voter);
 
     [[nodiscard]] const std::vector<ServerView> &servers() const { return m_servers; }
@@ -25,11 +25,13 @@ private:
     std::vector<ServerView> m_servers;
 };
 
-/// The request of a step as Flotilla's own message. log: of the sender.
+/// Converts the request of the step `call` to a Flotilla message. `log` is the sender's log, which
+/// supplies the entries if the request does not list them.
 [[nodiscard]] MessagePtr requestMessageOf(const RecordedStep &call, const Log &log);
-/// Returns what the reply to a request says, or what the section suggests if that is unknown.
+/// True if the request of the step `handler` was accepted. If the reply has no recorded voteGranted
+/// or success field, guesses from the server's vote or from the reply's term.
 [[nodiscard]] bool requestSeemsAccepted(const RecordedStep &handler);
-/// The reply that a server gives to a request of another.
+/// Converts the reply of the step `handler` to a Flotilla message for server `to`.
 [[nodiscard]] MessagePtr replyMessageOf(const RecordedStep &handler, std::uint8_t to, Term term);
 
 } // namespace flotilla

@@ -9,7 +9,8 @@
 
 namespace flotilla {
 
-/// Tells the steps of a recording in words, each with the line of the program's source.
+/// Builds the event list for a recording. Each line describes a step or a finding, and ends with
+/// its place in the program's source if that is known.
 class RecordedWords {
 public:
     explicit RecordedWords(const TraceHeader &header) : m_names(header.names)
@@ -17,11 +18,13 @@ public:
         m_words.begin(header);
     }
 
-    /// source: "" where an event has none. text: in place of the usual words, unless it is "".
+    /// Adds a line that describes `event`. `source` is its place in the program's source, or "" if
+    /// unknown. A non-empty `text` replaces the standard description.
     void addEvent(const Event &event, const std::string &source, const std::string &text = {});
-    /// A line in the program's own words, or in Flotilla's.
+    /// Adds a line whose text is already written, and appends `source` to it unless that is "".
     void addLine(FeedLine line, const std::string &source);
-    /// Returns the last lines so far that are news about a server or the cluster, oldest first.
+    /// Returns the last `count` lines that are about server `who` or about an election, oldest
+    /// first. Skips lines that are not news, such as heartbeats.
     [[nodiscard]] std::vector<FeedLine> recentNewsLinesAbout(NodeId who, std::size_t count) const;
     [[nodiscard]] std::vector<FeedLine> finish() { return std::move(m_feed); }
 
@@ -31,24 +34,27 @@ private:
     std::vector<FeedLine> m_feed;
 };
 
-/// How a server has handled a request.
+/// Describes how a server has handled a request.
 struct RequestHandlingDescription {
     Verdict verdict = Verdict::Plain;
-    std::string text; ///< "" if it has done what Figure 2 says, so that the usual words are true
+    /// A description of what the server did; "" if it followed Figure 2, so that the standard
+    /// description of `verdict` applies.
+    std::string text;
 };
 
-/// A section that handles a request, with the states that its words depend on.
+/// A step that handles a request, with the server states that are needed to describe it.
 struct HandledRequest {
     const RecordedStep &handler;
     const RecordedRaftState &before;
     const RecordedRaftState &after;
     const RecordedRaftState &sender;
     std::string senderName;
-    bool isVoteOfCurrentTerm = false; ///< votedFor was set in the current term
+    bool isVoteOfCurrentTerm = false; ///< True if votedFor was set in the current term.
 };
 
 [[nodiscard]] RequestHandlingDescription describeRequestHandling(const HandledRequest &handled);
-/// Returns what a leader makes of the reply to its call; "" if the usual words are true.
+/// Describes how a leader's locked section `section` reacts to the reply to `call`. Returns "" if
+/// the standard description applies.
 [[nodiscard]] std::string replyHandlingWords(const RecordedStep &section, const RecordedStep &call,
                                              bool isAccepted, const std::string &peer);
 

@@ -15,38 +15,44 @@
 
 namespace flotilla {
 
-/// A request of Figure 2, by what it asks for. Other: a message that the paper does not have.
+/// The kind of an RPC. `Other` is any RPC that the paper does not have, such as a pre-vote.
 enum class RequestKind { Vote, Append, Snapshot, Other };
 
-/// A request as the recorded program fills it in. A missing field is unknown.
+/// The arguments of an RPC, as the recorded program has filled them in. A missing field is unknown.
 struct RecordedRequest {
     RequestKind kind = RequestKind::Other;
-    std::string rpcName; ///< the name of the RPC
+    std::string rpcName; ///< The program's name for the RPC.
     std::optional<std::int64_t> from;
     std::optional<std::int64_t> term;
-    std::int64_t lastIndex = 0; ///< lastLogIndex, or lastIncludedIndex of a snapshot
+    /// The lastLogIndex of a RequestVote, or the lastIncludedIndex of an InstallSnapshot.
+    std::int64_t lastIndex = 0;
     std::optional<std::int64_t> lastTerm;
     std::int64_t prevIndex = 0;
     std::optional<std::int64_t> prevTerm;
-    std::int64_t entryCount = 0; ///< of entries
+    std::int64_t entryCount = 0;
     std::optional<std::int64_t> commit;
-    bool hasLastOrPrevIndex = false; ///< lastIndex or prevIndex is known
+    bool hasLastOrPrevIndex = false; ///< True if `lastIndex` or `prevIndex` is known.
     bool hasEntryCount = false;
-    /// lastIndex or prevIndex as the program has it: from 0 if it counts so, and also if it is negative.
+    /// The original value of `lastIndex` or `prevIndex`, in the program's own numbering, which may
+    /// start at 0. It may be negative.
     std::optional<std::int64_t> indexInProgramNumbering;
-    std::int64_t indexShift = 0; ///< added to the program's indexes, so that they count from 1
-    /// Empty if they are those of the sender's log.
+    /// The amount (0 or 1) that was added to the program's indexes so that they count from 1.
+    std::int64_t indexShift = 0;
+    /// The entries of an AppendEntries. They are recorded only if they differ from the sender's
+    /// log.
     std::optional<std::vector<Entry>> entries;
 
-    /// The index of the last entry that it has.
+    /// Returns the index of the last entry that an AppendEntries carries, or `prevIndex` if it
+    /// carries no entries.
     [[nodiscard]] std::int64_t lastNewIndex() const { return prevIndex + entryCount; }
-    /// True if it is known where in the log the entries of an AppendEntries belong.
+    /// True if prevLogIndex, prevLogTerm and the number of entries of an AppendEntries are all
+    /// known.
     [[nodiscard]] bool hasPrevEntryAndEntryCount() const
     {
         return hasLastOrPrevIndex && hasEntryCount && prevTerm;
     }
-    /// Returns the end of the candidate's log, if the request tells it. Before the first entry, a
-    /// negative term stands for 0.
+    /// Returns the term and index of the candidate's last entry, or nullopt if the request lacks
+    /// one of them. For an empty log, a negative term is returned as 0.
     [[nodiscard]] std::optional<LogEnd> logEnd() const
     {
         if (!hasLastOrPrevIndex || !lastTerm)
@@ -57,133 +63,166 @@ struct RecordedRequest {
 
 struct RecordedReply {
     std::optional<std::int64_t> term;
-    std::optional<bool> accepted; ///< voteGranted, or success
+    std::optional<bool> accepted; ///< The reply's voteGranted or success field.
 
-    std::string extraFieldsText; ///< the program's own fields, as in "XTerm 2, XIndex 7"
+    /// The program's additional reply fields as text, such as "XTerm 2, XIndex 7".
+    std::string extraFieldsText;
 
-    /// Compares the fields of Figure 2.
+    /// Compares the fields that Figure 2 defines, and ignores `extraFieldsText`.
     bool operator==(const RecordedReply &that) const
     {
         return term == that.term && accepted == that.accepted;
     }
 };
 
-/// From an index on, a log has these entries and no more.
+/// A change of a log: `entries` replaces everything from index `from` to the end.
 struct RecordedLogChange {
     std::int64_t from = 1;
     std::vector<Entry> entries;
 };
 
-/// A lock that has been held for a long time.
+/// A recorder's report that a server has held its lock for a long time.
 struct LongLockHoldReport {
+    /// A place in the source where `count` threads wait for the lock.
     struct Waiter {
         SourceCodeLocation place;
         std::int64_t count = 1;
     };
 
-    std::int64_t micros = 0;    ///< for how long
-    std::string blockedOn;      ///< why the holder does not go on, as in "chan send"; "" if unknown
-    std::string holderFunction; ///< where the holder is now
-    bool isReadLock = false;    ///< it is a read lock
+    std::int64_t micros = 0; ///< How long the lock has been held so far.
+    /// What the lock's holder is waiting for, such as "chan send"; "" if unknown.
+    std::string blockedOn;
+    std::string holderFunction; ///< The function that the lock's holder is in now.
+    bool isReadLock = false;    ///< True for a read lock.
     std::vector<Waiter> waiting;
 };
 
-/// One line of a recording. Fields of a server's state are there only if they have changed.
+/// One event line of a recording. Except in a `Start` step, the fields of the server's state are
+/// set only if they have changed.
+///
+/// A "section" is the code that a server runs between locking and unlocking its mutex. The recorder
+/// writes its line at the unlock.
 struct RecordedStep {
+    /// The event of the line. Files call the first five "make", "call", "got", "back" and "st".
     enum class Kind {
-        Start,    ///< a server starts, or starts again
-        Call,     ///< it sends a request
-        Handler,  ///< a locked section that handles a request
-        Return,   ///< a call returns; without a reply it has failed
-        State,    ///< any other locked section
-        Kill,     ///< the server is down from now on
-        Note,     ///< a text from the program
-        Apply,    ///< an entry or a snapshot goes to the service
-        LockHeld, ///< its lock has been held for a long time
-        Alive,    ///< its process still runs
+        Start,    ///< The server starts or restarts.
+        Call,     ///< The server sends a request.
+        Handler,  ///< The first locked section of an RPC handler.
+        Return,   ///< A call returns. A missing reply means that the call has failed.
+        State,    ///< Any other locked section.
+        Kill,     ///< The server is down from now on.
+        Note,     ///< A free text that the program has written.
+        Apply,    ///< The server passes an entry or a snapshot to its state machine.
+        LockHeld, ///< The server has held its lock for a long time.
+        Alive,    ///< The server's process is still running.
     };
     static constexpr std::size_t kNone = ~std::size_t{0};
 
     Kind kind = Kind::State;
-    std::size_t file = 0;   ///< in RaftRecording::files
-    std::uint64_t line = 0; ///< from 1
+    std::size_t file = 0;   ///< An index into RaftRecording::files.
+    std::uint64_t line = 0; ///< The line number in the file, counted from 1.
     std::int64_t micros = 0;
     std::uint8_t server = 0;
     SourceCodeLocation place;
     std::optional<std::int64_t> term;
-    std::optional<std::int64_t> vote; ///< -1: none
+    std::optional<std::int64_t> vote; ///< The server's votedFor; -1 means no vote.
     std::optional<Role> role;
     std::optional<std::int64_t> commit;
     std::optional<std::int64_t> applied;
     std::optional<std::int64_t> snapshotIndex;
-    std::optional<std::string>
-        savedSnapshotFingerprint; ///< stands for the snapshot on the disk; "": there is none
+    /// A text that changes whenever the snapshot on disk changes; "" if the disk has no snapshot.
+    std::optional<std::string> savedSnapshotFingerprint;
     std::optional<RecordedLogChange> log;
     std::map<std::uint8_t, std::int64_t> next;
     std::map<std::uint8_t, std::int64_t> match;
-    bool hasResetElectionTimer = false; ///< the election timer was set
-    bool writesAliveLines = false; ///< of Make: the process writes Alive for as long as it runs
-    bool hasZeroBasedLogIndexes =
-        false; ///< of Make: the recorder has added 1 to the program's indexes
-    bool ranBeforeRecordingBegan = false; ///< of Make: the server has run before
-    bool isAlteredInTransit = false; ///< of Got: the request or its reply has changed on its way
-    bool isAnswered = false;         ///< of Call and Got: the call returns with a reply
-    bool hasPanicked = false;        ///< of a section
-    bool endsLongLockHold = false;   ///< of a section that Held was written for
-    bool isSnapshot = false;         ///< of Apply
-    std::int64_t index = 0;          ///< of Apply
-    std::int64_t call = 0;      ///< number of the call of Call, Back, and of what handles its reply
-    std::int64_t handlerId = 0; ///< the same for all sections that handle one request; 0: unknown
-    std::uint8_t to = 0;        ///< of Call
-    RecordedRequest request;    ///< of Call and Got
-    std::optional<RecordedReply> reply; ///< of Back; of Got, as the handler has finished it
-    std::optional<std::int64_t>
-        claimedSender; ///< of Got: as in the request; `from` is the true one
-    std::string text;  ///< of Note
-    std::shared_ptr<const LongLockHoldReport> held; ///< of Held
+    bool hasResetElectionTimer = false; ///< True if the server has reset its election timer.
+    /// For `Start` steps: true if the server's process writes `Alive` lines for as long as it runs.
+    bool writesAliveLines = false;
+    /// For `Start` steps: true if the program counts entries from 0, so that the recorder has added
+    /// 1 to its indexes.
+    bool hasZeroBasedLogIndexes = false;
+    /// For `Start` steps: true if the server was already running before its recording began.
+    bool ranBeforeRecordingBegan = false;
+    /// For `Handler` steps: true if the request or its reply has changed in transit.
+    bool isAlteredInTransit = false;
+    /// For `Call` and `Handler` steps: true if the call returns with a reply.
+    bool isAnswered = false;
+    /// True if this locked section has ended with a panic or an exception.
+    bool hasPanicked = false;
+    /// True if this locked section has lasted so long that a `LockHeld` step has reported it.
+    bool endsLongLockHold = false;
+    /// For `Apply` steps: true if a snapshot is applied, false for an entry.
+    bool isSnapshot = false;
+    /// For `Apply` steps: the index of the entry, or the last index in the snapshot.
+    std::int64_t index = 0;
+    /// The id of the call that this step sends, returns from, or handles the reply to; 0 for other
+    /// steps.
+    std::int64_t call = 0;
+    /// An id shared by all locked sections that handle the same request; 0 if unknown.
+    std::int64_t handlerId = 0;
+    std::uint8_t to = 0;     ///< For `Call` steps: the server that receives the request.
+    RecordedRequest request; ///< The request of a `Call` or `Handler` step.
+    /// For `Return` steps: the reply that has arrived. For `Handler` steps: the reply as it was
+    /// when the handler finished.
+    std::optional<RecordedReply> reply;
+    /// For `Handler` steps that are linked to their call: the sender that the request names.
+    /// `request.from` is then the real sender.
+    std::optional<std::int64_t> claimedSender;
+    std::string text;                               ///< The text of a `Note` step.
+    std::shared_ptr<const LongLockHoldReport> held; ///< The details of a `LockHeld` step.
 
-    // The steps that belong together; kNone: not recorded.
-    std::size_t callStep = kNone;          ///< of Got, Back, and of a section that handles a reply
-    std::size_t handlerStep = kNone;       ///< of Call, and of the later sections of a handler
-    std::size_t returnStep = kNone;        ///< of Call and Got
-    std::size_t replyHandlingStep = kNone; ///< of Call: the first section that handles its reply
-    std::size_t handlerLastSectionStep =
-        kNone; ///< of Got: the last of the later sections of its handler
-    std::size_t nextStepOfSameServer = kNone; ///< the next step of the same server
+    // Links to related steps, as indexes into RaftRecording::steps. They are kNone if the related
+    // step is not recorded.
+    /// The `Call` step whose request or reply this step receives or handles.
+    std::size_t callStep = kNone;
+    /// For `Call` steps: the `Handler` step that handles the request. For the later locked sections
+    /// of a handler: the handler's first section.
+    std::size_t handlerStep = kNone;
+    /// For `Call` and `Handler` steps: the step at which the call returns.
+    std::size_t returnStep = kNone;
+    /// For `Call` steps: the caller's first locked section that handles the reply.
+    std::size_t replyHandlingStep = kNone;
+    /// For `Handler` steps: the handler's last locked section; kNone if it has only one.
+    std::size_t handlerLastSectionStep = kNone;
+    std::size_t nextStepOfSameServer = kNone; ///< The next step of the same server.
 
     [[nodiscard]] bool isLockedSection() const
     {
         return kind == Kind::Handler || kind == Kind::State;
     }
-    /// Returns what the reply says; nothing if that is unknown.
+    /// Returns the reply's voteGranted or success field, or nullopt if it is unknown.
     [[nodiscard]] std::optional<bool> accepted() const
     {
         return reply ? reply->accepted : std::nullopt;
     }
 };
 
-/// A mistake in the set-up that the recorder has seen.
+/// A mistake that the recorder has noticed in the way the program calls it.
 struct RecorderSetupMistake {
-    std::string untrustedPart; ///< the part of the recording that cannot be trusted, as in "log"
+    std::string untrustedPart; ///< The part of the recording that cannot be trusted, such as "log".
     std::string text;
     std::string source;
 };
 
-/// What a program recorded of one cluster, in the format flotilla-raft/1.
+/// The recording of one cluster in one test, read from files in the format flotilla-raft/1.
 struct RaftRecording {
-    std::string test; ///< "" if the header does not name one
+    std::string test; ///< The test's name; "" if the header has no name.
     std::vector<std::string> files;
-    std::vector<std::string> names; ///< of the servers
+    std::vector<std::string> names; ///< The servers' names.
     std::vector<RecordedStep> steps;
     std::vector<RecorderSetupMistake> setupMistakes;
     TestResult result = TestResult::Unknown;
-    std::string output;         ///< of a failed test
-    std::int64_t endMicros = 0; ///< of the last line
+    std::string output;         ///< The text that a failed test has printed.
+    std::int64_t endMicros = 0; ///< The time at which the recording ends.
     std::uint64_t lines = 0;
-    bool hasElectionTimerResets = false;      ///< it says when election timers are set
-    bool isCutOff = false;                    ///< the last line lacks its end and was left out
-    bool handlersOutlastFirstSection = false; ///< handlers go on after the section that has Got
-    bool recorderGotReplyCopies = false;      ///< Got was given a copy of the reply
+    bool hasElectionTimerResets = false; ///< True if resets of election timers are recorded.
+    bool isCutOff = false; ///< True if the last line was incomplete and has been left out.
+    /// True if some RPC handlers continue after their first locked section: they lock again, or
+    /// fill in the reply after unlocking.
+    bool handlersOutlastFirstSection = false;
+    /// True if the program gave the recorder a copy of a reply, so that the recorder missed the
+    /// values that the handler filled in.
+    bool recorderGotReplyCopies = false;
 
     [[nodiscard]] std::size_t servers() const { return names.size(); }
 };

@@ -16,7 +16,8 @@ namespace flotilla {
 
 namespace {
 
-/// A process that has written nothing for this long while others did has been killed.
+/// A process counts as killed if it has written nothing for this long before the recording's last
+/// step.
 constexpr std::int64_t kDeadProcessMicros = 1'000'000;
 
 bool isNumericServerId(const std::string &id)
@@ -24,7 +25,9 @@ bool isNumericServerId(const std::string &id)
     return !id.empty() && id.find_first_not_of("0123456789") == std::string::npos;
 }
 
-/// Returns the ids of all servers in order, with those that never occur: "" where they are unknown.
+/// Returns the sorted ids of all servers: those in `seen`, and those that never occur in the
+/// recording. `stated` is the cluster size from the header, or 0. A missing id that cannot be
+/// inferred is "".
 std::vector<std::string> completeServerIds(std::vector<std::string> seen, std::size_t stated)
 {
     std::ranges::sort(seen, [](const std::string &a, const std::string &b) {
@@ -46,7 +49,7 @@ std::vector<std::string> completeServerIds(std::vector<std::string> seen, std::s
     return seen;
 }
 
-/// Turns the ids of a program into numbers from 0.
+/// Maps the server ids that a program uses to consecutive numbers from 0.
 class ServerNumbers {
 public:
     ServerNumbers(const std::vector<RecordingFilePart> &parts, const ServerIdNumbering &ids);
@@ -59,8 +62,11 @@ private:
     indexesByServer(const ScannedLine::LogIndexesByServer &indexes) const;
 
     std::vector<std::string> m_ids;
-    std::vector<std::int64_t> m_serverNumbers; ///< by number of ServerIds; -1: no server
-    bool m_areIndexKeysServerIds = true;       ///< of nextIndex and matchIndex, and not positions
+    /// The server number for each id, indexed like ServerIdNumbering; -1 if the id is not a server's.
+    std::vector<std::int64_t> m_serverNumbers;
+    /// True if the keys of nextIndex and matchIndex are server ids. False if they are array
+    /// positions, in which case both variables are ignored.
+    bool m_areIndexKeysServerIds = true;
 };
 
 ServerNumbers::ServerNumbers(const std::vector<RecordingFilePart> &parts,
@@ -142,9 +148,12 @@ std::vector<RecordedStep> ServerNumbers::stepsOf(std::vector<ScannedLine> lines)
     return steps;
 }
 
-/// Programs that number entries from 0 say -1 for "no entry" in their messages, and the others say
-/// 0. Most of the messages decide, and those of the first election before all others. A -1 that
-/// every voter refuses is a mistake.
+/// True if the program numbers its log entries from 0. Such a program sends the index -1 for "no
+/// entry", while other programs send 0.
+///
+/// Only requests that refer to "no entry" are counted. The majority of the AppendEntries decides,
+/// unless most RequestVotes send 0. If only RequestVotes send -1, and no request is ever accepted
+/// and no leader elected, the -1 is taken as a bug.
 bool usesZeroBasedIndexes(const std::vector<RecordedStep> &steps)
 {
     std::int64_t byVotes = 0;
@@ -185,14 +194,16 @@ void makeRequestIndexesOneBased(std::vector<RecordedStep> &steps)
                 ++*request.commit;
         }
         request.indexInProgramNumbering = index - request.indexShift;
-        if (index < 0 && request.kind != RequestKind::Vote) { // it may stand for "no entries"
+        // A program may send a negative index to mean "no entries", so treat the index as unknown.
+        if (index < 0 && request.kind != RequestKind::Vote) {
             request.hasLastOrPrevIndex = false;
             index = 0;
         }
     }
 }
 
-/// Some programs apply their dummy entry at index 0. That matters only to a test that says so.
+/// Removes the `Apply` steps for index 0, because some programs apply their dummy entry. If the
+/// test complains about index 0, removes only the steps that apply a snapshot.
 void dropAppliedDummies(RaftRecording &recording)
 {
     const TestComplaint complaint = parseComplaint(recording.output);
@@ -204,8 +215,10 @@ void dropAppliedDummies(RaftRecording &recording)
     });
 }
 
-/// A log from 0 may go to a service that counts from 1, as that of the labs does. The recorder has
-/// then added 1 to an index that needs none.
+/// Subtracts 1 from the indexes of `Apply` steps if they are all too high by 1.
+///
+/// This happens if a program counts its log from 0, but its state machine counts from 1, as in the
+/// MIT labs. The recorder then adds 1 to an index that already counts from 1.
 void correctAppliedIndexes(RaftRecording &recording)
 {
     std::int64_t committed = 0;
@@ -222,10 +235,12 @@ void correctAppliedIndexes(RaftRecording &recording)
         step.index -= step.kind == RecordedStep::Kind::Apply ? 1 : 0;
 }
 
-/// A process that is killed cannot say so. It has died after its last line.
+/// Inserts a `Kill` step after the last line of each process that was killed, because such a
+/// process cannot record its own death.
 void insertMissingKillSteps(std::vector<RecordedStep> &steps)
 {
-    std::array<std::size_t, kMaxServers> last{}; // of a running process, from 1
+    // For each server, 1 + the index of the latest step of its process; 0 if no process is tracked.
+    std::array<std::size_t, kMaxServers> last{};
     std::set<std::size_t> deaths;
     for (std::size_t at = 0; at < steps.size(); ++at) {
         const RecordedStep &step = steps[at];

@@ -8,8 +8,8 @@
 
 namespace flotilla {
 
-/// Makes one recording of the parts that the machines of a cluster have written: numbers the servers
-/// from 0 and the entries from 1, orders the steps, and links those that belong together.
+/// Combines the parts that the machines of a cluster have written into one recording. Numbers the
+/// servers from 0 and the entries from 1, orders the steps, and links related steps.
 [[nodiscard]] Result<RaftRecording> assembleRecording(std::vector<RecordingFilePart> parts,
                                                       const ServerIdNumbering &ids,
                                                       const std::vector<std::string> &files);

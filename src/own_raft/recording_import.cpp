@@ -23,7 +23,8 @@ namespace flotilla {
 namespace {
 
 constexpr std::size_t kStepsPerProgressCall = 4096;
-/// A lost message is drawn this long; when its sender notices is no matter of the network.
+/// A lost message is drawn in flight for this long. The time at which its call fails is not used,
+/// because that depends on the sender's timeout and not on the network.
 constexpr Duration kLostMessageFlightTime{1000};
 constexpr std::size_t kEventsBeforeFinding = 5;
 
@@ -37,7 +38,7 @@ Violation violationOf(const RecordedFinding &finding)
             finding.seq};
 }
 
-/// Parts a recording into moments, and has them recorded like those of a run.
+/// Splits a recording into moments and records them in a timeline, like those of a simulated run.
 class RecordingImport {
 public:
     RecordingImport(const RaftRecording &recording, Diagnosis diagnosis);
@@ -77,10 +78,13 @@ private:
 
     const RaftRecording &m_recording;
     Diagnosis m_diagnosis;
-    std::multimap<std::size_t, RecordedFinding *> m_pendingFindings; ///< by step
-    std::vector<std::uint64_t> m_seqByStep;                          ///< of the last event, by step
-    std::array<std::int64_t, kMaxServers> m_voteTerms{};             ///< in which votedFor was set
-    /// The other servers whose votes have arrived, by candidate and term.
+    /// The findings that are not yet in the event list, keyed by step.
+    std::multimap<std::size_t, RecordedFinding *> m_pendingFindings;
+    /// For each step, the sequence number of the last event up to that step.
+    std::vector<std::uint64_t> m_seqByStep;
+    /// For each server, the term in which it last set votedFor.
+    std::array<std::int64_t, kMaxServers> m_voteTerms{};
+    /// The other servers whose votes have arrived, keyed by candidate and term.
     std::map<std::pair<std::uint8_t, std::int64_t>, std::set<std::uint8_t>> m_voters;
     RecordedCluster m_cluster;
     RecordedView m_view;
@@ -92,12 +96,15 @@ private:
     std::vector<RaftOptions> m_options;
     std::optional<Chronicler> m_chronicler;
     std::map<std::uint32_t, MessageView> m_messagesInFlight;
-    std::multimap<Instant, std::uint32_t> m_lostMessages; ///< still drawn until then
-    std::map<std::size_t, std::uint32_t> m_requestIds;    ///< ids, by step of the call
+    /// The ids of lost messages that are still drawn, keyed by the time at which they disappear.
+    std::multimap<Instant, std::uint32_t> m_lostMessages;
+    /// The message ids of requests, keyed by the step of the call.
+    std::map<std::size_t, std::uint32_t> m_requestIds;
     std::map<std::size_t, std::uint32_t> m_replyIds;
-    std::optional<std::uint8_t> m_openTurnServer; ///< whose turn is open
-    std::size_t m_lastTestStep = 0;               ///< as of lastStepOfTest()
-    bool m_isTestOver = false;                    ///< the test has begun to stop its servers
+    /// The server whose turn is being recorded; empty between turns.
+    std::optional<std::uint8_t> m_openTurnServer;
+    std::size_t m_lastTestStep = 0; ///< The result of lastStepBeforeShutdown().
+    bool m_isTestOver = false;      ///< True once the test has begun to stop its servers.
     Instant m_now;
     std::uint64_t m_seq = 0;
     std::uint32_t m_lastMessageId = 0;
@@ -162,7 +169,7 @@ void RecordingImport::closeTurn()
         m_recorder.endTurn(m_seq);
 }
 
-/// Messages that nobody has handled go before the next step.
+/// Removes the lost messages whose flight ends at or before `now`, and records their loss.
 void RecordingImport::dropLostMessagesUpTo(Instant now)
 {
     while (!m_lostMessages.empty() && m_lostMessages.begin()->first <= now) {
@@ -176,7 +183,7 @@ void RecordingImport::dropLostMessagesUpTo(Instant now)
     }
 }
 
-/// Returns the id of a new message, and keeps its fields.
+/// Returns the id for a new message, and stores the text of its `fields` in the diagnosis.
 std::uint32_t RecordingImport::registerMessage(const std::vector<std::string> &fields)
 {
     m_diagnosis.messages.resize(++m_lastMessageId);
@@ -235,7 +242,8 @@ void RecordingImport::sendReply(const RecordedStep &handler)
                 id, arrives, !call.isAnswered);
 }
 
-/// Returns the id of the request or reply that a step receives; 0 if none is under way.
+/// Returns the id of the request or reply that `step` receives, or 0 if that message is not in
+/// flight.
 std::uint32_t RecordingImport::receivedMessageId(const RecordedStep &step) const
 {
     const auto &ids = step.kind == Kind::Handler ? m_requestIds : m_replyIds;
@@ -243,7 +251,8 @@ std::uint32_t RecordingImport::receivedMessageId(const RecordedStep &step) const
     return id != ids.end() && m_messagesInFlight.contains(id->second) ? id->second : 0;
 }
 
-/// A reply that changes nothing is handled as soon as it is there.
+/// Imports a `Return` step, and counts the vote in its reply. If no recorded locked section handles
+/// the reply, the reply is delivered at this step.
 void RecordingImport::importReturn(const RecordedStep &callReturn)
 {
     if (callReturn.callStep == kNone || !callReturn.reply)
@@ -261,10 +270,10 @@ void RecordingImport::importReturn(const RecordedStep &callReturn)
     if (const std::uint32_t id = receivedMessageId(callReturn);
         id != 0 && call.replyHandlingStep == kNone)
         openTurn(callReturn, id, false);
-    addToStory(callReturn, what::Persisted{}); // with its votes
+    addToStory(callReturn, what::Persisted{}); // Lets the story see the updated votes.
 }
 
-/// A server starts or stops, which is no turn of its own.
+/// Imports a `Start` or `Kill` step. It is recorded as an action between turns, and not as a turn.
 void RecordingImport::importStartOrKill(std::size_t at)
 {
     const RecordedStep &step = m_recording.steps[at];
@@ -304,7 +313,7 @@ void RecordingImport::importSection(const RecordedStep &step)
     const MessagePtr message = id == 0 ? nullptr : m_messagesInFlight.at(id).message;
     openTurn(step, id, step.log.has_value() || step.snapshotIndex.has_value());
     ++m_seq;
-    Verdict verdict = Verdict::Plain; // unless it has done what Figure 2 says
+    Verdict verdict = Verdict::Plain; // Stays Plain if the server departs from Figure 2.
     if (message && step.kind == Kind::Handler) {
         const RecordedServer &now = m_cluster.at(step.server);
         const std::size_t sender = message->from.value;
@@ -326,7 +335,8 @@ void RecordingImport::importSection(const RecordedStep &step)
         sendReply(step);
 }
 
-/// A vote counts in the election that it may end.
+/// Adds the line for a received reply to the event list. A vote is described with the server's
+/// status before the step, because the vote may have ended the election.
 void RecordingImport::describeReply(const RecordedStep &step, const what::Receive &receive,
                                     const ServerView &before)
 {
@@ -378,7 +388,8 @@ std::string RecordingImport::electedWords(std::uint8_t leader)
              std::to_string(m_cluster.size()));
 }
 
-/// Names the servers that have the entries, whatever matchIndex says.
+/// Describes the commit of the entries `first` to `last`. Lists the servers whose logs have them,
+/// regardless of the leader's matchIndex.
 std::string RecordingImport::committedWords(std::uint8_t leader, std::int64_t first,
                                             std::int64_t last) const
 {
@@ -399,7 +410,7 @@ void RecordingImport::reportFindings(std::size_t at)
             std::ranges::find(m_recording.names, finding.server) - m_recording.names.begin();
         const NodeId who{static_cast<std::uint8_t>(server)};
         finding.at = m_now;
-        finding.seq = m_seq + 1; // of the line that tells it
+        finding.seq = m_seq + 1; // The number of the line that is added below.
         finding.events = m_words->recentNewsLinesAbout(who, kEventsBeforeFinding);
         std::erase_if(finding.events, [this](const FeedLine &line) {
             return std::ranges::count(m_diagnosis.findings, line.seq, &RecordedFinding::seq) > 0;
@@ -415,7 +426,7 @@ void RecordingImport::reportFindings(std::size_t at)
     }
 }
 
-/// Tells an event that Flotilla's own servers do not have.
+/// Adds a line to the event list for something that has no Event type, such as a finding.
 void RecordingImport::addFeedLine(std::uint8_t server, FeedKind kind, std::string text,
                                   const std::string &source)
 {
@@ -425,7 +436,7 @@ void RecordingImport::addFeedLine(std::uint8_t server, FeedKind kind, std::strin
                      source);
 }
 
-/// Tells a step that changes nothing in the cluster.
+/// Records a turn and a line in the event list for a step that does not change the cluster's state.
 void RecordingImport::addInformationalTurn(const RecordedStep &step, FeedKind kind,
                                            std::string text)
 {

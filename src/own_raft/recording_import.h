@@ -8,9 +8,14 @@
 
 namespace flotilla {
 
-/// Turns a recording into what the window shows of a trace: its events and their words. Faults become
-/// violations with their text and their kind as arguments, the worst first. Each finding gets the events before it.
-/// goOn: asked now and then with the share that is done, 0 to 1; false stops, as Refused.
+/// Converts a recording to a trace that the window can show, with events and their descriptions.
+///
+/// Each finding that is a fault becomes a violation, in the order of `diagnosis.findings`. The
+/// violation's arguments are the finding's text and kind. Findings, except those about the set-up,
+/// also get the events that precede them.
+///
+/// `shouldContinue` is called periodically with the progress, from 0 to 1. If it returns false, the
+/// import ends with Fault::Refused.
 [[nodiscard]] Result<ImportedTrace>
 importRecording(const RaftRecording &recording, Diagnosis diagnosis,
                 const std::function<bool(double)> &shouldContinue = {});

@@ -27,8 +27,8 @@ bool isBlankStart(const ScannedLine &line)
            && (!step.log || step.log->entries.empty());
 }
 
-/// A recorder that does not know the test writes one test after another into a file. The next one
-/// begins where all servers start with nothing.
+/// Splits `part` into its tests. A recorder that does not know the test's name writes consecutive
+/// tests into one file. A new test begins where all servers start with an empty state.
 std::vector<RecordingFilePart> splitIntoTests(RecordingFilePart part)
 {
     const std::size_t servers = serversWritingIn(part).size();
@@ -83,7 +83,7 @@ void RecordingReader::storeLine(LineScanResult scan, std::uint64_t number)
     RaftRecording &metadata = m_parts.back().metadata;
     ++metadata.lines;
     if (metadata.result != TestResult::Unknown)
-        return; // servers may go on after their test
+        return; // Ignore lines that servers write after their test has ended.
     if (line.kind == Scanned::Setup) {
         metadata.setupMistakes.push_back(
             {scan.extras.untrustedRecordingPart, line.step.text, line.step.place.at});
@@ -111,13 +111,14 @@ Result<Done> RecordingReader::parseLine(std::string_view text, std::uint64_t num
         return wrong(phrase("Recording", "the first line of a recording must be "
                                          "{\"schema\":\"flotilla-raft/1\"}; this version reads no "
                                          "other format"));
-    // A process that is killed may leave half a line, and another one appends to it.
+    // In a shared file, a killed process may leave half a line, to which another process appends
+    // its own line. Parse that appended line.
     const bool isShared = !isFirst && m_parts.back().header.startUnixMicros;
     if (const std::size_t last = text.rfind("{\"ev\":");
         !scan.problem.empty() && isShared && last != std::string_view::npos && last > 0)
         scan = scanRecordedLine(text.substr(last), m_ids);
     const bool isCutOff = !scan.problem.empty() && (scan.isCutOff || !text.ends_with('}'));
-    // What is left of a line that a shorter one has overwritten.
+    // Detect the tail of a line whose beginning was overwritten by a shorter line.
     const bool isRest = !isFirst && !text.starts_with('{') && text.ends_with('}')
                         && text.find('"') != std::string_view::npos;
     if (!scan.problem.empty() && (isRest || text.find('\0') != std::string_view::npos))
@@ -151,7 +152,7 @@ Result<Done> RecordingReader::read(TraceLines &lines, const std::string &name)
             continue;
         if (m_pendingCutOffLineError && !text.starts_with("{\"ev\":\"end\"")
             && !text.starts_with("{\"schema\":"))
-            return *m_pendingCutOffLineError; // the program has gone on behind it
+            return *m_pendingCutOffLineError; // The damaged line is in the middle of the recording.
         if (std::exchange(m_pendingCutOffLineError, std::nullopt))
             m_parts.back().metadata.isCutOff = true;
         if (auto taken = parseLine(text, number); !taken)
@@ -167,7 +168,7 @@ Result<Done> RecordingReader::read(TraceLines &lines, const std::string &name)
 Result<std::vector<RaftRecording>> RecordingReader::finish()
 {
     std::vector<std::vector<RecordingFilePart>> clusters;
-    std::set<std::size_t> writers; // of the last cluster
+    std::set<std::size_t> writers; // The servers of the last cluster.
     for (RecordingFilePart &part : m_parts) {
         std::set<std::size_t> own = serversWritingIn(part);
         const bool isNew = clusters.empty() || std::ranges::any_of(own, [&](std::size_t server) {

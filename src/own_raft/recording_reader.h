@@ -12,24 +12,26 @@ namespace flotilla {
 
 class TraceLines;
 
-/// The lines below one header.
+/// One header line of a recording file, and the lines up to the next header.
 struct RecordingFilePart {
     NonStepFields header;
     std::vector<ScannedLine> lines;
-    RaftRecording metadata; ///< all but its servers and steps
+    /// The data other than servers and steps, such as the test's result and output.
+    RaftRecording metadata;
 };
 
 /// Reads files in the format flotilla-raft/1 (resources/docs/own-raft-format.md).
 ///
-/// A program that breaks Raft's rules writes what contradicts itself, so nothing is refused for its
-/// content. An error means that a line cannot be understood; it names the line and the reason.
+/// A program that breaks Raft's rules may write a self-contradictory recording, so the reader does
+/// not reject a line for its meaning. If a line cannot be parsed, the error names the line and the
+/// reason.
 class RecordingReader {
 public:
-    /// name: of the file, for messages.
+    /// Reads all lines of one file. `name` is the file name to show in errors and findings.
     [[nodiscard]] Result<Done> read(TraceLines &lines, const std::string &name);
 
-    /// Returns one recording per test. Parts that follow each other and have different servers are
-    /// one cluster on several machines.
+    /// Returns one recording per test. Consecutive parts with no server in common are merged, as
+    /// one cluster that ran on several machines.
     [[nodiscard]] Result<std::vector<RaftRecording>> finish();
 
 private:
@@ -39,11 +41,14 @@ private:
     ServerIdNumbering m_ids;
     std::vector<std::string> m_files;
     std::vector<RecordingFilePart> m_parts;
-    std::size_t m_firstPartIndexOfCurrentFile = 0; ///< of the file that is being read
-    std::optional<Error> m_pendingCutOffLineError; ///< of the last line, if only its end is missing
+    /// The index in `m_parts` of the first part of the file that is being read.
+    std::size_t m_firstPartIndexOfCurrentFile = 0;
+    /// The error for the previous line, if that line was incomplete or overwritten. It is returned
+    /// only if the recording continues after that line.
+    std::optional<Error> m_pendingCutOffLineError;
 };
 
-/// Reads one file.
+/// Reads a single file, and returns one recording per test in it.
 [[nodiscard]] Result<std::vector<RaftRecording>> readRecordings(TraceLines &lines,
                                                                 const std::string &name);
 

@@ -25,38 +25,45 @@ public:
     explicit RuleJudge(Evidence &evidence);
 
     void checkStep(const StepWithServerStates &judged);
-    /// Returns the vote of a server in a term. votedFor does not tell: it may be left from an older one.
+    /// Returns the vote that `server` has given in `term`, if any. The recorded votedFor is not
+    /// enough, because it may be left over from an earlier term.
     [[nodiscard]] std::optional<Vote> voteOf(std::size_t server, std::int64_t term) const;
 
 private:
     using Kind = RecordedStep::Kind;
     static constexpr std::size_t kNone = RecordedStep::kNone;
 
-    /// What the judge knows of a server beside its state.
+    /// The data that the rules need about a server, in addition to its recorded state.
     struct TrackedServer {
-        /// What it has to find again when it restarts: from the last state on that another server
-        /// has seen something of.
+        /// The states that the server may restart with: the last state that another server has
+        /// observed, and all later states.
         std::vector<PastState> restorableStates;
-        std::map<std::int64_t, Vote> votes; ///< by term
-        std::size_t termStartStep = 0;      ///< where its term began
-        std::size_t voteChangeStep = 0;     ///< where votedFor changed last
-        std::int64_t highestReplyTerm = 0;  ///< the highest in a reply to it
-        std::int64_t lastLeaderRequestTerm =
-            -1; ///< of the last request of a leader that it has accepted
+        std::map<std::int64_t, Vote> votes; ///< The server's votes, keyed by term.
+        std::size_t termStartStep = 0;      ///< The step at which the server's current term began.
+        std::size_t voteChangeStep = 0;     ///< The step at which votedFor was last set.
+        std::int64_t highestReplyTerm = 0;  ///< The highest term in any reply to this server.
+        /// The term of the last AppendEntries or InstallSnapshot that was not stale; -1 before the
+        /// first such request.
+        std::int64_t lastLeaderRequestTerm = -1;
         std::size_t leaderRequestStep = 0;
-        std::int64_t indexKnownToMatchLeader =
-            0; ///< up to here, its log is known to be that leader's
-        std::size_t missedTimerResetStep = kNone; ///< it had to set its timer there, and has not
+        /// The log is known to match that of the leader of `leaderTerm` up to this index.
+        std::int64_t indexKnownToMatchLeader = 0;
+        /// The last step that should have reset the election timer but did not; kNone if the timer
+        /// has been reset since.
+        std::size_t missedTimerResetStep = kNone;
         std::int64_t timerResetMicros = 0;
-        bool nextSectionShowsRestoredState =
-            false;                         ///< its next section has the state from its disk
-        std::int64_t lastAppliedIndex = 0; ///< to the service
+        /// True if the server's next locked section will show the state that it has read from disk.
+        bool nextSectionShowsRestoredState = false;
+        /// The index of the last entry or snapshot that was applied.
+        std::int64_t lastAppliedIndex = 0;
         std::size_t lastApplyStep = kNone;
-        std::int64_t offeredSnapshotIndex =
-            0; ///< the last snapshot for a service that decides whether to install it
-        std::set<std::int64_t> snapshotIndexes; ///< the last indexes of those that it has had
+        /// The last index of the latest snapshot that was offered to a state machine that may
+        /// refuse to install it.
+        std::int64_t offeredSnapshotIndex = 0;
+        /// The last included indexes of all snapshots that the server has had since it started.
+        std::set<std::int64_t> snapshotIndexes;
     };
-    /// The replies to a server's requests of one term.
+    /// The votes and the acknowledged log indexes that a server has received in one term.
     struct ReplyTally {
         std::set<std::int64_t> voters;
         std::array<std::int64_t, kMaxServers> acknowledged{};
@@ -96,11 +103,14 @@ private:
     [[nodiscard]] bool replyChangesLeaderMatchIndex(const RecordedStep &handler) const;
     void checkLogTruncation(const StepWithServerStates &section, const RecordedStep &handler);
     void checkFollowerCommit(const StepWithServerStates &section, const RecordedStep &handler);
-    /// Returns the last index of an AppendEntries; without its number of entries, an upper bound.
+    /// Returns the index of the last entry in the AppendEntries that `handler` handles. Returns an
+    /// upper bound if the number of entries is not recorded.
     [[nodiscard]] std::int64_t lastSentIndex(const RecordedStep &handler) const;
-    /// Returns the term of an entry of a request; 0 if it is not known.
+    /// Returns the term of the entry for `index` in the request that `handler` handles, or 0 if it
+    /// is unknown.
     [[nodiscard]] std::int64_t sentEntryTerm(const RecordedStep &handler, std::int64_t index) const;
-    /// Returns where a request was sent, as the details of a finding.
+    /// Returns the details of a finding that show where the request of `handler` was sent. The list
+    /// is empty if the call is not recorded.
     [[nodiscard]] std::vector<FindingDetail> sendDetailsOf(const RecordedStep &handler) const;
 
     // rules_leader.cpp
@@ -126,15 +136,20 @@ private:
     Evidence &m_evidence;
     const RecordedCluster &m_cluster;
     std::vector<TrackedServer> m_trackedServers;
-    std::map<std::pair<std::int64_t, std::int64_t>, ReplyTally>
-        m_replyTallies; ///< by caller and term
-    /// Who asks for votes, and in which term. A program may have no role for a candidate.
+    /// The replies received so far, keyed by caller and term.
+    std::map<std::pair<std::int64_t, std::int64_t>, ReplyTally> m_replyTallies;
+    /// The (server, term) pair of every RequestVote. It identifies candidates even in a program
+    /// that has no candidate role.
     std::set<std::pair<std::int64_t, std::int64_t>> m_candidacies;
-    std::map<std::size_t, Log> m_senderLogByCall; ///< the sender's log, by step of the call
-    std::map<std::int64_t, std::size_t> m_electionWinSteps; ///< steps, by term
-    bool m_hasSnapshotApplySteps = false; ///< snapshots for the service are recorded
-    bool m_serviceInstallsSnapshots =
-        false; ///< the service decides whether a snapshot is installed
+    /// The sender's log at the time of each call that carries entries without listing them, keyed
+    /// by the step of the call.
+    std::map<std::size_t, Log> m_senderLogByCall;
+    /// For each term, the first step at which a server became its leader.
+    std::map<std::int64_t, std::size_t> m_electionWinSteps;
+    /// True if the recording has `Apply` steps for snapshots.
+    bool m_hasSnapshotApplySteps = false;
+    /// True if the program lets its state machine decide whether a received snapshot is installed.
+    bool m_serviceInstallsSnapshots = false;
     bool m_grantingVoteResetsTimer = false;
 };
 

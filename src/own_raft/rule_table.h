@@ -9,7 +9,7 @@
 
 namespace flotilla {
 
-/// Everything that a finding can be about. resources/docs/own-raft-findings.md describes them.
+/// The rules that a finding can refer to. resources/docs/own-raft-findings.md describes them.
 enum class RuleId : std::uint8_t {
     // Safety.
     StateIsPersistent,
@@ -69,10 +69,10 @@ enum class RuleId : std::uint8_t {
     StartIndex,
     GetState,
     Crash,
-    // These follow from other faults.
+    // Symptoms that result from other faults.
     NoLeader,
     EntryStuck,
-    // These only cost time.
+    // Faults that only slow the cluster down.
     CandidateFollows,
     ElectionTimer,
     // Mistakes in the set-up.
@@ -90,9 +90,11 @@ enum class RuleId : std::uint8_t {
     SetupApply,
 };
 
-/// The parts of a recording that rules rest on, as bits.
+/// Bit flags for the parts of a recording that a rule needs. A rule is skipped if one of its parts
+/// is missing or cannot be trusted.
 namespace premise {
-constexpr unsigned kState = 1U << 0U; ///< every rule needs it
+/// The term and role. Every rule needs them, except Crash, UnexportedField and the set-up rules.
+constexpr unsigned kState = 1U << 0U;
 constexpr unsigned kLog = 1U << 1U;
 constexpr unsigned kCommitIndex = 1U << 2U;
 constexpr unsigned kLastApplied = 1U << 3U;
@@ -110,20 +112,21 @@ constexpr unsigned kSavedSnapshot = 1U << 14U;
 } // namespace premise
 
 struct RuleDefinition {
-    using CodeByLanguage = std::array<const char *, 3>; ///< in Go, C++ and Python
+    using CodeByLanguage = std::array<const char *, 3>; ///< The same code in Go, C++ and Python.
 
     RuleId rule;
     const char *id;
-    RecordedFinding::Kind kind; ///< unless a finding has its own
+    RecordedFinding::Kind kind; ///< The default kind, which a single finding may override.
     unsigned premises;
     const char *section;
     std::string name;
-    std::string advice = {};     ///< the usual cause; of a mistake in the set-up, how to mend it
-    CodeByLanguage fixCode = {}; ///< that mend it
+    /// The usual cause of the fault. For a mistake in the set-up, how to correct it.
+    std::string advice = {};
+    CodeByLanguage fixCode = {}; ///< For a mistake in the set-up, the code that corrects it.
 };
 
-/// Returns all rules in the order of RuleId, in the user's language. noEntryIndex: the index that
-/// stands for no entry in the program, 0 or -1.
+/// Returns all rules in the order of RuleId, with texts in the user's language. `noEntryIndex` is
+/// the index that means "no entry" in the recorded program: 0 or -1.
 [[nodiscard]] std::vector<RuleDefinition> ruleTable(int noEntryIndex = 0);
 
 } // namespace flotilla

@@ -10,10 +10,12 @@ namespace flotilla {
 
 namespace {
 
-/// A service that decides whether to install a snapshot needs less time.
+/// The time that a server gets to install a received snapshot. It allows for a state machine that
+/// first decides whether to install it.
 constexpr std::int64_t kLongestInstallMicros = 400'000;
 
-/// True if a call carries one entry that is not in its sender's log, such as the marker of a heartbeat.
+/// True if a call carries one entry that is not in its sender's log, such as the marker of a
+/// heartbeat.
 bool carriesStrayEntry(const Evidence &evidence, std::size_t call)
 {
     const RecordedStep &sent = evidence.step(call);
@@ -87,13 +89,17 @@ void RuleJudge::checkRequestFromLeader(const StepWithServerStates &section)
         checkRefusedAppend(section);
 }
 
-/// Figure 2 has no other reason to refuse. A program may refuse a request that brings nothing new, or
-/// whose term is new to it, and still work.
+/// Reports a follower that refuses an AppendEntries although the term and prevLogIndex are
+/// acceptable. Applies to failed tests only.
+///
+/// The finding is only a hint if the request has no new entries or has a newer term, because a
+/// program can refuse such requests and still work.
 void RuleJudge::checkRefusedAppend(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;
     const RecordedRequest &request = step.request;
-    // A handler with several sections may not have finished its reply.
+    // Check the reply that the caller received, because a handler with several locked sections may
+    // not have finished its reply at this step.
     if (!step.isAnswered || m_evidence.step(step.returnStep).accepted() != false)
         return;
     if (!m_evidence.hasTestFailed() || request.prevIndex < before.snapshotIndex
@@ -113,7 +119,10 @@ void RuleJudge::checkRefusedAppend(const StepWithServerStates &section)
          .entries = {request.prevIndex, request.prevIndex}});
 }
 
-/// "Append any new entries not already in the log" (Figure 2). This only explains a failure.
+/// "Append any new entries not already in the log" (Figure 2).
+///
+/// Reports a follower that stores an entry with a different term than its leader has at that index.
+/// Applies to failed tests only.
 void RuleJudge::checkCopiedEntryTerms(const StepWithServerStates &section,
                                       const RecordedStep &handler)
 {
@@ -163,7 +172,7 @@ void RuleJudge::checkSnapshotInstalled(const StepWithServerStates &section)
             {.details = sendDetailsOf(step), .entries = {1, request.lastIndex + 1}});
 }
 
-/// True if the leader raises matchIndex for the reply to this request.
+/// True if the leader changes matchIndex when it handles the reply from the step `handler`.
 bool RuleJudge::replyChangesLeaderMatchIndex(const RecordedStep &handler) const
 {
     constexpr int kHandlingSteps = 64;
@@ -177,7 +186,9 @@ bool RuleJudge::replyChangesLeaderMatchIndex(const RecordedStep &handler) const
 }
 
 /// "2. Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm"
-/// (Figure 2). Returns true if it may contain one.
+/// (Figure 2).
+///
+/// Returns true if the log may contain such an entry.
 bool RuleJudge::checkPrevLogEntry(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;
@@ -216,7 +227,8 @@ void RuleJudge::checkEntriesStored(const StepWithServerStates &section)
                 return index;
         return std::int64_t{0};
     };
-    // The reply may name the last entry that the server has, and so accept only a part.
+    // If the request starts inside the snapshot, the server may accept only part of it and name its
+    // last entry in the reply.
     if (request.prevIndex < section.before.snapshotIndex
         || m_evidence.mayHoldInHandler(
             section.stepIndex,
@@ -238,8 +250,8 @@ void RuleJudge::checkEntriesStored(const StepWithServerStates &section)
          .fitsUsualCause = false});
 }
 
-/// "3. If an existing entry conflicts with a new one (same index but different terms), delete the existing
-/// entry and all that follow it" (Figure 2).
+/// "3. If an existing entry conflicts with a new one (same index but different terms), delete the
+/// existing entry and all that follow it" (Figure 2).
 void RuleJudge::checkLogTruncation(const StepWithServerStates &section, const RecordedStep &handler)
 {
     const auto &[at, step, before, after, serverName] = section;
@@ -265,12 +277,12 @@ void RuleJudge::checkLogTruncation(const StepWithServerStates &section, const Re
         return;
     const bool isRefused = !before.mayHavePrevEntry(request);
     if (isRefused && deleted >= request.prevIndex)
-        return; // the entry before the new ones conflicts
+        return; // The deletion is justified by a conflict at prevLogIndex.
     for (std::int64_t index = request.prevIndex + 1;
          !isRefused && index <= std::min(deleted, request.lastNewIndex()); ++index)
         if (index > before.snapshotIndex && sentEntryTerm(handler, index) != before.termAt(index))
-            return; // a conflict, or it is not known what was sent
-    // Entries that the leader lacks can never be committed.
+            return; // The entry conflicts, or the term that was sent is unknown.
+    // Deleting entries that the leader lacks is harmless, because it cannot commit them.
     const RecordedServer *leader =
         request.from ? &m_cluster.at(static_cast<std::size_t>(*request.from)) : nullptr;
     const bool isHarmless = leader && leader->hasStarted && before.termAt(deleted) != request.term
@@ -298,7 +310,7 @@ std::int64_t RuleJudge::lastSentIndex(const RecordedStep &handler) const
             m_evidence.step(handler.callStep).server, m_evidence.currentStep);
         for (auto state = states.rbegin(); state != states.rend(); ++state)
             if (state->term == handler.request.term)
-                return state->lastIndex(); // a leader only appends
+                return state->lastIndex(); // A leader's log only grows within its term.
     }
     return std::numeric_limits<std::int64_t>::max();
 }
@@ -319,7 +331,9 @@ std::int64_t RuleJudge::sentEntryTerm(const RecordedStep &handler, std::int64_t 
 }
 
 /// "5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)"
-/// (Figure 2). Entries that an earlier request of this leader has confirmed are as good.
+/// (Figure 2).
+///
+/// A follower may also commit entries that an earlier request from the same leader has confirmed.
 void RuleJudge::checkFollowerCommit(const StepWithServerStates &section,
                                     const RecordedStep &handler)
 {

@@ -8,10 +8,12 @@ namespace flotilla {
 
 namespace {
 
-/// An entry that is overtaken follows within this many steps of its server.
+/// After a gap in the applied indexes, this many of the server's steps are searched for the skipped
+/// entry.
 constexpr int kReorderSearchSteps = 256;
 
-/// Two lines of one function are the branches of a single applier.
+/// True if two places in the source that apply entries seem to belong to different threads. Two
+/// lines of the same function count as branches of a single apply loop.
 bool areDifferentAppliers(const SourceCodeLocation &one, const SourceCodeLocation &other)
 {
     return one.at != other.at && (one.function.empty() || one.function != other.function);
@@ -25,7 +27,8 @@ void RuleJudge::checkApplyOrder(const StepWithServerStates &apply)
 {
     const auto &[at, step, before, after, serverName] = apply;
     TrackedServer &tracked = m_trackedServers[step.server];
-    if (step.isSnapshot && m_serviceInstallsSnapshots) { // the service may refuse it
+    // The snapshot is only offered here, and the state machine may still refuse it.
+    if (step.isSnapshot && m_serviceInstallsSnapshots) {
         tracked.offeredSnapshotIndex = step.index;
         return;
     }
@@ -48,7 +51,7 @@ void RuleJudge::checkApplyOrder(const StepWithServerStates &apply)
                                    && complaint != TestComplaint::Kind::Unknown);
         if (skips)
             checkApplyGap(apply, std::move(details));
-        else // a service may ignore what it has seen
+        else // Possibly only a hint, because a state machine may ignore duplicates.
             m_evidence.report(
                 RuleId::ApplyOrder, at,
                 (step.isSnapshot
@@ -66,13 +69,17 @@ void RuleJudge::checkApplyOrder(const StepWithServerStates &apply)
     tracked.lastApplyStep = at;
 }
 
-/// A gap is no fault if it is a snapshot whose sending is not recorded, or entries without a command.
+/// Checks an `Apply` step that skips indexes. The gap is allowed if the skipped entries have no
+/// command. It is also allowed if they are covered by a snapshot whose application is not recorded,
+/// unless a skipped entry is applied later or the test complains about this index.
 void RuleJudge::checkApplyGap(const StepWithServerStates &apply, std::vector<FindingDetail> details)
 {
     const auto &[at, step, before, after, serverName] = apply;
     const TrackedServer &tracked = m_trackedServers[step.server];
     const std::int64_t last = tracked.lastAppliedIndex;
-    std::int64_t reached = step.index - 1; // by commands
+    // The last index that had to be applied before this step. The loop skips entries without a
+    // command.
+    std::int64_t reached = step.index - 1;
     while (reached > std::max(last, after.snapshotIndex) && reached <= after.lastIndex()
            && !after.log.at({static_cast<std::uint32_t>(reached)}).command)
         --reached;
@@ -92,9 +99,10 @@ void RuleJudge::checkApplyGap(const StepWithServerStates &apply, std::vector<Fin
         if (later.kind == Kind::Apply && later.index > last && later.index < step.index)
             overtaken = next;
     }
+    // The state machine may have restored the snapshot from disk itself after a restart.
     const bool isRestored = followsSnapshot && tracked.lastApplyStep == kNone
                             && !tracked.snapshotIndexes.empty()
-                            && reached == *tracked.snapshotIndexes.begin(); // by the service itself
+                            && reached == *tracked.snapshotIndexes.begin();
     const bool isUnrecorded =
         followsSnapshot && (isRestored || m_serviceInstallsSnapshots || !m_hasSnapshotApplySteps);
     const TestComplaint &complaint = m_evidence.complaint;
@@ -121,7 +129,7 @@ void RuleJudge::checkApplyGap(const StepWithServerStates &apply, std::vector<Fin
          .entries = {last + 1, step.index},
          .fitsUsualCause =
              overtaken != kNone
-             && (m_evidence.step(overtaken).place.at == step.place.at // a goroutine per entry
+             && (m_evidence.step(overtaken).place.at == step.place.at // One goroutine per entry.
                  || areDifferentAppliers(m_evidence.step(overtaken).place, step.place))});
 }
 
@@ -143,7 +151,8 @@ void RuleJudge::checkSnapshotSaved(const StepWithServerStates &section)
                                  phrase("Recording", "%1 restarts without its snapshot up to %2")
                                      .arg(serverName, integerText(after.snapshotIndex)),
                                  {.entries = {1, after.snapshotIndex + 1}});
-    // A later section may save it. Without enough of them that is unknown.
+    // One of the server's next few locked sections may still save the snapshot. Report nothing if
+    // the recording ends before them.
     constexpr int kSavingSections = 4;
     int sections = 0;
     for (std::size_t next = step.nextStepOfSameServer; sections < kSavingSections;

@@ -6,8 +6,8 @@
 
 namespace flotilla {
 
-/// "If command received from client: append entry to local log" is a rule for leaders, and the entry has
-/// the "term when entry was received by leader" (Figure 2).
+/// "If command received from client: append entry to local log" is a rule for leaders, and the
+/// entry has the "term when entry was received by leader" (Figure 2).
 void RuleJudge::checkNewEntryTerm(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;
@@ -15,7 +15,9 @@ void RuleJudge::checkNewEntryTerm(const StepWithServerStates &section)
     if (index <= before.lastIndex() || step.snapshotIndex || !m_evidence.hasTestFailed())
         return;
     const bool leads = before.role == Role::Leader || after.role == Role::Leader;
-    bool isCopied = false; // a handler may pass its entries to another thread
+    // True if the entry may come from a leader. An RPC handler may pass its entries to another
+    // thread, which appends them.
+    bool isCopied = false;
     for (std::size_t other = 0; other < m_cluster.size(); ++other)
         isCopied = isCopied
                    || (other != step.server
@@ -34,7 +36,9 @@ void RuleJudge::checkNewEntryTerm(const StepWithServerStates &section)
             {.entries = {before.lastIndex() + 1, index}});
 }
 
-/// Only a "term T > currentTerm" makes a follower, and then currentTerm is T (Figure 2).
+/// Reports a server that steps down for a message that gives it no reason to, or that goes to a
+/// higher term than it has received. For a "term T > currentTerm", Figure 2 sets currentTerm to T.
+/// Applies to failed tests only.
 void RuleJudge::checkStepDown(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;
@@ -96,7 +100,7 @@ void RuleJudge::checkLeaderRules(const StepWithServerStates &section)
         checkLeaderCommit(section);
 }
 
-/// True unless a server is known to lack an entry of the leader.
+/// True unless `peer` is known to lack the leader's entry at `index`.
 bool RuleJudge::peerMayHaveEntry(const StepWithServerStates &leader, std::size_t peer,
                                  std::int64_t index)
 {
@@ -137,7 +141,8 @@ void RuleJudge::checkLeaderCommit(const StepWithServerStates &section)
     const std::int64_t term = after.termAt(index);
     if (term == 0 || term == after.term)
         return;
-    // A program may go up to a committed entry of its own term one entry at a time.
+    // A program may raise commitIndex one entry at a time, towards an entry of its own term that a
+    // majority has.
     std::int64_t own = index;
     while (own <= after.lastIndex() && after.termAt(own) != after.term)
         ++own;
@@ -156,7 +161,10 @@ void RuleJudge::checkLeaderCommit(const StepWithServerStates &section)
 }
 
 /// "matchIndex[]: for each server, index of highest log entry known to be replicated on server
-/// (initialized to 0)" (Figure 2). A reply may tell more of a log than its request did.
+/// (initialized to 0)" (Figure 2).
+///
+/// A matchIndex above the acknowledged index is allowed if the follower has that entry, because a
+/// reply can report more of the log than its request covered.
 void RuleJudge::checkMatchIndex(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;
@@ -193,8 +201,8 @@ void RuleJudge::checkMatchIndex(const StepWithServerStates &section)
     }
 }
 
-/// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower"
-/// (Figure 2).
+/// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to
+/// follower" (Figure 2).
 void RuleJudge::checkNewerTermRequest(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;
@@ -232,7 +240,8 @@ void RuleJudge::checkNewerTermRequest(const StepWithServerStates &section)
         std::move(extras));
 }
 
-/// Adds to a finding of this section that it has counted a reply to a request of an older term.
+/// Adds a detail to the findings at this step if the leader is handling a reply to a request from
+/// an older term.
 void RuleJudge::addStaleReplyDetail(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;
@@ -248,7 +257,8 @@ void RuleJudge::addStaleReplyDetail(const StepWithServerStates &section)
                         .arg(serverName, name(call.to), integerText(*call.request.term))));
 }
 
-/// Notes what a reply may tell the caller.
+/// Counts `reply` as a vote from `peer`, or as an acknowledgement of log entries, unless it is a
+/// refusal.
 void RuleJudge::tallyReply(std::int64_t caller, std::uint8_t peer, const RecordedRequest &request,
                            const RecordedReply &reply)
 {
@@ -261,7 +271,8 @@ void RuleJudge::tallyReply(std::int64_t caller, std::uint8_t peer, const Recorde
     const std::int64_t index = !isKnown                                ? server.lastIndex()
                                : request.kind == RequestKind::Snapshot ? request.lastIndex
                                                                        : request.lastNewIndex();
-    if (request.kind == RequestKind::Vote || request.kind == RequestKind::Other) // of any name
+    // An RPC with an unknown name may be the program's RequestVote.
+    if (request.kind == RequestKind::Vote || request.kind == RequestKind::Other)
         replies.voters.insert(peer);
     else
         replies.acknowledged[peer] = std::max(replies.acknowledged[peer], index);

@@ -25,7 +25,8 @@ void RuleJudge::handleStart(const StepWithServerStates &start)
     if (const auto vote = tracked.votes.find(after.term);
         vote != tracked.votes.end() && vote->second.candidate != after.vote)
         tracked.votes.erase(vote);
-    if (after.term > before.term && m_cluster.isServer(after.vote)) // it was not recorded
+    // The server has voted in a term that the recording missed before the restart.
+    if (after.term > before.term && m_cluster.isServer(after.vote))
         tracked.votes[after.term] = {after.vote, at};
     tracked.termStartStep = tracked.voteChangeStep = at;
     tracked.timerResetMicros = step.micros;
@@ -36,11 +37,13 @@ void RuleJudge::handleStart(const StepWithServerStates &start)
     trackState(start);
 }
 
-/// "Persistent state on all servers: updated on stable storage before responding to RPCs" (Figure 2).
+/// "Persistent state on all servers: updated on stable storage before responding to RPCs"
+/// (Figure 2).
 ///
-/// A tester may copy a server's disk a moment before it stops the server. What the server did in
-/// between is lost, and nobody has seen any of it. So a state counts from when another server has.
-/// The disk may also be ahead of the recording, if the server was stopped in a section.
+/// A test may copy a server's disk shortly before it stops the server. The changes in between are
+/// lost, but no other server has observed them. So a state must survive a restart only once another
+/// server has observed it. The disk may also be ahead of the recording, if the server was stopped
+/// inside a locked section.
 void RuleJudge::checkRestoredState(const StepWithServerStates &start)
 {
     const std::vector<PastState> &states = m_trackedServers[start.step.server].restorableStates;
@@ -90,7 +93,8 @@ void RuleJudge::checkRestoredState(const StepWithServerStates &start)
     m_evidence.report(RuleId::StateIsPersistent, start.stepIndex, text, std::move(extras));
 }
 
-/// A lost term that no other server has seen breaks no rule, but a test may ask for it.
+/// Reports a hint if the test has failed and a server restarts with a lower term. Losing a term
+/// that no other server has observed breaks no rule, but a test may expect the term to persist.
 void RuleJudge::checkLostTerm(const StepWithServerStates &start)
 {
     const auto &[at, step, before, after, serverName] = start;
@@ -109,8 +113,11 @@ void RuleJudge::checkLostTerm(const StepWithServerStates &start)
          .place = m_evidence.step(entered).place});
 }
 
-/// If a server restarts with a state that it has had, returns the section that has changed this state.
-/// A blank state does not tell whether nothing was saved or nothing was read.
+/// Returns the step whose change was not saved. Looks for the latest state before step `since` that
+/// equals the state with which the server restarts, and returns the step that changed that state.
+///
+/// Returns kNone if no such state matches, or if the server restarts in term 0. An empty state does
+/// not show whether saving or reading has failed.
 std::size_t RuleJudge::firstUnsavedStep(const StepWithServerStates &start, std::size_t since) const
 {
     const RecordedServer &now = start.after;
@@ -133,7 +140,7 @@ bool RuleJudge::isLogPreserved(const RecordedRaftState &earlier,
                         || earlier.log.termAt(common) == restored.log.termAt(common);
     if (!m_evidence.trustsPremises(premise::kLog) || (agrees && common == last))
         return true;
-    // Entries of a newer leader have replaced them.
+    // The missing entries may have been replaced by those of a newer leader.
     return restored.log.lastTerm() > earlier.log.lastTerm()
            || (!agrees && restored.term > earlier.term);
 }
@@ -162,7 +169,8 @@ void RuleJudge::trackState(const StepWithServerStates &section)
         markStateSeenByOtherServer(m_evidence.step(step.callStep).server, step.callStep);
 }
 
-/// Another server has seen something of how this one was at that step.
+/// Notes that another server has observed the state that `server` had at step `at`. From now on,
+/// `server` must not restart with an older state.
 void RuleJudge::markStateSeenByOtherServer(std::uint8_t server, std::size_t at)
 {
     std::vector<PastState> &states = m_trackedServers[server].restorableStates;
@@ -188,7 +196,7 @@ void RuleJudge::checkTermAndIndexes(const StepWithServerStates &section)
                 .arg(serverName, integerText(before.commit), integerText(after.commit)),
             {.entries = {after.commit + 1, before.commit},
              .fitsUsualCause = step.kind == Kind::Handler});
-    // A snapshot may go to the service before the section that installs it.
+    // A snapshot may be passed to the state machine before the locked section that installs it.
     const std::int64_t applied = after.applied;
     if (applied > before.applied && applied > std::max(after.commit, after.snapshotIndex)
         && !m_evidence.holdsInNextSections(at, 2, [applied](const RecordedServer &server) {

@@ -8,7 +8,8 @@ namespace flotilla {
 
 namespace {
 
-/// Within this time a clock may show the same for two settings of a timer.
+/// Two resets of a timer within this time may read the same clock value, so that the second reset
+/// goes unnoticed.
 constexpr std::int64_t kClockResolutionMicros = 20'000;
 
 } // namespace
@@ -36,8 +37,8 @@ void RuleJudge::recordVote(const StepWithServerStates &section, std::int64_t ter
                 .arg(name(server), name(candidate), integerText(term), name(earlier->candidate)));
 }
 
-/// Reports that a server does not keep to its vote. The vote of a candidate for itself is harmless
-/// once it has given up, since nobody else counts it.
+/// Reports that a server has changed or cleared its `vote` within `term`. This is harmless if a
+/// candidate drops its vote for itself after giving up, because no other server counts that vote.
 void RuleJudge::reportVoteNotKept(const StepWithServerStates &section, const Vote &vote,
                                   std::int64_t term, std::string text)
 {
@@ -53,7 +54,11 @@ void RuleJudge::reportVoteNotKept(const StepWithServerStates &section, const Vot
     m_evidence.report(RuleId::OneVote, at, std::move(text), std::move(extras));
 }
 
-/// votedFor may also be set to the leader of the term, and change a section before the term does.
+/// Records a vote that the server has just given, and reports a vote that is cleared within its
+/// term.
+///
+/// Two habits of programs are tolerated: setting votedFor to the term's leader, and changing
+/// votedFor one locked section before currentTerm.
 void RuleJudge::checkVoteKept(const StepWithServerStates &section, const RecordedStep *handler)
 {
     const auto &[at, step, before, after, serverName] = section;
@@ -63,7 +68,9 @@ void RuleJudge::checkVoteKept(const StepWithServerStates &section, const Recorde
     const bool rises = !handler && after.term > before.term;
     const bool risesAlone = rises && after.vote == step.server
                             && m_trackedServers[step.server].highestReplyTerm < after.term;
-    if (isAsked || risesAlone) // it may have voted for the same server as in an earlier term
+    // Note the step even if votedFor is unchanged, because the server may vote for the same
+    // candidate as in an earlier term.
+    if (isAsked || risesAlone)
         m_trackedServers[step.server].voteChangeStep = at;
     const bool starts =
         rises
@@ -99,8 +106,8 @@ void RuleJudge::checkVoteRequest(const StepWithServerStates &section)
         checkRefusedVote(section);
 }
 
-/// "1. Reply false if term < currentTerm. 2. If votedFor is null or candidateId, and candidate's log is
-/// at least as up-to-date as receiver's log, grant vote" (Figure 2).
+/// "1. Reply false if term < currentTerm. 2. If votedFor is null or candidateId, and candidate's
+/// log is at least as up-to-date as receiver's log, grant vote" (Figure 2).
 void RuleJudge::checkGrantedVote(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;
@@ -116,9 +123,10 @@ void RuleJudge::checkGrantedVote(const StepWithServerStates &section)
     const auto earlier = voteOf(step.server, term);
     recordVote(section, term, from);
     if (earlier && earlier->candidate == from && earlier->step != at)
-        return; // it repeats its answer
-    // A program may count its entries differently in its messages.
+        return; // The server repeats a vote that it has already given.
 
+    // A program may number entries differently in its messages, so the candidate's real log is
+    // compared as well.
     const auto own = before.logEnd();
     const auto claimed = request.logEnd();
     const RecordedRaftState &candidate =
@@ -166,7 +174,7 @@ void RuleJudge::checkRefusedVote(const StepWithServerStates &section)
     if (!isFree || !isUpToDate || m_evidence.mayHandlerBeInterleaved(at))
         return;
     const std::size_t termStartStep = before.term == term ? tracked.termStartStep : at;
-    // §6 lets it refuse while it has a leader.
+    // §6 lets a server refuse votes while it believes that a leader exists.
     const bool hasLeader = tracked.lastLeaderRequestTerm >= 0
                            && step.micros - m_evidence.step(tracked.leaderRequestStep).micros
                                   < m_evidence.shortestElectionTimeout();
@@ -200,7 +208,7 @@ void RuleJudge::checkElectionWin(const StepWithServerStates &section)
         return;
     std::set<std::int64_t> voters = m_replyTallies[{step.server, after.term}].voters;
     voters.insert(step.server);
-    // The votes may have come before the recording has begun.
+    // The votes may have arrived before the recording began.
     const bool isRecorded =
         before.term != after.term
         || !m_evidence.step(m_trackedServers[step.server].termStartStep).ranBeforeRecordingBegan;
@@ -223,8 +231,8 @@ void RuleJudge::checkElectionWin(const StepWithServerStates &section)
                                   phrase("Recording", "%1 becomes leader").arg(name(other)))}});
 }
 
-/// "If election timeout elapses without receiving AppendEntries RPC from current leader or granting vote
-/// to candidate: convert to candidate" (Figure 2).
+/// "If election timeout elapses without receiving AppendEntries RPC from current leader or granting
+/// vote to candidate: convert to candidate" (Figure 2).
 void RuleJudge::checkTimerReset(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;
@@ -248,8 +256,9 @@ void RuleJudge::checkTimerReset(const StepWithServerStates &section)
         tracked.missedTimerResetStep = at;
 }
 
-/// A timer that seems not to be set may be one that is not recorded. It is a fault once an election
-/// starts much earlier than any timeout allows.
+/// Reports a missed reset of the election timer once the server starts an election much earlier
+/// than any timeout allows. A missing reset alone proves nothing, because the reset may just not be
+/// recorded.
 void RuleJudge::checkPrematureElection(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;

@@ -33,7 +33,8 @@ private:
 
     void checkSnapshotIndexes(const StepWithServerStates &section);
     void checkWatchTooEarly(const StepWithServerStates &start);
-    /// Reports it, unless the mistake is known already.
+    /// Reports a mistake at step `at`, and turns off the rules that need `premises`. Does nothing
+    /// if `at` is kNone, or if premise::kState or one of `premises` is already distrusted.
     void reportMistake(RuleId rule, std::size_t at, std::string text, unsigned premises);
     template <typename Test>
     [[nodiscard]] std::size_t firstStepWhere(const Test &test) const
@@ -52,7 +53,9 @@ private:
     const std::vector<RecordedStep> &m_steps;
     bool m_hasSnapshots = false;
     bool m_hasApplySteps = false;
-    bool m_isFirstIndexRight = false; ///< a server's first snapshot has left its entries in place
+    /// True if a server's first snapshot has left its last index unchanged. That shows that the
+    /// program gives the recorder the correct index of its first entry.
+    bool m_isFirstIndexRight = false;
 };
 
 void SetupCheck::reportMistake(RuleId rule, std::size_t at, std::string text, unsigned premises)
@@ -93,7 +96,8 @@ void SetupCheck::checkRecorderNotes()
             0);
 }
 
-/// A variable that the recording never has is unknown.
+/// Turns off the rules about state variables that never occur in the recording. Also reports
+/// missing `Apply` steps if the test complains about the order of applied entries.
 void SetupCheck::checkVariables()
 {
     const auto need = [this](auto variable, unsigned premises) {
@@ -117,7 +121,8 @@ void SetupCheck::checkVariables()
             {.place = SourceCodeLocation{}});
 }
 
-/// Names the rules that pass over a message because its term or its sender is not recorded.
+/// Marks rules as only partly checked if they have to skip messages whose term or sender is not
+/// recorded.
 void SetupCheck::checkMessageTerms()
 {
     using enum RuleId;
@@ -149,13 +154,14 @@ void SetupCheck::checkMessageTerms()
             {RequestVote1, RequestVote2, OneVote, VoteCleared, VoteGranted}, "candidateId");
 }
 
-/// Names the rules that have had an occasion, and lack a field or an optional line for it.
+/// Marks rules as only partly checked if they apply to this run, but need a field or an optional
+/// line that the recording lacks.
 void SetupCheck::checkOptionalFields()
 {
     using enum RuleId;
     using enum RequestKind;
     using Step = const RecordedStep &;
-    // True if there are such requests, and none of them has what the test looks for.
+    // True if there are requests of `kind`, but the predicate `has` is false for all of them.
     const auto lack = [this](RequestKind kind, const auto &has) {
         const auto is = [kind](Step step) { return step.request.kind == kind; };
         return hasStepWhere(is) && !hasStepWhere([&](Step step) { return is(step) && has(step); });
@@ -206,11 +212,13 @@ void SetupCheck::checkEntries()
         return step.log && !step.log->entries.empty();
     };
     const auto startsWithEntry = [&](const RecordedStep &step) {
-        // An entry of a later term is one that has outlived currentTerm in a restart.
+        // Only an entry of term 0 can be a dummy. An entry of a later term has survived a restart
+        // in which currentTerm was lost.
         return step.kind == Kind::Start && step.term == 0 && hasEntries(step) && step.log->from == 1
                && step.log->entries.front().term == Term{};
     };
-    // Some programs do count an entry that all servers start with.
+    // Some programs count their initial entry as a real entry. It is a dummy only if a RequestVote
+    // has lastLogIndex 0.
     if (!hasStepWhere(startsWithEntry) || hasStepWhere([](const RecordedStep &step) {
             return step.request.kind == RequestKind::Vote && step.request.hasLastOrPrevIndex
                    && step.request.lastIndex == 0;
@@ -267,7 +275,8 @@ void SetupCheck::checkRequests(RequestKind kind, unsigned calls, unsigned handle
             handlers);
 }
 
-/// A server's own snapshot changes neither the end of its log nor commitIndex.
+/// Detects wrongly recorded indexes from their changes at a snapshot. Taking a snapshot should
+/// change neither a server's last log index nor its commitIndex.
 void SetupCheck::checkSnapshotIndexes(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;
@@ -314,7 +323,8 @@ void SetupCheck::checkSnapshotIndexes(const StepWithServerStates &section)
                       premise::kCommitIndex | premise::kLastApplied);
 }
 
-/// A server that restarts with nothing, and has its state back in the next section.
+/// Reports a server that restarts with an empty state, but has its old state back in its next
+/// locked section. Such a program starts recording before it has read its disk.
 void SetupCheck::checkWatchTooEarly(const StepWithServerStates &start)
 {
     if (start.before.term == 0 || start.after.term != 0 || start.after.lastIndex() > 0)
@@ -359,7 +369,9 @@ void SetupCheck::checkSections()
     }
 }
 
-/// Without Killed, a recorder takes a restart for another cluster, and adds a number to its name.
+/// Reports a recording that begins in the middle of a test because the program does not call
+/// Killed(). The recorder then mistakes a restart for a new cluster, and appends a number to the
+/// test's name.
 void SetupCheck::checkKilledIsRecorded()
 {
     const std::string &test = m_evidence.recording.test;

@@ -11,26 +11,28 @@
 
 namespace flotilla {
 
-/// A point at which a cluster has stopped when its test ends. `server` is the leader, and `peer` the
-/// server that lags.
+/// The stage at which a cluster is stuck when its test ends. The inherited `server` is the leader,
+/// and `peer` is the server that lags behind. Both are -1 for NoLeader and UnstableLeader.
 struct Stall : ProblemScope {
     enum class Kind {
         NoLeader,
-        UnstableLeader,   ///< leaders keep losing their terms
-        CommandMissing,   ///< the leader lacks the command that the test waits for
-        NotReplicated,    ///< the peer lacks an entry
-        NotCommitted,     ///< a majority has it
-        CommitNotLearned, ///< the leader has committed it, and the peer has not
-        NotApplied,       ///< the peer has committed it
-        AllApplied        ///< all servers that the leader reaches have applied everything
+        UnstableLeader, ///< Leaders keep being replaced.
+        CommandMissing, ///< The leader's log lacks the command that the test waits for.
+        NotReplicated,  ///< The peer lacks an entry of the leader.
+        NotCommitted,   ///< A majority has an entry, but the leader has not committed it.
+        /// The leader has committed an entry that the peer has but has not committed, or the peer
+        /// keeps refusing the leader's requests.
+        CommitNotLearned,
+        NotApplied, ///< The peer has committed an entry, but has not applied it.
+        AllApplied  ///< No server that the leader reaches is known to lag behind.
     };
 
     Kind kind = Kind::AllApplied;
     std::size_t sinceStep = 0;
-    bool mayPeerBeDisconnected = false; ///< the peer does not answer
-    std::vector<FindingDetail>
-        reasons; ///< how it keeps the test from going on, each the reason for the one before
-    /// How the failed elections went, by term and candidate.
+    bool mayPeerBeDisconnected = false; ///< True if the peer does not answer the leader.
+    /// The explanation of why the test is stuck. Each item is the reason for the previous item.
+    std::vector<FindingDetail> reasons;
+    /// A description of each failed election, keyed by term and candidate.
     std::map<std::pair<std::int64_t, std::int64_t>, FindingDetail> failedElections;
 };
 

@@ -11,11 +11,11 @@
 
 namespace flotilla {
 
-/// A server's variables from a step on.
+/// A server's state from step `step` until its next change.
 struct PastState : RecordedRaftState {
     std::size_t step = 0;
-    std::size_t positionOfStartState =
-        0; ///< the place of the first state since its last start, in its history
+    /// The position, in the server's list of states, of the state with which it last started.
+    std::size_t positionOfStartState = 0;
 };
 
 /// Every state that the servers of a recording have had.
@@ -23,14 +23,16 @@ class StateHistory {
 public:
     explicit StateHistory(const RaftRecording &recording);
 
-    /// Returns the state after a step; one that is not made if the server has not started by then.
+    /// Returns the state of `server` after `step`. If the server has not started by then, the
+    /// state's `hasStarted` is false.
     [[nodiscard]] const PastState &after(std::size_t server, std::size_t step) const;
     [[nodiscard]] const PastState &before(std::size_t server, std::size_t step) const
     {
         return step == 0 ? m_notStartedState : after(server, step - 1);
     }
-    /// Returns the states from the server's last start to shortly after a step, oldest first. A
-    /// message can leave before the section that has made it is recorded.
+    /// Returns the states of `server` from its last start until shortly after `step`, oldest first.
+    /// The later states are included because a message can leave before the locked section that
+    /// built it is recorded.
     [[nodiscard]] std::span<const PastState> statesSinceStart(std::size_t server,
                                                               std::size_t step) const;
     [[nodiscard]] bool wasLeaderInTerm(std::int64_t server, std::int64_t term) const
@@ -38,14 +40,15 @@ public:
         return m_termLeaderPairs.contains({term, server});
     }
     [[nodiscard]] bool hasLeaders() const { return !m_termLeaderPairs.empty(); }
-    /// False for a program that has no such role.
+    /// True if any server is ever recorded as a candidate. Some programs have no candidate role.
     [[nodiscard]] bool hasCandidates() const { return m_hasCandidates; }
 
 private:
     [[nodiscard]] std::size_t stateCountUpTo(std::size_t server, std::size_t step) const;
 
-    std::vector<std::vector<PastState>> m_statesByServer;              ///< by server
-    std::set<std::pair<std::int64_t, std::int64_t>> m_termLeaderPairs; ///< term and server
+    std::vector<std::vector<PastState>> m_statesByServer; ///< One list of states per server.
+    /// The (term, server) pair of every leader.
+    std::set<std::pair<std::int64_t, std::int64_t>> m_termLeaderPairs;
     PastState m_notStartedState;
     bool m_hasCandidates = false;
 };
