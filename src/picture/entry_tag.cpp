@@ -14,10 +14,14 @@ namespace flotilla {
 
 namespace {
 
-constexpr qreal kWidestTag = 5.8;       ///< of the text, in sizes of its type
-constexpr qreal kWidestEntryPair = 4.9; ///< a wider one would fill the link between neighbours
+/// The maximum width of a tag's text, in multiples of its font size.
+constexpr qreal kWidestTag = 5.8;
+/// The maximum width of a text that names two entries, in multiples of its font size. A wider tag
+/// would fill the link between neighbouring servers.
+constexpr qreal kWidestEntryPair = 4.9;
 
-/// Returns "x=1" or "x=1, x=2"; of more entries than fit, the last one: "… x=3".
+/// Returns a text such as "x=1" or "x=1, x=2". For more entries, or two that are too wide, the text
+/// names only the last entry: "… x=3".
 QString entryTagText(const ClusterView &view, const AppendEntries &request, const Log &log)
 {
     const std::size_t count = request.entries.size();
@@ -32,7 +36,7 @@ QString entryTagText(const ClusterView &view, const AppendEntries &request, cons
                : kEarlierEntries.toString() + textOf(count - 1);
 }
 
-/// Returns the nose of a box around (0, 0); its tip comes first.
+/// Returns the triangular pointer of a box centred at (0, 0). The first vertex is the tip.
 QPolygonF tagPointerOf(QSizeF size, QPointF heading)
 {
     const qreal half = size.height() / 2;

@@ -8,22 +8,22 @@
 
 namespace flotilla {
 
-/// Begins the text of a tag that names only the last of its entries.
+/// The prefix of a tag's text if the tag names only the last of several entries.
 inline constexpr QStringView kEarlierEntries = u"… ";
 
 struct ClusterLayout;
 
-/// The figure of an AppendEntries that names its entries: a level box like their cells in the logs,
-/// with a nose towards the receiver.
+/// The shape of an AppendEntries in flight that names its entries. It is a horizontal box like a
+/// log cell, with a pointer towards the receiver.
 struct EntryTag {
-    QString text;   ///< "" for a message that has no tag
-    qreal type = 0; ///< in pixels
-    QSizeF size;    ///< of the box
+    QString text;   ///< Empty if the message is not drawn as a tag.
+    qreal type = 0; ///< The font size, in pixels.
+    QSizeF size;    ///< The size of the box, without the pointer.
 
     [[nodiscard]] static EntryTag of(const ClusterLayout &layout, const ClusterView &view,
                                      const Message &message);
     [[nodiscard]] QPainterPath outline(QPointF centre, QPointF heading) const;
-    /// Returns the box together with the nose.
+    /// Returns the bounding rectangle of the box and its pointer.
     [[nodiscard]] QRectF bounds(QPointF centre, QPointF heading) const;
 };
 

@@ -12,13 +12,14 @@ namespace flotilla {
 
 namespace {
 
-constexpr qreal kHistogramLabelHeight = 1.5; ///< above and below the bars, in sizes of type
+/// The height of the labels above and below the bars, in multiples of the font size.
+constexpr qreal kHistogramLabelHeight = 1.5;
 
 QString statisticsTextOf(const Histograms::Row &row)
 {
     QStringList figures;
     const auto add = [&figures](const QString &words, std::optional<Duration> length) {
-        if (length) // each figure stays on one line
+        if (length) // Non-breaking spaces keep each statistic on one line.
             figures << words.arg(lengthWords(*length)).replace(u' ', QChar::Nbsp);
     };
     add(Text::tr("half within %1"), row.distribution.within(500));
@@ -52,7 +53,7 @@ Histograms::Histograms(std::vector<Row> rows, qreal width, qreal barHeight, Them
     if (!ends.empty())
         m_binEdges = histogramEdges(std::ranges::min(ends), std::ranges::max(ends),
                                     static_cast<int>(width / (m_em * 0.55)));
-    // An empty column parts the runs that never ended from the others.
+    // An empty column separates the unfinished runs from the others.
     m_barSlotCount = std::max<std::size_t>(m_binEdges.size(), 6) + (hasNever ? 1 : 0);
     if (!hasNever && m_binEdges.size() > 6)
         --m_barSlotCount;
@@ -166,7 +167,8 @@ void Histograms::paintBars(QPainter &painter, std::size_t row, std::optional<Bar
     }
 }
 
-/// The labels are set from the right, so that "no end" always has its place.
+/// Paints the time axis of a row. Labels are placed from right to left, so that "no end" always
+/// gets room.
 void Histograms::paintAxis(QPainter &painter, std::size_t row) const
 {
     const qreal base = m_barBottomYs[row];
@@ -193,7 +195,8 @@ void Histograms::paintAxis(QPainter &painter, std::size_t row) const
         return count;
     };
     const auto roundest = std::ranges::max_element(m_binEdges, {}, zeros) - m_binEdges.begin();
-    const qreal columns = m_em * 4.2 / barSlotRect({row, 0}).width(); // that a label needs
+    // The number of columns that one axis label needs.
+    const qreal columns = m_em * 4.2 / barSlotRect({row, 0}).width();
     const int stride = columns > 10 ? 20 : columns > 5 ? 10 : columns > 2 ? 5 : columns > 1 ? 2 : 1;
     for (std::size_t column = m_binEdges.size(); column-- > 0;)
         if ((static_cast<std::ptrdiff_t>(column) - roundest) % stride == 0)

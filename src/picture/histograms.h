@@ -13,30 +13,34 @@ class QPainter;
 
 namespace flotilla {
 
-/// Distributions below each other, with the same axis of time.
+/// Draws histograms of durations, one below the other, on a common time axis.
 class Histograms {
 public:
     struct Row {
         QString title;
         Distribution distribution;
-        QString unfinishedRunsText = {};             ///< says how many never ended
-        std::optional<Duration> ownRunDuration = {}; ///< the length that is marked as "your run"
+        /// The text that says in how many runs the measured wait never ended.
+        QString unfinishedRunsText = {};
+        /// The duration to mark as "your run"; empty for no mark.
+        std::optional<Duration> ownRunDuration = {};
     };
-    /// The bar behind those of the axis has the runs that never ended.
+    /// Identifies one bar. An extra column right of the time axis counts the runs in which the
+    /// measured wait never ended.
     struct Bar {
         std::size_t row = 0;
         std::size_t column = 0;
         bool operator==(const Bar &) const = default;
     };
 
-    /// barHeight: in sizes of type.
+    /// Lays out `rows`. `width` is in pixels, and `barHeight` is in multiples of the font size.
     Histograms(std::vector<Row> rows, qreal width, qreal barHeight, Theme theme);
 
     [[nodiscard]] qreal height() const { return m_rowTops.back(); }
     void paint(QPainter &painter, std::optional<Bar> hovered = {}) const;
-    /// Returns the bar at or below a point, if it has runs.
+    /// Returns the bar whose column contains `point`, or nothing if that bar has no runs.
     [[nodiscard]] std::optional<Bar> barAt(QPointF point) const;
-    /// Returns a run of a bar; nothing for the bar of those that never ended.
+    /// Returns the index of the median run in a non-empty bar, or nothing for the bar of unfinished
+    /// runs.
     [[nodiscard]] std::optional<std::size_t> medianRunOf(Bar bar) const;
     [[nodiscard]] QString wordsOf(Bar bar) const;
     /// Returns all rows as text.
@@ -56,8 +60,9 @@ private:
     qreal m_barHeight;
     std::vector<Duration> m_binEdges;
     std::size_t m_barSlotCount = 0;
-    std::vector<qreal> m_rowTops{0};  ///< of the rows, and the end of the last
-    std::vector<qreal> m_barBottomYs; ///< on which the bars of each row stand
+    /// The y coordinate of each row's top, followed by the bottom of the last row.
+    std::vector<qreal> m_rowTops{0};
+    std::vector<qreal> m_barBottomYs; ///< The y coordinate of the bottom of each row's bars.
 };
 
 } // namespace flotilla

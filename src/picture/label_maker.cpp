@@ -26,7 +26,8 @@ bool isWordSeparator(QChar sign)
     return sign.isSpace() || (sign.isPunct() && sign != u'%');
 }
 
-/// Where the few words after a quotation begin, with its closing quote, as in `"Hello" committed`.
+/// Returns the position of the closing quote if a few words follow a quotation, as in
+/// `"Hello" committed`. Otherwise returns nothing.
 std::optional<qsizetype> endOfQuotation(const QString &text)
 {
     const qsizetype quote = text.lastIndexOf(u"\" ");
@@ -67,7 +68,8 @@ LabelMaker::LabelMaker(const QString &text, const QStringList &set, const LabelF
     for (qsizetype at = 1; at < std::min(text.size(), kLongestLabel); ++at) {
         if (!m_cutTester.splitsWord(at))
             word = at;
-        // A few letters of a later word add little, and may spell another word.
+        // Require more letters of a later word: a short fragment adds little, and may spell a
+        // different word.
         const qsizetype least =
             word <= 2 * kShortestWordPart ? kShortestWordPart : 2 * kShortestWordPart;
         if (word == at ? !isWordSeparator(text[at - 1])
@@ -92,7 +94,8 @@ QString LabelMaker::labelFromWords(bool keepsEnd) const
 
     KeptRanges differences;
     KeptRanges all = beginning;
-    // A difference takes room from the beginning, which may have told another rival apart.
+    // Keeping a difference shortens the beginning, which may then no longer distinguish some other
+    // text. So recheck the remaining texts after each addition.
     for (QStringList open = m_otherTexts; !open.isEmpty();) {
         const auto otherText = std::ranges::find_if(
             open, [&](const QString &one) { return !distinguishesFrom(all, one); });
@@ -119,7 +122,8 @@ QString LabelMaker::labelFromDifferingChars() const
             couldAbbreviate(labelOf(parts), otherText)
             && keepIfFits(parts, extendedToSafeCuts({at, at + 1})))
             differences.push_back(at);
-    // That character may occur elsewhere in the rival. Then its neighbours have to decide.
+    // The differing character may occur elsewhere in the other text. In that case, keep its
+    // neighbours too, until the label is unambiguous.
     for (const QString &otherText : m_otherTexts)
         for (const qsizetype at : {firstDifference(otherText),
                                    m_text.size() - 1 - sharedSuffixLength(m_text, otherText)})
@@ -141,7 +145,7 @@ std::optional<LabelMaker::KeptRanges> LabelMaker::beginningAndEnd() const
     for (qsizetype from = endOfQuotation(m_text).value_or(previousWordStart(m_text.size()));
          from > 0; from = previousWordStart(from)) {
         if (isInUnspacedScript(m_text[from]) && end.empty())
-            from = previousWordStart(from); // one character is rarely a word
+            from = previousWordStart(from); // One character is rarely a whole word.
         const bool isJoined = from > 0 && QStringView(u"-_/#").contains(m_text[from - 1]);
         if (!keepIfFits(end, {isJoined ? from - 1 : from, m_text.size()}))
             break;
@@ -195,7 +199,9 @@ void LabelMaker::keepPartOfWord(KeptRanges &parts, qsizetype at) const
     while (to < word.to && keepIfFits(parts, extendedToSafeCuts({from, to + 1})))
         ++to;
     if (!m_cutTester.splitsNumber(from) && (m_text[at].isDigit() || m_text[at].isUpper()))
-        parts = withBeginning(parts); // as in node12 or userName
+        // In a name such as node12 or userName, the part from the digit or capital on is readable
+        // alone. So the text's beginning gets room before the rest of the word.
+        parts = withBeginning(parts);
     growToBeginning();
 }
 
@@ -230,7 +236,8 @@ bool LabelMaker::distinguishesFrom(const KeptRanges &parts, const QString &other
 {
     if (couldAbbreviate(labelOf(parts), otherText))
         return false;
-    // Half of a few inserted words misleads, as "Please do…" for "Please do not".
+    // Reject a label that cuts through a short insertion, because it misleads: "Please do…" for
+    // "Please do not".
     const TextRange words = differingWords(otherText);
     const qsizetype cut = parts.empty() ? 0 : parts.front().to;
     return m_text.size() <= otherText.size()
@@ -249,7 +256,8 @@ TextRange LabelMaker::differingWords(const QString &otherText) const
     const qsizetype at = firstDifference(otherText);
     TextRange words = m_cutTester.extendedToWords(
         {at, std::max(at + 1, m_text.size() - sharedSuffixLength(m_text, otherText))});
-    // The rival's word goes on, or the rival has further words.
+    // If only a separator differs, the other text has a longer word or more words here. Include the
+    // preceding word.
     if (isWordSeparator(m_text[at]) && words.to == at + 1)
         words.from = previousWordStart(at);
     return words;
@@ -289,7 +297,8 @@ bool LabelMaker::keepIfFits(KeptRanges &parts, TextRange added) const
     return true;
 }
 
-/// An ellipsis is no narrower than one character, or than a full stop and a quote.
+/// Returns `parts` merged with the range `added`. A gap of one character, or of a final full stop
+/// and quote, is closed, because an ellipsis would be no narrower.
 LabelMaker::KeptRanges LabelMaker::withRange(const KeptRanges &parts, TextRange added) const
 {
     if (added.from >= added.to)

@@ -8,56 +8,65 @@
 
 namespace flotilla {
 
-/// True if a label with ellipses could stand for this text.
+/// True if `label` could be a shortened form of `text`, where each ellipsis replaces some
+/// characters.
 [[nodiscard]] bool couldAbbreviate(QStringView label, QStringView text);
 
-/// Makes the labels of one text, from the plainest to the most fragmented.
+/// Shortens one text so that it fits and stays distinguishable from the other texts of a set. The
+/// methods range from the most readable label to the most fragmented label.
 class LabelMaker {
 public:
-    /// fitsAlone: as fits, but without whatever shares the label's room. It says which numbers are
-    /// too long to stay whole. All arguments have to outlive this.
+    /// Prepares to shorten `text` among `set`. `fits` tests whether a label fits. `fitsAlone` does
+    /// the same, but ignores other text that shares the label's space; a number that fails this
+    /// test may be cut. All arguments must outlive this object.
     LabelMaker(const QString &text, const QStringList &set, const LabelFitTest &fits,
                const LabelFitTest &fitsAlone);
 
-    /// Returns the beginning, or else beginning and end, or else the words that tell the text apart.
+    /// Tries the text's beginning, then its beginning and end, then the words in which it differs,
+    /// and returns the first of these labels that distinguishes the text. If space is short, the
+    /// result may still be ambiguous. `keepsEnd` asks to keep the last word too.
     [[nodiscard]] QString labelFromWords(bool keepsEnd) const;
-    /// Returns a label that spends its room on the differing characters first.
+    /// Returns a label that keeps the differing characters first, even if that splits words.
     [[nodiscard]] QString labelFromDifferingChars() const;
 
 private:
-    /// The ranges that a label keeps: ascending, with gaps between them.
+    /// The ranges of the text that a label keeps, in ascending order and with gaps between them.
     using KeptRanges = std::vector<TextRange>;
 
     [[nodiscard]] KeptRanges withRange(const KeptRanges &parts, TextRange added) const;
     [[nodiscard]] QString labelOf(const KeptRanges &parts) const;
-    /// Adds a range if it fits.
+    /// Adds the range `added` to `parts` if the resulting label fits. Returns true if it does.
     bool keepIfFits(KeptRanges &parts, TextRange added) const;
     [[nodiscard]] bool distinguishesFromAll(const KeptRanges &parts) const;
     [[nodiscard]] bool distinguishesFrom(const KeptRanges &parts, const QString &otherText) const;
 
-    /// Adds as much of the beginning as fits, unless that is only a scrap.
+    /// Returns `parts` plus as much of the text's beginning as fits. A fragment that is too short
+    /// to read is not added.
     [[nodiscard]] KeptRanges withBeginning(const KeptRanges &parts) const;
-    /// Adds the beginning, and then words next to the parts.
+    /// Returns `parts` plus the text's beginning, and as many words around the last range as fit.
     [[nodiscard]] KeptRanges extendedToFillRoom(KeptRanges parts) const;
     [[nodiscard]] std::optional<KeptRanges> beginningAndEnd() const;
     void keepDifference(KeptRanges &parts, const QString &otherText) const;
-    /// Keeps as much as fits of the word that has this character.
+    /// Adds to `parts` as much as fits of the word that contains position `at`.
     void keepPartOfWord(KeptRanges &parts, qsizetype at) const;
 
     [[nodiscard]] qsizetype firstDifference(const QString &otherText) const;
-    /// Returns the words from the first difference to the last.
+    /// Returns the range of whole words from the first to the last difference from `otherText`.
     [[nodiscard]] TextRange differingWords(const QString &otherText) const;
     [[nodiscard]] qsizetype previousWordStart(qsizetype at) const;
     [[nodiscard]] qsizetype nextWordEnd(qsizetype at) const;
-    /// Extends a range to whole graphemes, and to whole numbers unless they alone are too long.
+    /// Extends `range` to whole graphemes and whole numbers. A number that is too long to fit even
+    /// alone may still be cut.
     [[nodiscard]] TextRange extendedToSafeCuts(TextRange range) const;
 
     const QString &m_text;
     const LabelFitTest &m_labelFitTest;
     const LabelFitTest &m_fitsWithoutOtherText;
     TextCuts m_cutTester;
-    QStringList m_otherTexts;                       ///< the most similar one first
-    std::vector<qsizetype> m_readablePrefixLengths; ///< the lengths that read well, ascending
+    /// The other texts of the set, sorted by their common prefix with the text, longest first.
+    QStringList m_otherTexts;
+    /// The prefix lengths at which the text can be cut readably, in ascending order.
+    std::vector<qsizetype> m_readablePrefixLengths;
 };
 
 } // namespace flotilla

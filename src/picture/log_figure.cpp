@@ -15,7 +15,7 @@ namespace flotilla::situation {
 
 namespace {
 
-constexpr qreal kIndexRowHeight = 1.8; ///< in ems
+constexpr qreal kIndexRowHeight = 1.8; ///< In multiples of the font size.
 constexpr qreal kGridLegendLineHeight = 1.9;
 constexpr std::uint32_t kMostFigureColumns = 60;
 
@@ -49,7 +49,7 @@ QString rowNote(const Situation &situation, const Annotation &answers, NodeId id
     return parts.join(QStringLiteral(" · "));
 }
 
-/// Returns the fates that the key explains.
+/// Returns the entry fates that occur in `answers`, in the order of the legend.
 std::vector<EntryFate> fatesIn(const Annotation &answers)
 {
     std::vector<EntryFate> fates{EntryFate::Safe, EntryFate::Open, EntryFate::Doomed,
@@ -61,7 +61,8 @@ std::vector<EntryFate> fatesIn(const Annotation &answers)
     return fates;
 }
 
-/// Draws cells as the stage does: safe ones like committed entries, open ones dashed.
+/// Draws log cells in the style of the stage. Safe entries look like committed entries, and entries
+/// that can still be lost or committed are dashed.
 class GridPainter {
 public:
     GridPainter(QPainter &painter, const Theme &theme)

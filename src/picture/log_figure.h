@@ -10,13 +10,15 @@
 
 namespace flotilla::situation {
 
-/// The geometry of a table of logs, in pixels: indexes, a row for each server, and the key.
+/// The geometry of a table of logs, in pixels: a row of indexes, and one row per server. The legend
+/// is drawn below the table.
 struct LogGrid {
     QPointF origin;
-    qreal pitch = 0; ///< from one cell to the next
-    qreal em = 0;    ///< the size of labels
+    qreal pitch = 0; ///< The distance from one cell to the next, in both directions.
+    qreal em = 0;    ///< The font size of labels.
     qreal namesWidth = 0;
-    qreal notesWidth = 0; ///< right of the cells: terms, votes and roles
+    /// The width of the notes right of the cells, which give terms, votes and roles.
+    qreal notesWidth = 0;
     std::size_t rows = 0;
     std::uint32_t firstIndex = 1;
     std::uint32_t columns = 0;
@@ -24,36 +26,38 @@ struct LogGrid {
     /// Returns the box of a cell; index 0 is the server's name.
     [[nodiscard]] QRectF cell(CellPosition spot) const;
     [[nodiscard]] std::optional<CellPosition> cellPositionAt(QPointF point) const;
-    /// Returns the box of everything but the key.
+    /// Returns the bounding box of the table, without the legend.
     [[nodiscard]] QRectF rect() const;
 };
 
-/// Returns a grid at the origin with all columns. withElectionNotes: the notes say who can win.
+/// Returns a grid at (0, 0) with a column for every index. If `withElectionNotes` is set, the notes
+/// also have room for each server's role, term and chance of winning an election.
 [[nodiscard]] LogGrid logGridOf(const Situation &situation, const Annotation &answers,
                                 const Theme &theme, qreal em, bool withElectionNotes);
 
-/// What an editor adds to the table.
+/// The marks that the log editor draws on the table.
 struct GridEditorMarks {
     std::optional<CellPosition> cursor = {};
-    std::vector<CellPosition> highlighted = {}; ///< the cells that a reason is about
+    std::vector<CellPosition> highlighted = {}; ///< The cells that an explanation refers to.
     bool showsEmptyCells = false;
     bool hasElectionNotes = true;
 };
 
-/// Draws the table, and below it the key in a room of this width.
+/// Draws the table, and below it the legend, which wraps at `legendWidth`.
 void paintLogGrid(QPainter &painter, const Theme &theme, const LogGrid &grid,
                   const Situation &situation, const Annotation &answers,
                   const GridEditorMarks &marks, qreal legendWidth);
 
-/// Returns the logs alone on white paper, for exams and papers. Of long logs it has the last entries.
+/// Returns a picture of just the logs on white paper, for exams and papers. Of long logs, it shows
+/// only the last entries.
 [[nodiscard]] Picture logFigureOf(const Situation &situation, const Annotation &answers,
                                   const QFont &font);
 
-/// Draws the servers in a circle, each with its chances in the next election.
+/// Draws the servers in a circle, each with its chance of winning the next election.
 void paintElectionCircle(QPainter &painter, const Theme &theme, const QRectF &rect,
                          const Situation &situation, const Annotation &answers, NodeSet highlighted,
                          NodeSet flawed);
-/// Returns the disc of a server in that circle.
+/// Returns the bounding box of a server's disc in the circle that paintElectionCircle() draws.
 [[nodiscard]] QRectF serverRectInElectionCircle(const QRectF &rect, std::size_t servers,
                                                 NodeId server);
 

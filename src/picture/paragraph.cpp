@@ -10,8 +10,8 @@ namespace flotilla {
 
 namespace {
 
-constexpr qreal kParagraphLineHeight = 1.35; ///< in sizes of type
-constexpr int kSmallestParagraphFont = 10;   ///< in pixels
+constexpr qreal kParagraphLineHeight = 1.35; ///< In multiples of the font size.
+constexpr int kSmallestParagraphFont = 10;   ///< In pixels.
 
 } // namespace
 
@@ -41,7 +41,8 @@ void Paragraph::wrap(const QFont &font)
     QTextLayout layout(text, font);
     QTextOption option;
     option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
-    option.setTextDirection(Qt::LeftToRight); // also if it begins with a command in Hebrew
+    // Force this direction even if the text begins with a command in a right-to-left script.
+    option.setTextDirection(Qt::LeftToRight);
     layout.setTextOption(option);
     layout.beginLayout();
     for (QTextLine line = layout.createLine(); line.isValid() && !m_isElided && !text.isEmpty();

@@ -8,7 +8,8 @@
 
 namespace flotilla {
 
-/// Plain text that is wrapped into a box. Text that is too long gets smaller, and is cut last.
+/// Plain text that is word-wrapped into a box. If the text is too long, the font shrinks first, and
+/// the text is elided as a last resort.
 class Paragraph {
 public:
     /// Lays the text out, unless nothing has changed since the last call.

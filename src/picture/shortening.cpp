@@ -14,7 +14,7 @@ bool isUnambiguous(const QString &label, const QString &text, const QStringList 
         set, [&](const QString &other) { return other != text && couldAbbreviate(label, other); });
 }
 
-/// True if a label has four characters in a row, or a whole word of the text.
+/// True if `label` keeps four consecutive characters or a whole word of `text`.
 bool isReadable(const QString &label, const QString &text)
 {
     const TextCuts cuts(text);
@@ -27,7 +27,8 @@ bool isReadable(const QString &label, const QString &text)
               });
 }
 
-/// Words are cut into single characters only if another text would get the same label.
+/// Returns the most readable label for `text`. Falls back to single differing characters only if
+/// another text of the set would otherwise get the same label.
 QString plainestLabelOf(const QString &text, const QStringList &set, const LabelFitTest &fits,
                         const LabelFitTest &fitsAlone, bool keepsEnd)
 {
@@ -42,7 +43,8 @@ QString plainestLabelOf(const QString &text, const QStringList &set, const Label
     return std::ranges::any_of(set, isAlike) ? maker.labelFromDifferingChars() : label;
 }
 
-/// Shortens the key of a write among the other keys, and its value among the values of that key.
+/// Shortens a `key=value` or `key+=value` command. The key stays distinct from the other keys, and
+/// the value stays distinct from the other values of that key.
 class KeyValueLabelMaker {
 public:
     KeyValueLabelMaker(const QString &text, const QStringList &set, const LabelFitTest &fits,
@@ -58,14 +60,14 @@ public:
                 m_otherKeys << other.left(length);
     }
 
-    /// Returns "" if the room cannot tell both key and value apart.
+    /// Returns a label that identifies both the key and the value, or "" if no such label fits.
     [[nodiscard]] QString withKeyAndValue() const
     {
         const QString key = shortenedKeyFor(m_value);
         QString whole = identifiesKey(key) && m_fits(key + m_operator + m_value)
                             ? key + m_operator + m_value
                             : QString();
-        // Among other keys, a value after a scrap of its key would belong to nobody.
+        // If there are other keys, a tiny fragment of this key would not show whose value follows.
         const bool isScrap =
             !m_otherKeys.isEmpty() && key.size() < kShortestKey && !isReadable(key, m_key);
         if (!whole.isEmpty() && key.size() >= kShortestKey)
@@ -90,7 +92,7 @@ public:
     }
 
 private:
-    static constexpr qsizetype kShortestKey = 4; ///< with its ellipsis
+    static constexpr qsizetype kShortestKey = 4; ///< In characters, including the ellipsis.
 
     [[nodiscard]] QString withBothShortened() const
     {

@@ -6,21 +6,25 @@
 
 namespace flotilla {
 
-/// No label has room for so many characters, so the rest of a text need not be measured.
+/// No label has room for this many characters, so the rest of a longer text need not be measured.
 inline constexpr qsizetype kLongestLabel = 120;
 
-/// True if there is room for a label.
+/// A function that returns true if the given label fits the available space.
 using LabelFitTest = std::function<bool(const QString &)>;
 
-/// Returns a label for one text of a set: parts of the text, with an ellipsis for each gap. The order
-/// of the set does not matter. Where room is short, these come first: numbers that are whole or absent,
-/// then labels that differ, then the value of a write, then the beginning.
+/// Shortens `text` until it fits, while keeping it distinguishable from the other texts in `set`.
+/// The label consists of parts of the text, with an ellipsis for each gap. The order of the set
+/// does not matter.
 ///
-/// keepsEnd: the last word stays even if the beginning tells the text apart.
+/// If space is short, the priorities are: show each number whole or not at all, make the labels
+/// differ, keep the value of a `key=value` command, and keep the beginning. If `keepsEnd` is set,
+/// the last word is kept even if the beginning alone distinguishes the text.
 [[nodiscard]] QString shortenedAmong(const QString &text, const QStringList &set,
                                      const LabelFitTest &fits, bool keepsEnd = false);
 
-/// Returns the set for a sentence that quotes a text: the sentence with each other text in its place.
+/// Returns one copy of `sentence` per element of `texts`, with that element in place of `quoted`.
+/// The result is the set among which to shorten the sentence. It is empty if `quoted` is empty or
+/// does not occur in the sentence.
 [[nodiscard]] QStringList withEachOf(const QString &sentence, const QString &quoted,
                                      QStringList texts);
 

@@ -15,7 +15,7 @@ bool isInUnspacedScript(QChar character)
 
 qsizetype keyLengthOf(QStringView text)
 {
-    // The tag of several entries begins with an ellipsis and a space.
+    // Skip the ellipsis and space with which an EntryTag for several entries begins.
     for (qsizetype at = text.startsWith(u"… ") ? 2 : 0;
          at < text.size() && text[at] != u' ' && text[at] != u'"'; ++at)
         if (text[at] == u'=')
@@ -31,7 +31,8 @@ QChar TextCuts::charAt(qsizetype at) const
 bool TextCuts::splitsGrapheme(qsizetype at) const
 {
     constexpr char16_t kFirstMark = 0x300;
-    constexpr unsigned char kVirama = 9; // Qt 6.4 would part the consonants that it joins
+    // A virama joins two consonants, but Qt 6.4 reports a grapheme boundary between them.
+    constexpr unsigned char kVirama = 9;
     if (at <= 0 || at >= m_text.size()
         || std::max(m_text[at - 1], m_text[at]).unicode() < kFirstMark)
         return false;
@@ -47,7 +48,7 @@ bool TextCuts::isPartOfNumber(qsizetype at) const
     const QChar character = charAt(at);
     const bool follows = charAt(at - 1).isDigit();
     const bool precedes = charAt(at + 1).isDigit();
-    if (character == u' ') // as in 10 000
+    if (character == u' ') // A space can separate thousands, as in 10 000.
         return follows && precedes && charAt(at + 2).isDigit() && charAt(at + 3).isDigit();
     if (character == u'%' || character.category() == QChar::Symbol_Currency)
         return follows || precedes;
@@ -78,7 +79,7 @@ bool TextCuts::splitsWord(qsizetype at) const
 template <typename Splits>
 TextRange TextCuts::extended(TextRange range, Splits splits) const
 {
-    constexpr qsizetype kFurthest = 200; // no label has room for so much
+    constexpr qsizetype kFurthest = 200; // No label has room for this many characters.
     const qsizetype from = std::clamp<qsizetype>(range.from, 0, m_text.size());
     const qsizetype to = std::clamp(range.to, from, m_text.size());
     range = {from, to};

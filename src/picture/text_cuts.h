@@ -13,26 +13,28 @@ struct TextRange {
     qsizetype to = 0;
 };
 
-/// Knows what a cut would divide in a text. A place is the number of code units before it.
+/// Tests whether cutting a text at a position would split a grapheme, a number or a word. Positions
+/// count UTF-16 code units.
 class TextCuts {
 public:
-    /// The text has to outlive this.
+    /// The string behind `text` must outlive this object.
     explicit TextCuts(QStringView text) : m_text(text) {}
 
     [[nodiscard]] bool splitsGrapheme(qsizetype at) const;
-    /// True within 19.99, -5, 12:30, 2.4.1 or 2027-01-02.
+    /// True if `at` is inside a number such as 19.99, -5, 12:30, 2.4.1 or 2027-01-02.
     [[nodiscard]] bool splitsNumber(qsizetype at) const;
-    /// True for both of these too. In a script without spaces, each grapheme counts as a word.
+    /// True if `at` is inside a word, a number or a grapheme. In a script without spaces, each
+    /// grapheme counts as a word.
     [[nodiscard]] bool splitsWord(qsizetype at) const;
 
     /// Returns the range, extended until neither end splits a grapheme.
     [[nodiscard]] TextRange extendedToGraphemes(TextRange range) const;
-    /// Likewise for graphemes and numbers.
+    /// Returns the range, extended until neither end splits a number or a grapheme.
     [[nodiscard]] TextRange extendedToNumbers(TextRange range) const;
     [[nodiscard]] TextRange extendedToWords(TextRange range) const;
 
 private:
-    /// Returns a space outside of the text.
+    /// Returns the character at `at`, or a space if `at` is outside the text.
     [[nodiscard]] QChar charAt(qsizetype at) const;
     [[nodiscard]] bool isPartOfNumber(qsizetype at) const;
     [[nodiscard]] bool isPartOfWord(qsizetype at) const;
@@ -40,7 +42,8 @@ private:
     [[nodiscard]] TextRange extended(TextRange range, Splits splits) const;
 
     QStringView m_text;
-    mutable std::optional<QTextBoundaryFinder> m_graphemeFinder; ///< ASCII needs none
+    /// Created on first use, because ASCII text does not need it.
+    mutable std::optional<QTextBoundaryFinder> m_graphemeFinder;
 };
 
 /// True for Chinese, Japanese, Thai and other scripts without spaces between their words.

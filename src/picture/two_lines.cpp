@@ -10,7 +10,7 @@ namespace flotilla {
 
 namespace {
 
-/// The best one comes first.
+/// The kinds of line break, from best to worst.
 enum class LineBreak { AtAssignment, BetweenWords, AtPunctuation, InWord };
 
 std::optional<LineBreak> lineBreakAt(QStringView text, const TextCuts &cuts, qsizetype at)
@@ -45,7 +45,8 @@ QString brokenInTwo(const QString &text, qreal firstWidth, qreal secondWidth,
         const auto kind = at == key ? LineBreak::AtAssignment : lineBreakAt(all, cuts, at);
         if (!kind || (least && *kind > least->first))
             continue;
-        if (kind == LineBreak::InWord) { // only one that has no room in a line of its own
+        // Break inside a word only if the word does not fit on a line of its own.
+        if (kind == LineBreak::InWord) {
             const TextRange word = cuts.extendedToWords({at, at});
             if (widthOf(all.sliced(word.from, word.to - word.from)) + widthOf(u"…") <= secondWidth
                 || at - word.from < 3 || word.to - at < 3)

@@ -57,7 +57,7 @@ DiagramWishes::Anchor Diagram::anchor() const
 {
     const std::vector<TimeAxis::Point> &points = axis.points();
     const TimeAxis::Point point = axis.pointAt(plot.center().x());
-    // The end of the axis moves with the run.
+    // The last point of the axis moves as the run grows, so it cannot be the anchor.
     const TimeAxis::Point &step =
         point.moment == points.back().moment ? *(points.end() - 2) : point;
     return {step.moment, step.x};

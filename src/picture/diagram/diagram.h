@@ -12,40 +12,46 @@ namespace flotilla {
 
 struct PaintOptions;
 
-/// The user's choice of what the diagram shows.
+/// The user's view settings for the diagram.
 struct DiagramWishes {
-    /// A moment that keeps its place while the run grows.
+    /// Pins a moment to an x coordinate, so that the diagram does not move while the run grows.
     struct Anchor {
         std::uint64_t moment = 0;
         qreal x = 0;
     };
 
     std::optional<Anchor> anchor;
-    bool followsCurrentTime =
-        true; ///< the diagram scrolls as far as needed to show the current time
+    /// If true, the diagram scrolls as far as needed to show the current time.
+    bool followsCurrentTime = true;
+    /// Hides idle messages, such as routine heartbeats (see MessageHistory).
     bool hidesIdle = true;
     qreal zoom = 1;
 };
 
-/// Messages over time, as far as they are in sight: a line for each server and client, and time to
-/// the right. All places are in pixels.
+/// The layout of the visible part of a space-time diagram of messages. Each server and client has a
+/// horizontal line, and time runs to the right. All coordinates are in pixels.
 struct Diagram {
+    /// The horizontal line of one server or client.
     struct Lane {
         NodeId id;
         QString name;
-        QRectF nameBox; ///< has the name; the line is at its middle
+        /// The box with the endpoint's name. The line runs at the height of its centre.
+        QRectF nameBox;
     };
-    /// A part of a server's line.
+    /// A part of a server's line during which its term, role and health do not change.
     struct StateSegment {
         QLineF line;
         Standing standing;
     };
+    /// One message, drawn from the sender's line towards the receiver's line.
     struct Arrow {
         MessageHistory::Arrow passage;
-        QLineF line;             ///< as far as the message has come
-        bool isInFlight = false; ///< at the current time
-        bool isDrawn = true;     ///< false: idle, and drawn only while it is selected
+        QLineF line;             ///< Ends at the point that the message has reached.
+        bool isInFlight = false; ///< True if the message is in flight at the current time.
+        /// If false, the message is idle, and is drawn only while it is highlighted.
+        bool isDrawn = true;
     };
+    /// A long wait between two drawn events, compressed into a grey band of fixed width.
     struct FoldedWait {
         QRectF band;
         Duration length;
@@ -56,62 +62,71 @@ struct Diagram {
         QRectF rect;
         QString text;
         Tone tone = Tone::Quiet;
-        bool hasCrown = false;       ///< left of the text
-        qreal x = 0;                 ///< of the event that it is about
-        std::optional<qreal> y = {}; ///< likewise, if a line leads there
+        bool hasCrown = false; ///< If true, a leader's crown is drawn left of the text.
+        qreal x = 0;           ///< The x coordinate of the event that the label describes.
+        /// The y coordinate of the event if a dotted line leads to it from the label; otherwise
+        /// empty.
+        std::optional<qreal> y = {};
     };
 
     QRectF rect;
-    QRectF plot; ///< the lines, without their heads and the labels above and below
+    /// The area of the lanes, without the name boxes and the label rows above and below.
+    QRectF plot;
+    /// The font size of the stage's labels, which is the unit for most lengths.
     qreal em = 0;
     qreal labelSize = 0;
-    qreal laneSpacing = 0; ///< from line to line
+    qreal laneSpacing = 0; ///< The vertical distance between two lanes.
     TimeAxis axis;
-    qreal now = 0; ///< the place of the current time
+    qreal now = 0; ///< The x coordinate of the current time.
     std::vector<Lane> lanes;
     std::vector<StateSegment> stateSegments;
-    std::vector<Arrow> arrows; ///< by id
+    std::vector<Arrow> arrows; ///< Sorted by message id.
     std::vector<FoldedWait> foldedWaits;
-    std::vector<QRectF> partitionBoxes; ///< around the lines that are cut off from the largest side
+    /// Boxes around the lanes that a partition cuts off from its largest side.
+    std::vector<QRectF> partitionBoxes;
     std::vector<QPointF> commitMarks;
-    std::vector<QPointF> deletionMarks;     ///< of entries that conflict
-    std::vector<QLineF> leaderlessBrackets; ///< times without a leader
-    std::vector<Label> labels;              ///< no two overlap
+    /// The points at which a server deletes conflicting entries.
+    std::vector<QPointF> deletionMarks;
+    /// Brackets below the lanes that mark the times without a working leader.
+    std::vector<QLineF> leaderlessBrackets;
+    std::vector<Label> labels; ///< The labels never overlap each other.
 
-    /// Returns the height of an endpoint's line.
+    /// Returns the y coordinate of an endpoint's lane, or the bottom of `plot` if the endpoint has
+    /// no lane.
     [[nodiscard]] qreal y(NodeId id) const;
     /// Returns the drawn message that is nearest to a point; nullptr if none is near.
     [[nodiscard]] const Arrow *arrowAt(QPointF point) const;
-    /// Returns the server or client whose name is at a point, or the message in flight.
+    /// Returns the server or client whose name box contains `point`, or else the message in flight
+    /// near `point`. Returns an empty Hit if there is neither.
     [[nodiscard]] Hit hitAt(QPointF point) const;
     /// Returns the box around a name or a message; empty for links and entries.
     [[nodiscard]] QRectF rectOf(const Hit &what) const;
-    /// Returns the first and the last moment in sight.
+    /// Returns the numbers of the first and the last visible moment.
     [[nodiscard]] std::pair<std::uint64_t, std::uint64_t> visibleMoments() const;
-    /// Returns the anchor that keeps the diagram where it is.
+    /// Returns an anchor that preserves the current scroll position.
     [[nodiscard]] DiagramWishes::Anchor anchor() const;
 };
 
-/// A time of a run, and how its diagram is to look.
+/// The input for a diagram: a run, the current time in it, and the view settings.
 struct DiagramSource {
     Timeline timeline;
-    std::uint64_t moment = 0; ///< the last one up to the current time
+    std::uint64_t moment = 0; ///< The last moment at or before the current time.
     Instant now;
-    bool showsFuture = false; ///< what has happened after the current time is drawn too, but pale
+    bool showsFuture = false; ///< If true, events after the current time are drawn too, but dimmed.
     DiagramWishes wishes = {};
 };
 
-/// Lays out the diagrams of one branch of a run. It keeps what the next frame can use again.
+/// Lays out the diagrams of one branch of a run, and caches the messages and notes between frames.
 class DiagramMaker {
 public:
-    /// A diagram reaches between one and two times so many moments to each side. That bounds the
-    /// cost of a frame.
+    /// A diagram covers between one and two times this many moments on each side of the moment in
+    /// focus, as far as the run has them. The limit bounds the cost of a frame.
     static constexpr std::uint64_t kMomentsAroundFocus = std::uint64_t{16} * Timeline::kChunk;
 
-    /// em: the size of labels on the stage, in pixels.
+    /// Lays out the diagram in `rect`. `em` is the font size of the stage's labels, in pixels.
     [[nodiscard]] Diagram make(const DiagramSource &source, const QRectF &rect, qreal em,
                                const Theme &theme);
-    /// As diagramNotesAt().
+    /// Returns the result of diagramNotesAt() from a cache.
     [[nodiscard]] const std::vector<DiagramNote> &notes(const Timeline &timeline,
                                                         std::uint64_t moment);
 
@@ -120,7 +135,8 @@ private:
     std::map<std::uint64_t, std::vector<DiagramNote>> m_notesByMoment;
 };
 
-/// view: of the current time. marks: the selection.
+/// Paints `diagram`. `view` is the cluster state at the current time, and `marks` says what is
+/// selected or hovered.
 void paintDiagram(QPainter &painter, const Diagram &diagram, const ClusterView &view,
                   const Theme &theme, const PaintOptions &marks);
 

@@ -23,7 +23,7 @@ public:
     {
     }
 
-    /// Adds the notes of one kind, and shortens them together.
+    /// Adds the notes of one kind. Long texts are shortened as a set, so that they stay distinct.
     void addNotes(const std::vector<PlacedNote> &notes, DiagramNote::Kind kind)
     {
         for (const PlacedNote &placed : notes)
@@ -63,10 +63,12 @@ public:
                  x,
                  y},
                 {top - m_rowHeight * 0.6, top - m_rowHeight * 1.6},
-                {note.kind == Elected ? -0.75 : 0, 0.7, -0.7}); // the votes are left of an election
+                // An election's label is shifted left, because the votes come before the result.
+                {note.kind == Elected ? -0.75 : 0, 0.7, -0.7});
     }
 
-    /// A leader has a crown. Its term is written, and that of other servers if colours do not tell.
+    /// Labels a segment with its term. A leader gets a crown and its term. Other servers get the
+    /// term only if `spellsOut` is set, which means that colour alone must not carry information.
     void addTermLabel(const Diagram::StateSegment &segment, bool spellsOut)
     {
         const Standing &standing = segment.standing;
@@ -74,7 +76,8 @@ public:
         if (!standing.up || segment.line.x2() < m_diagram.plot.left() + m_fontSize)
             return;
         const std::tuple named{standing.server, standing.term, leads};
-        if (std::exchange(m_lastTermLabel, named) == named) // it was only paused or resumed
+        // Skip the label if the term and leadership are unchanged, as after a pause.
+        if (std::exchange(m_lastTermLabel, named) == named)
             return;
         const qreal x = std::max(segment.line.x1(), m_diagram.plot.left());
         const qreal y = segment.line.y1();
@@ -86,7 +89,8 @@ public:
             add({{}, number, Tone::Quiet, false, x}, {y - m_fontSize, y + m_fontSize}, {1});
     }
 
-    /// A pause is hatched too, so a blocked server says why.
+    /// Labels a segment in which the server waits for its disk. Without the label it would look
+    /// like a pause, because both are hatched.
     void addBlockedLabel(const Diagram::StateSegment &segment)
     {
         const qreal left = std::max(segment.line.x1(), m_diagram.plot.left());
@@ -100,7 +104,7 @@ public:
             {y - m_fontSize * 1.05, y + m_fontSize * 1.05}, {1}, right);
     }
 
-    /// The note on a partition may be out of sight.
+    /// Labels a partition that began left of the visible range, where its note cannot be seen.
     void addPartitionLabel(const QRectF &wall)
     {
         if (wall.left() < m_diagram.plot.left() && wall.width() > m_fontSize * 7)
@@ -118,9 +122,11 @@ public:
     }
 
 private:
-    static constexpr qreal kMostLabelWidth = 21; ///< of a label, in sizes of type
+    /// The maximum width of a label, in multiples of the font size.
+    static constexpr qreal kMostLabelWidth = 21;
 
-    /// Returns the text of a note. In that of an election, only the name is shortened.
+    /// Returns the text of a note. In the note on an election, a long server name is shortened, so
+    /// that the rest stays complete.
     [[nodiscard]] QString textOf(const DiagramNote &note)
     {
         const auto lane = std::ranges::find_if(
@@ -146,15 +152,17 @@ private:
             {0});
     }
 
-    /// Returns the middle of the part that is in sight.
+    /// Returns the x coordinate of the middle of the visible part of the range.
     [[nodiscard]] qreal visibleMiddleOf(qreal left, qreal right) const
     {
         return (std::max(left, m_diagram.plot.left()) + std::min(right, m_diagram.rect.right()))
                / 2;
     }
 
-    /// Tries the heights, and at each the sides: -1 is left of the event, 1 right of it, 0 centred.
-    /// Up to `until` the label may also move on to the right. It prefers a place without arrows.
+    /// Places `label` and adds it to the diagram, unless there is no room. Tries each y coordinate
+    /// in `heights` with each alignment in `sides`: -1 is left of the event, 0 centred and 1 right
+    /// of it. The label may also slide right as far as `slideLimit`. Prefers a position that covers
+    /// no arrow.
     void add(Diagram::Label label, std::initializer_list<qreal> heights,
              std::initializer_list<qreal> sides, qreal slideLimit = 0)
     {
@@ -186,7 +194,7 @@ private:
         m_diagram.labels.push_back(std::move(label));
     }
 
-    /// True if no arrow and no commit is there.
+    /// True if the rectangle touches neither a drawn arrow nor a commit mark.
     [[nodiscard]] bool avoidsArrowsAndCommits(const QRectF &place) const
     {
         const auto crosses = [&](const Diagram::Arrow &arrow) {
@@ -200,10 +208,10 @@ private:
                && std::ranges::none_of(m_diagram.commitMarks, touches);
     }
 
-    /// True if it is in the diagram, and no other label is there.
+    /// True if the rectangle lies inside the diagram and keeps its distance from all other labels.
     [[nodiscard]] bool hasRoomAt(const QRectF &place) const
     {
-        // The sentences above the lines must not read as one.
+        // Labels above the lanes need a wider gap, or two of them would read as one sentence.
         const qreal gap = m_fontSize * (place.bottom() < m_diagram.plot.top() ? 1.4 : 0.6);
         const QRectF around = place.adjusted(-gap, 0, gap, 0);
         return m_diagram.rect.contains(place)
@@ -213,12 +221,15 @@ private:
     }
 
     Diagram &m_diagram;
-    QPainter m_measuringPainter; ///< texts are only measured
+    /// Lettering needs a painter, although this class only measures texts.
+    QPainter m_measuringPainter;
     Lettering m_lettering;
+    /// The texts from which a shortened label has to stay distinguishable.
     QStringList m_peerTexts;
     qreal m_fontSize;
     qreal m_rowHeight;
-    std::tuple<NodeId, Term, bool> m_lastTermLabel; ///< by the last label of a term
+    /// The server, term and leadership of the last segment that addTermLabel() handled.
+    std::tuple<NodeId, Term, bool> m_lastTermLabel;
 };
 
 } // namespace

@@ -4,17 +4,18 @@
 
 namespace flotilla {
 
-/// A note, and the place of its moment.
+/// A note together with the x coordinate of its moment.
 struct PlacedNote {
     DiagramNote note;
     qreal x = 0;
 };
 
-/// The rows of labels above and below the lines, in sizes of type.
+/// The height of a row of labels above or below the lanes, in multiples of Diagram::em.
 inline constexpr qreal kDiagramLabelRowHeight = 1.35;
 
-/// Adds the labels, and the signs of the notes, to a diagram that is complete otherwise. The more
-/// important labels take their places first, and one without room is left out.
+/// Adds the labels to an otherwise complete diagram, along with the marks for commits, deletions
+/// and times without a leader. Important labels are placed first, and a label that finds no room is
+/// left out.
 void addDiagramLabels(Diagram &diagram, const Theme &theme, const std::vector<PlacedNote> &notes);
 
 } // namespace flotilla

@@ -21,7 +21,7 @@ void addLanes(Diagram &diagram, const Names &names, const Theme &theme)
     for (const NodeId id : ids)
         widest = std::max(widest, metrics.horizontalAdvance(QString::fromStdString(names.of(id))));
     const qreal width = std::min(widest, em * 6) + em * 1.3;
-    // On a low stage, the lines get the outer rows of labels.
+    // If height is scarce, the lanes take over the space of the outer label rows.
     const bool isLow = diagram.rect.height() < em * (kDiagramLabelRowHeight * 6 + count * 1.2);
     diagram.plot =
         diagram.rect.adjusted(width + em * 0.6, em * kDiagramLabelRowHeight * (isLow ? 1.1 : 2.1),
@@ -38,8 +38,8 @@ void addLanes(Diagram &diagram, const Names &names, const Theme &theme)
     }
 }
 
-/// Keeps the anchor in its place, the current time in sight, and the room filled; the later of these
-/// override the earlier.
+/// Scrolls the time axis to meet three goals, from lowest to highest priority: the anchor keeps its
+/// position, the current time is visible, and the plot is filled.
 void scrollIntoPlace(Diagram &diagram, const DiagramSource &source)
 {
     TimeAxis &axis = diagram.axis;
@@ -56,7 +56,8 @@ void scrollIntoPlace(Diagram &diagram, const DiagramSource &source)
     diagram.now = now + shift;
 }
 
-/// Calls visit with the left and right end of each value's time, if that is in sight.
+/// Calls `visit(left, right, value)` for each value whose time range is visible. A value applies
+/// from the moment that is its key until the next key.
 template <typename Value, typename Visit>
 void forEachVisibleSpan(const Diagram &diagram, const std::map<std::uint64_t, Value> &values,
                         const Visit &visit)
@@ -92,7 +93,8 @@ void addPartitionBoxes(Diagram &diagram, qreal left, qreal right, const std::vec
     }
 }
 
-/// A dropped message stops short of its receiver, and so does one that is held.
+/// Returns the line of a message's arrow. The arrow of a dropped or held message stops short of the
+/// receiver's lane.
 QLineF arrowLineOf(const Diagram &diagram, const Passage &passage, bool hasEnded)
 {
     const TimeAxis::Point &end = diagram.axis.points().back();
@@ -206,7 +208,8 @@ const std::vector<DiagramNote> &DiagramMaker::notes(const Timeline &timeline, st
         return kept->second;
     if (m_notesByMoment.size() >= kMostKept)
         m_notesByMoment.clear();
-    constexpr std::size_t kMostCompared = 4096; // characters; the labels are shortened together
+    // Allow this many characters in a note. The labels are shortened later, as a set.
+    constexpr std::size_t kMostCompared = 4096;
     const SentenceRoom room(kMostCompared);
     return m_notesByMoment[moment] = diagramNotesAt(timeline, moment);
 }

@@ -97,7 +97,9 @@ void addClientNotes(std::vector<DiagramNote> &notes, const Timeline &timeline, s
                                                   : Text::tr("not confirmed");
         if (const auto wait = waitForAnswer(timeline, moment - 1, now.id))
             text = Text::tr("%1, %2").arg(text, lengthWords(wait->length));
-        if (now.status.open) // the next command has its label at the same place
+        // If the next command is already pending, its label is at the same position. So name the
+        // command that was answered.
+        if (now.status.open)
             text = Text::tr("%1: %2").arg(commandText(earlier.command), text);
         notes.push_back({NoteKind::Client, now.id, text});
     }
@@ -151,7 +153,8 @@ void addNote(std::vector<DiagramNote> &notes, const StoryFact &one, const Names 
         one.body);
 }
 
-/// A leader that is paused or cut off may still be there when the wait begins.
+/// Describes a wait for a leader. The wording allows for an old leader that still exists when the
+/// wait begins, but is paused or cut off.
 QString waitNote(const Timeline &timeline, const Wait &wait, bool isOver)
 {
     const QString length = lengthWords(wait.length);

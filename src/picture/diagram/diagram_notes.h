@@ -9,36 +9,38 @@ namespace flotilla {
 /// A few words about a change, such as "x=2 committed".
 struct DiagramNote {
     enum class Kind {
-        Plain,         ///< beside the line of its server
-        Fault,         ///< likewise, in red
-        Deleted,       ///< likewise, with a struck entry on the line
-        BlockedByDisk, ///< a save blocks its server; the label belongs to that part of the line
-        Client,        ///< a command or its answer, beside the client's line
-        LeaderWait,    ///< for a leader, below the diagram
-        Elected,       ///< above the diagram, as are the following ones
+        Plain,         ///< Drawn beside the server's lane.
+        Fault,         ///< Drawn beside the server's lane, in red.
+        Deleted,       ///< Drawn in red, with a struck-out entry on the server's lane.
+        BlockedByDisk, ///< A save blocks the server. The label belongs to that segment of the lane.
+        Client,        ///< A command or its answer, drawn beside the client's lane.
+        LeaderWait,    ///< A time without a working leader, drawn below the lanes.
+        Elected,       ///< This kind and the following kinds are drawn above the lanes.
         Commit,
         Network,
         Violation,
     };
 
     Kind kind = Kind::Plain;
-    NodeId endpoint; ///< NodeId{} if it is about the whole cluster
+    NodeId endpoint; ///< The server or client concerned; NodeId{} for the whole cluster.
     QString text;
-    std::uint64_t waitStartMoment = 0; ///< the moment with which a wait has begun
+    /// For Kind::LeaderWait, the moment at which the wait began.
+    std::uint64_t waitStartMoment = 0;
 };
 
-/// Returns the notes on a moment. Its cost does not depend on the length of the run.
+/// Returns the notes on what changed at `moment`. The cost is independent of the run's length.
 [[nodiscard]] std::vector<DiagramNote> diagramNotesAt(const Timeline &timeline,
                                                       std::uint64_t moment);
-/// Returns the note on a wait for a leader that lasts beyond a moment, as far as it is known at `now`.
+/// Returns the note on a wait for a leader that continues after `moment`, or nothing if there is no
+/// such wait. The note counts the length of the wait up to `now` at most.
 [[nodiscard]] std::optional<DiagramNote> ongoingLeaderWaitNote(const Timeline &timeline,
                                                                std::uint64_t moment, Instant now);
 
-/// Returns the note on a server that a save blocks.
+/// Returns the label for a server that is blocked by a save to its disk.
 [[nodiscard]] QString blockedByDiskText();
-/// Returns "12 heartbeats"; "" if there are none.
+/// Returns a text such as "12 heartbeats", or "" if there were no idle heartbeats.
 [[nodiscard]] QString idleHeartbeatCountWords(MessageHistory::IdleMessageCounts idle);
-/// Returns "163 ms, 12 heartbeats, 3 messages dropped".
+/// Describes a folded wait, for example "163 ms, 12 heartbeats, 3 messages dropped".
 [[nodiscard]] QString foldedWaitWords(Duration length, MessageHistory::IdleMessageCounts idle);
 
 } // namespace flotilla

@@ -43,7 +43,7 @@ public:
             if (isSelectedOrHovered(arrow))
                 drawArrow(arrow, true);
         m_painter.restore();
-        // The SVG of Qt 6.4 has no clips.
+        // Qt 6.4 ignores clipping in SVG output, so paint over the margins on both sides.
         m_painter.fillRect(QRectF(QPointF(0, rect.top()), QPointF(plot.left(), rect.bottom())),
                            m_theme.paper);
         m_painter.fillRect(QRectF(rect.topRight(), QSizeF(rect.left(), rect.height())),
@@ -149,15 +149,16 @@ private:
             drawMessageTypeMark(message, typeMarkPositionOf(arrow.line), head * 0.62, colour);
     }
 
-    /// Returns a point near the end of an arrow, between two lines of servers.
+    /// Returns the position for an arrow's type mark: near its tip, midway between two lanes.
     [[nodiscard]] QPointF typeMarkPositionOf(const QLineF &line) const
     {
         return line.pointAt(
             1 - 0.5 * m_diagram.laneSpacing / std::max(std::abs(line.dy()), m_diagram.laneSpacing));
     }
 
-    /// As on the stage, a diamond is about a vote, a square has entries, and a reply is hollow. A
-    /// refusal is a barred circle, since the cross means a loss here.
+    /// Draws the mark that shows a message's type. As on the stage, a diamond is a RequestVote, a
+    /// square is an AppendEntries with entries, and a reply is hollow. A refusal is a barred
+    /// circle, because a cross means a dropped message in the diagram.
     void drawMessageTypeMark(const Message &message, QPointF at, qreal half, const QColor &colour)
     {
         m_painter.setPen(pen(colour, 1.2));
@@ -177,7 +178,8 @@ private:
         }
     }
 
-    /// Draws a dotted line from a label above the diagram to its event. It passes behind labels.
+    /// Draws a dotted line from a label above the lanes to its event. The line passes behind other
+    /// labels.
     void drawCalloutLine(const Diagram::Label &label)
     {
         if (!label.y)
@@ -214,7 +216,8 @@ private:
             drawDeletion(deletion);
     }
 
-    /// In the history, a line marks the current time, and everything after it is pale.
+    /// If the diagram extends past the current time, marks that time with a vertical line and dims
+    /// everything after it.
     void dimFuture()
     {
         const QRectF &rect = m_diagram.rect;
@@ -254,7 +257,8 @@ private:
                          mixed(ink, m_theme.paper, strength), Lettering::Anchor::Right);
     }
 
-    /// A name looks as its server does on the stage: filled if it leads, hollow if it is down.
+    /// Draws a lane's name box in the style of the stage: filled for a leader, and hollow for a
+    /// server that is down.
     void drawLaneName(const Diagram::Lane &lane, const ServerView *server)
     {
         const bool isUp = server != nullptr && server->up;
@@ -292,7 +296,7 @@ private:
     const Theme &m_theme;
     const PaintOptions &m_options;
     Lettering m_lettering;
-    qreal m_markScale; ///< a pixel of signs at their usual size
+    qreal m_markScale; ///< The scale factor for marks and thick lines; 1 at their normal size.
 };
 
 } // namespace

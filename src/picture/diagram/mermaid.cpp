@@ -10,11 +10,11 @@ namespace flotilla {
 
 namespace {
 
-constexpr qsizetype kMostMermaidCharacters =
-    50'000; ///< characters: the default of Mermaid's maxTextSize
+/// The default value of Mermaid's maxTextSize.
+constexpr qsizetype kMostMermaidCharacters = 50'000;
 
-/// Returns a text in which nothing has a meaning to Mermaid, HTML or Markdown. A colon has one
-/// after "wrap", and before the # of an escape.
+/// Escapes the characters that are special in Mermaid, HTML or Markdown. A colon is special after
+/// "wrap" and before the # of an escape, so it is kept only before a space and not after "wrap".
 QString escapedForMermaid(const QString &text)
 {
     QString escaped;
@@ -31,7 +31,8 @@ QString escapedForMermaid(const QString &text)
     return escaped;
 }
 
-/// Names may be Mermaid's keywords, so participants get names of their own.
+/// Returns a generated participant id such as "s1" or "c1". The real name cannot be the id, because
+/// it might be a Mermaid keyword.
 QString participantOf(NodeId id)
 {
     return id.isServer() ? QStringLiteral("s%1").arg(id.value + 1)
@@ -72,7 +73,7 @@ Result<QString> mermaidOf(const Timeline &timeline, std::uint64_t first, std::ui
                         Fault::BadInput};
     if (last - first > 3 * DiagramMaker::kMomentsAroundFocus)
         return tooLong;
-    // The moments before tell which messages are idle.
+    // Read some earlier moments too, because they decide which messages are idle.
     const std::uint64_t from =
         first - std::min<std::uint64_t>(first - timeline.first(), Timeline::kChunk);
     MessageHistory history;
@@ -100,7 +101,8 @@ Result<QString> mermaidOf(const Timeline &timeline, std::uint64_t first, std::ui
             TimeAxis::isFolded(wait, hop))
             text += mermaidNote({}, foldedWaitWords(wait, history.countIdle(before->first, moment)),
                                 names);
-        QString dropped; // as soon as they were sent, so they follow the event
+        // Messages that are dropped as soon as they are sent come after this moment's notes.
+        QString dropped;
         for (auto [end, stop] = ends.equal_range(moment); end != stop; ++end)
             (end->second->sentMoment == moment ? dropped : text) +=
                 mermaidArrow(*end->second, names);

@@ -70,7 +70,8 @@ void MessageHistory::recordMoment(const Timeline &timeline, const MomentChanges 
     bool mayHaveNotes = changesLinks || moment.marks.touches(Mark::Election | Mark::Violation);
     for (const Standing &standing : changed.standings)
         mayHaveNotes = recordServerState(moment.number, standing) || mayHaveNotes;
-    // A client's command is in no message if a cut link drops it within the action.
+    // During a partition, every action is a step. A cut link may drop a client's command within the
+    // action, and then no message would show that command.
     if (mayHaveNotes || isFirst || (isAction && !m_partitionSides.rbegin()->second.empty()))
         addStep(moment.number, moment.at, true);
 
@@ -109,7 +110,8 @@ void MessageHistory::recordSent(const Passage &passage, bool isRoutine)
                               || receiver.paused || receiver.blocked;
         arrow.isIdle = isRoutine && (isHeartbeat(message) || isInVain);
     } else if (const auto *reply = std::get_if<AppendEntriesReply>(&message.body)) {
-        // A reply does not name its request, and a slow disk delays it beyond the next heartbeat.
+        // Count the expected replies, because a reply does not identify its request, and a slow
+        // disk can delay it beyond the next heartbeat.
         FollowerReplyTracking &replies = m_replyStates[linkNumber(message.to, message.from)];
         const Index highestMatchIndex = replies.highestMatchIndex.value_or(reply->matchIndex);
         arrow.isIdle = replies.awaitedReplyCount == 0 && reply->success
@@ -139,7 +141,8 @@ bool MessageHistory::recordArrivalOrDrop(const Passage &passage, bool hasEffect)
         if (isLost)
             m_idleDropMoments.push_back(passage.endMoment);
         else if (isHeartbeat(message))
-            m_replyStates[link].awaitedReplyCount = 0; // etcd does not reply to every AppendEntries
+            m_replyStates[link].awaitedReplyCount =
+                0; // etcd does not reply to every AppendEntries.
         m_arrows.erase(passage.id);
         return false;
     }
@@ -154,7 +157,7 @@ bool MessageHistory::recordArrivalOrDrop(const Passage &passage, bool hasEffect)
     arrow.fate = passage.fate;
     arrow.ended = passage.ended;
     arrow.endMoment = passage.endMoment;
-    // After an entry of its leader's term, a log has none that could be deleted.
+    // If prevLogTerm is the leader's term, the follower has no conflicting entries to delete.
     const auto *append = std::get_if<AppendEntries>(&message.body);
     const bool mayDelete =
         !isLost && append != nullptr && !isEmpty && append->prevLogTerm < message.term;

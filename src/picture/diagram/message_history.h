@@ -12,39 +12,45 @@ namespace flotilla {
 
 /// A range of a run, reduced to the messages and changes that are worth drawing.
 ///
-/// Idle messages are only counted. These are heartbeats that change neither term nor role, their
-/// replies, and a leader's further attempts on a link that has dropped its last message.
+/// Idle messages are counted instead of drawn. They are heartbeats that change neither term nor
+/// role, the replies to those heartbeats, and a leader's retries on a link that dropped its last
+/// message. Retries to a paused or blocked server are idle until they arrive.
 class MessageHistory {
 public:
-    /// A moment at which a drawn message leaves or ends, or at which a server or a link changes.
+    /// A moment at which a drawn message is sent, arrives or is dropped, or at which a server or a
+    /// link changes.
     struct Step {
         Instant at;
-        Duration flightTime; ///< of the message that ends here; 0 if there is none
-        bool mayHaveNotes =
-            false; ///< the states before and after it may differ in more than messages
+        /// The flight time of the message that ends at this step; 0 if no message does.
+        Duration flightTime;
+        /// True if the step may change more than the messages in flight, so that it may have notes.
+        bool mayHaveNotes = false;
     };
     struct Arrow : Passage {
-        bool isIdle = false; ///< so far; it is kept only while it is in flight
+        /// True while the message counts as idle. An arrow that is still idle when the message ends
+        /// is removed.
+        bool isIdle = false;
     };
     struct IdleMessageCounts {
         int heartbeats = 0;
         int dropped = 0;
     };
 
-    /// Reads the moments [from, to). If only `to` has grown since the last call, it reads only the
-    /// new ones, so all calls must be about the same run and branch.
+    /// Reads the moments [from, to). If only `to` has grown since the last call, just the new
+    /// moments are read. All calls must therefore be about the same run and branch.
     void read(const Timeline &timeline, std::uint64_t from, std::uint64_t to, bool hidesIdle);
 
-    /// Returns the steps by moment. The first moment that was read is one.
+    /// Returns the steps, keyed by moment number. The first moment that was read is always a step.
     [[nodiscard]] const std::map<std::uint64_t, Step> &steps() const { return m_steps; }
-    /// Returns the messages by id.
+    /// Returns the messages, keyed by message id.
     [[nodiscard]] const std::map<std::uint32_t, Arrow> &arrows() const { return m_arrows; }
-    /// Returns a server's term, role and health, by the moment from which they apply.
+    /// Returns a server's changes of term, role and health, keyed by the moment of each change.
     [[nodiscard]] const std::map<std::uint64_t, Standing> &standings(NodeId server) const
     {
         return m_stateChangesByServer.at(server.value);
     }
-    /// Returns the sides of partitions, as partitionOf() does, by the moment from which they apply.
+    /// Returns the sides of the network partition (see partitionOf()), keyed by the moment from
+    /// which they apply.
     [[nodiscard]] const std::map<std::uint64_t, std::vector<NodeSet>> &sides() const
     {
         return m_partitionSides;
@@ -61,18 +67,20 @@ private:
         std::vector<Passage> ended;
     };
 
-    /// The replies of one follower to one leader.
+    /// Tracks the AppendEntries replies of one follower to one leader.
     struct FollowerReplyTracking {
-        int awaitedReplyCount = 0;              ///< to drawn AppendEntries
-        std::optional<Index> highestMatchIndex; ///< the highest matchIndex
+        int awaitedReplyCount = 0; ///< The number of drawn AppendEntries that still await a reply.
+        std::optional<Index> highestMatchIndex; ///< Empty before the first reply.
     };
 
     void recordMoment(const Timeline &timeline, const MomentChanges &changed);
-    /// Returns true if the change is drawn.
+    /// Records a server's new state. Returns true if the change is drawn.
     bool recordServerState(std::uint64_t moment, const Standing &now);
-    /// isRoutine: neither an action nor a drawn message has caused it.
+    /// Records a sent message. `isRoutine` means that neither an action, nor a change of state, nor
+    /// a drawn message caused it.
     void recordSent(const Passage &passage, bool isRoutine);
-    /// hasEffect: its arrival has changed something. Returns true if the message is drawn.
+    /// Records that a message arrived or was dropped. `hasEffect` means that its arrival changed
+    /// something. Returns true if the message is drawn.
     bool recordArrivalOrDrop(const Passage &passage, bool hasEffect);
     void addStep(std::uint64_t moment, Instant at, bool mayHaveNotes);
 
@@ -83,13 +91,15 @@ private:
     std::map<std::uint32_t, Arrow> m_arrows;
     std::array<std::map<std::uint64_t, Standing>, kMaxServers> m_stateChangesByServer;
     std::map<std::uint64_t, std::vector<NodeSet>> m_partitionSides;
-    std::vector<std::uint64_t> m_idleHeartbeatMoments; ///< the moments at which idle ones were sent
-    std::vector<std::uint64_t>
-        m_idleDropMoments; ///< the moments at which idle messages were dropped
+    /// The moments at which idle heartbeats were sent, in ascending order.
+    std::vector<std::uint64_t> m_idleHeartbeatMoments;
+    /// The moments at which idle messages were dropped, in ascending order.
+    std::vector<std::uint64_t> m_idleDropMoments;
     std::array<Standing, kMaxServers> m_latestServerStates;
-    // By link:
-    std::bitset<kEndpoints * kEndpoints> m_linkDroppedLastMessage; ///< its last message
-    std::map<std::size_t, FollowerReplyTracking> m_replyStates;    ///< by the link from the leader
+    /// One bit per directed link, set if the link dropped its last message.
+    std::bitset<kEndpoints * kEndpoints> m_linkDroppedLastMessage;
+    /// Keyed by the number of the link from the leader to the follower.
+    std::map<std::size_t, FollowerReplyTracking> m_replyStates;
 };
 
 } // namespace flotilla

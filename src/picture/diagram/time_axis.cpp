@@ -7,7 +7,7 @@ namespace flotilla {
 
 namespace {
 
-// Widths, in sizes of type.
+// Widths, in multiples of the font size.
 constexpr qreal kMessageDelayWidth = 2.9;
 constexpr qreal kFoldWidth = 4.4;
 constexpr qreal kLeastArrowWidth = 0.9;

@@ -6,35 +6,37 @@
 
 namespace flotilla {
 
-/// Gives each step of a history its place from left to right.
+/// Assigns an x coordinate to each step of a MessageHistory.
 ///
-/// Places are proportional to time, with two exceptions. A long wait between two steps is folded to
-/// a fixed width. Steps that are too close to be told apart get a least distance.
+/// Distances are proportional to time, with two exceptions. A long wait between two steps is folded
+/// to a fixed width. Steps that are too close to be distinguished get a minimum distance.
 class TimeAxis {
 public:
     struct Point {
         std::uint64_t moment = 0;
         Instant at;
         qreal x = 0;
-        bool endsFoldedWait = false; ///< the time since the point before it is folded
-        bool mayHaveNotes = false;   ///< as in MessageHistory::Step
+        bool endsFoldedWait = false; ///< True if the wait since the previous point is folded.
+        bool mayHaveNotes = false;   ///< Copied from MessageHistory::Step.
     };
 
-    /// Returns the time that a message usually takes in this network, which sets the scale.
+    /// Returns the network's mean message delay, but at least 10 ms. This delay sets the scale.
     [[nodiscard]] static Duration typicalMessageDelay(const LinkTable &links);
     /// True if a wait of this length is folded.
     [[nodiscard]] static bool isFolded(Duration wait, Duration messageDelay);
 
     TimeAxis() = default;
-    /// end: the moment after the last one that was read, and the time up to which the run is drawn.
-    /// em: the size of labels, in pixels.
+    /// Lays out the steps of `history`. `end` holds the first moment that was not read, and the
+    /// time up to which the run is drawn. `em` is the font size of labels, in pixels.
     TimeAxis(const MessageHistory &history, Point end, Duration messageDelay, qreal em, qreal zoom);
 
-    /// Returns the steps, followed by the end.
+    /// Returns one point per step, followed by the end point.
     [[nodiscard]] const std::vector<Point> &points() const { return m_points; }
-    /// Returns the place of a time that is not before this moment, nor after the next one.
+    /// Returns the x coordinate of the time `at`, which lies between `moment` and the next moment.
+    /// The result is clamped to the two points that enclose `moment`.
     [[nodiscard]] qreal x(std::uint64_t moment, Instant at) const;
-    /// Returns the last point that is not right of x, or the first one, with the time at x.
+    /// Returns the last point at or left of `x`, with its time interpolated to `x`. If `x` is
+    /// outside the axis, returns the first or last point unchanged.
     [[nodiscard]] Point pointAt(qreal x) const;
     void shift(qreal pixels);
 

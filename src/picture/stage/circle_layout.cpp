@@ -11,11 +11,13 @@ namespace flotilla {
 
 namespace {
 
-constexpr qreal kLargestDisc = 4.4;      ///< radius, in sizes of type
-constexpr qreal kNonMemberSpacing = 2.5; ///< between servers outside the circle, in radii of a disc
+/// The maximum radius of a server's disc, in multiples of the font size.
+constexpr qreal kLargestDisc = 4.4;
+/// The distance between the centres of servers outside the circle, in disc radii.
+constexpr qreal kNonMemberSpacing = 2.5;
 constexpr std::size_t kMostClientsWithText = 4;
 
-/// Places on a circle of radius 1, clockwise from its top, and the box around them.
+/// Evenly spaced points on a circle of radius 1, clockwise from the top, and their bounding box.
 struct UnitCircle {
     std::vector<QPointF> places;
     QPointF low;
@@ -34,7 +36,8 @@ struct UnitCircle {
         }
     }
 
-    /// Returns the least radius, in radii of a disc, that leaves room for messages between discs.
+    /// Returns the smallest circle radius that leaves room for messages between the discs, in disc
+    /// radii.
     [[nodiscard]] qreal leastRadius(bool isEnlarged) const
     {
         const auto count = static_cast<qreal>(std::max<std::size_t>(places.size(), 2));
@@ -93,7 +96,8 @@ ClusterLayout circleLayoutOf(const ClusterView &view, const QRectF &rect, qreal 
     layout.rect = rect;
     layout.isEnlarged = isEnlarged;
     const qreal clients = placeClientRows(layout, view, em);
-    const qreal margin = std::min(em * 0.5, rect.height() / 40); // for selection and badges
+    // The margin leaves room for the selection highlight and for badges.
+    const qreal margin = std::min(em * 0.5, rect.height() / 40);
     QRectF room = rect.adjusted(margin, margin, -margin, -std::max(margin, clients));
     room.setHeight(std::max(room.height(), 1.0));
 

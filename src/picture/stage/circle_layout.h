@@ -4,8 +4,9 @@
 
 namespace flotilla {
 
-/// Returns the stage's geometry of servers and clients: members in a circle, other servers left of
-/// it, and clients below. em: the size of labels.
+/// Lays out the servers and clients of the stage: members in a circle, other servers left of the
+/// circle, and clients below it. `em` is the font size of labels, in pixels. `isEnlarged` means
+/// that the user has enlarged the text.
 [[nodiscard]] ClusterLayout circleLayoutOf(const ClusterView &view, const QRectF &rect, qreal em,
                                            bool isEnlarged = false);
 

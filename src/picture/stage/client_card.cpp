@@ -11,7 +11,8 @@ namespace flotilla {
 
 namespace {
 
-/// True if the client's timer matters: an answer is overdue, or none will come.
+/// True if the client's retry timer is worth showing, because the answer is overdue or will not
+/// come.
 bool isClientLate(const ClusterView &view, const ClientView &client, Instant at)
 {
     constexpr int kHopsOfCommit = 4;
@@ -23,7 +24,8 @@ bool isClientLate(const ClusterView &view, const ClientView &client, Instant at)
            || waited > view.links.commonTraits().delayMax * (kHopsOfCommit + 1);
 }
 
-/// Returns "then x=2, x=3", with as many commands as fit; "" if none waits.
+/// Lists as many of the client's queued commands as fit into `room`, as in "then x=2, x=3". Returns
+/// "" if the queue is empty.
 QString queueText(const Drawing &drawing, const ClientView &client, Lettering::Type type,
                   qreal room)
 {
@@ -46,7 +48,8 @@ QString queueText(const Drawing &drawing, const ClientView &client, Lettering::T
     return best;
 }
 
-/// Writes a line from the left of a row, smaller or cut if it is too long.
+/// Draws `text` left-aligned in a row of the client's card. A text that is too long gets a smaller
+/// font, and is then shortened.
 void writeOnCard(const Drawing &drawing, const ClientView &client, const QLineF &row,
                  const QString &text, bool isTitle)
 {
@@ -70,7 +73,8 @@ bool fitsOnCard(const Drawing &drawing, const QLineF &row, const QString &text, 
            <= row.dx();
 }
 
-/// Returns how long the last answer took, with a long wait in the queue; "" if that is not known.
+/// Returns how long the client's last command took, including a long wait in the client's queue.
+/// Returns "" if the time is unknown.
 QString answerLatencyText(const ClusterView &view, const ClientView &client)
 {
     const ClientAnswer *answer = view.lastAnswer(client);
@@ -79,7 +83,8 @@ QString answerLatencyText(const ClusterView &view, const ClientView &client)
                : QString();
 }
 
-/// A narrow card leaves out the time, and leaves the countdown to its ring.
+/// Returns the title of a client's card: the retry countdown, the latency of the last command, or
+/// just the name. A narrow card omits the times, and only its timer ring shows the countdown.
 QString cardTitle(const Drawing &drawing, const ClientView &client, const QLineF &row)
 {
     const QString name = QString::fromStdString(client.name);
@@ -103,7 +108,7 @@ QString cardTitle(const Drawing &drawing, const ClientView &client, const QLineF
                : Text::tr("Client %1").arg(name);
 }
 
-/// Writes the open command or the last answer, and at the right the commands that wait.
+/// Draws the client's pending command or last answer, and its queued commands at the right.
 void writeCommands(const Drawing &drawing, const ClientView &client, QLineF row,
                    const QString &prefix)
 {
@@ -123,7 +128,8 @@ void writeCommands(const Drawing &drawing, const ClientView &client, QLineF row,
         !took.isEmpty() && fitsOnCard(drawing, row, timed, false))
         text = timed;
     if (client.status.open && !fitsOnCard(drawing, row, text, false))
-        text = prefix + wholeCommandText(client.command); // its line shows the server
+        // Omit the server's name, because the dashed line from the card points at that server.
+        text = prefix + wholeCommandText(client.command);
     writeOnCard(drawing, client, row, text, false);
 }
 

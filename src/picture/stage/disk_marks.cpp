@@ -24,16 +24,18 @@ qreal progressOfSave(const Drawing &drawing, const DiskView &disk)
                       0.0, 1.0);
 }
 
-/// A word in a row of the logs.
+/// A short note in a row of the log table, such as "overwritten".
 struct LogRowNote {
     QString text;
     Lettering::Type type;
-    QRectF box;                 ///< null if there is no room
-    qreal arrowWidth = 0;       ///< the width of the arrow that points back at its entries
-    QString struckOutText = {}; ///< follows the text
+    QRectF box; ///< Null if there is no room for the note.
+    /// The width of the arrow that points back at the entries; 0 for no arrow.
+    qreal arrowWidth = 0;
+    QString struckOutText = {}; ///< Drawn after `text`, with a line through it.
 };
 
-/// Returns the place of a word behind an index, and behind the buttons that are there.
+/// Returns the box for a note after the entry `last`, moved right past any buttons there. Returns a
+/// null rectangle if the note does not fit.
 QRectF noteBoxAfter(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                     EntryHit last, QSizeF size)
 {
@@ -53,8 +55,9 @@ bool isReplaced(const LostEntries &lost, const ServerView &server, const LogColu
            && server.log.has(at);
 }
 
-/// Half of a low row has no room for a text. So the overwritten commands are named behind the row,
-/// if they fit there.
+/// Returns a note at the end of the row that lists the overwritten commands. It is for rows in
+/// which half a cell is not tall enough for text. Returns nothing if the row is tall, or if such a
+/// note does not apply or fit.
 std::optional<LogRowNote> overwrittenCommandsNote(const Drawing &drawing, const LogTable &table,
                                                   const LogColumns &columns,
                                                   const LostEntries &lost, const ServerView &server)
@@ -67,7 +70,8 @@ std::optional<LogRowNote> overwrittenCommandsNote(const Drawing &drawing, const 
         || !columns.shows(lost.firstLostIndex))
         return std::nullopt;
     LogRowNote word{Text::tr("overwritten: "), {table.type * 0.92}, {}, table.type * 0.75};
-    if (last < server.log.lastIndex()) { // the arrow would point at a later entry
+    // If later entries follow, an arrow would point at the wrong entry. Name the index instead.
+    if (last < server.log.lastIndex()) {
         if (last != lost.firstLostIndex)
             return std::nullopt;
         word.text = Text::tr("entry %1 was ").arg(last.value);
@@ -86,7 +90,7 @@ std::optional<LogRowNote> overwrittenCommandsNote(const Drawing &drawing, const 
     return word.box.isNull() ? std::nullopt : std::optional(word);
 }
 
-/// The word follows the last entry that is gone, at its height.
+/// Returns the note "overwritten" or "lost", placed after the last missing entry and level with it.
 LogRowNote lostEntriesNote(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                            const LostEntries &lost, const ServerView &server)
 {
@@ -207,7 +211,7 @@ void drawPersistenceBar(const Drawing &drawing, const LogTable &table, const Log
     if (std::ranges::none_of(drawing.view.servers, [](const auto &one) { return bool(one.disk); }))
         return;
     const Index last = server.log.lastIndex();
-    DiskView plain; // it has saved everything
+    DiskView plain; // A server without a DiskView counts as having saved everything.
     plain.flushed.lastIndex = plain.saved.lastIndex = last;
     const DiskView &disk = server.disk ? *server.disk : plain;
     const qreal gap = table.pitch - table.cellHeight;
@@ -273,7 +277,8 @@ void drawLostEntries(const Drawing &drawing, const LogTable &table, const LogCol
         else if (at < lost.firstLostIndex || at > last || at <= server->log.lastIndex())
             continue;
         LogCell cell;
-        cell.isHalfHeight = true; // a stroke cannot cross out two lines
+        // Use one line of text, because one stroke cannot cross out two lines.
+        cell.isHalfHeight = true;
         if (column.kind == LogColumn::Kind::Wide && lost.logBeforeLoss.has(at)
             && box.height() >= 9) {
             if (table.termColumns > 0)

@@ -7,27 +7,34 @@
 
 namespace flotilla {
 
-// The signs of the disk. A cluster without a DiskView has none of them.
+// These functions draw the marks that show what each server has persisted. They apply to clusters
+// in which a server has a DiskView.
 
-/// Draws the line below a server's entries, which says where each of them is, and marks an unreadable one.
+/// Draws the bar below a server's entries that shows where each entry is: on disk, in the cache,
+/// being saved or in memory. Also crosses out an unreadable entry.
 void drawPersistenceBar(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                         const ServerView &server);
-/// Says behind a server's last entry where it is, unless it is on the disk.
+/// Draws a note such as "in memory" after a running server's last entry, unless that entry is on
+/// disk.
 void drawPersistenceLabel(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                           const ServerView &server);
-/// Frees the upper half of a row for its overwritten entries, and for the word behind them.
+/// Shrinks cells of a server's row to their lower half, to make room above them for the overwritten
+/// entries and their note.
 void makeRoomForLostEntries(const Drawing &drawing, const LogTable &table, LogColumns &columns,
                             const LostEntries &lost);
-/// Draws the outlines of entries that a failure has taken, or that were overwritten.
+/// Draws the entries that a server lost in a failure, or that a leader overwrote, as struck-out
+/// cells or as a note after the row.
 void drawLostEntries(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                      const EntryLabels &labels, const LostEntries &lost);
-/// Draws one stretch of that line. progress: of a save, from 0 to 1.
+/// Draws one segment of the persistence bar, in the style for `place`. `progress` is the completed
+/// fraction of the current save, from 0 to 1.
 void drawPlaceMark(const Drawing &drawing, const QRectF &bar, EntryPlace place, qreal progress);
-/// Draws a small disk that fills while a server saves.
+/// Draws a small disk icon that fills up as `progress` goes from 0 to 1.
 void drawSaveBadge(const Drawing &drawing, QPointF centre, qreal radius, qreal progress);
-/// Draws that badge on a server that saves, and its waiting messages at the start of their lanes.
+/// Draws the disk icon on a server that is saving. Also draws the messages that wait for the save,
+/// at the start of their links.
 void drawSave(const Drawing &drawing, const ServerView &server);
-/// Draws the key of the disk's signs, as far as the cluster can show them.
+/// Draws the legend for those persistence marks that can occur with the cluster's disk settings.
 void drawDiskLegend(const Drawing &drawing, const QRectF &rect);
 
 } // namespace flotilla

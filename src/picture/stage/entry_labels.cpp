@@ -8,10 +8,11 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the nearest committed index before an entry whose command begins alike, but differs.
+/// Returns the nearest index before `at` whose committed command has the same prefix as the command
+/// of `entry`, but is different. Searches only a limited number of entries.
 std::optional<Index> earlierSimilarCommand(const Entry &entry, Index at, const Log &committed)
 {
-    constexpr std::size_t kAlike = 10; // bytes
+    constexpr std::size_t kAlike = 10; // The length of the compared prefix, in bytes.
     constexpr int kMostSearched = 30;
     at = std::min(at.previous(), committed.lastIndex());
     for (int left = kMostSearched; left > 0 && committed.has(at); --left, at = at.previous())
@@ -30,7 +31,7 @@ EntryLabels::EntryLabels(const Drawing &drawing, const LogTable &table, const Lo
         const LogColumn *column = columns.find(at);
         return column != nullptr && column->kind == LogColumn::Kind::Wide;
     };
-    // Neighbours count too, so that a single wide entry shows what is new about it.
+    // Include the neighbours, so that even a single wide entry shows how it differs from them.
     for (const LogColumn &column : columns.all())
         if (const Index at = column.last; isWide(at) || isWide(at.next()) || isWide(at.previous()))
             collectEntriesAt(drawing.view, at, losses);
@@ -66,7 +67,9 @@ EntryLabels::EntryLabels(const Drawing &drawing, const LogTable &table, const Lo
                 one.halfHeightLabel =
                     oneLineCellLabel(drawing.lettering, box, cell, table.type, set);
             }
-            cell.text = QStringLiteral("abcd…"); // a label with less room is not worth sharing
+            // Use the half-height label in the other rows too, but only if the half-height cell has
+            // room for four letters and an ellipsis.
+            cell.text = QStringLiteral("abcd…");
             if (oneLineCellLabel(drawing.lettering, box, cell, table.type, {}) == cell.text)
                 one.label = one.halfHeightLabel;
             break;

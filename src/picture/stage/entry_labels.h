@@ -9,14 +9,16 @@
 
 namespace flotilla {
 
-/// The labels of the entries in the wide columns of a table. They are shortened together, so an
-/// entry reads the same in every row, and different entries read differently.
+/// The labels of the entries in the wide columns of a table. They are shortened together so that,
+/// as far as space allows, an entry reads the same in every row and different entries read
+/// differently.
 class EntryLabels {
 public:
     EntryLabels(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                 std::span<const LostEntries> losses);
 
-    /// Sets the text of an entry's cell. It stays empty in a column that is not wide.
+    /// Sets the text of `cell` to the entry's label. The text stays empty unless the entry's column
+    /// is wide.
     void setCellText(LogCell &cell, Index at, const Entry &entry) const;
 
 private:
@@ -25,7 +27,7 @@ private:
         Entry entry;
         QString fullText;
         QString label = {};
-        QString halfHeightLabel = {}; ///< in one line, for half a cell
+        QString halfHeightLabel = {}; ///< A one-line label for a half-height cell.
     };
 
     [[nodiscard]] const LabelledEntry *find(Index at, const Entry &entry) const;

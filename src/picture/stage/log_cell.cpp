@@ -32,12 +32,13 @@ qreal fontSizeOfCell(const QRectF &box, const LogCell &cell, qreal fontSize)
     return cell.isHalfHeight ? std::min(fontSize, box.height() * 0.85) : fontSize;
 }
 
-/// The place of a cell's text, and the sizes of its type.
+/// The area for a cell's text, and the font sizes that the text may use.
 struct CellTextArea {
     QRectF box;
     qreal usualFontSize = 0;
-    qreal smallFontSize = 0; ///< of a text that is short of room
-    qreal leastFontSize = 0; ///< of one that has to read as in a larger cell
+    qreal smallFontSize = 0; ///< Used if the text does not fit in the usual size.
+    /// Used in a half-height cell, so that it can show the same text as a full cell.
+    qreal leastFontSize = 0;
 };
 
 CellTextArea textAreaOfCell(Lettering &lettering, const QRectF &box, const LogCell &cell,
@@ -62,7 +63,8 @@ CellTextArea textAreaOfCell(Lettering &lettering, const QRectF &box, const LogCe
     return field;
 }
 
-/// Returns the first of two lines. It is beside the term, and below or beside the place of the tick.
+/// Returns the box for the first of two lines of text. The box is right of the term, and leaves
+/// room for the matchIndex tick.
 QRectF upperLineOfCell(Lettering &lettering, const QRectF &box, const LogCell &cell, qreal fontSize,
                        const CellTextArea &field)
 {
@@ -93,7 +95,8 @@ void writeTwoLines(Lettering &lettering, const CellTextArea &field, const QRectF
                    {field.smallFontSize}, ink);
 }
 
-/// Writes a cell's text in the middle of its field, smaller or cut if it is too long.
+/// Draws a cell's text centred in its area. A text that is too long gets a smaller font, and is
+/// then elided.
 void writeInCell(Lettering &lettering, const CellTextArea &field, const LogCell &cell,
                  const QColor &ink)
 {
@@ -108,7 +111,8 @@ void writeInCell(Lettering &lettering, const CellTextArea &field, const LogCell 
                    ink);
 }
 
-/// A part of a number would be another number, so a term is written whole or not at all.
+/// Draws a term number whole or not at all, because a truncated number would read as a different
+/// term.
 void writeTerm(Lettering &lettering, const QRectF &box, const QString &term, Lettering::Type type,
                const QColor &ink)
 {
@@ -118,7 +122,8 @@ void writeTerm(Lettering &lettering, const QRectF &box, const QString &term, Let
         lettering.draw(box.center(), term, type, ink);
 }
 
-/// Draws the edges of two more sheets at the left of a stack. Returns the top sheet.
+/// Draws the edges of two more sheets at the left of a stack cell. Returns the box that remains for
+/// the top sheet.
 QRectF drawSheetEdges(const Drawing &drawing, QRectF box, const LogCell &cell, qreal fontSize)
 {
     const qreal edge = std::max(1.0, std::round(fontSize * 0.14));
@@ -132,7 +137,7 @@ QRectF drawSheetEdges(const Drawing &drawing, QRectF box, const LogCell &cell, q
     return box;
 }
 
-/// Draws a stripe for each earlier term of folded entries. Returns the room that is left.
+/// Draws a stripe for each earlier term of the folded entries. Returns the rest of `box`.
 QRectF drawEarlierTerms(const Drawing &drawing, QRectF box, const LogCell &cell, qreal fontSize)
 {
     const qreal own = drawing.lettering.width(QString::number(cell.term.value),

@@ -10,35 +10,42 @@ namespace flotilla {
 struct LogCell {
     enum class Shape { Empty, Entry, Stack };
 
-    Shape shape = Shape::Empty; ///< a stack is a snapshot, or entries that are folded
+    /// Shape::Stack represents a snapshot, or several entries folded into one column.
+    Shape shape = Shape::Empty;
     Term term;
     bool isCommitted = false;
-    QString text;                              ///< "" in a narrow cell; it may have two lines
-    std::vector<Term> earlierFoldedTerms = {}; ///< of folded entries, the oldest first
+    QString text; ///< Empty in a narrow cell. The text may contain one line feed.
+    /// The earlier terms among the folded entries, oldest first.
+    std::vector<Term> earlierFoldedTerms = {};
+    /// If true, the term is the cell's main content, as in exercises.
     bool isTermLarge = false;
-    bool isHalfHeight = false; ///< it has half of its height, so its type may be smaller
-    bool isShortened = false;  ///< its text is a label that has been fitted to it
+    /// If true, the cell has half its normal height, so its font may be smaller.
+    bool isHalfHeight = false;
+    bool isShortened = false; ///< If true, `text` has already been shortened to fit the cell.
 };
 
-/// True if a cell has its term above its text, and not beside it.
+/// True if a cell is tall enough to show its term above its text instead of beside it.
 [[nodiscard]] constexpr bool isTallCell(qreal height, qreal fontSize)
 {
     return height >= fontSize * 2.2;
 }
 
-/// The leader's tick on a tall cell: its radius in sizes of type, and its centre in radii from the top right corner.
+/// The geometry of the matchIndex tick on a tall cell. The radius is in multiples of the font size.
+/// The centre is an offset from the cell's top right corner, in tick radii.
 inline constexpr qreal kMatchIndexTickRadius = 0.54;
 inline constexpr QPointF kMatchIndexTickOffset(-1.35, 0.3);
 
-/// Returns the cell's text, shortened among a set if it is too long for the smallest type.
+/// Returns the cell's text in one line. If the text does not fit in the smallest font, it is
+/// shortened so that it stays distinct from the other texts in `set`.
 [[nodiscard]] QString oneLineCellLabel(Lettering &lettering, const QRectF &box, const LogCell &cell,
                                        qreal fontSize, const QStringList &set);
 
-/// As oneLineCellLabel(), but a tall cell takes two lines before it shortens its text.
+/// Works like oneLineCellLabel(), but in a tall cell wraps the text into two lines before
+/// shortening it.
 [[nodiscard]] QString wrappedCellLabel(Lettering &lettering, const QRectF &box, const LogCell &cell,
                                        qreal fontSize, const QStringList &set);
 
-/// type: the size of its text, in pixels.
+/// Draws one cell of the log table. `fontSize` is in pixels.
 void drawLogCell(const Drawing &drawing, const QRectF &box, const LogCell &cell, qreal fontSize);
 
 } // namespace flotilla

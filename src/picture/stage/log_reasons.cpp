@@ -10,7 +10,9 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the leader whose indexes the user or a lesson asks for, or nullptr.
+/// Returns the leader that the user hovers over or has selected, or the current leader if the
+/// options ask for its indexes. Otherwise returns nullptr. A stale leader does not count just
+/// because it is the selected server, since it often stays selected after it was cut off.
 const ServerView *explicitlyChosenLeader(const Drawing &drawing)
 {
     const PaintOptions &options = drawing.options;
@@ -19,11 +21,11 @@ const ServerView *explicitlyChosenLeader(const Drawing &drawing)
         if (const ServerView *server = id ? drawing.view.server(*id) : nullptr;
             server != nullptr && server->leads()
             && (id != options.focused || id == options.hovered || server == drawing.view.leader()))
-            return server; // a stale leader often stays selected after it was cut off
+            return server;
     return options.showsIndexes ? drawing.view.leader() : nullptr;
 }
 
-/// A recording may lack a leader's indexes.
+/// True if the leader's nextIndex or matchIndex is known for some peer. A recording may lack both.
 bool hasKnownPeerIndexes(const ServerView &leader)
 {
     const auto isKnown = [&](NodeId peer) {
@@ -60,7 +62,8 @@ public:
         drawNextIndex(leader, probe.follower);
     }
 
-    /// A leader counts its own copy once it is saved.
+    /// Draws the tick at the leader's matchIndex for `server`. In the leader's own row, the tick is
+    /// at the last entry that the leader has saved.
     void drawMatchIndex(const ServerView &leader, NodeId server) const
     {
         Index match;
@@ -89,12 +92,14 @@ private:
         return std::min(m_badgeRadius, m_columns.cell(server, *m_columns.find(at)).height() * 0.3);
     }
 
-    /// Between low rows, a sign on the corner could belong to either, so it is on the edge.
+    /// Returns the centre of a badge on a cell. If the row is not tall, the badge is on the right
+    /// edge, because on the corner it could belong to either of two rows.
     [[nodiscard]] QPointF badgeCentreOn(NodeId server, Index at) const
     {
         const LogColumn &column = *m_columns.find(at);
         const QRectF cell = m_columns.cell(server, column);
-        if (cell.height() < m_table.cellHeight) // its text fills it
+        // The text fills a half-height cell, so the badge goes beside the cell.
+        if (cell.height() < m_table.cellHeight)
             return {cell.right() + badgeRadiusOn(server, at) / 2, cell.center().y()};
         if (!isTallCell(cell.height(), m_table.type) && column.kind != LogColumn::Kind::Narrow)
             return {cell.right(), cell.center().y()};
@@ -106,7 +111,7 @@ private:
     const Drawing &m_drawing;
     const LogTable &m_table;
     const LogColumns &m_columns;
-    qreal m_badgeRadius; ///< radius
+    qreal m_badgeRadius;
 };
 
 } // namespace
@@ -124,7 +129,8 @@ std::vector<LegendItem> drawLogDecisionMarks(const Drawing &drawing, const LogTa
     const DecisionMarkPainter painter(drawing, table, columns);
     const ServerView *asked = explicitlyChosenLeader(drawing);
     const ServerView *leader = leaderWithMatchIndexTicks(drawing, table);
-    // An exercise must not give its answer away, and an explanation has frames of its own.
+    // Omit the frames in an exercise, where they would give the answer away, and during an
+    // explanation, which draws its own frames.
     const bool mayFrame = table.expectsNewEntries && !drawing.options.hidesOutcome
                           && drawing.options.argument.cells.empty()
                           && !showsContradictingSets(drawing);

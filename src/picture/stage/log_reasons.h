@@ -7,11 +7,13 @@
 
 namespace flotilla {
 
-/// Returns the leader whose matchIndex the logs show; nullptr if there is none.
+/// Returns the leader whose matchIndex values the log table marks with ticks, or nullptr if there
+/// is none.
 [[nodiscard]] const ServerView *leaderWithMatchIndexTicks(const Drawing &drawing,
                                                           const LogTable &table);
-/// Draws what decides in the logs: the leader's matchIndex, nextIndex and the compared entries of a
-/// repair, and the last entries in a vote. Returns the signs that the legend has to explain.
+/// Marks the log positions on which Raft's decisions depend: the leader's matchIndex and nextIndex,
+/// the entries compared during a log repair, and the last entries compared in a vote. Returns the
+/// marks that the legend has to explain.
 std::vector<LegendItem> drawLogDecisionMarks(const Drawing &drawing, const LogTable &table,
                                              const LogColumns &columns);
 

@@ -13,15 +13,17 @@ namespace flotilla {
 
 namespace {
 
-// Lengths in sizes of type.
+// Widths, in multiples of the font size.
 constexpr qreal kNarrowColumn = 1.5;
 constexpr qreal kTightColumn = 2.9;
-constexpr qreal kShortenedColumn = 6.8; ///< enough for the beginning and the end of a sentence
+/// Wide enough for the beginning and the end of a sentence.
+constexpr qreal kShortenedColumn = 6.8;
 constexpr qreal kWidestColumn = 24;
 constexpr qreal kFoldedColumn = 3.3;
 constexpr qreal kLetterWidth = 0.58;
-constexpr qreal kWideShare = 0.65; ///< of the room, if old entries are folded
-/// A longer log is taken to have set a value.
+/// The fraction of the width that wide columns may take if old entries are folded.
+constexpr qreal kWideShare = 0.65;
+/// The maximum number of entries to search for a write. A longer log is assumed to contain one.
 constexpr std::uint32_t kMostSearchedForValues = 500;
 
 qreal termWidthOf(Term term)
@@ -29,7 +31,7 @@ qreal termWidthOf(Term term)
     return kLetterWidth * static_cast<qreal>(QString::number(term.value).size());
 }
 
-/// True if the entries of a log from an index on may set a value.
+/// True if an entry of `log` at or after `first` may write to the key-value store.
 bool maySetValue(const Log &log, Index first)
 {
     if (log.lastIndex() < first)
@@ -44,7 +46,8 @@ bool maySetValue(const Log &log, Index first)
     return false;
 }
 
-/// Uncommitted entries count, so that no width changes at a commit.
+/// True if the table needs its Values column. Uncommitted writes count too, so that no column
+/// changes its width at a commit.
 bool needsValues(const ClusterView &view)
 {
     const Log &committed = view.history.committed;
@@ -55,13 +58,13 @@ bool needsValues(const ClusterView &view)
                   }));
 }
 
-/// What the entries at one index ask for. Widths are in pixels.
+/// The width that the entries at one index need, in pixels, and their priority.
 struct ColumnRequest {
     enum class Priority : std::uint8_t { Named, NewestOrConflicting, Command, Noop };
 
     Index at;
     Priority priority = Priority::Noop;
-    qreal least = 0; ///< in small type, and shortened
+    qreal least = 0; ///< The minimum width, which shows shortened text in a small font.
     qreal fullWidth = 0;
     bool isCommand = false;
 };
@@ -78,7 +81,8 @@ public:
     {
     }
 
-    /// No column moves for an entry of the focus that can be read anyway.
+    /// Allocates the columns, and then makes room for the entries in `focus`. The columns stay
+    /// unchanged if those entries are readable already.
     std::vector<LogColumn> allocate(std::optional<Index> anchor, LogWidthPriorities focus)
     {
         std::vector<LogColumn> best = allocateOnce(anchor);
@@ -91,7 +95,8 @@ public:
                        >= (m_table.termColumns > 0 ? 1 : requestFor(at, newest).least);
             }))
             return best;
-        // Texts get shorter until the subjects have one, and if possible the newest entry too.
+        // Try ever shorter texts until the focused entries show text, and if possible the newest
+        // entry does too.
         const auto hasText = [this](Index at) { return textWidthAt(at) > 0; };
         const auto merit = [&] {
             const bool keepsNewest = hasText(newest) && m_shortenedTextWidth > kTightColumn;
@@ -115,8 +120,8 @@ private:
     using enum LogColumn::Kind;
     using Priority = ColumnRequest::Priority;
 
-    /// Returns the selected index, and that of the last command that has just been overwritten. More
-    /// of those would crowd out what happens next.
+    /// Returns the selected index, and the index of the last command that has just been
+    /// overwritten. More overwritten commands would crowd out the entries that come next.
     [[nodiscard]] std::vector<Index> focusedIndexesUpTo(Index newest) const
     {
         Index overwritten;
@@ -135,7 +140,8 @@ private:
         return subjects;
     }
 
-    /// Returns the width of an index in the last division; 0 if its column shows no text.
+    /// Returns the width of the column for `at` in the latest allocation, or 0 if that column shows
+    /// no text.
     [[nodiscard]] qreal textWidthAt(Index at) const
     {
         const auto column = std::ranges::find(m_columns, at, &LogColumn::first);
@@ -164,7 +170,8 @@ private:
         return m_columns;
     }
 
-    /// The wide columns by index, and the oldest index of those that have a column in one row.
+    /// A candidate allocation. The indexes from `oldest` to the newest each have their own column.
+    /// Earlier indexes are folded, except for those in `wideColumns`.
     struct Plan {
         std::map<Index, ColumnRequest> wideColumns;
         Index oldest{1};
@@ -189,18 +196,19 @@ private:
         };
         for (const ServerView &server : m_view.servers)
             consider(server.log);
-        if (seen == Term{}) // snapshots have replaced it, but leader_logs.db shows it
+        // If snapshots have replaced the entry on all servers, leader_logs.db still shows it.
+        if (seen == Term{})
             consider(m_view.history.committed);
         for (const LostEntries &lost : m_focus.losses)
             consider(lost.logBeforeLoss);
-        // In a tall cell, the term shares its line with the leader's tick.
+        // In a tall cell, the term shares its line with the matchIndex tick.
         const bool isTall = isTallCell(m_table.cellHeight, m_table.type);
         const qreal beside = termWidthOf(highest) + 0.55;
         const qreal term = isTall ? 0 : beside;
         const qreal tight = std::max(kTightColumn, isTall ? termWidthOf(highest) + 2 : 0);
         const qreal shortened = at == m_focus.selected ? kShortenedColumn : m_shortenedTextWidth;
         const qreal least = std::max(tight, std::min(text * 0.86 + 0.8, shortened) + term);
-        // An entry that overwrites another one gets half a cell, with its term beside its text.
+        // An entry that overwrites another entry gets half a cell, with its term beside its text.
         const bool isNamed = std::ranges::count(m_namedIndexes, at) > 0;
         const qreal fullWidth =
             std::max(least, std::min(text * 0.92 + 0.9, kWidestColumn) + (isNamed ? beside : term));
@@ -213,7 +221,9 @@ private:
                 isCommand};
     }
 
-    /// A page may name entries that have just been deleted, or a command.
+    /// Adds the columns for an exercise, whose cells show terms. A named index gets a column even
+    /// if its entry has just been deleted, and a named command gets room for its text. Returns
+    /// false if the table is not for an exercise, or if the columns do not fit.
     bool tryAddTermColumns(qreal room)
     {
         constexpr std::uint32_t kMostDeleted = 4;
@@ -246,7 +256,8 @@ private:
         return true;
     }
 
-    /// Returns false, and adds nothing, if some entry would be short of room.
+    /// Gives every entry a column of its full width, and fills the remaining width with empty
+    /// columns. Returns false, and adds nothing, if the entries do not fit.
     bool tryAddFullWidthColumns(qreal rest)
     {
         const qreal wide = std::max(1.0, LogColumns::wideWidth(m_table));
@@ -269,7 +280,7 @@ private:
         return !m_columns.empty();
     }
 
-    /// Returns the wishes of all indexes that could get a column, the most important first.
+    /// Returns the requests of all indexes that could get a column, highest priority first.
     [[nodiscard]] std::vector<ColumnRequest> requestsUpTo(Index newest, qreal room) const
     {
         std::vector<ColumnRequest> requests;
@@ -301,7 +312,7 @@ private:
         Plan plan{{}, newest.next(), room - m_foldedWidth};
         qreal share = room * kWideShare;
         for (ColumnRequest request : requests) {
-            if (request.at == newest) // it has its column in any case
+            if (request.at == newest) // The newest entry gets a column even if space is short.
                 request.least = std::min(request.least, std::max(plan.spareWidth, 1.0));
             const qreal between = request.at < plan.oldest
                                       ? (plan.oldest.value - request.at.value - 1) * m_narrowWidth
@@ -310,7 +321,7 @@ private:
                 request.at == newest || plan.oldest <= newest ? 0 : kTightColumn * m_table.type;
             const bool keepsNeighbours =
                 request.at == m_focus.selected && request.least + between + kept <= plan.spareWidth;
-            // A named entry far back stands between two folds.
+            // A named entry that is much older gets a single column between two folded ranges.
             const bool standsAlone = request.priority == Priority::Named
                                      && between > m_foldedWidth + m_narrowWidth && !keepsNeighbours;
             const qreal cost = request.least + (standsAlone ? m_foldedWidth : between);
@@ -340,7 +351,8 @@ private:
             plan.spareWidth -= more;
     }
 
-    /// Lets the shortened columns grow alike, the named ones first, until they show their whole text.
+    /// Shares the spare width evenly among the wide columns, up to their full width. Named entries
+    /// get their share first.
     static void growShortenedColumns(Plan &plan)
     {
         for (const Priority priority : {Priority::Named, Priority::Noop}) {
@@ -359,7 +371,8 @@ private:
         }
     }
 
-    /// The text of the newest command counts for more than that of several older ones.
+    /// True if the plan `folded` is better than the unfolded plan `plain`. Showing the newest
+    /// command counts for more than showing several older commands.
     [[nodiscard]] bool isWorthFolding(const Plan &plain, const Plan &folded,
                                       std::span<const ColumnRequest> requests,
                                       std::size_t wanted) const
@@ -395,7 +408,8 @@ private:
             !(m_wasUnfolded && plan.wideColumns.contains(m_focus.selected))
             && isWorthFolding(plan, folded, requests, wanted))
             plan = std::move(folded);
-        // Only what is cut needs more than small type.
+        // Grow the columns only if some text would otherwise be shortened, and not if it merely
+        // needs a smaller font.
         if (std::ranges::any_of(plan.wideColumns, [&](const auto &one) {
                 return one.second.fullWidth > one.second.least + m_table.type;
             }))
@@ -438,10 +452,12 @@ private:
     const ClusterView &m_view;
     std::vector<Index> m_namedIndexes;
     LogWidthPriorities m_focus;
-    bool m_wasUnfolded = false; ///< without the focus; a click should not fold its neighbours away
+    /// True if nothing was folded before the focus was applied. Selecting an entry should not then
+    /// fold its neighbours away.
+    bool m_wasUnfolded = false;
     qreal m_shortenedTextWidth = kShortenedColumn;
     Index m_lastIndex;
-    qreal m_termWidth; ///< the width of the highest one, in sizes of type
+    qreal m_termWidth; ///< The width of the highest term's number, in multiples of the font size.
     qreal m_narrowWidth;
     qreal m_foldedWidth;
     std::vector<LogColumn> m_columns;

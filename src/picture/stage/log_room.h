@@ -7,12 +7,13 @@
 
 namespace flotilla {
 
-/// Divides the width of a table among its indexes. Returns the columns from left to right, without
-/// their `left`; there is at least one. anchor, named: as of LogColumns.
+/// Divides the width of `table` among the log indexes. Returns at least one column, in order from
+/// left to right, with `left` still unset. See the LogColumns constructor for `anchor` and `named`.
 ///
-/// Room goes first to the named entries and those of the focus, to the newest one and to those that
-/// conflict; then to commands, newest first; last to old no-ops, free columns, and values that nobody
-/// has set. The oldest entries are folded if that gains text. The cost does not grow with the logs.
+/// Width goes first to the entries in `named` and `focus`, the newest entry and conflicting
+/// entries. Next come commands, newest first. Old no-ops, empty columns and an unused Values column
+/// come last. The oldest entries are folded into one column if that lets more text be shown. The
+/// cost does not grow with the length of the logs.
 [[nodiscard]] std::vector<LogColumn>
 allocateLogColumns(const LogTable &table, const ClusterView &view, std::optional<Index> anchor,
                    std::span<const Index> named, LogWidthPriorities focus);

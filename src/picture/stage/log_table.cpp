@@ -12,10 +12,11 @@ namespace flotilla {
 
 namespace {
 
-// Lengths in sizes of type.
+// Lengths, in multiples of the font size.
 constexpr qreal kTableLineHeight = 1.45;
 constexpr qreal kLedgerGap = 0.5;
-constexpr qreal kRoomyPitch = 2.3; ///< from here on, titles and the key get lines of their own
+/// From this row pitch on, rows get wider gaps, and the headings may get their own line.
+constexpr qreal kRoomyPitch = 2.3;
 constexpr qreal kLargestPitch = 4.1;
 constexpr qreal kTableLegendHeight = 3.9;
 constexpr qreal kWideColumn = 4.2;
@@ -134,7 +135,8 @@ qreal LogColumns::xAfterIndex(Index at) const
     if (at == Index{})
         return m_table.cellsLeft - m_gap / 2;
     const LogColumn *column = find(at);
-    if (column == nullptr) // as of a narrow column that follows
+    // For an index past the last column, assume that a narrow column follows.
+    if (column == nullptr)
         return m_columns.back().left + m_columns.back().width + m_table.type;
     const qreal share = static_cast<qreal>(at.value - column->first.value + 1)
                         / (column->last.value - column->first.value + 1);

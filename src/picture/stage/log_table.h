@@ -12,71 +12,75 @@
 
 namespace flotilla {
 
-/// The geometry of the logs on the stage, in pixels: one row per server, and below them one for
-/// leader_logs.db. It does not depend on the entries.
+/// The geometry of the log table on the stage, in pixels. The table has one row per server, and
+/// below them a row for leader_logs.db. The geometry does not depend on the entries.
 struct LogTable {
     QRectF rect;
-    QRectF legend;           ///< explains the signs; empty if there is no room
-    qreal type = 0;          ///< size of the labels
-    qreal titleY = 0;        ///< middle of the line with "Logs" and "Values"
-    qreal indexNumbersY = 0; ///< middle of the line of indexes; it may equal titleY
+    QRectF legend;           ///< The area of the legend; empty if the legend is not shown.
+    qreal type = 0;          ///< The font size of the table's labels.
+    qreal titleY = 0;        ///< The vertical centre of the headings "Logs" and "Values".
+    qreal indexNumbersY = 0; ///< The vertical centre of the index numbers; may equal `titleY`.
     qreal cellsLeft = 0;
-    qreal cellsRight = 0; ///< the values follow
+    qreal cellsRight = 0; ///< The right end of the log cells, where the Values column begins.
     qreal rowsTop = 0;
-    qreal pitch = 0; ///< from one row to the next
+    qreal pitch = 0; ///< The distance from one row to the next.
     qreal cellHeight = 0;
     qreal ledgerTitleY = 0;
     qreal ledgerTop = 0;
     std::size_t servers = 0;
-    bool expectsNewEntries =
-        true; ///< entries are added while one looks, so it keeps a column free for them
-    bool hasLedger = true; ///< the row of leader_logs.db, and the values
-    /// In practice, entries show their terms, large, in at least so many columns. Otherwise 0.
+    /// True if entries may be appended while the table is shown, so that a column is kept free.
+    bool expectsNewEntries = true;
+    bool hasLedger = true; ///< True if the table has the leader_logs.db row and the Values column.
+    /// In an exercise, the minimum number of columns; the cells then show their terms in a large
+    /// font. Otherwise 0.
     std::uint32_t termColumns = 0;
 
-    /// Returns a server's whole row, as high as its cells. NodeId{} is the row of leader_logs.db.
+    /// Returns the rectangle of a server's whole row, which is as high as its cells. NodeId{}
+    /// selects the row of leader_logs.db.
     [[nodiscard]] QRectF row(NodeId server) const;
     bool operator==(const LogTable &) const = default;
 };
 
-/// Returns the height that a table needs for rows of this pitch, without its key.
+/// Returns the height of a table whose rows are `pitch` apart, without its legend.
 [[nodiscard]] qreal logTableHeight(std::size_t servers, qreal pitch, qreal em);
-/// The parts of a table besides the logs.
+/// Selects the optional parts of a log table.
 struct LogTableParts {
     bool ledger = true;
-    bool values = true; ///< or what takes their place
+    bool values = true; ///< Reserves the Values column, which an exercise may use for timeouts.
     bool legend = true;
 };
-/// em: the size of labels. nameWidth: of the longest name of a server, at that size.
+/// Lays out a log table in `rect`. `em` is the font size of labels, and `nameWidth` is the width of
+/// the longest server name at that size.
 [[nodiscard]] LogTable logTableOf(std::size_t servers, const QRectF &rect, qreal em,
                                   qreal nameWidth, LogTableParts parts = {});
 
-/// One index of all logs, or a range that is folded.
+/// A column of the log table: one index, or a range of indexes that is folded into one column.
 struct LogColumn {
     enum class Kind { Wide, Narrow, Folded };
 
-    Kind kind = Kind::Wide; ///< only wide cells show their command
+    Kind kind = Kind::Wide; ///< Only the cells of a wide column show their command.
     Index first;
     Index last;
     qreal left = 0;
     qreal width = 0;
 };
 
-/// The entries that matter now. They get room if they would be short of it.
+/// The selected entry and the entries that were just lost or overwritten. They get priority when
+/// the table is short of width.
 struct LogWidthPriorities {
     Index selected = {};
     std::span<const LostEntries> losses = {};
 };
 
-/// The columns of a table, from left to right, with the widths of allocateLogColumns().
+/// The columns of a log table, from left to right, with the widths from allocateLogColumns().
 class LogColumns {
 public:
-    /// anchor: the newest index to show, if the user has scrolled back. named: the entries that the
-    /// page of a lesson is about.
+    /// Lays out the columns for `view`. `anchor` is the newest index to show if the user has
+    /// scrolled back. `named` lists the indexes that the current lesson page is about.
     LogColumns(const LogTable &table, const ClusterView &view, std::optional<Index> anchor = {},
                std::span<const Index> named = {}, LogWidthPriorities focus = {});
 
-    /// Returns the width of a column that shows its commands.
+    /// Returns the standard width of a column that shows its commands.
     [[nodiscard]] static qreal wideWidth(const LogTable &table);
 
     [[nodiscard]] const std::vector<LogColumn> &all() const { return m_columns; }
@@ -85,19 +89,21 @@ public:
     /// True if this index has a column of its own.
     [[nodiscard]] bool shows(Index at) const;
     [[nodiscard]] bool isFolded() const;
-    /// False if the columns have taken the room of the values.
+    /// False if the log columns have taken over the space of the Values column.
     [[nodiscard]] bool leavesRoomForValues() const;
-    /// Returns the x at which the room of the columns ends.
+    /// Returns the x coordinate at which the space for the log columns ends.
     [[nodiscard]] qreal right() const;
     [[nodiscard]] QRectF cell(NodeId server, const LogColumn &column) const;
-    /// Leaves a cell only its lower half.
+    /// Shrinks a cell to its lower half.
     void makeHalfHeight(NodeId server, const LogColumn &column);
-    /// Returns the x between this index and the next one.
+    /// Returns the x coordinate of the boundary between index `at` and the next index.
     [[nodiscard]] qreal xAfterIndex(Index at) const;
 
-    /// Returns the entry or the label of a row at this point.
+    /// Returns the entry at `point`. Elsewhere in a row, returns that row with index 0. Outside the
+    /// rows, returns an empty Hit.
     [[nodiscard]] Hit hitAt(const ClusterView &view, QPointF point) const;
-    /// Returns the cell of an entry or the row of a label; a null rectangle if it does not exist.
+    /// Returns the cell of `entry`, or the whole row for index 0. Returns a null rectangle if the
+    /// entry does not exist.
     [[nodiscard]] QRectF rectOf(const ClusterView &view, EntryHit entry) const;
 
 private:
@@ -109,7 +115,8 @@ private:
 
 /// Returns the last index of a server's log. NodeId{} stands for the committed entries.
 [[nodiscard]] Index lastIndexOfRow(const ClusterView &view, NodeId server);
-/// Returns a row of leader_logs.db. In a run without that file, it returns the committed entry.
+/// Returns the entry at index `at` in leader_logs.db or, in a run without that file, in the
+/// committed log. Returns nothing if there is no such entry.
 [[nodiscard]] std::optional<Entry> committedEntry(const ClusterView &view, Index at);
 /// Returns the highest index in any row.
 [[nodiscard]] Index lastIndexOfTable(const ClusterView &view);

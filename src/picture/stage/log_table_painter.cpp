@@ -27,7 +27,7 @@ QString indexRange(Index first, Index last)
                          : QStringLiteral("%1–%2").arg(first.value).arg(last.value);
 }
 
-/// Returns how far one of several lines is below their middle.
+/// Returns the vertical offset of line number `line` from the centre of a block of `lines` lines.
 qreal offsetOfLine(qsizetype line, qsizetype lines, qreal type)
 {
     return static_cast<qreal>(2 * line + 1 - lines) * type * 0.57;
@@ -123,7 +123,8 @@ private:
             write({valuesLeft(), m_table.indexNumbersY}, Text::tr("timeout"), {m_fontSize * 0.88},
                   m_theme.quiet, rect.right() - valuesLeft() + m_em * 0.8);
         const Lettering::Type small{std::max(8.0, m_fontSize * 0.88)};
-        qreal taken = m_columns.right() + m_fontSize * 0.4; // from the right, where the newest are
+        // Label the columns from right to left, so that the newest indexes get room first.
+        qreal taken = m_columns.right() + m_fontSize * 0.4;
         for (auto column = m_columns.all().rbegin(); column != m_columns.all().rend(); ++column) {
             QString text = indexRange(column->first, column->last);
             if (column->first != column->last
@@ -243,7 +244,9 @@ private:
                            column != nullptr ? m_columns.cell(server.id, *column) : row);
     }
 
-    /// A watched member tells its commit index, and the leader tells how many entries it lacks.
+    /// Returns the text that replaces the log of a server whose entries are unknown, such as a
+    /// watched etcd member. It gives the server's commit index, and its lag according to the
+    /// leader.
     [[nodiscard]] QString watchedMemberText(const ServerView &server) const
     {
         QStringList parts;
@@ -258,7 +261,8 @@ private:
         return parts.isEmpty() ? Text::tr("unknown") : parts.join(QStringLiteral(", "));
     }
 
-    /// The lines of all servers are shortened together, so that a stale value stands out.
+    /// Draws each server's key-value pairs. The lines of all servers are shortened as one set, so
+    /// that a stale value stands out.
     void drawValues(AppliedValues &values) const
     {
         Lettering &lettering = m_drawing.lettering;
@@ -287,7 +291,8 @@ private:
         }
     }
 
-    /// A spare line goes to the only value, or to one that has no room beside its key.
+    /// Fits one server's lines of values into `room`. If the row has a spare line, a line is
+    /// wrapped if it is the only one, or if its value has no room beside its key.
     [[nodiscard]] QStringList fittedValues(const QStringList &lines, const QStringList &set,
                                            Lettering::Type type, qreal room) const
     {
@@ -304,7 +309,8 @@ private:
         return fitted;
     }
 
-    /// A shortened key must also differ from the latest keys that have no line.
+    /// Extends `set` with recently written key-value pairs that the table does not show, so that a
+    /// shortened key differs from their keys too.
     void addUnshownValues(QStringList &set, AppliedValues &values) const
     {
         constexpr std::size_t kMostCompared = 4;
@@ -321,7 +327,7 @@ private:
         return std::clamp(qFloor(m_table.pitch / (m_fontSize * 1.25)), 1, 3);
     }
 
-    /// Returns as many values as fit, in up to three lines.
+    /// Returns as many of a server's key-value pairs as fit, in up to three lines.
     [[nodiscard]] QStringList valueLines(const std::optional<ServerValues> &values,
                                          qreal room) const
     {
@@ -401,6 +407,7 @@ private:
         }
     }
 
+    /// Marks the entry that a question asks about, and the entries that the student has picked.
     void drawQuestionMarkers() const
     {
         if (const auto *asked = std::get_if<EntryHit>(&m_drawing.options.asked)) {

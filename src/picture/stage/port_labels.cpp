@@ -17,7 +17,8 @@ std::vector<Label> placePorts(const Drawing &drawing, Room &room)
     for (const ServerPlace &server : layout.servers)
         middle += server.centre / static_cast<qreal>(ports.size());
     const Lettering::Type type{std::max(10.0, layout.readingSize * 0.88)};
-    const qreal clear = layout.discRadius * 1.17 + 3; // of a selection and the outline of a set
+    // This distance keeps a label clear of the selection highlight and of a set's outline.
+    const qreal clear = layout.discRadius * 1.17 + 3;
     for (std::size_t i = 0; i < ports.size(); ++i) {
         const QString text =
             ports[i] == 0 ? Text::tr("port closed") : QStringLiteral(":%1").arg(ports[i]);
@@ -25,7 +26,7 @@ std::vector<Label> placePorts(const Drawing &drawing, Room &room)
         const qreal out = centre.x() < middle.x() - 1 ? -1 : 1;
         const qreal down = centre.y() > middle.y() + 1 ? 1 : -1;
         QRectF box(0, 0, drawing.lettering.width(text, type) + 2, type.pixels);
-        // The links are inside the circle, so the outside comes first.
+        // Try the positions outside the circle first, because the links are inside it.
         for (const QPointF side :
              {QPointF(0, down), QPointF(out, down), QPointF(out, 0), QPointF(-out, down),
               QPointF(0, -down), QPointF(out, -down), QPointF(-out, 0)}) {

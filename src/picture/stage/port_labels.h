@@ -6,9 +6,11 @@
 
 namespace flotilla {
 
-/// Returns ":41207" or "port closed" beside each server, as far as there is room, and takes it.
+/// Returns a label such as ":41207" or "port closed" beside each server, and reserves its space in
+/// `room`. A label that does not fit is left out.
 [[nodiscard]] std::vector<Label> placePorts(const Drawing &drawing, Room &room);
-/// Draws them on paper, since the outline of a set may pass there.
+/// Draws the port labels on an opaque background, because the outline of a server set may pass
+/// behind them.
 void drawPorts(const Drawing &drawing, const std::vector<Label> &ports);
 
 } // namespace flotilla

@@ -16,14 +16,14 @@ namespace flotilla {
 
 namespace {
 
-constexpr qreal kLeastRadiusForWords = 29; ///< in pixels
+constexpr qreal kLeastRadiusForWords = 29; ///< In pixels.
 constexpr qreal kLeastRadiusForNotes = 36;
 
-/// The type inside a server, in radii.
+/// The font sizes inside a server's disc, in disc radii.
 struct DiscFontSizes {
     qreal name;
     qreal small;
-    qreal line; ///< from the name to the words above and below it
+    qreal line; ///< The distance from the name to the words above and below it.
 };
 
 DiscFontSizes discFontSizesOf(bool hasWords, bool isEnlarged)
@@ -40,12 +40,13 @@ QString roleWord(const ClusterView &view, const ServerView &server)
         return Text::tr("not started");
     if (server.isDamaged())
         return Text::tr("damaged");
-    if (!server.up && server.disk) // its power may have failed
+    if (!server.up && server.disk) // The cause may be a power failure, so do not say "crashed".
         return Text::tr("down");
     if (!server.up)
         return !server.traits.showsCrashes ? Text::tr("no reply") : Text::tr("crashed");
     const Configuration &members = view.members;
-    if (!server.voter && !server.members.allVoters().contains(server.id)) // it goes by its own log
+    // A server also counts as a voter if the configuration in its own log says so.
+    if (!server.voter && !server.members.allVoters().contains(server.id))
         return members.learners.contains(server.id) ? Text::tr("learner") : Text::tr("not a voter");
     if (server.status.role == Role::Follower && members.isJoint()) {
         if (!members.voters.contains(server.id))
@@ -66,7 +67,7 @@ QString roleWord(const ClusterView &view, const ServerView &server)
     return Text::tr("leader");
 }
 
-/// The sign of a server that reaches no majority.
+/// Draws the badge of a server that cannot reach a majority.
 void drawNoMajorityBadge(const Drawing &drawing, QPointF centre, qreal half)
 {
     const Theme &theme = drawing.theme;
@@ -77,7 +78,8 @@ void drawNoMajorityBadge(const Drawing &drawing, QPointF centre, qreal half)
                    QPen(theme.alarm, std::max(drawing.line(1.4), half * 0.22)));
 }
 
-/// Returns the word above a server's name; "" for a leader, and for a follower without trouble.
+/// Returns the status word above a server's name. Returns "" for a leader, for a member that is
+/// down, and for a follower with nothing to report.
 QString discStatusWord(const Drawing &drawing, const ServerView &server)
 {
     const ClusterView &view = drawing.view;
@@ -106,7 +108,8 @@ qreal ringWidthOf(const ClusterLayout &layout, const Theme &theme)
     return std::max(2 * theme.lineScale, layout.discRadius * 0.085);
 }
 
-/// The ring is the rest of the election timer. A leader's ring is its lease.
+/// Returns the timer that a server's ring shows: the lease for a leader, otherwise the election
+/// timer. Returns nothing if that timer is not running.
 std::optional<TimerView> timerOnRing(const ServerView &server)
 {
     const TimerView &timer = server.leads() ? server.lease : server.timer;
@@ -160,14 +163,15 @@ private:
     {
         return m_drawing.options.changed.state.contains(m_server.id);
     }
-    /// The servers whose votes count for this one.
+    /// Returns the servers whose votes count in this server's elections.
     [[nodiscard]] NodeSet electorate() const
     {
         const NodeSet own = m_server.members.allVoters();
         return own.empty() ? m_drawing.view.voters : own;
     }
 
-    /// Everything that drawFigure() reads.
+    /// Returns the cache key of the disc's image. The key must cover everything that drawFigure()
+    /// reads.
     [[nodiscard]] Stamps::Look look() const
     {
         const Status &status = m_server.status;
@@ -236,7 +240,7 @@ private:
         m_painter.drawEllipse(square(m_radius - width / 2));
     }
 
-    /// Returns the width that the disc has for a line. down: in radii.
+    /// Returns the width available for a line of text that is `offsetY` radii below the centre.
     [[nodiscard]] qreal textWidthAt(qreal offsetY, Lettering::Type type) const
     {
         const qreal edge = std::abs(offsetY) + type.pixels * 0.3 / m_radius;
@@ -247,7 +251,8 @@ private:
         return std::max(7.0, type.pixels * 0.6);
     }
 
-    /// A long name is fitted to its highest place, so that it reads the same in every role.
+    /// Draws the server's name. A long name is fitted to the highest position that it can have in
+    /// the disc, so that it is shortened the same way in every role.
     void writeName(qreal offsetY, Lettering::Type type, const QColor &colour)
     {
         Lettering &lettering = m_drawing.lettering;
@@ -270,7 +275,8 @@ private:
                            lines[i], small, colour);
     }
 
-    /// Writes a line inside the disc, smaller or cut if it is too long. down: in radii.
+    /// Draws a line of text `offsetY` radii below the centre. A text that is too long gets a
+    /// smaller font, and is then elided.
     void write(qreal offsetY, const QString &text, Lettering::Type type, const QColor &colour)
     {
         Lettering &lettering = m_drawing.lettering;
@@ -281,7 +287,7 @@ private:
         lettering.draw(at(offsetY), lettering.fitted(text, type, room + 1), type, colour);
     }
 
-    /// One dot per voter; it is filled if that server has granted its vote.
+    /// Draws one dot per voter. A dot is filled if that voter has granted its vote.
     void drawVotes()
     {
         const auto count = static_cast<qreal>(electorate().size());
@@ -315,7 +321,7 @@ private:
         return m_place.centre + corner * (m_radius / std::numbers::sqrt2);
     }
 
-    /// Draws a small disc on the rim, and returns its centre.
+    /// Draws an empty badge on the edge of the server's disc, and returns the badge's centre.
     QPointF drawBadge(QPointF corner, const QColor &fill)
     {
         m_painter.setPen(QPen(m_theme.ink, m_drawing.line(1)));

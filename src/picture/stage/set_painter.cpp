@@ -15,19 +15,22 @@ namespace flotilla {
 
 namespace {
 
-/// Among so many servers, an outline could not show which of them it passes by.
+/// From this number of servers on, the servers of a set get badges instead of an outline, because
+/// an outline could not show clearly which servers it excludes.
 constexpr std::size_t kLeastServersForBadges = 9;
 
-/// A shape behind servers, with its label.
+/// A set of servers as it is drawn: a shape behind the servers, and a label.
 struct DrawnSet {
     Argument::Group group;
     QPainterPath shape;
     bool isBold = true;
-    int serverSetBadgeNumber = 0; ///< as in Label; a set that is marked has no shape
-    bool isSide = false;          ///< of a partition
+    int serverSetBadgeNumber =
+        0; ///< See Label::serverSetBadgeNumber. A set that is shown by badges has no shape.
+    bool isSide = false; ///< True if the set is one side of a partition.
 };
 
-/// Returns the members by which a side counts: those in its most up-to-date log (§6).
+/// Returns the configuration by which one side of a partition counts its majority: the
+/// configuration in that side's most up-to-date log (§6).
 Configuration membersOfSide(const ClusterView &view, NodeSet side)
 {
     const ServerView *best = nullptr;
@@ -59,7 +62,8 @@ QPainterPath shapeOfSide(const ClusterLayout &layout, NodeSet side)
     return shapeAround(layout, side, layout.discRadius * 1.2);
 }
 
-/// Returns the groups of the argument, or else the sides of a partition.
+/// Returns the sets to draw: the sides of a partition if shownSides() has any, otherwise the groups
+/// of the Argument.
 std::vector<DrawnSet> setsOf(const Drawing &drawing)
 {
     const Argument &argument = drawing.options.argument;
@@ -87,7 +91,7 @@ std::vector<DrawnSet> setsOf(const Drawing &drawing)
     return sets;
 }
 
-// In sizes of a label's type.
+// Lengths, in multiples of a label's font size.
 constexpr qreal kLabelLine = 1.25;
 constexpr qreal kLabelMark = 1.3;
 
@@ -110,7 +114,7 @@ QString inTwoLines(QString text)
     return text;
 }
 
-/// Returns the sign on the rim of a server that belongs to a marked set.
+/// Returns the badge on the edge of a server's disc that shows its membership in set `serverSetBadgeNumber`.
 Label setBadgeOn(const ClusterLayout &layout, NodeId server, int serverSetBadgeNumber)
 {
     const qreal radius = layout.discRadius;
@@ -119,8 +123,8 @@ Label setBadgeOn(const ClusterLayout &layout, NodeId server, int serverSetBadgeN
     return {boxAround(centre, QSizeF(0.74, 0.74) * radius), {}, {0}, {}, {}, serverSetBadgeNumber};
 }
 
-/// Returns a free place at the rim of a server, as far out of the circle as possible; or a null
-/// rectangle. directions: how many of 16 to try.
+/// Returns a free box next to a server's disc, facing away from the circle's centre if possible.
+/// Tries the first `directions` of 16 directions, and returns a null rectangle if none is free.
 QRectF placeBeside(const ClusterLayout &layout, const Room &room, NodeId server, QSizeF size,
                    int directions = 16)
 {
@@ -141,7 +145,7 @@ QRectF placeBeside(const ClusterLayout &layout, const Room &room, NodeId server,
     return {};
 }
 
-/// Finds the places of the labels: in or beside their own shape, where they cover the least.
+/// Places the label of each set in or beside the set's shape, where it covers the least.
 class LabelPlacer {
 public:
     LabelPlacer(const Drawing &drawing, const std::vector<DrawnSet> &sets, const Room &room)
@@ -150,10 +154,10 @@ public:
     {
     }
 
-    /// Returns a null rectangle if there is no room.
+    /// Returns the best box of `size` for the label of `set`, or a null rectangle if none fits.
     [[nodiscard]] QRectF place(const DrawnSet &set, QSizeF size) const
     {
-        // A lone shape has its label outside, where no messages are.
+        // If there is only one set, prefer the outside of the circle, where no messages pass.
         QRectF best;
         set.group.servers.forEach([&](NodeId id) {
             if (m_sets.size() == 1 && best.isNull() && m_layout.has(id))
@@ -180,7 +184,7 @@ public:
         return best;
     }
 
-    /// True if a label there would cover a wall, or lie on its far side.
+    /// True if a label in `box` would cover a partition wall, or lie across a wall from `set`.
     [[nodiscard]] bool crossesWall(const DrawnSet &set, const QRectF &box) const
     {
         return wallsCrossed(box, anchorOf(set)) > 0;
@@ -189,7 +193,8 @@ public:
 private:
     static constexpr qreal kNoRoomCost = 1e6;
 
-    /// Returns the middle of a set's servers, nearer to those that no other set has.
+    /// Returns the weighted centre of a set's servers. Servers that are in no other set count
+    /// double.
     [[nodiscard]] QPointF anchorOf(const DrawnSet &set) const
     {
         QPointF sum;
@@ -221,7 +226,8 @@ private:
         if (!m_room.fits(box))
             return kNoRoomCost;
         qreal cost = radius * 6 * static_cast<qreal>(wallsCrossed(box, anchor));
-        // Messages would pass over it. Without walls, links are everywhere.
+        // Avoid the links within the set, where messages would cross the label. Without walls,
+        // links are everywhere, so this check is skipped.
         bool isOnLink = false;
         set.group.servers.forEach([&](NodeId from) {
             set.group.servers.forEach([&](NodeId to) {
@@ -231,7 +237,8 @@ private:
                                          m_layout.message.across * 1.5));
             });
         });
-        if (isOnLink) // however many there are, the wrong side of a wall is worse
+        // Add this cost only once, so that the wrong side of a wall always costs more.
+        if (isOnLink)
             cost += radius * 3;
         for (const DrawnSet &other : m_sets)
             if (&other != &set && other.shape.contains(box.center()))
@@ -245,8 +252,8 @@ private:
     std::vector<Wall> m_walls;
 };
 
-/// Its box is null if there is no room, even for two lines of smaller type. That of a side gets
-/// smaller before it covers a wall.
+/// Returns the placed label of `set`. The label's box is null if there is no room, even for two
+/// lines in a smaller font. The label of a partition side shrinks rather than cover a wall.
 Label placedLabelOfSet(const Drawing &drawing, const DrawnSet &set, const LabelPlacer &placer)
 {
     const Theme &theme = drawing.theme;
@@ -306,14 +313,15 @@ void drawShapeOf(const Drawing &drawing, const Argument::Group &group, const QPa
     const Theme &theme = drawing.theme;
     const bool isPlain = group.term == Term{};
     if (!isPlain && !group.isHypothetical && drawing.options.argument.groups.size() == 1) {
-        // The servers have the tint of this term, and would vanish in a shape of that tint.
+        // Draw only an outline. The servers are tinted in this term's colour, and would vanish in a
+        // shape of the same tint.
         drawing.painter.strokePath(shape, QPen(theme.ink, drawing.line(1.8)));
         return;
     }
     QPen edge(mixed(theme.termEdge(group.term), theme.paper, 0.6), drawing.line(1.2));
     if (group.isHypothetical)
         edge.setDashPattern({4, 3});
-    // The sides of a partition have their walls.
+    // The sides of a partition normally need no outline, because walls separate them.
     const bool hasEdge =
         theme.spellsOut || drawing.options.argument.groups.size() > 1 || group.isHypothetical;
     drawing.painter.setPen(hasEdge ? edge : QPen(Qt::NoPen));
@@ -329,7 +337,8 @@ bool showsContradictingSets(const Drawing &drawing)
     return drawing.options.argument.isBroken && drawing.options.argument.groups.size() > 1;
 }
 
-/// The sides also replace the groups of joint consensus, which may last for long.
+/// The groups of the Argument are normally drawn instead of the partition's sides. During joint
+/// consensus the sides are drawn instead of its groups, because that phase may last a long time.
 ShownSides shownSides(const ClusterView &view, const Argument &argument)
 {
     if (!argument.groups.empty() && !(argument.isShownByDefault && argument.groups.size() > 1))

@@ -12,7 +12,7 @@ namespace {
 
 using Points = std::vector<QPointF>;
 
-/// Positive if the way from a over b to c turns clockwise on the screen.
+/// Returns a positive value if the path from `a` through `b` to `c` turns clockwise on the screen.
 qreal turnDirectionOf(QPointF a, QPointF b, QPointF c)
 {
     return (b.x() - a.x()) * (c.y() - a.y()) - (b.y() - a.y()) * (c.x() - a.x());
@@ -23,7 +23,7 @@ QPointF directionOf(QPointF way)
     return way / std::max(distance(way, {}), 1e-9);
 }
 
-/// Returns the direction that leads out of a clockwise polygon from one of its edges.
+/// Returns the outward unit normal of an edge of a clockwise polygon.
 QPointF outwardNormalOf(QPointF from, QPointF to)
 {
     const QPointF along = directionOf(to - from);
@@ -93,13 +93,15 @@ Points bentAroundOthers(const Points &hull, const Points &others, QPointF middle
     return bent;
 }
 
-/// A line with a side: the points p with dot(p - through, normal) <= 0 are before it.
+/// A line that divides the plane in two. A point p is on the inner side if dot(p - through, normal)
+/// <= 0.
 struct DividingLine {
     QPointF through;
     QPointF normal;
 };
 
-/// Returns the line in the middle of the widest gap between two sets of points, if that is wide enough.
+/// Returns the line through the middle of the widest gap between two sets of points, with `one` on
+/// its inner side. Returns nothing unless the gap is wider than `leastGap`.
 std::optional<DividingLine> dividingLineBetween(const Points &one, const Points &other,
                                                 qreal leastGap)
 {
@@ -124,7 +126,8 @@ std::optional<DividingLine> dividingLineBetween(const Points &one, const Points 
     return best;
 }
 
-/// Returns the part of a line that is before a divide.
+/// Returns the part of `line` on the inner side of `divide`, or a null line if there is no such
+/// part.
 QLineF clipped(const QLineF &line, const DividingLine &divide)
 {
     const qreal first = QPointF::dotProduct(line.p1() - divide.through, divide.normal);
@@ -137,7 +140,7 @@ QLineF clipped(const QLineF &line, const DividingLine &divide)
     return first > 0 ? QLineF(crossing, line.p2()) : QLineF(line.p1(), crossing);
 }
 
-/// Returns the part of a divide that crosses the circle of the servers.
+/// Returns the part of a dividing line that crosses the circle of the servers.
 QLineF chordAcrossCircle(const ClusterLayout &layout, const DividingLine &divide)
 {
     const QPointF middle = middleOfCircle(layout);
@@ -226,7 +229,8 @@ std::vector<Wall> wallsBetween(const ClusterLayout &layout, const std::vector<No
                 const auto &fromB = divides[b * count + third];
                 if (!fromA || !fromB || line.isNull())
                     continue;
-                // It ends at the later of the two, so that the walls meet.
+                // Clip the wall at the third side's two dividing lines, and keep the longer result,
+                // so that the walls meet.
                 const QLineF one = clipped(line, *fromA);
                 const QLineF other = clipped(line, *fromB);
                 line = one.length() > other.length() ? one : other;

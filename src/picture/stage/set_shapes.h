@@ -11,8 +11,8 @@ namespace flotilla {
 
 // The geometry of sets of servers in the circle.
 
-/// Returns the outline of a shape behind these servers that passes by the others. reach: from the
-/// centre of a server to the outline, in pixels.
+/// Returns an outline that encloses `servers` and bends around the other servers. `outlineRadius`
+/// is the distance from an enclosed server's centre to the outline, in pixels.
 [[nodiscard]] QPainterPath shapeAround(const ClusterLayout &layout, NodeSet servers,
                                        qreal outlineRadius);
 
@@ -20,7 +20,7 @@ namespace flotilla {
 struct Wall {
     NodeSet one;
     NodeSet other;
-    QLineF line; ///< null if other walls separate these two
+    QLineF line; ///< Null if other walls already separate the two sides.
 };
 
 /// Returns a wall for each pair of sides that a straight line can separate.

@@ -9,10 +9,11 @@ namespace flotilla {
 
 namespace {
 
-/// With more boxes, their region takes longer than painting what lies between them.
+/// With more boxes than this, repainting their bounding box is faster than using a QRegion of them.
 constexpr std::size_t kMostMovedBoxes = 48;
 
-/// A save in progress moves in the circle and in the logs.
+/// True if two views of a server are equal apart from their timers. A save in progress counts as a
+/// difference, because it is animated both in the circle and in the logs.
 bool differsOnlyInTimers(const ServerView &one, ServerView other)
 {
     other.timer = one.timer;
@@ -28,7 +29,8 @@ bool haveSameHistory(const ViewHistory &one, const ViewHistory &other)
            && one.queues == other.queues;
 }
 
-/// Messages in flight decide which entries are framed.
+/// True if both views frame the same log entries as being compared. The frames depend on the
+/// messages in flight.
 bool haveSameComparedEntries(const ClusterView &one, const ClusterView &other)
 {
     const auto probesAlike = [&](const ServerView &server) {
@@ -38,7 +40,8 @@ bool haveSameComparedEntries(const ClusterView &one, const ClusterView &other)
            && entriesDecidingVotes(one) == entriesDecidingVotes(other);
 }
 
-/// Adds the boxes of the messages. Returns those of the stacks, to which labels give way.
+/// Adds the boxes of the visible messages to `boxes`. Returns the geometry of the stacks of waiting
+/// messages, because labels are placed around those stacks.
 std::vector<QRectF> addMessageBoxes(std::vector<QRectF> &boxes, const ClusterView &view,
                                     const ClusterLayout &layout)
 {
@@ -78,7 +81,7 @@ std::optional<std::vector<QRectF>> movedBetween(const ClusterView &before, const
         if (layout.has(server.id))
             boxes.push_back(changedPartOfTimerRing(layout, theme, server.id, before, after));
     for (const ClientView &client : after.clients)
-        if (client.status.open && layout.has(client.id)) // it may count down
+        if (client.status.open && layout.has(client.id)) // The card may show a countdown.
             boxes.push_back(layout.clients[client.id.clientPlace()].box);
     std::erase_if(boxes, [](const QRectF &box) { return box.isNull(); });
     if (boxes.size() <= kMostMovedBoxes)

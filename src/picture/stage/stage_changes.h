@@ -7,9 +7,9 @@
 
 namespace flotilla {
 
-/// Returns the boxes in which the stages of two views differ, if only timers and messages have moved.
-/// Returns nothing if anything else may differ. Both stages have the same StageContent, without a
-/// diagram and without highlighted messages.
+/// Returns the boxes that need repainting between two views that differ only in timers and messages
+/// in flight. Returns nothing if anything else may differ. Both frames must have the same
+/// StageContent, without a diagram and without highlighted messages.
 [[nodiscard]] std::optional<std::vector<QRectF>> movedBetween(const ClusterView &before,
                                                               const ClusterView &after,
                                                               const ClusterLayout &layout,

@@ -6,8 +6,8 @@
 
 namespace flotilla {
 
-/// Returns a line for each part of the stage that overlaps another, is clipped, or is too small to
-/// read. It is empty for a good layout.
+/// Returns one line of text for each part of the stage that overlaps another part, is clipped, or
+/// is too small to read. The list is empty for a good layout.
 [[nodiscard]] QStringList stageFaults(const StageLayout &layout, const LogColumns &columns);
 
 } // namespace flotilla

@@ -12,18 +12,18 @@ namespace flotilla {
 
 namespace {
 
-constexpr QSizeF kReferenceStageSize(980,
-                                     540); ///< of a window at 1366x768; labels have 13 pixels there
+/// The size of the stage in a 1366x768 window. Labels have a 13-pixel font at this size.
+constexpr QSizeF kReferenceStageSize(980, 540);
 constexpr qreal kLineHeight = 1.36;
 
-/// Returns the size of labels, as far as the user has not enlarged the type.
+/// Returns the font size of labels for a stage of `size`, before any enlargement by the user.
 qreal labelSizeIn(QSizeF size, const Theme &theme)
 {
-    // A stage that is high and narrow needs no smaller type than a wide one.
+    // A tall, narrow stage can use the same font size as a wide stage.
     const qreal growth =
         std::min(std::max(size.width(), size.height() * 1.4) / kReferenceStageSize.width(),
                  size.height() / kReferenceStageSize.height());
-    // A larger window is to show more entries, so the type grows less than the room.
+    // A larger window should show more entries, so the font grows more slowly than the stage.
     const qreal fitting = std::clamp(13 * (growth > 1 ? 1 + (growth - 1) * 0.35 : growth), 11.0,
                                      std::max(11.0, size.width() / 36));
     return qRound(fitting * std::clamp(theme.scale, 0.85, 1.0));
@@ -46,12 +46,13 @@ QRectF takeStrip(QRectF &from, Qt::Edge edge, qreal height)
 
 void makeRoomForSwitch(StageLayout &layout, QSize button)
 {
-    constexpr qreal kLeastTitle = 24; ///< in sizes of its type
+    /// The minimum width of the title, in multiples of its font size.
+    constexpr qreal kLeastTitle = 24;
     const bool isAtTop =
         layout.title.width() - 2 * button.width() >= layout.titleSize * kLeastTitle;
     QRectF &row = isAtTop ? layout.title : layout.foot;
     if (!isAtTop && row.height() < button.height())
-        return; // a presentation has only one line there
+        return; // A presentation's one-line footer is not tall enough for the button.
     const qreal width = button.width() * (isAtTop ? 2 : 1);
     const qreal height = std::min<qreal>(button.height(), row.height());
     layout.viewSwitch = QRectF(row.right() - width, row.center().y() - height / 2, width, height);
@@ -64,9 +65,10 @@ struct BodySplit {
     LogTable table;
     bool isForLogs = false;
     bool isPresented = false;
-    qreal preferredTableWidth = 0; ///< that is comfortable, in sizes of type
+    qreal preferredTableWidth = 0; ///< In multiples of the font size.
 
-    /// Returns 1 if everything has a comfortable size, and less if the worst part is smaller.
+    /// Returns the ratio of actual to comfortable size for the most cramped part. The result is at
+    /// least 1 if all parts are comfortable, and is divided by 4 if a part is illegible.
     [[nodiscard]] qreal sizeScore(qreal em) const
     {
         const qreal disc =
@@ -101,7 +103,8 @@ BodySplit splitBody(const ClusterView &view, const QRectF &circle, const QRectF 
     return split;
 }
 
-/// Tries the logs beside the circle and, if room is short there, below it, with several shares.
+/// Returns the best of several splits. Tries the logs beside the circle first, and below the circle
+/// if space is short.
 BodySplit bestBodySplit(const ClusterView &view, const QRectF &body, qreal em, qreal nameWidth,
                         const StageOptions &options, bool isEnlarged)
 {
@@ -143,7 +146,7 @@ StageLayout layoutForLabelSize(const ClusterView &view, const QRectF &rect, cons
     const bool hasTwoLines = options.hasLongTitle && isNarrow;
     layout.title =
         takeStrip(room, Qt::TopEdge, layout.titleSize * kLineHeight * (hasTwoLines ? 2 : 1));
-    // On a phone, a long violation gets four lines of smaller type.
+    // On a phone, leave room for a long violation text: four lines in a smaller font.
     const qreal lines = room.width() < layout.readingSize * 34                          ? 3.35
                         : options.isPresented && room.width() > layout.readingSize * 60 ? 1.2
                                                                                         : 2;
@@ -172,7 +175,7 @@ StageLayout layoutForLabelSize(const ClusterView &view, const QRectF &rect, cons
     return layout;
 }
 
-/// True if the servers and the logs have room for type of the layout's size.
+/// True if the servers and the logs are large enough for the layout's font size.
 bool hasRoomForFontSize(const StageLayout &layout)
 {
     const auto servers = static_cast<qreal>(layout.circle.servers.size());
@@ -183,7 +186,7 @@ bool hasRoomForFontSize(const StageLayout &layout)
 
 } // namespace
 
-/// Enlarged type grows as far as the picture has room for it.
+/// If the user has enlarged the text, the font grows only as far as the stage has room for it.
 StageLayout stageLayoutOf(const ClusterView &view, const QRectF &rect, const Theme &theme,
                           const StageOptions &options)
 {

@@ -5,39 +5,49 @@
 
 namespace flotilla {
 
-inline constexpr qreal kSmallestDiscRadius = 11; ///< legible radius of a server, in pixels
-inline constexpr qreal kSmallestRowPitch = 10;   ///< legible pitch of the logs, in pixels
+/// The smallest legible radius of a server's disc, in pixels.
+inline constexpr qreal kSmallestDiscRadius = 11;
+/// The smallest legible distance between two log rows, in pixels.
+inline constexpr qreal kSmallestRowPitch = 10;
 
 struct StageOptions {
-    LayoutWishes wishes;       ///< moved servers and clients, as shares of the circle's rectangle
-    bool hasFooter = false;    ///< the window's lines about the selection
-    bool isForLogs = false;    ///< an exercise: the logs get room before the circle
-    bool hidesCommits = false; ///< as in PaintOptions
-    bool isPresented = false;  ///< the circle gets all room that the lines of text can spare
-    bool hidesLogs = false;    ///< the circle has the whole body
-    bool hasTimeouts = false;  ///< as in PaintOptions
-    bool hasLongTitle = false; ///< it gets two lines on a narrow stage
-    std::uint32_t termColumns = 0; ///< as in LogTable
-    QSize switchButton = {};       ///< of the switch between stage and diagram; invalid without one
+    /// The servers and clients that the user has moved, with positions as fractions of the circle's
+    /// rectangle.
+    LayoutWishes wishes;
+    /// Reserves a footer, for text about the selection or for the diagram's legend.
+    bool hasFooter = false;
+    bool isForLogs = false;    ///< Gives the logs priority over the circle, as exercises need.
+    bool hidesCommits = false; ///< See PaintOptions::hidesCommits.
+    /// Presentation mode: the text gets fewer lines, so that the circle can be larger.
+    bool isPresented = false;
+    bool hidesLogs = false;        ///< Gives the whole body to the circle.
+    bool hasTimeouts = false;      ///< Reserves a column for PaintOptions::timeouts.
+    bool hasLongTitle = false;     ///< Gives the title two lines on a narrow stage.
+    std::uint32_t termColumns = 0; ///< See LogTable::termColumns.
+    /// The size of one button of the switch between stage and diagram; invalid if there is no
+    /// switch.
+    QSize switchButton = {};
 
     bool operator==(const StageOptions &) const = default;
 };
 
-/// The geometry of the stage. It depends on the servers, members and clients, and on the room.
-/// Events do not change it. A part that is not shown has an empty rectangle.
+/// The geometry of the stage. It depends on the servers, members and clients and on the available
+/// space, but not on events. `foot` and `viewSwitch` are empty if they are not shown.
 struct StageLayout {
     QRectF rect;
-    qreal em = 0; ///< the size of labels, in pixels
+    qreal em = 0; ///< The font size of labels, in pixels.
     qreal titleSize = 0;
     qreal readingSize = 0;
     QRectF title;
     QRectF detail;
-    QRectF body; ///< contains the circle and the table
+    QRectF body; ///< The area that contains the circle and the log table.
     ClusterLayout circle;
     LogTable table;
-    bool hasLogs = true; ///< false: the table is neither drawn nor hit
+    bool hasLogs = true; ///< If false, the log table is neither drawn nor hit-tested.
     QRectF foot;
-    QRectF viewSwitch; ///< two buttons beside the title, or one beside the foot
+    /// The switch between stage and diagram: two buttons beside the title, or one beside the
+    /// footer.
+    QRectF viewSwitch;
 
     /// Returns the strip that contains the headline.
     [[nodiscard]] QRectF head() const

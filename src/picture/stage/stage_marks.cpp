@@ -23,9 +23,10 @@ void drawHighlightBackground(const Drawing &drawing, const QRectF &box, bool isH
 
 namespace {
 
-constexpr int kRingDegree = 16; // in Qt's angles
+constexpr int kRingDegree = 16; // Qt measures arcs in sixteenths of a degree.
 constexpr int kRingSector = 15 * kRingDegree;
-constexpr int kRingOverlap = 4 * kRingDegree; // hides the seam
+// The moving end of an arc overlaps the cached part by this angle, to hide the seam.
+constexpr int kRingOverlap = 4 * kRingDegree;
 
 int remainingAngleOf(const TimerView &timer, Instant at)
 {
@@ -47,14 +48,15 @@ QRectF changedPartOfTimerArc(const TimerView &timer, const QRectF &ring, qreal w
                + QLineF::fromPolar(ring.width() / 2, 90 - qreal(angle) / kRingDegree).p2();
     };
     const QRectF line =
-        was / kRingSector != is / kRingSector // it has another stamp
+        // If the cached part of the arc changes, repaint the whole ring.
+        was / kRingSector != is / kRingSector
             ? ring
             : QRectF(pointAt(is - is % kRingSector - kRingOverlap), pointAt(std::max(was, is)))
                   .normalized();
     return line.adjusted(-width, -width, width, width);
 }
 
-/// Long arcs are slow to draw, so all but their moving end is a stamp.
+/// Long arcs are slow to draw, so everything but the moving end comes from a cached image.
 void drawTimerRing(const Drawing &drawing, const TimerView &timer, const QRectF &ring, qreal width,
                    const QColor &colour, const QColor &track)
 {

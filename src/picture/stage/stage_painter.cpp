@@ -13,8 +13,9 @@ namespace flotilla {
 
 namespace {
 
-/// A title with a long message would shrink to the size of the detail. So it takes a second line,
-/// if the detail can do with one. Returns the size of its type.
+/// Gives a long title a second line if the detail text fits into one line. Otherwise the title
+/// would shrink to the font size of the detail. Adjusts the rectangles `title` and `detail`, and
+/// returns the title's font size.
 qreal shareHeadlineRoom(Lettering &&lettering, const StageLayout &layout, const QString &titleText,
                         const QString &detailText, QRectF &title, QRectF &detail)
 {
@@ -30,7 +31,8 @@ qreal shareHeadlineRoom(Lettering &&lettering, const StageLayout &layout, const 
     return size;
 }
 
-/// Draws a bookmark's flag at the left of a text's first line, and takes its room from the text.
+/// Draws a bookmark flag left of a text's first line, and narrows the rectangle `text` to make room
+/// for the flag.
 void putFlagBefore(QPainter &painter, QRectF &text, qreal type, const QColor &colour)
 {
     drawFlag(painter, text.topLeft() + QPointF(type * 0.1, type), type * 0.55, type * 0.8, colour);
@@ -52,7 +54,7 @@ void StagePainter::paint(QPainter &painter, const ClusterView &view, const Theme
     PaintOptions marks = content.marks;
     marks.argument = content.headline.argument;
     if (!marks.argument.isShownByDefault && !marks.argument.groups.empty())
-        marks.lit.clear(); // the shapes say who matters
+        marks.lit.clear(); // The group outlines already show which servers matter.
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     if (content.diagram != nullptr) {
@@ -86,7 +88,8 @@ void StagePainter::paint(QPainter &painter, const ClusterView &view, const Theme
                           isPixels ? &m_circlePicture.stamps() : nullptr};
     painter.save();
     painter.setTransform(content.camera, true);
-    const qreal rim = layout.table.type; // for marks and plates
+    // The margin covers marks and highlights that extend beyond the table.
+    const qreal rim = layout.table.type;
     const QRectF table = (layout.table.rect | layout.table.legend).adjusted(-rim, -rim, rim, rim);
     if (layout.hasLogs && marks.exposes(table)) {
         LogColumns columns(layout.table, view, content.anchor, content.named,

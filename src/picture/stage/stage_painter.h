@@ -13,25 +13,31 @@ struct Diagram;
 /// Everything on the stage that does not follow from the cluster state.
 struct StageContent {
     Headline headline;
-    QString corner; ///< right of the headline, such as the time
+    QString corner; ///< The text right of the headline, such as the time.
     PaintOptions marks;
-    std::optional<Index> anchor;      ///< as in LogColumns
-    QTransform camera;                ///< zooms and moves the body
-    const Diagram *diagram = nullptr; ///< takes the place of the circle and the logs
-    QString pace = {};                ///< follows the headline, and says that time waits or hurries
-    std::vector<Index> named = {};    ///< as in LogColumns
-    Index selected = {};              ///< as in LogFocus
-    bool hasDiagramKey = false;       ///< in the foot; the window has its own lines there
+    std::optional<Index> anchor; ///< The newest log index to show, if the user has scrolled back.
+    QTransform camera;           ///< Zooms and pans the circle and the logs.
+    /// If not null, this diagram is drawn instead of the circle and the logs.
+    const Diagram *diagram = nullptr;
+    /// A note after the headline: that playback is waiting or fast-forwarding, or a bookmark's
+    /// caption.
+    QString pace = {};
+    std::vector<Index> named = {}; ///< The log indexes that the current lesson page is about.
+    Index selected = {};           ///< The selected log index; 0 if no entry is selected.
+    /// Draws the diagram's legend in the footer. The window leaves this off, because it draws its
+    /// own text there.
+    bool hasDiagramKey = false;
 };
 
-/// Returns the parts of the line that explains the signs of a diagram.
+/// Returns the parts of the diagram's one-line legend.
 [[nodiscard]] QStringList diagramKey();
 
-/// Draws the stage: headline, circle, logs, leader_logs.db and values. It keeps what the next frame
-/// can use again.
+/// Draws the stage: headline, circle, logs, leader_logs.db and values. Caches images and text
+/// layouts between frames.
 class StagePainter {
 public:
-    /// Pixels are quicker from the second frame on. Vectors are for SVG and PDF.
+    /// Medium::Pixels caches images, which is faster from the second frame on. Medium::Vectors is
+    /// for SVG and PDF.
     enum class Medium { Pixels, Vectors };
 
     explicit StagePainter(Medium medium = Medium::Pixels) : m_medium(medium) {}

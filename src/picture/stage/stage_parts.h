@@ -10,72 +10,81 @@ namespace flotilla {
 
 // The parts that StagePainter draws.
 
-/// A few words in the circle, on a plate of their own.
+/// A short text in the circle of servers, drawn on its own background.
 struct Label {
     QRectF box;
     QString text;
     Lettering::Type type;
     QColor ink;
     QColor borderColour;
-    /// The sign of a set whose servers are marked, before the text: 1 for the first set, and so on.
+    /// The set whose badge is drawn before the text, counted from 1; 0 for no badge. Badges replace
+    /// the outlines of sets in a large cluster.
     int serverSetBadgeNumber = 0;
 };
 
 /// The sides of a partition, as they are drawn.
 struct ShownSides {
-    std::vector<NodeSet> sides; ///< empty while the argument's groups take their place
+    /// Empty if there is no partition, or while the groups of the Argument are drawn instead.
+    std::vector<NodeSet> sides;
+    /// True if the sides get outlines because they replace the groups of joint consensus.
     bool hasOutlines = false;
 
     bool operator==(const ShownSides &) const = default;
 };
 [[nodiscard]] ShownSides shownSides(const ClusterView &view, const Argument &argument);
 void drawSides(const Drawing &drawing);
-/// Draws the argument's groups behind the servers. Returns their labels or those of the sides, and
-/// the argument's notes, as far as there is room, and takes that room.
+/// Draws the groups of the Argument behind the servers. Returns the labels of those groups or of
+/// the partition's sides, and the Argument's notes, and reserves their space in `room`. A label
+/// that does not fit is left out.
 [[nodiscard]] std::vector<Label> drawSets(const Drawing &drawing, Room &room);
-/// True if the stage explains a violation by two sets of servers. All else then recedes.
+/// True if the stage explains a violation by showing two sets of servers. Messages are then dimmed.
 [[nodiscard]] bool showsContradictingSets(const Drawing &drawing);
 void drawWalls(const Drawing &drawing, const std::vector<Wall> &walls);
-/// Draws labels, and the frames of what the argument stresses.
+/// Draws `labels`, and a frame around each server or client that the Argument stresses.
 void drawLabels(const Drawing &drawing, const std::vector<Label> &labels);
-/// True if a note is written inside its server, and needs no label.
+/// True if `note` is drawn inside its server's disc, and so needs no label.
 [[nodiscard]] bool isNoteInsideDisc(const Drawing &drawing, const Argument::Note &note);
-/// Returns the box of a crown that stands above its server; a null rectangle if there is none.
+/// Returns the box of the crown above a leader whose disc is too small to contain the crown.
+/// Returns a null rectangle for other servers.
 [[nodiscard]] QRectF crownAbove(const Drawing &drawing, const ServerView &server);
-/// Returns the box of the signs for a pause and a save on a server's rim; a null rectangle if it
-/// can have neither.
+/// Returns the box of the pause and save badges on the edge of a server's disc. Returns a null
+/// rectangle if the server is down, or is neither paused nor has a slow disk.
 [[nodiscard]] QRectF signsOnRim(const Drawing &drawing, const ServerView &server);
 /// Draws a server as a disc with its name and term inside.
 void drawServerDisc(const Drawing &drawing, const ServerView &server);
-/// Returns the part of a server's ring that differs between two views; it may be a null rectangle.
+/// Returns a box around the part of a server's timer ring that differs between two views, or a null
+/// rectangle if nothing differs.
 [[nodiscard]] QRectF changedPartOfTimerRing(const ClusterLayout &layout, const Theme &theme,
                                             NodeId server, const ClusterView &before,
                                             const ClusterView &after);
-/// Draws a thin line to the server that a client has asked.
+/// Draws a thin dashed line from a client to the server that it has sent its pending command to.
 void drawClientWay(const Drawing &drawing, const ClientView &client);
-/// Draws a client with its open command or its last answer.
+/// Draws a client's card, with its pending command or its last answer.
 void drawClientCard(const Drawing &drawing, const ClientView &client, const ClientPlace &place);
 /// Draws the logs, leader_logs.db and the values.
 void drawLogTable(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                   AppliedValues &values, const std::vector<LostEntries> &losses);
 
-/// Draws the background of something that is pointed at, selected or highlighted. isRound:
-/// it is a disc.
+/// Draws the background of an item that is hovered, selected or highlighted. Set `isRound` if the
+/// item is a disc.
 void drawHighlightBackground(const Drawing &drawing, const QRectF &box, bool isHovered,
                              bool isFocused, bool isHighlighted, bool isRound = false);
-/// Draws the rest of a timer as an arc, clockwise from the top. track: the colour of the whole ring, if any.
+/// Draws a timer's remaining time as an arc, clockwise from the top. `track` is the colour of the
+/// full ring behind the arc.
 void drawTimerRing(const Drawing &drawing, const TimerView &timer, const QRectF &ring, qreal width,
                    const QColor &colour, const QColor &track = Qt::transparent);
-/// Returns the part of that arc that differs between two times; it may be a null rectangle.
+/// Returns a box around the part of a timer's arc that differs between two times, or a null
+/// rectangle if nothing differs.
 [[nodiscard]] QRectF changedPartOfTimerArc(const TimerView &timer, const QRectF &ring, qreal width,
                                            Instant before, Instant after);
-/// Draws an entry without text: solid if it is committed, dashed and tinted if not.
+/// Draws an entry without text: solid if it is committed, dashed and tinted if not. With
+/// PaintOptions::hidesCommits, every entry is tinted and has an unbroken outline.
 void drawEntryShape(const Drawing &drawing, const QRectF &cell, Term term, bool isCommitted);
-/// Draws the dot on a server or entry that is part of a student's answer, right or wrong.
+/// Draws the dot on a server or entry that a student has picked as an answer, right or wrong.
 void drawPickedAnswerMark(const Drawing &drawing, QPointF centre, qreal radius);
 void drawCommitMark(const Drawing &drawing, qreal x, const QRectF &row);
 void drawMatchIndexMark(const Drawing &drawing, QPointF centre, qreal radius);
-/// Draws a tick on a disc. isHollow: the disc is light, and the tick dark.
+/// Draws a light tick on a dark disc or, if `isHollow` is set, a dark tick on a light disc.
 void drawTickBadge(const Drawing &drawing, QPointF centre, qreal radius, bool isHollow);
 /// Draws = or ≠ on a disc.
 void drawEqualityMark(const Drawing &drawing, QPointF centre, qreal radius, bool isEqual);

@@ -31,7 +31,8 @@ std::string plainCommandLabel(std::string_view command)
     return plainText(commandLabel(command));
 }
 
-/// Returns show(text) in one line. Every frame asks for the same few texts, which may be long.
+/// Returns `show(text)` as one line. The result is cached per thread, because every frame asks for
+/// the same few texts, which may be long.
 template <std::string (*show)(std::string_view)>
 QString cachedLine(std::string_view text)
 {
@@ -130,7 +131,9 @@ QString entryText(const ClusterView &view, const Entry &entry, Index at, const L
         return membershipChangeText(view, *members, at, log);
     if (!entry.command)
         return Text::tr("no-op");
-    // Another program's command may well set a value.
+    // A run without leader_logs.db may come from another program, in which a command such as `x=1`
+    // can really set a value. So its commands do not get the quotation marks with which
+    // wholeCommandText() marks plain text.
     return view.history.ledger.exists() ? wholeCommandText(entry.value())
                                         : cachedLine<plainCommandLabel>(entry.value());
 }
