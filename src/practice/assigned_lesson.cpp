@@ -25,7 +25,8 @@ QString translatedLessonText(const QString &text)
     return QCoreApplication::translate("Lesson", text.toUtf8().constData());
 }
 
-/// Returns all pages, as a reader gets them who lets the lesson do its tasks.
+/// Plays a lesson to its end, and returns the final state with all pages. Where the lesson waits
+/// for the reader to do a task, the lesson's own answer is applied.
 Result<LessonStatePtr> playLessonToEnd(const Script &script)
 {
     constexpr std::uint64_t kMostEvents = 2'000'000;

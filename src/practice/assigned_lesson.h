@@ -11,33 +11,37 @@
 
 namespace flotilla::practice {
 
-/// A question of a lesson, with its key. Its texts are translated.
+/// A question in a lesson that asks the reader to predict an outcome, with its right answers. The
+/// texts are translated.
 struct Prediction {
-    std::size_t page = 0; ///< from 1
+    std::size_t page = 0; ///< The lesson page that asks the question, from 1.
     QString text;
     QString reason;
     QStringList options;
-    std::vector<std::size_t> rightOptionIndexes; ///< places in options
+    std::vector<std::size_t> rightOptionIndexes; ///< Indexes into `options`.
 
-    /// Returns the right options, with slashes between them.
+    /// Returns the labels of the right options, separated by slashes.
     [[nodiscard]] QString rightOptionsWords() const;
 };
 
-/// A lesson whose predictions are tasks.
+/// A lesson that is part of an assignment. Each of its predictions is one task.
 struct AssignedLesson {
-    QString identity; ///< the number of a built-in lesson, or the lines of another one
+    /// Identifies the lesson in Assignment::id(): the number of a built-in lesson, or the script
+    /// text of the teacher's own lesson.
+    QString identity;
     QString title;
     Script script;
     std::vector<Prediction> predictions;
 };
 
-/// The answer in a hand-in of a reader who has seen the outcome without a prediction. Any other is
-/// the number of an option, from 1.
+/// The answer stored in a hand-in if the student saw the outcome without making a prediction.
+/// Otherwise the stored answer is the number of the chosen option, from 1.
 inline constexpr QLatin1StringView kSkippedAnswer("skipped");
 
-/// Plays a lesson in the reference simulation, to find its right answers.
+/// Plays the lesson `script` in the reference simulation to find the right answer to each
+/// prediction. Returns an error if the lesson cannot be graded.
 [[nodiscard]] Result<AssignedLesson> assignedLessonOf(Script script);
-/// The same for a built-in lesson, by its number in the list.
+/// Loads the built-in lesson with this number, and passes it to assignedLessonOf().
 [[nodiscard]] Result<AssignedLesson> builtInAssignedLesson(int number);
 
 } // namespace flotilla::practice

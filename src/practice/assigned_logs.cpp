@@ -23,7 +23,8 @@ QRegularExpression multilineRegex(const QString &pattern)
                                            | QRegularExpression::UseUnicodePropertiesOption);
 }
 
-/// "#1" and a cell "#" are titles of columns. Whole lines stay, since a table may be written in them.
+/// Removes trailing comments. "#1" and a cell that holds only "#" are column titles, not comments.
+/// Whole comment lines are kept, because the table itself may be written in them.
 QString withoutLogComments(QString block)
 {
     static const auto comment = multilineRegex(uR"(\S\K\h+(?://|#(?!\d|\h*[|,;])).*)"_s);
@@ -54,8 +55,8 @@ Result<situation::ParsedSituation> readAssignedLogs(const QString &block, LogPar
         plain && edition != LogParserEdition::ReadsValuesInComments)
         return situation::ParsedSituation{*plain};
     auto reading = situation::readSituation(text);
-    if (reading
-        && !reading->firstAlterationMessage.isEmpty()) // students would be graded on a guess
+    // Reject logs that the parser had to alter, or students would be graded on a guess.
+    if (reading && !reading->firstAlterationMessage.isEmpty())
         return inputError(
             AssignedLogsText::tr("write each log in full, and nothing else, before \"end\". %1")
                 .arg(reading->firstAlterationMessage));

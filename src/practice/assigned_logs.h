@@ -9,17 +9,22 @@
 
 namespace flotilla::practice {
 
-/// The ways in which the logs of an assignment are read, and were read by released versions.
+/// The versions of the parser for the logs in an assignment file. The parsers of earlier releases
+/// are kept so that hand-ins made with those releases can still be graded.
 enum class LogParserEdition {
     Current,
-    DropsRemarks,          ///< 0.3.0 dropped the words behind an arrow too
-    ReadsValuesInComments, ///< 0.4.0 took values from comments
+    /// The parser of release 0.3.0, which dropped not only comments but also remarks, such as the
+    /// words after an arrow.
+    DropsRemarks,
+    /// The parser of release 0.4.0, which also read values from comments.
+    ReadsValuesInComments,
 };
 inline constexpr std::array kLogParserEditions{LogParserEdition::Current,
                                                LogParserEdition::ReadsValuesInComments,
                                                LogParserEdition::DropsRemarks};
 
-/// Reads the lines between `situation` and `end`. Refused if a line is skipped or an entry is guessed.
+/// Parses `block`, the lines between `situation` and `end` in an assignment file. Returns an error
+/// if the parser would have to skip a line or guess an entry.
 [[nodiscard]] Result<situation::ParsedSituation> readAssignedLogs(const QString &block,
                                                                   LogParserEdition edition);
 

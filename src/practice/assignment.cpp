@@ -116,15 +116,15 @@ std::vector<Assignment> Assignment::parserEditionVariants() const
 
 std::vector<Task> Assignment::tasksForStudent(const QString &student) const
 {
-    constexpr std::uint64_t kSeeds = 1'000'000'000; // short enough to be typed
+    constexpr std::uint64_t kSeeds = 1'000'000'000; // Keeps the seeds short enough to type.
     const std::uint64_t hash =
         hashOf(hashOfAssignment(*this), hashOfText(normalizedStudentName(student)));
     std::vector<Task> own = tasks;
     for (std::size_t index = 0; index < own.size(); ++index) {
         if (own[index].isSameForAllStudents())
             continue;
-        if (auto *role =
-                std::get_if<RolePlayTask>(&own[index].content)) // one run for all of a line
+        // The tasks of one `role` line share a seed, so they are decisions of the same run.
+        if (auto *role = std::get_if<RolePlayTask>(&own[index].content))
             role->seed = combine(hash, index - role->index) % kSeeds;
         else
             std::get<QuestionTask>(own[index].content).seed = combine(hash, index) % kSeeds;

@@ -17,53 +17,56 @@
 
 namespace flotilla::practice {
 
-/// The arguments of makeQuestion().
+/// A task that asks a generated question. Holds the arguments for makeQuestion().
 struct QuestionTask {
     QString kind;
     Grade grade = Grade::Medium;
     std::uint64_t seed = 0;
-    bool hasSameSeedForAll = false; ///< all students get this seed
+    bool hasSameSeedForAll =
+        false; ///< True if all students get `seed` instead of a seed of their own.
 };
-/// A question about the teacher's own logs.
+/// A task that asks a question about logs that the teacher has written.
 struct SituationTask {
     std::shared_ptr<const Question> question;
-    std::uint64_t hash = 0; ///< of the logs and of what is asked
+    std::uint64_t hash = 0; ///< A hash of the logs and of the entry that the question is about.
 };
-/// One decision of makeRolePlayQuiz().
+/// A task that asks for one decision of the role-play quiz "You are S2".
 struct RolePlayTask {
-    std::size_t index = 0; ///< in the run, from 0
+    std::size_t index = 0; ///< The index of the decision in the quiz, from 0.
     std::uint64_t seed = 0;
     bool hasSameSeedForAll = false;
 };
-/// One question of a lesson.
+/// A task that asks for one prediction in a lesson.
 struct PredictionTask {
     std::shared_ptr<const AssignedLesson> lesson;
-    std::size_t index = 0; ///< in its predictions
+    std::size_t index = 0; ///< An index into the lesson's `predictions`.
 
     [[nodiscard]] const Prediction &prediction() const { return lesson->predictions[index]; }
 };
-/// A built-in level, or the teacher's own, which has no id.
+/// A task to solve a puzzle: a built-in level, or the teacher's own level, whose id is empty.
 struct PuzzleTask {
     std::shared_ptr<const Puzzle> puzzle;
 };
 
-/// One thing to answer or to solve.
+/// One task of an assignment, and the points that it is worth.
 struct Task {
     std::variant<QuestionTask, SituationTask, RolePlayTask, PredictionTask, PuzzleTask> content;
     int points = 1;
 
-    /// Returns a word for tables, the same in every language: "electable", "split-vote", "role".
+    /// Returns the task's untranslated name for grade tables, such as "electable", "split-vote" or
+    /// "role".
     [[nodiscard]] QString id() const;
-    /// Returns what a student sees in the list of tasks.
+    /// Returns the title that a student sees in the list of tasks.
     [[nodiscard]] QString title() const;
-    /// True if all students get the same case.
+    /// True if the task is identical for all students, and not generated from a per-student seed.
     [[nodiscard]] bool isSameForAllStudents() const;
     [[nodiscard]] bool isPuzzle() const { return std::holds_alternative<PuzzleTask>(content); }
 };
 
-/// The hints of puzzles. They are counted in any case.
+/// Determines whether puzzles offer hints, and what a hint costs. The hints that a student takes
+/// are counted even if they are free.
 enum class HintPolicy {
-    CostPoints, ///< each takes a point from its puzzle
+    CostPoints, ///< Each hint deducts one point from the puzzle's score.
     Free,
     Off,
 };
@@ -72,34 +75,40 @@ inline constexpr std::size_t kMostTasks = 100;
 inline constexpr qsizetype kMostStudentNameChars = 100;
 inline constexpr qint64 kMostAssignmentBytes = qint64{256} * 1024;
 
-/// What a teacher asks of a class; resources/docs/class.md describes its file.
+/// A set of tasks that a teacher gives to a class. resources/docs/class.md has the file format.
 struct Assignment {
-    QString title; ///< plain text
+    QString title; ///< Plain text, without markup.
     std::uint64_t seed = 1;
     HintPolicy hints = HintPolicy::CostPoints;
-    std::vector<Task> tasks; ///< in the order of the file; only fixed seeds are set
-    /// For each of kLogParserEditions: the tasks about own logs as it reads them, by their places.
+    /// The tasks in file order. Per-student seeds are not set here; tasksForStudent() fills them in.
+    std::vector<Task> tasks;
+    /// One map per element of kLogParserEditions. Each holds the situation tasks as that edition
+    /// parses them, keyed by index in `tasks`. Empty if there is no situation task.
     std::vector<std::map<std::size_t, SituationTask>> situationTasksByEdition = {};
-    QStringList warnings = {}; ///< about how logs were read, each with file and line
+    /// Warnings that the teacher's logs may have been misread, each with file name and line.
+    QStringList warnings = {};
 
-    /// Reads a file in any encoding of Unicode. An error names the file and the line.
+    /// Parses the contents of an assignment file, which may use any Unicode encoding. An error
+    /// names the file and, where there is one, the faulty line.
     [[nodiscard]] static Result<Assignment> read(const QString &fileName, const QByteArray &bytes);
     [[nodiscard]] static Result<Assignment> load(const QString &fileName);
 
-    /// Returns twelve hexadecimal digits that depend on title, seed and tasks, but not on points and
-    /// hints.
+    /// Returns a hash of the title, the seed and the tasks, as twelve hexadecimal digits. Changing
+    /// the points or the hint policy does not change the id.
     [[nodiscard]] QString id() const;
-    /// Returns this assignment, and then the others that released versions have made of its file.
+    /// Returns this assignment, followed by each different assignment that an earlier release would
+    /// have parsed from the same file. See LogParserEdition.
     [[nodiscard]] std::vector<Assignment> parserEditionVariants() const;
-    /// Returns the tasks with the seeds of one student.
+    /// Returns the tasks for `student`, with the per-student seeds derived from the name.
     [[nodiscard]] std::vector<Task> tasksForStudent(const QString &student) const;
-    /// Returns the points of all tasks.
+    /// Returns the sum of the points of all tasks.
     [[nodiscard]] int points() const;
 };
 
-/// Returns what identifies a student: the name without case, spaces and differences of Unicode forms.
+/// Returns the key that identifies a student: `name` Unicode-normalized, case-folded and without
+/// spaces.
 [[nodiscard]] QString normalizedStudentName(const QString &name);
-/// Returns why a name cannot be used, in the user's language; "" if it can.
+/// Returns a translated error message if `name` is not a valid student name, and otherwise "".
 [[nodiscard]] QString studentNameError(const QString &name);
 
 } // namespace flotilla::practice

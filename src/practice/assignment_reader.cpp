@@ -22,7 +22,8 @@ namespace flotilla::practice {
 namespace {
 
 constexpr int kMostTaskPoints = 1000;
-constexpr std::size_t kMostRolePlayTasks = 10; ///< the decisions of a run
+/// The maximum number of decisions in a role-play run.
+constexpr std::size_t kMostRolePlayTasks = 10;
 
 Error assignmentError(const QString &where, const QString &why)
 {
@@ -43,7 +44,8 @@ std::uint64_t hashOfSituation(const situation::Situation &logs, situation::Entry
     return hash;
 }
 
-/// A line of tasks: its first word after the command, and its options.
+/// The parsed arguments of a line that adds tasks. `name` is the first word after the command, or
+/// empty if that word is an option or a quoted text.
 struct TaskLine {
     QString name;
     QString text;
@@ -54,7 +56,8 @@ struct TaskLine {
     situation::EntryKey entry;
 };
 
-/// Reads an assignment line by line. Its functions return what is wrong with the line, or "".
+/// Parses an assignment file line by line. The functions that handle a line return an error
+/// message, or "" on success.
 class AssignmentReader {
     Q_DECLARE_TR_FUNCTIONS(AssignmentReader)
 
@@ -69,7 +72,8 @@ public:
         while (m_nextLineIndex < m_lines.size()) {
             const QString where = m_fileName + u':' + QString::number(m_nextLineIndex + 1);
             const QString why = readLine(m_lines[m_nextLineIndex++].trimmed());
-            if (why.startsWith(m_fileName + u':')) // it names a line of a block
+            // An error from inside a block already starts with the file name and line.
+            if (why.startsWith(m_fileName + u':'))
                 return Error{why.toStdString(), Fault::BadInput};
             if (!why.isEmpty())
                 return assignmentError(where, why);
@@ -147,7 +151,8 @@ private:
 
     [[nodiscard]] QString readHints()
     {
-        const QStringList ways = QStringLiteral("cost free off").split(u' '); // as in Hints
+        // The words are in the order of the enumerators of HintPolicy.
+        const QStringList ways = QStringLiteral("cost free off").split(u' ');
         const qsizetype way =
             m_arguments.size() == 1 ? ways.indexOf(m_arguments.front().raw.toLower()) : -1;
         if (way < 0)
@@ -156,7 +161,8 @@ private:
         return {};
     }
 
-    /// options: an example of each one that the line can have besides points.
+    /// Parses the arguments of a task line into m_taskLine, and then calls `addTasks`. `options`
+    /// has an example of each option that the line allows, apart from `points`.
     [[nodiscard]] QString readTasks(const char *options, QString (AssignmentReader::*addTasks)())
     {
         const QString possible =
@@ -206,7 +212,8 @@ private:
         return {};
     }
 
-    /// Returns the lines up to `end`, behind as many empty ones as the file has lines before them.
+    /// Consumes the lines up to `end`, and returns them. The result is padded at the front with
+    /// empty lines, so that its line numbers match those of the file.
     [[nodiscard]] Result<QString> readBlock(const QString &missingEndError)
     {
         QString block(m_nextLineIndex, u'\n');
@@ -251,8 +258,8 @@ private:
         return block ? addTaskForEditions(*block, line) : errorTextOf(block);
     }
 
-    /// The first edition that makes a question of the logs gives the task, so that every file of a
-    /// released version opens.
+    /// Parses the logs in `block` with every parser edition, and adds one task. The first edition
+    /// that yields a question is used, so files written for an earlier release still open.
     [[nodiscard]] QString addTaskForEditions(const QString &block, qsizetype line)
     {
         std::vector<SituationTask> made;
@@ -281,7 +288,8 @@ private:
                             : appendTasks(1, [&](std::size_t) { return made.front(); });
     }
 
-    /// known: tasks that need not be judged again.
+    /// Returns the task for `logs`. Reuses a task from `known` if one has the same hash, which
+    /// avoids analysing the same logs twice.
     [[nodiscard]] Result<SituationTask>
     situationTaskFor(const situation::Situation &logs,
                      const std::vector<SituationTask> &known) const
@@ -343,7 +351,7 @@ private:
             return errorTextOf(read);
         if (read->title.isEmpty())
             read->title = m_assignment.title;
-        // The window knows by this name whose predictions it is shown.
+        // The window reports predictions with the script's file name, so it must be unique.
         read->script.fileName = QStringLiteral("%1, %2").arg(
             m_assignment.title, QString::number(m_assignment.tasks.size() + 1));
         const auto lesson = std::make_shared<const AssignedLesson>(*std::move(read));
@@ -385,8 +393,8 @@ private:
 
     QString m_fileName;
     QStringList m_lines;
-    qsizetype m_nextLineIndex = 0; ///< the line to be read, from 0
-    std::vector<Word> m_arguments; ///< of the present line, after its command
+    qsizetype m_nextLineIndex = 0; ///< The next line to read, from 0.
+    std::vector<Word> m_arguments; ///< The words of the current line after its command.
     TaskLine m_taskLine;
     Assignment m_assignment;
 };

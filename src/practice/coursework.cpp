@@ -30,7 +30,8 @@ QString storageKeyPrefixOf(const QString &assignment, const QString &student)
         .arg(assignment, QString::number(hashOf(std::string_view(key)), 16));
 }
 
-/// Returns the edition in which a student has done the most; the current one if there is no work.
+/// Returns the edition of the assignment for which `student` has the most stored items, or the
+/// current edition if nothing is stored.
 Assignment editionStartedBy(const Assignment &assignment, const QString &student)
 {
     const std::vector<Assignment> editions = assignment.parserEditionVariants();
@@ -99,7 +100,7 @@ public:
 private:
     std::shared_ptr<Coursework> m_work;
     std::size_t m_taskIndex;
-    std::unique_ptr<Quiz> m_rolePlayQuiz; ///< of "You are S2"; else null
+    std::unique_ptr<Quiz> m_rolePlayQuiz; ///< Null unless the task is a decision of "You are S2".
 };
 
 } // namespace
@@ -140,7 +141,8 @@ QString Coursework::storageKeyPrefix() const
 void Coursework::answer(std::size_t task, const QString &text, bool isRight)
 {
     reloadFromKeptWork();
-    if (!m_marks[task].isAnswered) // the earlier answer ranks higher
+    // The rank is the negated time, so the earliest answer wins when windows merge their work.
+    if (!m_marks[task].isAnswered)
         storeAnswer(task, text, isRight, -QDateTime::currentMSecsSinceEpoch());
 }
 
@@ -198,7 +200,8 @@ bool importLegacyHandIn(const QString &key, const QByteArray &text)
     const auto read = HandIn::read(text);
     if (read.empty() || !read.front())
         return false;
-    // They have no time, so they only fill gaps. A shorter solution of a puzzle can replace them.
+    // Imported answers have no timestamp, so they are used only for unanswered tasks. They get the
+    // lowest rank, so that a shorter solution of a puzzle can replace them.
     for (const auto &[task, answer] : read.front()->answers)
         if (const QString item = taskItemKey(key, kAnswerKeyPart, task);
             !KeptWork::instance().item(item))

@@ -15,24 +15,25 @@ namespace flotilla::practice {
 /// One student's work on an assignment. Every answer is stored in KeptWork at once.
 class Coursework {
 public:
-    /// Continues the work that is kept under this name, in the edition in which it was begun.
-    /// student: passes studentNameError().
+    /// Resumes the work stored for `student`, using the edition of the assignment in which the
+    /// student began (see Assignment::editions()). studentNameError() must accept the name.
     Coursework(const Assignment &assignment, const QString &student);
 
     [[nodiscard]] const Assignment &assignment() const { return m_assignment; }
     [[nodiscard]] const std::vector<Task> &tasks() const { return m_tasks; }
-    /// Returns the marks that the teacher's `grade` will give, by task.
+    /// Returns one mark per task, as the teacher's `flotilla-cli grade` will compute it.
     [[nodiscard]] const std::vector<TaskMark> &marks() const { return m_marks; }
     [[nodiscard]] const HandIn &handIn() const { return m_handIn; }
 
-    /// Adds the work of other windows.
+    /// Reloads the answers and hint counts from KeptWork, to include those from other windows.
     void reloadFromKeptWork();
-    /// Keeps the answer to a question, unless there is an earlier one.
+    /// Records the answer to a question, unless the task was already answered.
     void answer(std::size_t task, const QString &text, bool isRight);
-    /// Keeps a prediction in the lesson of a file name, unless there is an earlier one or the lesson
-    /// is no task. number: of its question, from 1. option: nothing if it was skipped.
+    /// Records the chosen `option` for prediction `number` (from 1) of the lesson whose file name
+    /// is `lesson`. An empty `option` means that the student skipped the prediction. Does nothing
+    /// if the prediction is not a task or was already answered.
     void recordPrediction(const QString &lesson, int number, std::optional<std::size_t> option);
-    /// Keeps the solution of a puzzle, unless there is one that is no longer.
+    /// Records the solution of a puzzle, unless an earlier solution is at least as short.
     void recordPuzzleSolution(std::size_t task, const std::vector<search::Move> &moves);
     void recordHintTaken(std::size_t task);
 
@@ -47,10 +48,12 @@ private:
     std::vector<TaskMark> m_marks;
 };
 
-/// Offers the answers of a hand-in that the settings have under `key`. Returns false if it is damaged.
+/// Imports into KeptWork the hand-in `text`, which an earlier release stored in the settings under
+/// `key`. Returns false if the hand-in is damaged.
 bool importLegacyHandIn(const QString &key, const QByteArray &text);
 
-/// Returns the quiz of one task, which is neither a puzzle nor a prediction.
+/// Returns a quiz that asks the single task with index `task`. The task must not be a puzzle or a
+/// prediction.
 [[nodiscard]] std::unique_ptr<Quiz> makeTaskQuiz(std::shared_ptr<Coursework> work,
                                                  std::size_t task);
 

@@ -13,7 +13,8 @@ namespace flotilla::practice {
 
 namespace {
 
-/// Returns a cell in quotes, with an apostrophe in front if it fits a pattern.
+/// Returns `text` as a quoted CSV cell. If the text matches `misreadPattern`, an apostrophe is
+/// prepended, so that spreadsheets do not interpret it.
 QString csvCell(QString text, const QRegularExpression &misreadPattern)
 {
     text = text.simplified();
@@ -23,7 +24,8 @@ QString csvCell(QString text, const QRegularExpression &misreadPattern)
     return text.isEmpty() ? text : u'"' + text.replace(u'"', QStringLiteral("\"\"")) + u'"';
 }
 
-/// Returns a cell that a platform compares with its own data, so only a formula is changed.
+/// Returns a CSV cell for a value that the course platform matches against its own data. The value
+/// must stay as it is, so an apostrophe is added only if it looks like a formula.
 QString csvKeyCell(const QString &text)
 {
     static const QRegularExpression formula(QStringLiteral("^[-=+@]."));
@@ -81,8 +83,8 @@ QStringList csvRow(const Assignment &assignment, const GradedFile &file)
     return cells << hints << number(isGraded, assignment.points());
 }
 
-/// Returns 0 if the cell is no number. Either mark may precede the decimals, and the other one
-/// separates thousands.
+/// Parses a maximum grade, and returns 0 if `cell` is not a positive number. The last point or
+/// comma is the decimal separator; earlier ones separate thousands.
 double parseMaximumGrade(QString cell)
 {
     cell.replace(u',', u'.');
@@ -107,7 +109,8 @@ Result<GradebookColumn> worksheetGradeColumn(const Roster &roster)
 
 Result<GradebookColumn> canvasGradeColumn(const QString &title, const Roster &roster)
 {
-    static const QRegularExpression number(QStringLiteral("\\(\\d+\\)$")); // "TITLE (NUMBER)"
+    // Canvas titles the column of an assignment "TITLE (NUMBER)".
+    static const QRegularExpression number(QStringLiteral("\\(\\d+\\)$"));
     const QStringList &heading = roster.table().heading;
     QStringList fitting = heading;
     fitting.removeIf([&](const QString &one) {
@@ -155,7 +158,8 @@ QString reportOfTask(std::size_t task, const std::vector<GradedFile> &files)
 
 } // namespace
 
-/// An apostrophe keeps spreadsheets from taking a text for a formula, a number, a date or a truth value.
+/// A leading apostrophe stops spreadsheets from reading the text as a formula, number, date or
+/// Boolean.
 QString csvTextCell(const QString &text)
 {
     static const QRegularExpression converted(
@@ -200,7 +204,7 @@ QByteArray gradebookCsv(const Assignment &assignment, const std::vector<GradedFi
             std::round(kHundredths * column.maximumGrade * points / assignment.points())
             / kHundredths);
     };
-    QStringList keys; // the columns that are copied from the roster
+    QStringList keys; // The titles of the columns that are copied from the roster.
     QList<qsizetype> copied;
     if (roster.format() == Roster::Format::MoodleWorksheet)
         keys = {roster.worksheetColumnTitles().identifier,

@@ -9,29 +9,34 @@
 
 namespace flotilla::practice {
 
-/// Returns a cell of a CSV table that spreadsheets read as this text.
+/// Returns `text` as a quoted CSV cell that spreadsheets treat as plain text.
 [[nodiscard]] QString csvTextCell(const QString &text);
 
-/// Returns the table for spreadsheets: UTF-8 with a byte-order mark, one row for each of the files.
+/// Returns the grading results as CSV for spreadsheets, with one row per element of `files`. The
+/// encoding is UTF-8 with a byte-order mark.
 [[nodiscard]] QByteArray gradesCsv(const Assignment &assignment,
                                    const std::vector<GradedFile> &files, QChar separator,
                                    const Roster *roster = nullptr);
 
-/// The column of a gradebook that gets the points.
+/// The column of a course platform's gradebook that receives the points.
 struct GradebookColumn {
     QString title;
-    double maximumGrade = 0; ///< the points are scaled to it; 0 if the roster has none
+    /// The maximum grade, to which the points are scaled; 0 if the roster specifies no maximum.
+    double maximumGrade = 0;
 };
-/// Refused if several columns fit, or if the platform needs a maximum that the roster lacks.
+/// Finds the gradebook column for `assignment`. Returns an error if several columns of the roster
+/// match, or if the platform needs a maximum grade that the roster lacks.
 [[nodiscard]] Result<GradebookColumn> gradebookColumnOf(const Assignment &assignment,
                                                         const Roster &roster);
 
-/// Returns the table that the platform of a roster imports. It has the students whose file is "ok".
+/// Returns the CSV file to import into the course platform that exported `roster`. It lists only
+/// the students whose file has the state Graded.
 [[nodiscard]] QByteArray gradebookCsv(const Assignment &assignment,
                                       const std::vector<GradedFile> &files, const Roster &roster,
                                       const GradebookColumn &column);
 
-/// Returns a line for each task: how many are right, and the commonest wrong answer.
+/// Returns one summary line per task, with the number of right answers and the most common wrong
+/// answer.
 [[nodiscard]] QStringList taskSummaryLines(const Assignment &assignment,
                                            const std::vector<GradedFile> &files);
 

@@ -28,8 +28,8 @@ GradedFile damagedFileRow(const QString &name, const Error &why)
     return {name, FileState::Damaged, QString::fromStdString(why.message)};
 }
 
-/// Returns the hand-ins in a file, or one row that says why there is none. bytes: its beginning,
-/// with one byte more than kMostHandInBytes if the file is longer.
+/// Returns one row per hand-in in a file, or one row that explains why the file has none. `bytes`
+/// is the start of the file; more than kMostHandInBytes means that the file was truncated.
 GradedFiles readHandInsFromBytes(const QString &name, const Result<QByteArray> &bytes)
 {
     if (!bytes)
@@ -40,7 +40,8 @@ GradedFiles readHandInsFromBytes(const QString &name, const Result<QByteArray> &
         files.push_back(handIn ? GradedFile{name, FileState::Graded, {}, *handIn}
                                : damagedFileRow(name, handIn.error()));
     const bool isCut = bytes->size() > kMostHandInBytes;
-    if (isCut && (!files.empty() || !TextInput().decode(*bytes).contains('\0'))) // no picture
+    // Report the truncation, except for a binary file without a hand-in, such as an image.
+    if (isCut && (!files.empty() || !TextInput().decode(*bytes).contains('\0')))
         files.push_back(damagedFileRow(
             name, {"only its first MiB was read; split it, or ask for the hand-in alone"}));
     if (!files.empty())
@@ -53,8 +54,9 @@ GradedFiles readHandInsFromBytes(const QString &name, const Result<QByteArray> &
                  + QLatin1StringView(isCut ? "; only its first MiB was read" : "")}};
 }
 
-/// Returns the rows of the files of a folder or a zip, in the order of their names. A hidden file is
-/// not graded: it has a row only if it has a hand-in, or is iCloud's placeholder for a file.
+/// Calls `read` for each file of a folder or zip, in natural order of `names`, and returns all
+/// rows. Hidden files are not graded. A hidden file gets an error row if it contains a hand-in or
+/// is an iCloud placeholder.
 GradedFiles readNamedFiles(QStringList names, const QString &prefix,
                            const ProgressCallback &progress,
                            const std::function<GradedFiles(const QString &)> &read)
@@ -81,7 +83,8 @@ GradedFiles readNamedFiles(QStringList names, const QString &prefix,
     return all;
 }
 
-/// Returns the rows of one student's zip or document, whose other files are of no interest.
+/// Filters the rows of one student's zip or office document: drops empty files and files without a
+/// hand-in. If nothing remains, returns one row that says so.
 GradedFiles withoutUnrelatedFiles(const QString &name, GradedFiles files)
 {
     std::erase_if(files, [](const GradedFile &file) {
@@ -93,7 +96,8 @@ GradedFiles withoutUnrelatedFiles(const QString &name, GradedFiles files)
     return files;
 }
 
-/// prefix: for the names of the rows.
+/// Returns the rows for the members of a zip, including those of nested zips. `prefix` is prepended
+/// to the file name in each row.
 GradedFiles readZipMembers(const std::vector<ZipMember> &members, const QString &prefix,
                            const ProgressCallback &progress)
 {
@@ -114,7 +118,7 @@ GradedFiles readZipMembers(const std::vector<ZipMember> &members, const QString 
                                          readZipMembers(own, prefix + name + u'/', {}));
         }
         GradedFiles files;
-        for (const ZipMember &member : own) // a zip may have a name twice
+        for (const ZipMember &member : own) // A zip can contain the same name twice.
             for (GradedFile &file :
                  readHandInsFromBytes(prefix + name, member.read(kMostHandInBytes + 1)))
                 files.push_back(std::move(file));
@@ -140,7 +144,8 @@ GradedFiles readFolder(const QDir &folder, const QStringList &ignored,
                        const ProgressCallback &progress)
 {
     const auto all = QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot;
-    const QDir base(QFileInfo(folder.path()).absoluteFilePath()); // QDir would not add the drive
+    // Use QFileInfo to make the path absolute, because QDir would not add the drive on Windows.
+    const QDir base(QFileInfo(folder.path()).absoluteFilePath());
     QStringList names;
     for (QDirIterator files(folder.path(), all, QDirIterator::Subdirectories); files.hasNext();) {
         const QFileInfo file = files.nextFileInfo();
@@ -186,7 +191,8 @@ void gradeHandIn(const std::vector<Assignment> &editions, GradedFile &file)
     }
 }
 
-/// The platform knows who has sent a file. The name in the file is only what somebody typed.
+/// Finds the student of the roster who submitted `file`, and flags mismatches. The sender that the
+/// course platform put into the path takes precedence over the name typed into the hand-in.
 void matchToRoster(const Roster &roster, GradedFile &file)
 {
     const auto named =
@@ -209,7 +215,8 @@ void matchToRoster(const Roster &roster, GradedFile &file)
     }
 }
 
-/// If two students send the same hand-in, only its name can tell whose it is.
+/// Flags a hand-in as a conflict if another sender submitted an identical one, and the name inside
+/// it does not identify a student of the roster.
 void flagCopiedHandIns(const Roster &roster, GradedFiles &files)
 {
     for (GradedFile &file : files) {
@@ -226,7 +233,8 @@ void flagCopiedHandIns(const Roster &roster, GradedFiles &files)
     }
 }
 
-/// The teacher decides which of a student's differing files counts.
+/// Flags several hand-ins from one student. Identical ones become duplicates. Differing ones become
+/// conflicts, and the teacher decides which of them counts.
 void flagRepeatedHandIns(GradedFiles &files)
 {
     std::map<QString, std::vector<GradedFile *>> byStudent;

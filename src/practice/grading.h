@@ -14,33 +14,39 @@ namespace flotilla::practice {
 
 class Roster;
 
-/// One hand-in, a file that has none, or a student who has none.
+/// One row of the grading results: a hand-in, a file without a hand-in, or a student without a
+/// graded hand-in.
 struct GradedFile {
     enum class State {
         Graded,
-        Conflict,  ///< graded, but the student has other answers too, or it may be another's
-        Duplicate, ///< the same as an earlier file
+        /// Graded, but the student also sent different answers, or the hand-in may be someone
+        /// else's.
+        Conflict,
+        Duplicate, ///< Repeats an earlier hand-in.
         Damaged,
-        NotForThisAssignment, ///< no hand-in, or one for another assignment
-        NotInRoster,          ///< graded, but not known to be of one student of the roster
-        Missing,              ///< a student of the roster without a graded file
+        NotForThisAssignment, ///< Contains no hand-in, or a hand-in for another assignment.
+        NotInRoster,          ///< Graded, but matches no single student of the roster.
+        Missing,              ///< A student of the roster who has no graded hand-in.
     };
 
-    QString file; ///< relative to the folder or the zip
+    QString file; ///< The path, relative to the graded folder or zip.
     State state = State::Graded;
-    QString note = {};                           ///< why it is not simply graded
-    HandIn handIn = {};                          ///< as far as it is known
-    std::vector<TaskMark> marks = {};            ///< by task; empty unless it is graded
-    std::optional<std::size_t> rosterIndex = {}; ///< the student's place in the roster
+    QString note = {};                ///< Explains `state`; empty for Graded and Missing.
+    HandIn handIn = {};               ///< Empty or incomplete if no hand-in could be read.
+    std::vector<TaskMark> marks = {}; ///< One mark per task; empty if nothing was graded.
+    /// The student's index in the roster; empty without a roster or a match.
+    std::optional<std::size_t> rosterIndex = {};
 };
 /// Returns "ok", "conflict", "duplicate", "damaged", "foreign", "unlisted" or "missing".
 [[nodiscard]] QString gradingStateId(GradedFile::State state);
 
-/// Called before each step of a long task, such as with "files read", 12 and 200.
+/// Receives the progress of a long operation before each step, such as ("files read", 12, 200).
 using ProgressCallback = std::function<void(const char *what, qsizetype done, qsizetype all)>;
 
-/// Grades a file, a zip, or a folder with its subfolders, in the order of the files' names. It leaves
-/// out those of file managers, and the files in `ignored`. With a roster, the missing students follow.
+/// Grades the hand-ins at `path`, which is a file, a zip, or a folder with its subfolders. The
+/// results are ordered by file name. Skips the metadata files of file managers and, in a folder,
+/// the files in `ignored`. With a `roster`, appends a row for each student without a graded
+/// hand-in.
 [[nodiscard]] Result<std::vector<GradedFile>>
 gradeHandIns(const Assignment &assignment, const QString &path, const QStringList &ignored = {},
              const Roster *roster = nullptr, const ProgressCallback &progress = {});

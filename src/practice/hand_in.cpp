@@ -31,8 +31,8 @@ QByteArray handInField(const QByteArray &key, const QString &value)
     return '(' + key + ") " + value.toUtf8().toPercentEncoding(",;[]") + '\n';
 }
 
-/// Removes all that editors and mail programs add to text in ASCII: spaces, line ends, quotation
-/// marks, and the escapes of quoted-printable.
+/// Removes what editors and mail programs add to ASCII text: whitespace, the ">" of quoted mail,
+/// quoted-printable escapes, and non-ASCII characters.
 QByteArray withoutMailFormatting(const QByteArray &text)
 {
     const auto isHex = [&](qsizetype at) {
@@ -49,7 +49,8 @@ QByteArray withoutMailFormatting(const QByteArray &text)
     return bare;
 }
 
-/// Returns the text of HTML or XML. A hand-in has no character that needs a named entity.
+/// Strips the tags from HTML or XML, and decodes numeric entities. Named entities are dropped,
+/// because no character of a hand-in needs one.
 QByteArray withoutMarkup(const QByteArray &page)
 {
     static const QRegularExpression markup(
@@ -68,7 +69,8 @@ QByteArray withoutMarkup(const QByteArray &page)
     return text + page.sliced(from);
 }
 
-/// Returns the text of RTF, and other text as it is. A hand-in has no backslash and no brace.
+/// Strips the control words and braces from RTF, and returns other text unchanged. This is safe
+/// because the data of a hand-in contains no backslash or brace.
 QByteArray withoutRtf(const QByteArray &text)
 {
     static const QRegularExpression control(
@@ -83,7 +85,8 @@ QByteArray handInChecksum(const QByteArray &fields)
         .left(kChecksumDigits);
 }
 
-/// Returns the text, the parts of a mail that are in base64, and both without markup.
+/// Returns four texts in which to look for hand-ins: the file's text, the decoded base64 parts of a
+/// mail, and each of these two without HTML markup.
 QByteArrayList candidateTextsIn(const QByteArray &bytes)
 {
     static const QRegularExpression part(
@@ -96,7 +99,7 @@ QByteArrayList candidateTextsIn(const QByteArray &bytes)
     return texts + QByteArrayList{withoutMarkup(texts.front()), withoutMarkup(texts.back())};
 }
 
-/// text: without layout, from the marker on.
+/// Parses one hand-in. `text` must come from withoutMailFormatting(), and start at kHandInMarker.
 Result<HandIn> parseHandIn(const QByteArray &text)
 {
     const QByteArray format = text.mid(kHandInMarker.size(), 2);
@@ -132,7 +135,8 @@ Result<HandIn> parseHandIn(const QByteArray &text)
     return handIn;
 }
 
-/// text: without layout. A mail has the same hand-in as plain text and as a web page.
+/// Parses all hand-ins in `text`, which must come from withoutMailFormatting(). Drops duplicates,
+/// because a mail can contain the same hand-in as plain text and as HTML.
 std::vector<Result<HandIn>> parseHandIns(const QByteArray &text)
 {
     std::vector<Result<HandIn>> found;
@@ -155,7 +159,7 @@ std::vector<Result<HandIn>> parseHandIns(const QByteArray &text)
 QByteArray HandIn::write(const QString &title) const
 {
     const auto numberOf = [](std::size_t task) { return QByteArray::number(qulonglong{task} + 1); };
-    // Versions that know only format 1 can grade all who took no hint.
+    // Format 2 is used only if there are hints, so that older releases can grade the other files.
     QByteArray text = kHandInMarker.toByteArray() + (hints.empty() ? " 1\n" : " 2\n")
                       + handInField("assignment", assignment) + handInField("student", student);
     for (const auto &[task, answer] : answers)

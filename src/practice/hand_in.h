@@ -14,27 +14,31 @@ namespace flotilla::practice {
 
 inline constexpr qint64 kMostHandInBytes = qint64{1024} * 1024;
 
-/// One student's answers to one assignment. It has no points: grading replays the answers.
+/// The file that a student submits, with their answers to one assignment. It contains no points,
+/// because grading checks the answers again.
 struct HandIn {
-    QString assignment; ///< Assignment::id()
-    QString student;    ///< as typed
-    /// By the task's position, from 0: answerText() of a question, movesText() of a puzzle.
+    QString assignment; ///< The Assignment::id() of the assignment.
+    QString student;    ///< The name as the student typed it.
+    /// The answers, keyed by task index from 0: answerText() for a question, serializePuzzleMoves() for a
+    /// puzzle, and the option's number or kSkippedAnswer for a prediction.
     std::map<std::size_t, QString> answers;
-    std::map<std::size_t, int> hints = {}; ///< by the position of each puzzle that had some
+    /// The number of hints taken, keyed by task index. Tasks without hints are absent.
+    std::map<std::size_t, int> hints = {};
 
-    /// Returns the file. Its content is in ASCII with a checksum, and its spaces and line ends have
-    /// no meaning, so it survives mail programs and editors. title: of the assignment, for people.
+    /// Returns the contents of the hand-in file. The data is ASCII with a checksum, and whitespace
+    /// in it is ignored, so it survives mail programs and editors. The assignment's `title` appears
+    /// only in a closing note for human readers.
     [[nodiscard]] QByteArray write(const QString &title) const;
-    /// Returns the different hand-ins in such a file, a saved mail, a web page, RTF or a table. An
-    /// error says why one is damaged, without a file name.
+    /// Extracts the distinct hand-ins from `bytes`, which may be a hand-in file, a saved mail, a
+    /// web page, RTF or a table. A damaged hand-in yields an error that does not name the file.
     [[nodiscard]] static std::vector<Result<HandIn>> read(const QByteArray &bytes);
-    /// Returns a name for the file that every file system takes, such as "Week 3 - Ada.hand-in.txt".
+    /// Returns a file name that is valid on every file system, such as "Week 3 - Ada.hand-in.txt".
     [[nodiscard]] QString fileName(const QString &title) const;
 
     bool operator==(const HandIn &) const = default;
 };
 
-/// Returns the moves of a puzzle for a hand-in: "timeout-1,vote-1-2".
+/// Serializes the moves of a puzzle for a hand-in, such as "timeout-1,vote-1-2".
 [[nodiscard]] QString serializePuzzleMoves(const std::vector<search::Move> &moves);
 
 } // namespace flotilla::practice

@@ -41,7 +41,8 @@ QByteArray workFileTrailer(qsizetype items)
     return "flotilla-work/1 " + QByteArray::number(items);
 }
 
-/// Adds the items whose checksum is right. Returns false if the file had others, or lacks some.
+/// Parses a work file, and adds the items with a valid checksum to `items`. Returns false if a line
+/// is damaged or missing.
 bool readWorkLines(QByteArray content, KeptWork::Items &items)
 {
     const QByteArrayList lines = content.replace('\r', "").trimmed().split('\n');
@@ -60,7 +61,8 @@ bool readWorkLines(QByteArray content, KeptWork::Items &items)
     return lines.size() == right + 1 && lines.last() == workFileTrailer(right);
 }
 
-/// Windows refuses to open a file while another window renames or deletes it. That is no damage.
+/// Returns the contents of a work file, or nothing if it cannot be opened. Retries, because Windows
+/// refuses to open a file while another process renames or deletes it.
 QByteArray bytesOfWorkFile(const QString &name)
 {
     QFile file(name);
@@ -68,7 +70,8 @@ QByteArray bytesOfWorkFile(const QString &name)
     return file.isOpen() ? file.readAll() : QByteArray();
 }
 
-/// False for a copy that a user has made, which is only read.
+/// True if `file` has a name that write() generates. Other files, such as a user's backup copies,
+/// are read but never deleted or renamed.
 bool hasGeneratedName(const QString &file)
 {
     static const QRegularExpression given(QStringLiteral("^[0-9a-f]{32}$"));
@@ -147,7 +150,9 @@ void KeptWork::reportDamagedFile(const QString &file)
 
 void KeptWork::read()
 {
-    constexpr int kMostAttempts = 100; // another window may replace a file before it is read
+    // Another window may replace a file between listing and reading, so repeat until the list of
+    // files is stable.
+    constexpr int kMostAttempts = 100;
     for (int attempt = 0; attempt < kMostAttempts; ++attempt) {
         QStringList listed = workFiles();
         if (listed == m_filesAtLastRead)
@@ -164,7 +169,8 @@ void KeptWork::read()
     }
 }
 
-/// A file never changes, and is deleted only when a new one has all its items. So no lock is needed.
+/// Writes all items to a new file, and then deletes the files that were merged into it. No lock is
+/// needed, because a file is never modified, and is deleted only after a new file has its items.
 Result<Done> KeptWork::write()
 {
     const Items all = items();
@@ -184,7 +190,8 @@ Result<Done> KeptWork::write()
             continue;
         if (m_intactFiles.contains(file))
             removeFile(file);
-        else if (QFile(file).open(QIODevice::ReadOnly)) // else it may be whole, and readable later
+        // A file that cannot be opened is left alone; it may be intact, and readable later.
+        else if (QFile(file).open(QIODevice::ReadOnly))
             renamePath(file, file + QStringLiteral("-damaged"));
     }
     return Done{};

@@ -11,10 +11,11 @@
 
 namespace flotilla {
 
-/// The user's progress, answers and own logs, in a file with checksums. README.md has its format.
+/// A persistent key-value store for the user's progress, answers and own logs. README.md describes
+/// its checksummed file format.
 ///
-/// Each item has a rank, and of two items with one key the higher one is kept. So the work of
-/// several windows merges in any order. For the main thread only.
+/// Each item has a rank. If two items have the same key, the higher rank wins, so the work of
+/// several windows can be merged in any order. Use this class from the main thread only.
 class KeptWork : public QObject {
     Q_OBJECT
 
@@ -30,12 +31,15 @@ public:
     [[nodiscard]] static KeptWork &instance();
     [[nodiscard]] static QString folder();
 
-    /// Returns the items whose keys begin with `prefix`, also those of other windows.
+    /// Returns the items whose keys begin with `prefix`, including those saved by other windows.
     [[nodiscard]] Items items(const QString &prefix = {});
     [[nodiscard]] std::optional<Item> item(const QString &key);
-    /// Keeps an item in memory until store(), unless there is a higher one. Returns true if it is new.
+    /// Sets `key` to `item`, unless the same item or a higher-ranked one exists. If the ranks are
+    /// equal, the text that sorts last wins. The item stays in memory until store() is called.
+    /// Returns true if the item was accepted.
     bool putUnlessOutranked(const QString &key, const Item &item);
-    /// Writes the offered items. If that fails, they stay in memory for the next attempt.
+    /// Saves the items accepted by offer(), and returns true on success. After a failure they stay
+    /// in memory for the next attempt.
     bool store();
     /// Returns why the last store() failed; empty if it succeeded.
     [[nodiscard]] const QString &storeError() const { return m_storeError; }
@@ -45,15 +49,16 @@ public:
     void reportDamagedFile(const QString &file);
 
 Q_SIGNALS:
-    /// Emitted when store() fails after it had succeeded, and when a damaged file is found.
+    /// Emitted when a damaged file is found, and when store() fails. Consecutive failures of
+    /// store() emit the signal only once.
     void storageProblemOccurred();
 
 private:
     void read();
     [[nodiscard]] Result<Done> write();
 
-    QStringList m_filesAtLastRead; ///< the files in the folder at the last read()
-    QStringList m_intactFiles;     ///< those of them that are in m_storedItems
+    QStringList m_filesAtLastRead; ///< The files in the folder at the last read().
+    QStringList m_intactFiles;     ///< The listed files that were read completely, without damage.
     Items m_storedItems;
     Items m_unsavedItems;
     QString m_storeError;

@@ -18,7 +18,8 @@ QString insteadOfText(const QString &given, const QString &right)
     return QStringLiteral("\"%1\" instead of \"%2\"").arg(given, right);
 }
 
-/// Returns how the picks of a part differ from the right ones, without the names of one case.
+/// Describes how the `given` picks differ from the `right` ones. The text names no specific server
+/// or index, because those differ between students.
 QString mistakeInPart(const QuestionPart &part, const Picks &given, const Picks &right)
 {
     if (part.allowsMultiplePicks()) {
@@ -41,7 +42,8 @@ QString mistakeInPart(const QuestionPart &part, const Picks &given, const Picks 
     return QLatin1StringView(one > other ? "too high" : "too low");
 }
 
-/// Marks the answers of one student. Its functions return nothing for an impossible answer.
+/// Grades the answers of one student. The functions return std::nullopt if the text is not a
+/// possible answer to the task.
 class TaskGrader {
 public:
     [[nodiscard]] std::optional<TaskMark> mark(const Task &task, const QString &text)
@@ -130,8 +132,8 @@ private:
     }
 
     bool m_isSameForAllStudents = false;
-    std::map<std::uint64_t, std::unique_ptr<Quiz>>
-        m_rolePlayQuizzesBySeed; ///< of "You are S2", by seed
+    /// Caches the "You are S2" quizzes, because several tasks share one run.
+    std::map<std::uint64_t, std::unique_ptr<Quiz>> m_rolePlayQuizzesBySeed;
 };
 
 } // namespace

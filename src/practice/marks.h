@@ -9,21 +9,23 @@
 
 namespace flotilla::practice {
 
-/// The result of one task.
+/// The grading result of one task for one student.
 struct TaskMark {
     bool isAnswered = false;
     bool isRight = false;
     int points = 0;
-    int moves = 0; ///< of a solved puzzle
+    int moves = 0; ///< The number of moves in the solution of a puzzle; otherwise 0.
     int hints = 0;
-    /// A wrong answer, in words that are equal for the same mistake in any student's case.
+    /// Describes a wrong answer. The same mistake gets the same text even if students had different
+    /// questions, so that mistakes can be counted across a class.
     QString mistake = {};
 };
 
-/// Replays the answers of one hand-in. An error says why they cannot be answers to these tasks.
+/// Checks the answers of `handIn`, and returns one mark per task. Returns an error if an answer
+/// does not fit the student's task.
 [[nodiscard]] Result<std::vector<TaskMark>> markHandIn(const Assignment &assignment,
                                                        const HandIn &handIn);
-/// Returns the points of a task that is right.
+/// Returns the points for solving `task` after taking `hints` hints. Never negative.
 [[nodiscard]] int pointsAfterHints(const Assignment &assignment, const Task &task, int hints);
 [[nodiscard]] int totalPoints(const std::vector<TaskMark> &marks);
 

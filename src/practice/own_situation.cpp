@@ -18,9 +18,10 @@ namespace {
 using situation::EntryFate;
 using situation::JudgedEntry;
 
-constexpr std::uint32_t kLongestAskedLog = 20; ///< more do not fit on a printed sheet
+constexpr std::uint32_t kLongestAskedLog = 20; ///< Longer logs do not fit on a printed sheet.
 
-/// A question whose key and reasons are the verdicts on a situation.
+/// A question about the teacher's own logs. The right answer and the explanations come from the
+/// analysis of those logs by situation::judge().
 class OwnCase : public QuestionCase {
     Q_DECLARE_TR_FUNCTIONS(OwnCase)
 
@@ -30,7 +31,7 @@ public:
     {
     }
 
-    /// Returns "" if the question has one certain answer.
+    /// Returns why the question cannot be asked, or "" if it has one certain answer.
     [[nodiscard]] QString whyUnanswerable() const
     {
         if (logs().longestLogLength() > kLongestAskedLog)
@@ -128,7 +129,7 @@ private:
         }
     }
 
-    /// Returns the given values that the picture does not show.
+    /// Returns the values that the teacher gave for a server but that the picture does not show.
     [[nodiscard]] QStringList valuesNotInPicture(const situation::Row &row) const
     {
         QStringList values;
@@ -203,7 +204,8 @@ private:
                                 Index{index}};
         question.parts = {{QStringLiteral("fate"),
                            tr("Choose what is true of this entry."),
-                           QuestionPart::InputType::Option, // in the order of EntryFate
+                           // The options follow the order of EntryFate.
+                           QuestionPart::InputType::Option,
                            {{QStringLiteral("safe"), tr("It can never be lost")},
                             {QStringLiteral("open"), tr("It can still be committed or lost")},
                             {QStringLiteral("doomed"), tr("It can never be committed")}}}};
@@ -236,7 +238,8 @@ private:
         return feedback;
     }
 
-    /// Explains the last safe entry, and the most widespread one behind it.
+    /// Returns the feedback on `chosen` as the last safe index. It explains the last safe entry if
+    /// `chosen` is too low, the entry after it if `chosen` is too high, and both if it is right.
     [[nodiscard]] Feedback reviewCommitted(unsigned chosen) const
     {
         const unsigned safe = lastSafeIndex();
@@ -257,7 +260,8 @@ private:
         return feedback;
     }
 
-    /// Returns the safe entry at an index, or else that with the most copies; nullptr for none.
+    /// Returns the safe entry at `index`, or else the entry there that the most servers hold.
+    /// Returns nullptr if no log has that index.
     [[nodiscard]] const JudgedEntry *entryToExplainAt(unsigned index) const
     {
         const auto rank = [&](const JudgedEntry &entry) {

@@ -9,17 +9,18 @@
 
 namespace flotilla::practice {
 
-/// What a teacher asks about a table of logs.
+/// Specifies the question that a teacher asks about their own table of logs.
 struct SituationQuestionSpec {
-    QString kind;                   ///< one of situationKindIds()
-    QString text = {};              ///< the teacher's words before the question
-    situation::EntryKey entry = {}; ///< of can-be-lost
+    QString kind;                   ///< One of situationKindIds().
+    QString text = {};              ///< The teacher's introduction, shown before the question.
+    situation::EntryKey entry = {}; ///< The entry that a "can-be-lost" question is about.
 };
 
-/// Returns the kinds of question that the verdicts on a situation answer.
+/// Returns the ids of the question kinds that can be asked about a teacher's own logs.
 [[nodiscard]] QStringList situationKindIds();
 
-/// Returns the question, or why it has no certain answer.
+/// Builds the question `spec` about `logs`. Returns an error if the logs are unsuitable, or if the
+/// right answer cannot be determined with certainty.
 [[nodiscard]] Result<Question> makeSituationQuestion(const situation::Situation &logs,
                                                      const SituationQuestionSpec &spec);
 

@@ -25,7 +25,8 @@ struct ProgressText {
 constexpr std::string_view kFormat = "flotilla-progress/1";
 constexpr std::int64_t kLargestProgressValue = 1'000'000;
 
-/// Keys that a later release adds below "practice" are kept too. No other setting can be imported.
+/// True if `key` holds progress, and may therefore be exported and imported. Unknown keys below
+/// "practice/" are accepted, so that progress from a later release is preserved.
 bool isProgressKey(const QString &key)
 {
     static const QRegularExpression form(
@@ -33,7 +34,8 @@ bool isProgressKey(const QString &key)
     return form.match(key).hasMatch();
 }
 
-/// Fewer moves rank higher. Returns true if the number is better than the one that is kept.
+/// Offers `number` to KeptWork, and returns true if it is better than the stored value. Move counts
+/// are negated, so that fewer moves rank higher.
 bool offerNumber(const QString &key, int number)
 {
     return number > 0

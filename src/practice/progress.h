@@ -9,38 +9,42 @@ class QSettings;
 
 namespace flotilla::progress {
 
-// What a student has achieved, kept in KeptWork. Each achievement is a number under a key that
-// names a kind of question or a file, never a position in a list. A number only ever improves.
+// The student's progress, stored in KeptWork. Each achievement is a number under a key, and can
+// only improve. Keys identify question kinds, puzzles and lessons by id or file name, so they stay
+// valid when lists are reordered.
 
-/// Returns the key of the questions of a kind and grade that were right at the first try.
+/// Returns the key that counts the questions of `kind` and difficulty `grade` that were answered
+/// correctly at the first attempt.
 [[nodiscard]] QString rightAnswerCountKey(const QString &kind, const QString &grade);
-/// Returns the key of the fewest moves in which a puzzle was solved without a hint.
+/// Returns the key that holds the fewest moves in which puzzle `id` was solved without hints.
 [[nodiscard]] QString unhintedBestMovesKey(const QString &id);
-/// Returns the same for solutions with hints.
+/// Returns the key that holds the fewest moves in which puzzle `id` was solved with hints.
 [[nodiscard]] QString hintedBestMovesKey(const QString &id);
-/// Returns the key of a lesson's prediction: 1 if it was right once.
+/// Returns the key for prediction `number` of `lesson`. Its value is 1 once the student has
+/// predicted correctly.
 [[nodiscard]] QString predictionKey(const QString &lesson, int number);
-/// Returns the key of the decisions in "You are S2" that were right at the first try.
+/// Returns the key that counts the decisions in "You are S2" that were right at the first attempt.
 [[nodiscard]] QString rolePlayRightCountKey();
 
-/// Returns 0 if nothing is kept.
+/// Returns the number stored under `key`, or 0 if there is none.
 [[nodiscard]] int of(const QString &key);
-/// Returns how many predictions of a lesson were right.
+/// Returns how many predictions of `lesson` the student has answered correctly.
 [[nodiscard]] int rightPredictionCount(const QString &lesson);
-/// Keeps a number if it is better than the one that is kept.
+/// Stores `number` under `key` if it is positive and better than the stored value. Lower is better
+/// for the moves of a puzzle; higher is better for other keys.
 void improve(const QString &key, int number);
 void increment(const QString &key);
 
-/// Returns all progress, with the lessons that were read, as a JSON file.
+/// Returns all progress, including which lessons were finished, as the contents of a JSON file.
 [[nodiscard]] QByteArray exportJson();
-/// Adds the content of such a file, and returns how many numbers it has improved. A bad file
-/// changes nothing.
+/// Merges `content`, a file written by exportJson(), into the stored progress. Returns how many
+/// numbers improved. An invalid file yields an error and changes nothing.
 [[nodiscard]] Result<int> merge(const QString &fileName, const QByteArray &content);
 
-/// Returns the key of the user's own logs in KeptWork.
+/// Returns the KeptWork key of the table of logs that the user has entered.
 [[nodiscard]] QString userEnteredLogsKey();
-/// Adds the progress, answers and own logs that earlier versions kept in the settings. They stay
-/// there too, as a copy. A second call changes nothing.
+/// Imports into KeptWork the progress, answers and own logs that earlier releases stored in
+/// `settings`. The settings are left unchanged, and a second call has no effect.
 void adoptSettings(const QSettings &settings);
 
 } // namespace flotilla::progress

@@ -16,7 +16,8 @@ namespace flotilla::practice {
 
 namespace {
 
-/// Adds the servers that a condition tells apart. Returns false if it needs more than their state.
+/// Adds the servers that the condition `goal` refers to by name to `named`. Returns false if the
+/// condition depends on more than the servers' state, and so cannot be a goal.
 bool addServersOfGoal(const Condition &goal, const Names &names, NodeSet &named)
 {
     if (const auto *server = std::get_if<condition::ServerIs>(&goal.what)) {
@@ -51,14 +52,15 @@ bool changesLinks(const Action &action)
            || std::holds_alternative<act::Heal>(action);
 }
 
-/// Makes a puzzle of the lines of a script. Each take() returns what is wrong with its line, or "".
+/// Builds a puzzle from the lines of a script. Each handleLine() overload returns an error message,
+/// or "" on success.
 class PuzzleReader {
 public:
     explicit PuzzleReader(const Script &script) : m_script(script), m_linkEngine(script.setup)
     {
         m_puzzle.problem.setup = script.setup;
         m_puzzle.title = QFileInfo(script.fileName).completeBaseName();
-        (void)m_linkEngine.start(); // the reference simulation has nothing that could fail
+        (void)m_linkEngine.start(); // Starting the reference simulation cannot fail.
     }
 
     Result<Puzzle> read()
@@ -205,7 +207,8 @@ private:
     }
 
     const Script &m_script;
-    PureEngine m_linkEngine; ///< plays the lines that cut links
+    /// Applies the script's link commands, to find out which links are down.
+    PureEngine m_linkEngine;
     Puzzle m_puzzle;
     const Statement *m_currentStatement = nullptr;
     int m_goalLineNumber = 1;

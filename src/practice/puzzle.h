@@ -11,29 +11,30 @@
 
 namespace flotilla::practice {
 
-/// A level in which the player is the network and the failures: a scenario with `goal` lines.
+/// A puzzle level, written as a scenario with `goal` lines. The player controls the messages,
+/// timeouts and failures, and tries to reach the goal.
 struct Puzzle {
-    QString id; ///< of a built-in level; "" for any other
-    /// Plain text, translated if the level is built in. `lesson` is shown once it is solved.
+    QString id; ///< The id of a built-in level; empty for other levels.
+    /// `title`, `text` and `textWhenSolved` are plain text, translated if the level is built in.
     QString title;
     QString text;
     QString textWhenSolved;
-    std::optional<int> par; ///< the moves of a shortest solution, if the file says it
+    std::optional<int> par; ///< The number of moves in a shortest solution, if the file states it.
     search::Problem problem;
-    std::vector<QString> goalConditions; ///< the conditions, in the scenario language
-    QString source;                      ///< the whole level without comments, for a link or a file
+    std::vector<QString> goalConditions; ///< The goal conditions, in the scenario language.
+    QString source; ///< The level's script without comments, for sharing as a link or a file.
 };
 
 /// True if a scenario has a `goal` or a `moves` line.
 [[nodiscard]] bool isPuzzle(const Script &script);
-/// Returns the level of a scenario, or an error with file and line.
+/// Converts a scenario into a puzzle. An error names the file and the line.
 [[nodiscard]] Result<Puzzle> puzzleOf(const Script &script);
 
-/// A level that comes with the program. Its texts are translated.
+/// The list entry for a built-in puzzle. Its texts are translated.
 struct PuzzleLevel {
-    QString id; ///< the same in all releases, such as "split-vote"
+    QString id; ///< Stable across releases, such as "split-vote".
     QString file;
-    QString group; ///< the heading that it is listed under
+    QString group; ///< The heading that the level is listed under.
     QString title;
     QString text;
     int par = 0;

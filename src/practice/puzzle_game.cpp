@@ -15,7 +15,8 @@ namespace {
 
 constexpr std::size_t kMostHintBytes = std::size_t{256} << 20;
 
-/// True of a Vote whose RequestVote has been delivered or held back before.
+/// True if `move` is a Vote move whose RequestVote was already delivered or held back since the
+/// candidate's last timeout.
 bool repeatsVoteRequest(const search::Move &move, const std::vector<search::Move> &played)
 {
     const search::Move timeout{search::MoveKind::Timeout, move.server};
@@ -27,7 +28,8 @@ bool repeatsVoteRequest(const search::Move &move, const std::vector<search::Move
                           });
 }
 
-/// Returns the label and the sentence of a Vote or an Append, as phrases of type, sender and receiver.
+/// Returns the label and the description of a Vote or Append move. Both have placeholders for the
+/// message type (%1), the sender (%2) and the receiver (%3).
 std::pair<Phrase, Phrase> exchangePhrases(search::HeldBackMessage late, bool isCopy)
 {
     if (late == search::HeldBackMessage::Request)
@@ -163,8 +165,9 @@ ClusterView PuzzleGame::viewDuringLastMove(double share) const
         - Duration{std::llround(left * static_cast<double>(search::kMoveLength.micros))};
     ClusterView view = m_stagedRun.timeline.at(now);
     for (ServerView &server : view.servers)
-        server.timer = {}; // it expires by a move only
-    // Every message takes one hop to its receiver, and waits there until a move delivers it.
+        server.timer = {}; // Hide the timer, because only a move makes it expire.
+    // Draw each message as travelling for search::kMessageDelay, and then as waiting at its
+    // receiver until a move delivers it.
     for (MessageView &message : view.inFlight) {
         message.arrives = message.sent + search::kMessageDelay;
         if (now >= *message.arrives)

@@ -13,29 +13,32 @@
 
 namespace flotilla::practice {
 
-/// A move with its words, in the user's language.
+/// A puzzle move with its texts in the user's language.
 struct PuzzleMove {
-    search::Move move; ///< its kind and the servers that it names
-    QString label;     ///< for a button
-    /// Of a possible move, what the player does. Of a played move, what came of it.
+    search::Move move; ///< The kind of move, and the servers involved.
+    QString label;     ///< A short text for a button.
+    /// For a possible move, describes the action. For a played move, describes the outcome.
     QString sentence;
 };
 
 struct PuzzleHint {
     enum class Kind {
-        Move,       ///< `move` begins a shortest solution from here
-        Solved,     ///< the goal is reached already
-        NoSolution, ///< no allowed moves lead from here to the goal
-        Unknown,    ///< the search has reached its limit of memory
+        Move,       ///< `move` starts a shortest solution from this position.
+        Solved,     ///< The goal is already reached.
+        NoSolution, ///< No sequence of allowed moves reaches the goal.
+        Unknown,    ///< The search hit a limit, such as the one on memory.
         Cancelled,
     };
     Kind kind = Kind::Unknown;
     PuzzleMove move = {};
-    int movesToGoal = 0; ///< of Move: with `move`. Of Unknown: a solution needs more
+    /// For Kind::Move, the length of the remaining solution, including `move`. For Kind::Unknown,
+    /// the depth searched; any solution is longer than that.
+    int movesToGoal = 0;
 };
 
-/// Searches from the position after some moves. Any thread can call it with its own copies of the
-/// puzzle and the moves; it returns within milliseconds once isCancelled is set.
+/// Searches for a shortest solution from the position after the moves `played`. Can run on any
+/// thread that has its own copies of the puzzle and the moves. Returns within milliseconds once
+/// `isCancelled` is set.
 [[nodiscard]] PuzzleHint findHint(const Puzzle &puzzle, const std::vector<search::Move> &played,
                                   const std::atomic<bool> &isCancelled);
 
@@ -45,19 +48,20 @@ public:
     explicit PuzzleGame(Puzzle puzzle);
 
     [[nodiscard]] const Puzzle &puzzle() const { return m_puzzle; }
-    /// Returns the moves that can be played now, by server. Empty once the puzzle is solved.
+    /// Returns the moves that can be played now, sorted by server. Empty once the puzzle is solved
+    /// or search::kMostMoves moves have been played.
     [[nodiscard]] const std::vector<PuzzleMove> &possibleMoves() const { return m_possibleMoves; }
-    /// Returns false, and does nothing, if the move is not possible now.
+    /// Plays `move`. Returns false, and does nothing, if the move is not possible now.
     bool play(const search::Move &move);
-    /// Returns false if no move has been played.
+    /// Takes back the last move. Returns false if no move has been played.
     bool undo();
     void restart();
-    /// Counts a hint that the player has seen. Undo and restart keep the count.
+    /// Counts a hint that the player has seen. undo() and restart() do not reset the count.
     void countHint() { ++m_hintsTaken; }
     [[nodiscard]] int hintsTaken() const { return m_hintsTaken; }
 
     [[nodiscard]] const std::vector<PuzzleMove> &playedMoves() const { return m_playedMoves; }
-    /// Returns the same without words, for findHint().
+    /// Returns the played moves without their texts, as findHint() takes them.
     [[nodiscard]] const std::vector<search::Move> &moves() const
     {
         return m_moveStepper.playedMoves();
@@ -69,14 +73,17 @@ public:
         return m_stagedRun.violations;
     }
 
-    /// Returns the present position. Messages that a move can deliver wait at their receivers.
+    /// Returns the current cluster state. Undelivered messages are shown waiting at their
+    /// receivers.
     [[nodiscard]] ClusterView view() const { return viewDuringLastMove(1); }
-    /// Returns the cluster during the last move. share: from 0, its beginning, to 1, the present.
+    /// Returns the cluster state during the last move, for animation. `share` runs from 0 (the
+    /// start of the move) to 1 (the current state).
     [[nodiscard]] ClusterView viewDuringLastMove(double share) const;
-    /// Returns the moves so far as a scenario that plays on real servers. If the puzzle is solved,
-    /// it ends by expecting the goal.
+    /// Returns the played moves as a scenario that runs on real servers. If the puzzle is solved,
+    /// the scenario ends with an `expect` line for each goal.
     [[nodiscard]] QString scenario() const;
-    /// Returns the same as a lesson, with a page for each move.
+    /// Returns the played moves as a lesson script, with one page per move. The lesson ends at the
+    /// first safety violation, if there is one.
     [[nodiscard]] QString lesson() const;
 
 private:

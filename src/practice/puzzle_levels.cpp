@@ -14,7 +14,8 @@ namespace flotilla::practice {
 
 namespace {
 
-/// Returns the built-in levels with id, file and group. A file is named NUMBER-ID.flotilla.
+/// Lists the built-in levels, filling in only `id`, `file` and `group`. The files are named
+/// NUMBER-ID.flotilla.
 std::vector<PuzzleLevel> levelFiles()
 {
     const std::array<std::pair<const char *, std::string>, 3> groups{

@@ -28,7 +28,7 @@ QString violationGoalWords(const QString &property)
         .arg(QString::fromStdString(propertyTitle(property.toStdString())));
 }
 
-/// field: such as "commitIndex>=1".
+/// Describes a goal condition on one field of `server`. `field` is, for example, "commitIndex>=1".
 QString fieldGoalWords(const QString &server, QString field)
 {
     const QString value = field.section(u'=', 1);
@@ -46,7 +46,7 @@ QString fieldGoalWords(const QString &server, QString field)
     return GoalText::tr("%1 has %2").arg(server, field);
 }
 
-/// words: of a goal line, without "goal" and "not".
+/// Describes one goal condition. `words` are the words of its line, without "goal" and "not".
 QString conditionGoalWords(const QStringList &words)
 {
     const QString first = words.value(0);

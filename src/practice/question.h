@@ -16,45 +16,50 @@ namespace flotilla::practice {
 
 class QuestionCase;
 
+/// The difficulty of a question.
 enum class Grade { Easy, Medium, Hard };
-/// Returns "easy", "medium" or "hard", as files and the command line spell it.
+/// Returns "easy", "medium" or "hard", as used in files and on the command line.
 [[nodiscard]] QString difficultyId(Grade grade);
 [[nodiscard]] std::optional<Grade> difficultyFromId(const QString &id);
 /// Returns the name of a grade in the user's language.
 [[nodiscard]] QString difficultyTitle(Grade grade);
 
-/// A kind of question. All texts but the id are in the user's language.
+/// Describes one kind of practice question. All texts except `id` are in the user's language.
 struct QuestionKind {
-    QString id; ///< never changes: "electable"
+    QString id; ///< Stable across releases, such as "electable".
     QString title;
-    QString about; ///< one line
-    QString topic; ///< kinds of one topic follow each other in questionKinds()
+    QString about; ///< A one-line description.
+    /// The heading that the kind is listed under. Kinds with the same topic are adjacent in
+    /// questionKinds().
+    QString topic;
 };
-/// Returns all kinds, in an order in which they can be learned.
+/// Returns all kinds of question, in a suitable order for learning.
 [[nodiscard]] std::vector<QuestionKind> questionKinds();
 [[nodiscard]] QStringList questionKindIds();
 
-/// One thing that a question asks for.
+/// One sub-question, with its prompt and the way in which it is answered. Each server, log entry or
+/// option that the user selects is called a pick.
 struct QuestionPart {
     enum class InputType {
-        Servers, ///< click any number of servers; a pick is NodeId::value
-        Server,  ///< click one server
-        Entries, ///< click any number of entries in the log of `row`; a pick is an index
-        Entry,   ///< click one entry in the log of `row`
-        Option,  ///< choose one of `options`; a pick is its position, from 0
+        Servers, ///< Any number of servers. A pick is a NodeId::value.
+        Server,  ///< Exactly one server.
+        Entries, ///< Any number of entries in the log of `logOwner`. A pick is a log index.
+        Entry,   ///< Exactly one entry in the log of `logOwner`.
+        Option,  ///< Exactly one of `options`. A pick is its index, from 0.
     };
     struct Option {
-        QString id; ///< never changes; without spaces, commas and semicolons
+        QString id; ///< Stable across releases. Contains no space, comma or semicolon.
         QString label;
     };
 
-    QString id;     ///< never changes
-    QString prompt; ///< what to do: "Click every server that can win the next election."
+    QString id; ///< Stable across releases.
+    /// The instruction, such as "Click every server that can win the next election."
+    QString prompt;
     InputType inputType = InputType::Option;
     std::vector<Option> options = {};
     NodeId logOwner = {};
 
-    /// True if it takes any number of picks, or none.
+    /// True if the user may select any number of items, including zero.
     [[nodiscard]] bool allowsMultiplePicks() const
     {
         return inputType == InputType::Servers || inputType == InputType::Entries;
@@ -65,72 +70,84 @@ struct QuestionPart {
     }
 };
 
+/// The servers, log indexes or options that are selected in one part of a question.
 using Picks = std::set<unsigned>;
 
-/// The picks for each part of a question. answer.h builds, writes and reads it.
+/// The user's selections, one set per part of a question. answer.h has the functions that edit,
+/// write and parse an answer.
 struct Answer {
     std::vector<Picks> parts;
     bool operator==(const Answer &) const = default;
 };
 
-/// What the picture of a question shows besides roles, terms and the terms of entries.
+/// The optional details in the picture of a question. The picture shows them in addition to the
+/// servers' roles, terms and logs.
 struct ShownPictureDetails {
-    bool commits =
-        false; ///< commitIndex, and which entries are committed; else the view has neither
-    bool commands = false; ///< the commands of the entries matter
-    bool timers = false;   ///< the election timers matter; else the view has none
+    /// True if the picture shows commitIndex and marks the committed entries.
+    bool commits = false;
+    bool commands = false; ///< True if the commands in the log entries matter for the answer.
+    bool timers = false;   ///< True if the election timers matter for the answer and are shown.
 };
 
-/// An entry in one server's log.
+/// Identifies an entry in one server's log.
 struct EntryLocation {
     NodeId server;
     Index index;
 };
 
-/// A generated question. Its texts are plain text in the user's language.
+/// A question with its picture and its right answer. Its texts are plain text in the user's
+/// language.
 struct Question {
     QString kind;
     Grade grade = Grade::Easy;
     std::uint64_t seed = 0;
 
-    QString headline;  ///< over the picture
-    QString detail;    ///< under the headline
-    QString title;     ///< of the kind
-    QString text;      ///< the situation and the question, without the parts' prompts
-    QStringList facts; ///< what else has to be known, one line each
+    QString headline; ///< Shown above the picture.
+    QString detail;   ///< Shown below the headline.
+    QString title;    ///< The title of the question's kind.
+    /// Describes the situation and asks the question. Excludes the prompts of `parts`.
+    QString text;
+    QStringList facts; ///< Further information needed for the answer, one line each.
     ClusterView view;
     ShownPictureDetails shown;
-    std::optional<EntryLocation> highlighted; ///< what the question is about; index 0 is the server
+    /// The log entry that the question is about, if any. Index 0 means the server itself.
+    std::optional<EntryLocation> highlighted;
     std::vector<QuestionPart> parts;
     Answer right;
-    /// Questions of a kind have the same number if they test the same rule or tempt to the same
-    /// mistake.
+    /// Identifies the pitfall that the question tests. Questions of one kind have the same number
+    /// if they test the same rule or invite the same mistake.
     unsigned pitfallId = 0;
 
-    QJsonObject factsJson; ///< the facts, for programs
+    /// The kind-specific facts in machine-readable form, for questionJson().
+    QJsonObject factsJson;
     std::shared_ptr<const QuestionCase> questionCase;
 };
 
-/// The response to an answer, as plain text in the user's language.
+/// The feedback on an answer, as plain text in the user's language.
 struct Feedback {
     bool isRight = false;
-    QString verdict = {};          ///< "Not S4, and one is missing."
-    QString reason = {};           ///< about what was chosen, with the section of the paper
-    QString retryHint = {};        ///< for another try; "" if the answer is right
-    QString watchButtonLabel = {}; ///< of the button that plays the scenario: "Watch S4 try"
-    QString scenario = {}; ///< a small lesson that refutes a wrong answer, or shows the right one
+    QString verdict = {};   ///< A short judgement, such as "Not S4, and one is missing."
+    QString reason = {};    ///< Explains the verdict, and cites the section of the paper.
+    QString retryHint = {}; ///< A hint for the next attempt; empty if the answer is right.
+    /// The label of the button that plays `scenario`, such as "Watch S4 try".
+    QString watchButtonLabel = {};
+    /// The script of a short lesson that refutes a wrong answer or demonstrates the right one.
+    /// Empty if there is no such lesson, or if Quiz::computeFeedbackScenario() computes it on demand.
+    QString scenario = {};
 };
 
-/// Returns the question of a seed, which is the same on every platform and in every release.
-/// kind: one of questionKindIds().
+/// Generates a question. The same arguments give the same state, options and right answer on every
+/// platform and in every release; only the wording may change. `kind` must be one of
+/// questionKindIds().
 [[nodiscard]] Question makeQuestion(const QString &kind, Grade grade, std::uint64_t seed);
 
-/// answer: a complete one, see isComplete().
+/// Checks `answer` and returns the feedback. The answer must satisfy isComplete().
 [[nodiscard]] Feedback judge(const Question &question, const Answer &answer);
-/// Returns the right answer as the verdict, with its reason and its run.
+/// Returns feedback that reveals the right answer, with the explanation and the scenario for it.
 [[nodiscard]] Feedback solution(const Question &question);
 
-/// Returns a scenario that leads from empty logs to the question's state; "" if no run does.
+/// Returns a scenario that leads from empty logs to the state shown in the question. Returns an
+/// empty string if no such run is known, for example because the logs are impossible.
 [[nodiscard]] QString historyScenarioOf(const Question &question);
 
 } // namespace flotilla::practice

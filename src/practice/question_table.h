@@ -7,15 +7,17 @@
 
 namespace flotilla::practice {
 
-/// The picture of a question as a table, for paper and terminals.
+/// The cluster state of a question as a text table, for printed sheets and terminals.
 struct QuestionTable {
-    /// The heading, and a row for each server. A row ends with its server's last entry.
+    /// The heading row, followed by one row per server. Rows differ in length, because each ends
+    /// with the last entry of that server's log.
     QList<QStringList> rows;
-    qsizetype firstEntryColumn = 0; ///< the column of index 1
+    qsizetype firstEntryColumn = 0; ///< The column that holds log index 1.
 };
 
 [[nodiscard]] QuestionTable questionTableOf(const Question &question);
-/// Returns the election timeout of each server, such as "150 ms"; no list if they do not matter.
+/// Returns the election timeout of each server, such as "150 ms", or "" for a crashed server. The
+/// list is empty if the question does not show timers.
 [[nodiscard]] QStringList electionTimeoutTexts(const Question &question);
 
 } // namespace flotilla::practice

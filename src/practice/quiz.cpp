@@ -23,7 +23,8 @@ public:
         std::uint64_t seed = 0;
     };
 
-    /// kind: of the round that follows. cases: in ascending order of their seeds.
+    /// `kind` is the kind of question for nextRound(); empty means all kinds. `cases` must be in
+    /// ascending order of their seeds.
     RoundQuiz(QString kind, Grade grade, std::vector<QuestionSeed> cases, bool isReviewRound)
         : m_kind(std::move(kind)), m_grade(grade), m_questionSeeds(std::move(cases)),
           m_isReviewRound(isReviewRound)

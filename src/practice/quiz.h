@@ -9,15 +9,16 @@
 
 namespace flotilla::practice {
 
-/// Questions that are asked one after another.
+/// A sequence of questions, together with the way their answers are judged and recorded.
 class Quiz {
 public:
     virtual ~Quiz() = default;
 
-    /// Returns what the questions belong to, in the user's language.
+    /// Returns the title of the quiz in the user's language.
     [[nodiscard]] virtual QString title() const = 0;
     [[nodiscard]] virtual std::size_t size() const = 0;
-    /// Returns the question at a place, from 0. The functions below are about this one.
+    /// Makes the question at index `place` (from 0) the current question, and returns it. Judging,
+    /// recording and the lead-in refer to the current question.
     [[nodiscard]] virtual Question selectQuestion(std::size_t place) = 0;
 
     [[nodiscard]] virtual Feedback judge(const Question &question, const Answer &answer) const
@@ -28,21 +29,24 @@ public:
     {
         return practice::solution(question);
     }
-    /// Returns the run for a Feedback that has a watchLabel but no scenario.
+    /// Computes the scenario for a Feedback that has a `watchButtonLabel` but an empty `scenario`. This
+    /// is a separate call because it can be slow.
     [[nodiscard]] virtual QString computeFeedbackScenario(const Answer & /*answer*/) const
     {
         return {};
     }
-    /// Keeps the first answer to a question.
+    /// Records the user's first answer to the current question.
     virtual void recordAnswer(const Question &question, const Answer &answer, bool isRight) = 0;
 
-    /// Returns the time in which the cluster has run since the question before; 0 for still pictures.
+    /// Returns how much simulated time passes between the previous question and the current one.
+    /// This lead-in is animated before the question is asked. Returns 0 if there is no lead-in.
     [[nodiscard]] virtual Duration simulatedLeadInDuration() const { return {}; }
-    /// Returns the cluster at a share of that time.
+    /// Returns the cluster state during the lead-in. `share` runs from 0 (start) to 1 (end).
     [[nodiscard]] virtual ClusterView leadInViewAt(double /*share*/) const { return {}; }
-    /// Returns a new round of the same sort, or nullptr if there is only this one.
+    /// Returns a similar quiz with new questions, or nullptr if this quiz has no further rounds.
     [[nodiscard]] virtual std::unique_ptr<Quiz> nextRound() const { return nullptr; }
-    /// Returns a round of new cases with the traps of the questions at these places, or nullptr.
+    /// Returns a quiz of new questions that test the same pitfalls (Question::trap) as the
+    /// questions at the given indexes. Returns nullptr if this quiz offers no review.
     [[nodiscard]] virtual std::unique_ptr<Quiz>
     makeReviewRound(const std::vector<std::size_t> & /*places*/) const
     {
@@ -50,14 +54,15 @@ public:
     }
 };
 
-/// Returns the places of mistakes in the order in which they are practised: twice each, as far as
-/// the length of a round allows.
+/// Returns the order in which to review the wrongly answered questions, whose indexes are
+/// `mistakes`. Each index appears once, and then a second time while the round has room.
 [[nodiscard]] std::vector<std::size_t> mistakeReviewOrder(const std::vector<std::size_t> &mistakes);
 
-/// Returns eight questions of a kind. With kind "", it has one question of each kind.
+/// Returns a quiz of eight questions of `kind`. If `kind` is empty, the quiz has one question of
+/// each kind instead.
 [[nodiscard]] std::unique_ptr<Quiz> makeQuestionRound(const QString &kind, Grade grade,
                                                       std::uint64_t seed);
-/// Returns the decisions of "You are S2".
+/// Returns the role-play quiz "You are S2", in which the user makes the decisions of one server.
 [[nodiscard]] std::unique_ptr<Quiz> makeRolePlayQuiz(std::uint64_t seed);
 
 } // namespace flotilla::practice

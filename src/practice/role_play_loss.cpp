@@ -23,7 +23,8 @@ struct EntryLossText {
 constexpr Duration kLossRoundTrip = Duration::millis(30);
 constexpr int kMostLossRounds = 16;
 
-/// One attempt to let a leader overwrite an entry that another server has applied.
+/// One attempt to overwrite an entry that a server has applied. The attempt lets a server without
+/// that entry, the rival, become the leader and replicate its log.
 class OverwriteAttempt {
 public:
     OverwriteAttempt(const EngineCheckpoint &from, const ServerView &applyingServer, NodeId rival)
@@ -34,7 +35,7 @@ public:
         (void)m_engine.start();
     }
 
-    /// Returns the lines of the scenario; "" if the entry stays.
+    /// Runs the attempt and returns its scenario lines, or "" if the entry is not lost.
     [[nodiscard]] QString play()
     {
         if (hasEntry(rival()))
@@ -65,8 +66,8 @@ public:
             m_rival, rival().status.currentTerm));
         if (!replicateRivalLog())
             return {};
-        m_scenarioLines +=
-            "run until violation within 1s\n"; // so that none of them ends the scenario
+        // Declare the violations as expected, so that they do not end the scenario early.
+        m_scenarioLines += "run until violation within 1s\n";
         addPage(fillPlaceholders(
             EntryLossText::tr(
                 "Entry %1 of term %2 is deleted from every log, although %3 has applied it."),
@@ -81,8 +82,9 @@ private:
         return server.log.has(m_index) && server.log.termAt(m_index) == m_term;
     }
 
-    /// Returns the servers that would refuse the rival's log. While all rules are on, a server keeps
-    /// the entries up to its commitIndex.
+    /// Returns the servers whose committed entries conflict with the rival's log. While all rules
+    /// are enabled, a server never deletes entries up to its commitIndex, so these servers need a
+    /// restart to reset it. Returns an empty list if a rule is disabled.
     [[nodiscard]] std::vector<NodeId> serversToRestart() const
     {
         std::vector<NodeId> ids;

@@ -25,16 +25,19 @@ struct MistakeText {
 };
 
 constexpr std::size_t kMostContinuationFaults = 4;
-constexpr std::uint64_t kContinuationTries = 150; ///< for each number of faults
-constexpr Duration kContinuationFaultGap =
-    Duration::millis(60); ///< enough for an election and a commit
+/// The number of random attempts for each number of faults.
+constexpr std::uint64_t kContinuationTries = 150;
+/// The time between two faults; long enough for an election and a commit.
+constexpr Duration kContinuationFaultGap = Duration::millis(60);
 
-/// The actions that make S2 behave as a wrong answer says.
+/// The actions that make S2 act on a wrong answer, and a sentence that describes them.
 struct Mistake {
     QString words;
     std::vector<Action> actions;
     bool costsOnlyTime = false;
-    std::optional<Rule> rule = {}; ///< with which all servers make this mistake
+    /// The rule that prevents this mistake, if any. With it disabled, every server makes the
+    /// mistake.
+    std::optional<Rule> rule = {};
 };
 
 Match matchDecisionMessage(const RolePlayDecision &decision)
@@ -44,7 +47,7 @@ Match matchDecisionMessage(const RolePlayDecision &decision)
     return match;
 }
 
-/// S2 disregards these rules during some actions.
+/// Returns `actions`, wrapped in actions that disable `rules` on S2 and enable them again.
 std::vector<Action> withRulesDisabled(std::initializer_list<Rule> rules,
                                       std::vector<Action> actions)
 {
@@ -59,7 +62,7 @@ std::vector<Action> withRulesDisabled(std::initializer_list<Rule> rules,
     return actions;
 }
 
-/// S2 changes nothing, and sends this reply.
+/// Returns actions that drop the request and inject `reply` in S2's name. S2's state is unchanged.
 std::vector<Action> forgeReply(const RolePlayDecision &decision, MessageBody reply)
 {
     const Message &request = *decision.message;
@@ -128,7 +131,7 @@ Mistake commitMistake(const RolePlayDecision &decision, Index commit)
     if (decision.kind == RolePlayDecision::DecisionKind::FollowerCommit) {
         actions.emplace_back(act::Inject{
             {message.from, kStudentServer, message.term, AppendEntries{{}, {}, {}, commit}}});
-    } else { // S2 counts followers that have not confirmed the entry, if it needs them
+    } else { // Forge as many follower confirmations as S2 needs for a majority.
         const Status &status = decision.after.status;
         int missing = static_cast<int>(status.peers.size()) / 2;
         status.peers.forEach(
@@ -182,7 +185,8 @@ Action randomContinuationFault(const Engine &engine, std::uint64_t draw)
     return act::Partition{groups};
 }
 
-/// What follows a mistake: faults at equal gaps, the first one at once.
+/// How a run continues after a mistake. The first fault is injected immediately, and the others at
+/// intervals of kContinuationFaultGap.
 struct Continuation {
     std::vector<Action> faults;
     std::optional<Violation> violation;
@@ -210,8 +214,8 @@ Continuation playContinuation(const EngineCheckpoint &from, std::size_t length, 
     return continuation;
 }
 
-/// Returns the first of the sequels with the fewest faults that violates a property. If there is
-/// none, the run continues without faults.
+/// Tries random continuations with more and more faults, and returns the first that violates a
+/// safety property. Returns the continuation without faults if none does, or if `isHarmless`.
 Continuation findViolatingContinuation(const EngineCheckpoint &from, bool isHarmless)
 {
     Continuation calm = playContinuation(from, 0, 0);
@@ -224,13 +228,15 @@ Continuation findViolatingContinuation(const EngineCheckpoint &from, bool isHarm
     return calm;
 }
 
-/// Returns the shortest run that is broken by the lack of a rule; "" if the search finds none.
+/// Returns a lesson script with the shortest run that violates safety when `rule` is disabled, or
+/// "" if the search finds no such run.
 QString shortestViolationLesson(Rule rule, const QString &title)
 {
     search::ViolationSearchQuery breaking;
     breaking.broken.insert(rule);
     search::Effort effort;
-    effort.threads = 1; // a browser starts no thread while its window waits
+    // In a browser, no thread can start while the main thread is blocked.
+    effort.threads = 1;
     const search::BreakingAnswer answer = search::findBreakingRun(breaking, effort);
     if (answer.outcome != search::SearchOutcome::Found)
         return {};

@@ -6,12 +6,17 @@
 
 namespace flotilla::practice {
 
-/// Returns a scenario with pages. It repeats the run up to a decision, lets S2 act on a wrong
-/// answer, and continues with faults that turn the mistake into a violation, if it finds some.
-/// If not, it is the shortest run from empty logs in which the same mistake violates a property.
-/// After a violation it continues until an applied entry is lost, if that is possible.
+/// Returns a lesson script that shows the consequences of a wrong `answer` to `decision`. The
+/// script replays the run up to the decision, makes S2 act on the answer, and then injects faults
+/// that turn the mistake into a safety violation.
 ///
-/// answer: as in RolePlayDecision::DecisionKind. It takes up to a few tenths of a second.
+/// If no such faults are found and the mistake corresponds to a Rule that can be disabled, the
+/// script is instead the shortest run from empty logs that violates safety without that rule.
+/// Failing that, the run continues without faults. After a violation, the script continues until an
+/// applied entry is lost, if possible.
+///
+/// `answer` is encoded as described at RolePlayDecision::DecisionKind. The call can take a few
+/// tenths of a second.
 [[nodiscard]] QString mistakeScenario(const RolePlayRun &run, const RolePlayDecision &decision,
                                       std::uint32_t answer);
 

@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::size_t kMostRunsForTraps = 12;
 
-/// A decision of a run.
+/// Refers to one decision of a role-play run, and keeps that run alive.
 struct RolePlayDecisionRef {
     std::shared_ptr<const RolePlayRun> run;
     std::size_t place = 0;
@@ -39,7 +39,8 @@ class RolePlayQuiz : public Quiz {
     Q_DECLARE_TR_FUNCTIONS(flotilla::Role)
 
 public:
-    /// seed: the last one that the turns were taken from. isSingleRun: they follow each other.
+    /// `seed` is the last seed used to generate `decisions`. `isSingleRun` is true if they are
+    /// consecutive decisions of one run.
     RolePlayQuiz(std::uint64_t seed, std::vector<RolePlayDecisionRef> decisions, bool isSingleRun)
         : m_seed(seed), m_decisions(std::move(decisions)), m_isSingleRun(isSingleRun)
     {
@@ -62,7 +63,9 @@ public:
         feedback.isRight = isDeletion ? answer == question.right : decided == decision().answer;
         feedback.verdict = feedback.isRight ? tr("Right. %1").arg(feedback.verdict)
                                             : tr("Raft decides differently.");
-        // S2 can act only on entries that it has, and a log has no holes.
+        // Offer a replay only if S2 can act on the wrong answer. S2 cannot commit entries that it
+        // lacks. Nor can it delete the right first entry and keep later ones, because a log has no
+        // gaps.
         if (decided != decision().answer
             && (isCommitDecision() ? decided <= decision().after.log.lastIndex().value : true))
             feedback.watchButtonLabel = tr("Watch where that leads");
@@ -97,7 +100,8 @@ public:
     {
         return makeRolePlayQuiz(m_seed + 1);
     }
-    /// A trap that the next runs lack is asked with its old case.
+    /// Looks in the runs of the following seeds for new decisions with the same pitfalls. If those
+    /// runs lack a pitfall, the original decision is asked again.
     [[nodiscard]] std::unique_ptr<Quiz>
     makeReviewRound(const std::vector<std::size_t> &places) const override
     {
@@ -137,7 +141,8 @@ private:
                || decision().kind == RolePlayDecision::DecisionKind::LeaderCommit;
     }
 
-    /// Returns an answer as in RolePlayDecision::DecisionKind. To commit an entry commits all before it.
+    /// Encodes `answer` as described at RolePlayDecision::DecisionKind. For a leader's commit, the
+    /// highest picked entry counts, because committing an entry commits all earlier ones.
     [[nodiscard]] std::uint32_t encodeAnswer(const Answer &answer) const
     {
         const Picks &picks = answer.parts.front();

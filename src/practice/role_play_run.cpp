@@ -17,10 +17,11 @@ namespace {
 constexpr std::size_t kRolePlayServerCount = 5;
 constexpr int kRolePlayFaultCount = 26;
 constexpr int kRolePlayCandidateRuns = 8;
-constexpr std::uint32_t kLongestRolePlayLog = 7; ///< more entries would be folded on a small stage
+/// Longer logs would be drawn collapsed in a small window.
+constexpr std::uint32_t kLongestRolePlayLog = 7;
 constexpr std::size_t kMostRolePlayDecisions = 10;
 
-/// Decisions of one case teach the same thing. A run asks about each case once.
+/// Classifies decisions by what they teach. A run asks about each case at most once.
 enum class DecisionCase {
     VoteGranted,
     VoteGrantedToShorterLog,
@@ -42,7 +43,7 @@ enum class DecisionCase {
     WaitsForOwnTerm,
 };
 
-/// Plays one run, and notes the first decision of each case.
+/// Simulates one run with random faults, and records S2's first decision of each DecisionCase.
 class RolePlayGenerator : public TraceSink {
 public:
     explicit RolePlayGenerator(std::uint64_t seed)
@@ -79,8 +80,10 @@ private:
     {
         RunSetup setup;
         setup.seed = seed;
-        setup.options.noop = false;   // so a leader counts entries of earlier terms
-        setup.options.maxEntries = 2; // so leaderCommit can lie behind the last new entry
+        // Without a no-op entry, a new leader has to deal with entries of earlier terms.
+        setup.options.noop = false;
+        // With small batches, leaderCommit can exceed the index of the last new entry.
+        setup.options.maxEntries = 2;
         setup.addVotersUpTo(kRolePlayServerCount);
         return setup;
     }
@@ -89,14 +92,14 @@ private:
     {
         return static_cast<int>(scaled(hashOf(m_seed, ++m_drawCount), 0, count - 1));
     }
-    /// Returns any server except S2.
+    /// Returns a random server other than S2.
     NodeId randomOtherServer()
     {
         const auto place = static_cast<std::size_t>(randomBelow(kRolePlayServerCount - 1));
         return Names::serverId(place < kStudentServer.value ? place : place + 1);
     }
 
-    /// An action that is impossible now is left out.
+    /// Performs `action`, or ignores it if it is not possible now.
     void act(const Action &action) { (void)m_engine.act(action); }
 
     void propose(NodeId leader)
@@ -107,7 +110,8 @@ private:
                                              + std::to_string(1 + randomBelow(9))});
     }
 
-    /// Leaves a leader one follower, which gets entries that cannot be committed.
+    /// Partitions `leader` and `follower` from the other servers, and proposes entries that this
+    /// minority cannot commit.
     void partitionLeaderWith(NodeId leader, NodeId follower)
     {
         std::vector<std::vector<NodeId>> groups(2);
@@ -247,7 +251,8 @@ private:
                                    : highestIndexOnMajority(after) > after.commitIndex
                                        ? WaitsForOwnTerm
                                        : WaitsForMajority;
-        // The picture must not show an entry on a majority that the leader has to wait for.
+        // Skip the decision if a majority already stores the next entry and the leader just does
+        // not know it yet. The picture would contradict the answer.
         const Index next = after.commitIndex.next();
         const auto hasNext = [&](const ServerView &server) {
             return server.log.hashAt(next) == decision.after.log.hashAt(next);
@@ -266,7 +271,7 @@ private:
     std::map<DecisionCase, RolePlayDecision> m_decisionsByCase;
 };
 
-/// A run is worth more if it has all duties, and then if it has more cases.
+/// Scores a run, first by how many kinds of decision it has, and then by its number of decisions.
 std::size_t rolePlayRunScore(const RolePlayRun &run)
 {
     std::map<RolePlayDecision::DecisionKind, int> duties;
@@ -275,7 +280,7 @@ std::size_t rolePlayRunScore(const RolePlayRun &run)
     return duties.size() * 100 + run.decisions.size();
 }
 
-/// Leaves out decisions of the most frequent duty until the rest makes one round.
+/// Removes decisions of the most frequent kind until at most kMostRolePlayDecisions remain.
 void trimDecisions(std::vector<RolePlayDecision> &decisions, std::uint64_t seed)
 {
     while (decisions.size() > kMostRolePlayDecisions) {

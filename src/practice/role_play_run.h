@@ -12,40 +12,46 @@ namespace flotilla::practice {
 /// The server whose decisions the student makes: S2.
 inline constexpr NodeId kStudentServer{1};
 
-/// A message that S2 handles in a run, and one thing to decide about it.
+/// One decision in the role-play "You are S2": a message that S2 receives, and what S2 has to
+/// decide about it.
 struct RolePlayDecision {
+    /// What S2 has to decide. Each enumerator's comment says how the answer is encoded.
     enum class DecisionKind {
-        Vote,               ///< 1 grants, 0 refuses
-        Reply,              ///< to an AppendEntries: 1 accepts, 0 rejects
-        FirstIndexToDelete, ///< the first index that is deleted; 0: none
-        FollowerCommit,     ///< a follower's new commitIndex
-        LeaderCommit        ///< a leader's new commitIndex
+        Vote,               ///< 1 grants the vote, and 0 refuses it.
+        Reply,              ///< 1 accepts an AppendEntries, and 0 rejects it.
+        FirstIndexToDelete, ///< The first log index to delete; 0 deletes nothing.
+        FollowerCommit,     ///< The new commitIndex of S2 as a follower.
+        LeaderCommit        ///< The new commitIndex of S2 as the leader.
     };
 
     DecisionKind kind = DecisionKind::Vote;
-    std::uint32_t answer = 0; ///< what the core did, as in Duty
-    unsigned trap = 0;        ///< as in Question
+    /// The right answer, which is what the Raft core did. See DecisionKind for the encoding.
+    std::uint32_t answer = 0;
+    unsigned trap = 0; ///< The pitfall that the decision tests; see Question::trap.
     Verdict verdict = Verdict::Plain;
     MessagePtr message;
     std::uint32_t messageId = 0;
-    ServerView before; ///< S2
+    ServerView before; ///< The state of S2 before it handles the message.
     ServerView after;
-    RunPlace place;           ///< right before the message is handled
-    std::uint64_t moment = 0; ///< the same in the timeline
+    RunPlace place;           ///< The point in the run just before S2 handles the message.
+    std::uint64_t moment = 0; ///< The timeline moment just before S2 handles the message.
 };
 
-/// "You are S2": a run of five servers with faults, and the decisions of S2 that are worth asking.
+/// The run behind the role-play "You are S2": five servers with random faults, and the decisions of
+/// S2 that the student is asked to make.
 struct RolePlayRun {
     RunSetup setup;
     Recording actions;
     Timeline timeline;
-    std::vector<RolePlayDecision> decisions; ///< in the order of the run
+    std::vector<RolePlayDecision> decisions; ///< In chronological order.
 };
 
-/// Returns the highest index that is on a majority, as far as this leader knows.
+/// Returns the highest log index that a majority stores, according to the leader's own log and its
+/// matchIndex.
 [[nodiscard]] Index highestIndexOnMajority(const Status &leader);
 
-/// Returns the run of a seed.
+/// Simulates several runs derived from `seed`, and returns the run with the most varied decisions,
+/// of which at most ten are kept.
 [[nodiscard]] RolePlayRun makeRolePlayRun(std::uint64_t seed);
 
 } // namespace flotilla::practice

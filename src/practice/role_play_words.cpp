@@ -117,7 +117,7 @@ private:
                 {},
                 kStudentServer};
     }
-    /// The position of an option is its index.
+    /// Returns the part that asks for the new commitIndex. Option number N stands for log index N.
     [[nodiscard]] QuestionPart commitIndexPart() const
     {
         const Index most = std::max(appendRequest().leaderCommit, m_decision.after.log.lastIndex());
@@ -272,7 +272,7 @@ Question rolePlayQuestion(const RolePlayRun &run, const RolePlayDecision &decisi
 {
     Question question;
     question.view = run.timeline.at(decision.moment);
-    // The message is drawn alone, shortly before it arrives.
+    // Show only this message in flight, shortly before it arrives.
     const Instant now = question.view.now;
     question.view.inFlight = {{decision.messageId, decision.message, now - Duration::millis(7),
                                now + Duration::millis(3)}};

@@ -5,9 +5,9 @@
 
 namespace flotilla::practice {
 
-/// Returns a decision as a question, with everything that S2 knows when it makes it.
+/// Returns `decision` as a question that states everything S2 knows at that point.
 [[nodiscard]] Question rolePlayQuestion(const RolePlayRun &run, const RolePlayDecision &decision);
-/// Returns what S2 does and why, with the section of the paper.
+/// Returns feedback that says what S2 decides and why, citing the section of the paper.
 [[nodiscard]] Feedback rolePlaySolution(const RolePlayDecision &decision);
 
 } // namespace flotilla::practice

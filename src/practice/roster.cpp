@@ -17,7 +17,8 @@ namespace {
 
 constexpr qint64 kMostRosterMebibytes = 16;
 
-/// The members of Roster::WorksheetTitles, in English first.
+/// The column titles of Moodle's worksheet, one row per language, with English first. Each row is
+/// in the order of the members of Roster::WorksheetColumnTitles.
 constexpr std::array<std::array<const char *, 4>, 5> kWorksheetTitles{{
     {"Identifier", "Grade", "Maximum grade", "Last modified (grade)"},
     {"ID", "Bewertung", "Bestwertung", "Zuletzt geändert (Bewertung)"},
@@ -31,15 +32,17 @@ Error rosterError(const QString &fileName, const QString &why)
     return {QStringLiteral("%1: %2").arg(fileName, why).toStdString(), Fault::BadInput};
 }
 
-/// Returns the words of a name in alphabetical order, without accents.
+/// Returns a lookup key that ignores word order, case and accents: the sorted words of `name`.
 QString sortedNameKey(const QString &name)
 {
     QStringList words = normalizedWords(name);
     words.sort();
-    return u' ' + words.join(u' '); // no studentKey() has a space
+    // The leading space avoids collisions with normalizedStudentName(), which contains no spaces.
+    return u' ' + words.join(u' ');
 }
 
-/// parts: the first and the last name, or a whole name, which may be "Last, First, Jr."
+/// Returns a name in the order in which its owner would write it. `parts` holds the first and the
+/// last name, or one whole name, which may have the form "Last, First, Jr."
 QString naturalNameOf(QStringList parts)
 {
     static const QRegularExpression inverted(
@@ -108,7 +111,8 @@ void Roster::detectFormat()
 {
     const auto column = [&](const char *title) { return m_table.column(QString::fromUtf8(title)); };
     for (const auto &[identifier, grade, maximum, lastModifiedTitle] : kWorksheetTitles) {
-        // Any table may have the columns "ID" and "Note".
+        // Titles such as "ID" and "Note" occur in other tables too. So a worksheet that is not in
+        // English must also have the "last modified" column.
         if (column(identifier) < 0 || column(grade) < 0
             || (column(lastModifiedTitle) < 0 && identifier != kWorksheetTitles[0][0]))
             continue;
@@ -119,7 +123,8 @@ void Roster::detectFormat()
         m_worksheetColumnTitles = {spelt(identifier), spelt(grade), spelt(maximum),
                                    spelt(lastModifiedTitle)};
         m_platformIdColumn = column(identifier);
-        if (m_table.nameColumns.isEmpty()) // anonymous submissions
+        // With anonymous submissions there are no names, so the identifier serves as the name.
+        if (m_table.nameColumns.isEmpty())
             m_table.nameColumns = {m_platformIdColumn};
         return;
     }
@@ -130,7 +135,9 @@ void Roster::detectFormat()
     }
 }
 
-/// Canvas translates the name of its test student, but the login is always a hash.
+/// True for a row that is not a student, such as a total, a repeated heading or Canvas's test
+/// student. Canvas translates the test student's name, so it is also recognised by its login, which
+/// is a hash.
 bool Roster::isNonStudentRow(const QString &name, const QStringList &row) const
 {
     static const QRegularExpression hash(QStringLiteral("^[0-9a-f]{40}$"));
@@ -144,7 +151,8 @@ bool Roster::isNonStudentRow(const QString &name, const QStringList &row) const
 
 QString Roster::addStudentFromRow(QStringList row)
 {
-    // Of "Participant 17", "17.00" and "1,234", the digits of the whole number remain.
+    // Matches what to strip from an id such as "Participant 17", "17.00" or "1,234" to leave the
+    // digits of the integer.
     static const QRegularExpression formatting(QStringLiteral("[.,]00?$|\\D"));
     if (!row.mid(m_table.heading.size()).join(QString()).isEmpty())
         return QStringLiteral("has too many cells; put a name with a comma in quotation marks");
@@ -199,7 +207,8 @@ std::optional<std::size_t> Roster::findStudent(const QString &typed) const
 
 Roster::Uploader Roster::uploaderOf(const QString &path, std::optional<std::size_t> typed) const
 {
-    // "Ada Lovelace_1001_assignsubmission_file_", and "lovelaceada_LATE_17_5120_answers.txt"
+    // Example paths: "Ada Lovelace_1001_assignsubmission_file_" from Moodle, and
+    // "lovelaceada_LATE_17_5120_answers.txt" from Canvas.
     static const QRegularExpression moodle(QStringLiteral("([^/]*?)_(\\d+)_assignsubmission_"));
     static const QRegularExpression canvas(
         QStringLiteral("(?:^|/)([^/]*?)(?:_LATE|_late)?_(\\d+)_(?:\\d+_|text\\.html$)"));
@@ -209,8 +218,9 @@ Roster::Uploader Roster::uploaderOf(const QString &path, std::optional<std::size
         const auto sender = match.hasMatch() ? findStudent(name) : std::nullopt;
         return sender ? Uploader{name, sender} : Uploader{{}, typed};
     }
-    // Moodle numbers groups and participants separately, so the name has to confirm the number.
-    // An anonymous student is called as in the column "Identifier".
+    // Moodle numbers groups and participants separately, so the number alone is not enough: the
+    // name in the path or the name inside the file must match too. For an anonymous student, the
+    // path repeats the "Identifier" column.
     const auto letters = [](const QString &text) { return normalizedWords(text).join(QString()); };
     if (const auto place = uniqueStudent(m_studentsByPlatformId, match.captured(2))) {
         const Student &student = m_students[*place];

@@ -14,29 +14,32 @@ namespace flotilla::practice {
 class Roster {
 public:
     enum class Format {
-        Plain,           ///< names, or a table with a heading, such as Moodle's gradebook
-        Canvas,          ///< its gradebook
-        MoodleWorksheet, ///< Moodle's grading worksheet of one assignment
+        Plain,           ///< A list of names, or a generic table such as Moodle's gradebook.
+        Canvas,          ///< A gradebook exported from Canvas.
+        MoodleWorksheet, ///< Moodle's grading worksheet for one assignment.
     };
     struct Student {
-        QString name;           ///< as in the roster
-        QString firstNameFirst; ///< as students type it: "Ada Lovelace" for "Lovelace, Ada"
-        QStringList cells;      ///< one for each cell of the heading
+        QString name; ///< The name as written in the roster.
+        /// The name as a student would type it: "Ada Lovelace" for "Lovelace, Ada".
+        QString firstNameFirst;
+        QStringList cells; ///< The student's row, with one cell per column.
     };
-    /// The titles of a worksheet's columns, in one of Moodle's languages.
+    /// The column titles of a Moodle grading worksheet, in the language of the export.
     struct WorksheetColumnTitles {
         QString identifier;
         QString grade;
         QString maximum;
         QString lastModifiedTitle;
     };
-    /// Who has uploaded a file: a student, a group, or somebody else.
+    /// The uploader of a file: a student, a group, or somebody outside the roster.
     struct Uploader {
-        QString name;                           ///< as in the path; "" if the path does not tell
-        std::optional<std::size_t> rosterIndex; ///< of the student who gets the points
+        /// The uploader's name from the file's path; empty if the path does not identify one.
+        QString name;
+        /// The index in students() of the student who gets the points; empty if unknown.
+        std::optional<std::size_t> rosterIndex;
     };
 
-    /// An error names the file.
+    /// Parses the contents of a roster file. An error message includes `fileName`.
     [[nodiscard]] static Result<Roster> read(const QString &fileName, const QByteArray &bytes);
     [[nodiscard]] static Result<Roster> load(const QString &fileName);
 
@@ -47,20 +50,25 @@ public:
         return m_worksheetColumnTitles;
     }
     [[nodiscard]] const std::vector<Student> &students() const { return m_students; }
-    /// Returns the row "Points Possible" of Canvas; empty if there is none.
+    /// Returns the "Points Possible" row of a Canvas gradebook; empty if there is no such row.
     [[nodiscard]] const QStringList &pointsPossibleRow() const { return m_pointsPossibleRow; }
-    /// Returns a line that tells the teacher how the file was read.
+    /// Returns a one-line summary with which the teacher can check that the file was read
+    /// correctly.
     [[nodiscard]] QString summary() const;
 
-    /// Returns the only student with this name, in any order of its words, or with this number.
+    /// Returns the index of the student whose name (in any word order), number, login or email
+    /// address is `typed`. Returns std::nullopt if no student or several students match.
     [[nodiscard]] std::optional<std::size_t> findStudent(const QString &typed) const;
-    /// Reads the name that Moodle or Canvas has given a file. typed: the student named in the file.
+    /// Determines the uploader from the `path` that Moodle or Canvas has given a file. `typed` is
+    /// the index of the student named inside the file, who is the fallback if the path has no
+    /// uploader.
     [[nodiscard]] Uploader uploaderOf(const QString &path, std::optional<std::size_t> typed) const;
 
 private:
     void detectFormat();
     [[nodiscard]] bool isNonStudentRow(const QString &name, const QStringList &row) const;
-    /// Returns why a row cannot be read; "" if it can.
+    /// Adds the student in `row`, and skips rows that are not students. Returns an error message,
+    /// or "" on success.
     [[nodiscard]] QString addStudentFromRow(QStringList row);
 
     RosterTable m_table;

@@ -13,11 +13,13 @@ using RosterRows = QList<QStringList>;
 
 constexpr qsizetype kMostTitleRows = 20;
 
-// The titles of columns, as normalizedWords() without spaces.
+// Regular expressions for column titles. They are matched against the normalizedWords() of a title,
+// joined without spaces.
 constexpr const char *kWholeNameTitles =
     "(full|student|sortable)names?|students?|firstname(last|sur)name|lastnamefirstname"
     "|vollstandigername|nomcomplet|nombrecompleto|nomecompleto|(学生)?姓名|全名|学生|氏名";
-/// These mean the whole name, or the half that has no other column.
+/// Titles that mean the whole name, unless only one of first and last name has a column of its own.
+/// In that case they mean the other half.
 constexpr const char *kAmbiguousNameTitles = "names?|nom|nombres?|nome|naam|名字";
 constexpr const char *kFirstNameTitles =
     "(student)?(first|given|fore)(names?)?|vorname|prenom|voornaam|名";
@@ -29,7 +31,8 @@ constexpr const char *kIdTitles =
     "|matrikelnummer|(adressede)?courriel|(direccionde)?correo"
     "|identifi(er|ant|cador)|标识符|学号|用户名|邮箱";
 
-/// Tells a table from a list of names, which may be as "King, Martin Luther, Jr."
+/// Matches text that is a table and not a plain list of names. One or two commas with a space after
+/// them are not enough on their own, because a name may be written as "King, Martin Luther, Jr."
 constexpr const char *kTableSyntaxPattern =
     "[;\\t|]|,(?! )|(?m)^(?=.*,).*(\\d{3}|@)|, [^,\\n]*, [^,\\n]*,";
 
@@ -43,7 +46,7 @@ qsizetype filledCellCount(const QStringList &row)
     return row.size() - row.count(QString());
 }
 
-/// Splits a table into its cells (RFC 4180).
+/// Splits a table into its cells (RFC 4180). Trims the cells, and drops empty rows.
 RosterRows splitIntoCells(const QString &text, QChar separator)
 {
     RosterRows rows{{QString()}};
@@ -86,7 +89,8 @@ QList<qsizetype> knownColumns(const QStringList &heading)
                                    kLastNameTitles, kIdTitles});
 }
 
-/// Tries each separator and each of the first rows. The heading has the most known titles.
+/// Tries each separator and each of the first rows as the heading, and picks the heading with the
+/// most known column titles. Returns an empty table if no row qualifies.
 RosterTable tableWithHeading(const QString &text, const QString &separators)
 {
     RosterTable best;
@@ -98,7 +102,10 @@ RosterTable tableWithHeading(const QString &text, const QString &separators)
         for (qsizetype at = 0; at < std::min(rows.size(), kMostTitleRows + 1); ++at) {
             const QList<qsizetype> columns = knownColumns(rows[at]);
             const std::pair known{columns.size(), rows[at].size()};
-            // One known word may also be a title, a role, or part of the name "Student, Test".
+            // A single known title could also be a document title, a role, or part of the name
+            // "Student, Test". So it makes a heading only if its row is the first one, or lies
+            // between a one-cell row and a further row. Also, the row must have no email address,
+            // and the next row must not have known titles in the same columns.
             const bool isOneEnough =
                 (at == 0 || (filledCellCount(rows[at - 1]) == 1 && at + 1 < rows.size()))
                 && knownColumns(rows.value(at + 1)) != columns && rows[at].filter(u"@").isEmpty();
@@ -111,7 +118,8 @@ RosterTable tableWithHeading(const QString &text, const QString &separators)
     return best;
 }
 
-/// Returns titles for columns by their cells; none if it is not clear which have the names.
+/// Guesses the column titles from the contents of the cells. Returns an empty list if it is unclear
+/// which columns hold the names.
 QStringList guessHeading(const RosterRows &rows)
 {
     QStringList heading;
@@ -125,7 +133,8 @@ QStringList guessHeading(const RosterRows &rows)
             return cells.filter(QRegularExpression(QLatin1StringView(pattern))).size();
         };
         const qsizetype codes = count("[\\d@]|^[A-Za-z]$");
-        if (codes > 0 && codes < cells.size()) // such as a heading in another language
+        // A column that mixes names and ids is unclear; it may have a heading in another language.
+        if (codes > 0 && codes < cells.size())
             return {};
         hasWholeNames = hasWholeNames || (codes < cells.size() && 2 * count(" ") >= cells.size());
         heading << QLatin1StringView(codes < cells.size()  ? "Name"
@@ -141,7 +150,8 @@ QStringList guessHeading(const RosterRows &rows)
 
 RosterTable tableWithoutHeading(QString text, const QString &separators)
 {
-    // A title is followed by an empty line, and differs from the lines below.
+    // The first line is a document title if an empty line follows it, and it looks different from
+    // the lines below.
     constexpr const char *kNoName = "\\S .{0,99}\\d|:";
     static const QRegularExpression title(QStringLiteral("\\A([^;\\t\\n]*)[;\\t]*\\n[,;\\s]*\\n"));
     const auto top = title.match(text);
@@ -155,7 +165,7 @@ RosterTable tableWithoutHeading(QString text, const QString &separators)
         text = rest;
     if (!hasPattern(text, kTableSyntaxPattern))
         return {{QStringLiteral("Name")}, splitIntoCells(text, u'\n'), hasTitle ? 1 : 0};
-    // A comma may be part of a name, so it comes last.
+    // The comma is the last separator to be tried, because it may be part of a name.
     const auto separator = std::find_if(separators.begin() + 1, separators.end() - 1,
                                         [&](QChar c) { return text.contains(c); });
     const RosterRows rows = splitIntoCells(text, *separator);
@@ -203,7 +213,7 @@ Result<RosterTable> RosterTable::read(QString text)
         return Error{"a quotation mark is not closed; correct it, or export the table again"};
     const QString named = preamble.match(text).captured(1);
     text.remove(preamble);
-    // The line end as a separator leaves one column.
+    // Using the line end as the separator reads the text as a single column.
     const QString separators = u'\n' + (named.isEmpty() ? QStringLiteral("\t;|,") : named);
     RosterTable table = tableWithHeading(text, separators);
     if (!table.fileHasHeadingRow)

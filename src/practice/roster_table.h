@@ -8,18 +8,21 @@ namespace flotilla::practice {
 
 /// The cells of a roster, and the columns that identify its students.
 struct RosterTable {
-    QStringList heading;              ///< made up if the file has none
-    QList<QStringList> rows;          ///< those below it that are not empty, with trimmed cells
-    qsizetype skippedTopRowCount = 0; ///< how many were left out above
+    QStringList heading;              ///< The column titles; guessed if the file has no heading.
+    QList<QStringList> rows;          ///< The non-empty rows below the heading, with trimmed cells.
+    qsizetype skippedTopRowCount = 0; ///< The number of rows skipped at the top of the file.
     bool fileHasHeadingRow = false;
-    QList<qsizetype> nameColumns = {};      ///< the whole name, or first and last name
-    QList<qsizetype> studentIdColumns = {}; ///< student numbers, logins and addresses
-    bool mayHaveUnknownNameColumn =
-        false; ///< an unknown column may have the names, or half of them
+    /// The column with the whole name, or the columns with the first and the last name.
+    QList<qsizetype> nameColumns = {};
+    /// The columns with student numbers, logins or email addresses.
+    QList<qsizetype> studentIdColumns = {};
+    /// True if the names, or the first or last names, may be in a column with an unknown title.
+    bool mayHaveUnknownNameColumn = false;
 
-    /// Finds the separator and the heading. An error says why without naming the file.
+    /// Parses `text`, detecting the separator and the heading. An error does not name the file.
     [[nodiscard]] static Result<RosterTable> read(QString text);
-    /// Returns the first column with this title, whatever its case and accents; -1 if there is none.
+    /// Returns the index of the first column with this title, ignoring case and accents, or -1 if
+    /// there is no such column.
     [[nodiscard]] qsizetype column(const QString &title) const;
 };
 

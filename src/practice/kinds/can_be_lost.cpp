@@ -7,7 +7,7 @@ namespace flotilla::practice {
 
 namespace {
 
-/// Can this entry still be lost? Can it still be committed? (§5.4)
+/// Asks whether an entry can still be lost, and whether it can still be committed (§5.4).
 class CanBeLostCase : public MiniClusterCase {
     Q_DECLARE_TR_FUNCTIONS(CanBeLostCase)
 
@@ -83,8 +83,10 @@ public:
     }
 
 private:
-    /// With a trap, an open entry is on a majority, a doomed one is in a longest log, and a safe one
-    /// is challenged by a longer log.
+    /// True if m_rightOption is the right answer for the entry at `index` of `server`. With
+    /// `hasTrap`, the logs must also suggest a wrong answer: an entry that can go either way is on
+    /// a majority, an entry that can never be committed is in a longest log, and a safe entry is
+    /// missing from a longer log.
     [[nodiscard]] bool isSuitableEntry(NodeId server, unsigned index, bool hasTrap) const
     {
         const MiniServerState &own = m_cluster[server];

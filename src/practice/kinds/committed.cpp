@@ -7,7 +7,7 @@ namespace flotilla::practice {
 
 namespace {
 
-/// Which entries are safe to apply? (§5.4.2)
+/// Asks which of the leader's entries are safe to apply (§5.4.2).
 class CommittedCase : public MiniClusterCase {
     Q_DECLARE_TR_FUNCTIONS(CommittedCase)
 
@@ -15,7 +15,8 @@ public:
     CommittedCase(Dice &dice, Grade grade)
     {
         const bool hasTrap = dice.isTrueWithPercentChance(valueForDifficulty(grade, 0U, 50U, 70U));
-        const unsigned least = dice.between(1, 4); // or short prefixes would be most answers
+        // Without this minimum, the right answer would usually be a very low index.
+        const unsigned least = dice.between(1, 4);
         do {
             m_cluster = generateCluster(dice, 5, valueForDifficulty(grade, 2U, 3U, 4U), least);
             m_leader = *m_cluster.leader();
@@ -75,7 +76,9 @@ private:
         return m_cluster.serversWithEntry(next).size() >= m_cluster.majority();
     }
 
-    /// True if exactly the committed entries are safe, so that both readings give one answer.
+    /// True if the state suits `grade` and `hasTrap`, and the safe entries are exactly the
+    /// committed ones. The answer is then the same whether the student looks for safe or for
+    /// committed entries.
     [[nodiscard]] bool isSuitableState(Grade grade, bool hasTrap) const
     {
         const MiniServerState &leader = m_cluster[m_leader];

@@ -8,20 +8,24 @@
 
 namespace flotilla::practice {
 
-/// Writes a small lesson that begins in a Position, and keeps that position up to date.
+/// Builds a short lesson in the scenario language, starting from the state of a MiniCluster. Steps
+/// such as startElection() and propose() both add lines and update cluster().
 ///
-/// Messages take 10 ms, and the timers are so long that only the lines of the lesson cause events.
+/// Unless the caller adds lines that change these settings, messages take 10 ms, and the timeouts
+/// are so long that no timer expires on its own.
 class Demo {
     Q_DECLARE_TR_FUNCTIONS(Demo)
 
 public:
-    /// options: more options for the `cluster` line.
+    /// Writes the lines that set up the state `start`. `options` is appended to the scenario's
+    /// "cluster" line.
     Demo(MiniCluster start, const QString &title, const QString &options = {});
 
     [[nodiscard]] const MiniCluster &cluster() const { return m_cluster; }
     [[nodiscard]] QString scenarioText() const { return m_scenarioLines.join(u'\n') + u'\n'; }
 
-    /// Adds a line of the scenario language. Values fill its places as in filled().
+    /// Appends a line in the scenario language. The overload with `values` fills in the
+    /// placeholders with fillPlaceholders().
     void addLine(const QString &line) { m_scenarioLines << line; }
     void addLine(const char *line) { addLine(QString::fromLatin1(line)); }
     template <typename... Values>
@@ -29,23 +33,27 @@ public:
     {
         addLine(fillPlaceholders(QString::fromLatin1(line), values...));
     }
-    /// Starts a page, which highlights a server.
+    /// Starts a lesson page with the text `page`, and highlights the given server, if any.
     void addPage(const QString &page, std::optional<NodeId> highlighted = {});
-    /// Drops the messages from a server to all but these.
+    /// Adds a line that drops the messages in flight from `sender`, except those to the servers in
+    /// `reached`.
     void addDropMessagesExceptTo(NodeId sender, NodeSet reached);
-    /// Checks a server's term and log.
+    /// Adds a line that checks that the server's term and log are those of `state`.
     void addExpectTermAndLog(NodeId server, const MiniServerState &state);
 
-    /// As in Position. A new leader's first heartbeats are dropped.
+    /// Adds an election in which the RequestVote of `candidate` reaches the servers in `reached`.
+    /// If the candidate wins, its first heartbeats are dropped.
     void startElection(NodeId candidate, NodeSet reached);
-    /// A server starts elections until it wins or only its log can be the reason that it does not.
+    /// Adds an election in which `candidate` reaches all servers. If the candidate loses and its
+    /// term was outdated, a second election follows, so that the result depends on the logs alone.
     void addElectionWithRetry(NodeId candidate);
     void propose(NodeId leader);
     void replicate(NodeId leader, NodeSet followers);
     void crash(NodeId server);
     void restart(NodeSet servers);
 
-    /// Returns the lesson that takes the steps of a position, from empty logs.
+    /// Returns a lesson that starts with empty logs and replays the steps that `cluster` has
+    /// recorded.
     [[nodiscard]] static QString historyScenarioOf(const MiniCluster &cluster,
                                                    const QString &title);
 
@@ -56,15 +64,17 @@ private:
     QStringList m_scenarioLines;
 };
 
-/// Returns a text in the quotes of the scenario language.
+/// Returns `text` as a quoted string of the scenario language.
 [[nodiscard]] QString quotedForScenario(const QString &text);
-/// Returns the commands of entries from an index on, as `values=` takes them.
+/// Returns the commands of `entries` as the list that a scenario expects after "values=". The first
+/// entry has the log index `firstIndex`.
 [[nodiscard]] QString entryCommandsText(const EntryTerms &entries, unsigned firstIndex);
-/// Returns the line that hands an AppendEntries to a server.
+/// Returns the scenario line that injects an AppendEntries at the server `to`.
 [[nodiscard]] QString injectAppendEntriesLine(NodeId from, NodeId to, unsigned term, EntryKey prev,
                                               const EntryTerms &entries, unsigned leaderCommit);
 
-/// Returns the cluster at the end of a scenario of ours, without timers and messages.
+/// Plays a generated scenario and returns the final cluster state, without timers and messages in
+/// flight. The scenario must be valid and must play to its end.
 [[nodiscard]] ClusterView viewAfterScenario(const QString &scenario);
 
 } // namespace flotilla::practice

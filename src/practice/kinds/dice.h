@@ -12,22 +12,22 @@ namespace flotilla::practice {
 
 using situation::idsOf;
 
-/// The random draws of one question. Draw at most once per statement: compilers differ in the order
-/// in which they evaluate arguments.
+/// The seeded random number generator of one question. Do not draw in two arguments of the same
+/// call, because compilers evaluate arguments in different orders.
 class Dice {
 public:
     explicit Dice(std::uint64_t seed) : m_seed(seed) {}
 
-    /// Returns a number from low to high, both included.
+    /// Returns a random number from `low` to `high`, both included.
     unsigned between(unsigned low, unsigned high)
     {
         FLOTILLA_INVARIANT(m_drawCount < kMostDraws,
                            "a kind looks for a case that is not that rare");
         return static_cast<unsigned>(scaled(combine(m_seed, ++m_drawCount), low, high));
     }
-    /// Returns true in so many cases of a hundred.
+    /// Returns true with a probability of `percentage` percent.
     bool isTrueWithPercentChance(unsigned percentage) { return between(1, 100) <= percentage; }
-    /// Returns a position in a list that is not empty.
+    /// Returns a random index into a list of `size` items. `size` must not be 0.
     unsigned randomIndexBelow(std::size_t size)
     {
         return between(0, static_cast<unsigned>(size) - 1);
@@ -36,7 +36,7 @@ public:
     {
         return idsOf(servers)[randomIndexBelow(servers.size())];
     }
-    /// Returns so many of the servers, or all if they are fewer.
+    /// Returns `count` random members of `servers`, or all of them if there are fewer.
     NodeSet randomSubsetOf(NodeSet servers, std::size_t count)
     {
         while (servers.size() > count)
@@ -51,7 +51,8 @@ public:
     }
 
 private:
-    /// Ends the loops that draw states until one fits.
+    /// The limit on random numbers per question. Exceeding it fails an invariant, so that a search
+    /// for a suitable state cannot loop forever.
     static constexpr std::uint64_t kMostDraws = 20'000'000;
 
     std::uint64_t m_seed;

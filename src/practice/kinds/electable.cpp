@@ -8,7 +8,7 @@ namespace flotilla::practice {
 
 namespace {
 
-/// Which servers can win the next election? (§5.4.1)
+/// Asks which servers can win the next election (§5.4.1).
 class ElectableCase : public MiniClusterCase {
     Q_DECLARE_TR_FUNCTIONS(ElectableCase)
 
@@ -97,7 +97,8 @@ public:
     }
 
 private:
-    /// True if the terms change nothing: those who can win at all win their first election.
+    /// True if every electable server is in the highest term of the running servers. Each of them
+    /// can then win its first election, so currentTerm does not affect the answer.
     [[nodiscard]] bool canAllWinFirstElection() const
     {
         const unsigned highest = m_cluster.highestTerm(m_cluster.up());
@@ -106,7 +107,7 @@ private:
             .empty();
     }
 
-    /// Returns the answer of a student who compares lengths only.
+    /// Returns the servers that seem electable to a student who compares only the log lengths.
     [[nodiscard]] NodeSet electableByLengthAlone() const
     {
         return m_cluster.where([&](const MiniServerState &candidate) {
@@ -117,14 +118,13 @@ private:
         });
     }
 
-    /// Returns the server with the longest log.
     [[nodiscard]] NodeId serverWithLongestLog(NodeSet among) const
     {
         return std::ranges::max(idsOf(among), {},
                                 [this](NodeId id) { return m_cluster[id].length(); });
     }
 
-    /// Returns the server with the least up-to-date log.
+    /// Returns the server in `among` with the least up-to-date log.
     [[nodiscard]] NodeId leastUpToDate(NodeSet among) const
     {
         while (among.size() > 1)
@@ -132,7 +132,7 @@ private:
         return idsOf(among).front();
     }
 
-    NodeId m_formerLeader; ///< the last leader
+    NodeId m_formerLeader;
     NodeSet m_electableServers;
 };
 

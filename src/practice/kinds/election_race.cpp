@@ -7,7 +7,8 @@ namespace flotilla::practice {
 
 namespace {
 
-/// Before this time no timer expires for the second time.
+/// The simulation gives up at this time. Timeouts are at least 150 ms, so no timer expires twice
+/// before it.
 constexpr unsigned kRaceEndMillis = 300;
 
 class ElectionRaceRunner {
@@ -49,12 +50,13 @@ private:
         RaceEventType type = RaceEventType::Timeout;
         std::size_t election = 0;
         NodeId voter = {};
-        unsigned term = 0; ///< of a reply
+        unsigned term = 0; ///< The voter's term, in a reply.
         bool isGranted = false;
     };
-    using TimeAndServer = std::pair<unsigned, NodeId>; ///< when and where
+    using TimeAndServer = std::pair<unsigned, NodeId>;
 
-    /// Only replies of one term may arrive together.
+    /// True if the next event happens at the same time and server as `event`, so that their order
+    /// could matter. Two replies with the same term are exempt.
     [[nodiscard]] bool hasAmbiguousOrder(const TimeAndServer &key, const PendingEvent &event) const
     {
         if (m_events.empty() || m_events.begin()->first != key)
@@ -102,6 +104,7 @@ private:
              {RaceEventType::Reply, number, server, voter.term, isGranted});
     }
 
+    /// Counts the vote in `reply`, and makes the candidate the leader once it has a majority.
     /// Returns false if a second server wins at the same time.
     bool handleVoteReply(unsigned now, const PendingEvent &reply)
     {
@@ -121,7 +124,8 @@ private:
     MiniCluster m_cluster;
     const RaceTiming &m_timing;
     std::multimap<TimeAndServer, PendingEvent> m_events;
-    NodeSet m_serversWithResetTimer; ///< their timers, by a vote
+    /// The servers that have reset their election timer by granting a vote.
+    NodeSet m_serversWithResetTimer;
     ElectionRace m_race;
 };
 

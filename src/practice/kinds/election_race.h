@@ -7,22 +7,27 @@
 
 namespace flotilla::practice {
 
-/// Election timeouts and delays, in milliseconds.
+/// The election timeouts and message delays of an ElectionRace, in milliseconds.
 struct RaceTiming {
-    std::vector<unsigned> electionTimeoutsMillis; ///< by server; at least 150
+    /// The election timeout of each server, indexed by NodeId::value. Each is at least 150.
+    std::vector<unsigned> electionTimeoutsMillis;
     unsigned messageDelayMillis = 0;
-    std::optional<NodeId> slowServer = {}; ///< messages to and from it take slowDelay
+    /// A server whose incoming and outgoing messages take `slowServerDelayMillis` instead of `delay`.
+    std::optional<NodeId> slowServer = {};
     unsigned slowServerDelayMillis = 0;
 };
 
-/// The elections until the first leader. Times are in milliseconds.
+/// The elections and votes up to the time at which the first leader is elected.
 struct ElectionRace {
     struct Election {
         NodeId candidate;
         unsigned atMillis = 0;
         unsigned term = 0;
-        NodeSet votes;                ///< that it has counted
-        NodeSet votersReachedTooLate; ///< refused it for another reason than its log
+        /// The votes that the candidate has counted, including its own.
+        NodeSet votes;
+        /// The servers that refused their vote because they had already voted or were in a later
+        /// term.
+        NodeSet votersReachedTooLate;
     };
     struct Vote {
         NodeId voter;
@@ -30,14 +35,16 @@ struct ElectionRace {
         unsigned atMillis = 0;
     };
 
-    /// Nothing if the order of simultaneous events could matter, or a timer would expire twice.
+    /// The first leader. It is empty if the result could depend on the order of simultaneous
+    /// events, or if no server wins before a timer could expire for the second time.
     std::optional<NodeId> winner;
     unsigned wonAtMillis = 0;
     std::vector<Election> elections;
     std::vector<Vote> votes;
 };
 
-/// Starts all election timers at time 0, and follows them until a server leads.
+/// Starts the election timers of all running servers at time 0, and simulates the elections until a
+/// server becomes the leader.
 [[nodiscard]] ElectionRace runElectionRace(const MiniCluster &cluster, const RaceTiming &timing);
 
 } // namespace flotilla::practice

@@ -9,27 +9,35 @@
 
 namespace flotilla::practice {
 
-/// What can still happen to an entry, if crashed servers may restart. Each answer has a proof or a
-/// run, so it holds without bounds. Where there is neither, the entry is not asked about.
+/// Determines whether a log entry can still be lost or committed, assuming that crashed servers may
+/// restart.
+///
+/// Each result rests on a proof or on an example run, not on a bounded search. If neither is
+/// available for an entry, no question is asked about that entry.
 class Fate {
     Q_DECLARE_TR_FUNCTIONS(Fate)
 
 public:
-    /// The entry at an index of a server's log. The position has to outlive this.
+    /// Examines the entry at `index` in the log of `server`. `cluster` must outlive this object.
     Fate(const MiniCluster &cluster, NodeId server, unsigned index);
 
-    /// Returns the index, in the same log, of the first entry from this one on that is on a majority
-    /// while no other log ends in a later term than the entry's. Its holders never vote for the
-    /// others, so every future leader has it.
+    /// Returns the first index, at or after the examined entry in the same log, whose entry proves
+    /// that the examined entry is safe. Returns nothing if there is no such index.
+    ///
+    /// Such an entry is on a majority, and no server without it is the leader or has a log that
+    /// ends in a later term. That majority never votes for a server without the entry, so every
+    /// future leader has it.
     [[nodiscard]] std::optional<unsigned> indexProvingSafety() const;
-    /// Returns a server that lacks the entry and can be elected now.
+    /// Returns a server that lacks the entry and can be elected now, if there is one.
     [[nodiscard]] std::optional<NodeId> electableWithoutEntry() const;
-    /// Returns a server that has the entry and can be elected now.
+    /// Returns a server that has the entry and can be elected now, if there is one.
     [[nodiscard]] std::optional<NodeId> electableWithEntry() const;
-    /// Returns a safe entry that cannot be in one log with this one.
+    /// Returns a safe entry that cannot be in the same log as the examined entry, if one is found.
+    /// The examined entry can then never be committed.
     [[nodiscard]] std::optional<EntryLocation> conflictingSafeEntry() const;
 
-    // Each returns the reason, the label and the run for one of the four above.
+    // Each of these returns feedback with a reason, a button label and a scenario named `title`.
+    // The corresponding query above, in the same order, must have returned a value.
     [[nodiscard]] Feedback explainSafe(const QString &title) const;
     [[nodiscard]] Feedback explainCanBeLost(const QString &title) const;
     [[nodiscard]] Feedback explainCanBeCommitted(const QString &title) const;
@@ -37,8 +45,9 @@ public:
 
 private:
     [[nodiscard]] QString entryCopyCountWords() const;
-    /// Returns a run in which the leader crashes, all servers restart, and this one tries to be
-    /// elected. If it is, it replicates an entry of its own term.
+    /// Returns a scenario in which the current leader (if any) crashes, all crashed servers
+    /// restart, and `candidate` starts an election. If the candidate wins, it replicates an entry
+    /// of its own term. The scenario ends with the text `lastPage`.
     [[nodiscard]] QString electionScenario(const QString &title, NodeId candidate,
                                            const QString &lastPage) const;
 

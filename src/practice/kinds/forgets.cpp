@@ -7,7 +7,7 @@ namespace flotilla::practice {
 
 namespace {
 
-/// This variable is lost in a crash. Is that safe? (Figure 2)
+/// Asks whether the cluster stays safe if a server loses a variable of Figure 2 in a crash.
 class ForgetsCase : public QuestionCase {
     Q_DECLARE_TR_FUNCTIONS(ForgetsCase)
 
@@ -99,7 +99,9 @@ private:
     unsigned m_rightOption;
     Variable m_lostVariable;
     Loss m_loss;
-    std::optional<Loss> m_unsafeExample; ///< the same loss in a state where it is unsafe
+    /// The loss of the same variable in another state, where it is unsafe. It is set only if the
+    /// right answer is SafeInThisState.
+    std::optional<Loss> m_unsafeExample;
 };
 
 } // namespace

@@ -7,7 +7,8 @@ namespace flotilla::practice {
 
 namespace {
 
-/// Returns the logs and terms of a position, for the solver of situations.
+/// Converts the logs and terms of `cluster` to a Situation, which the checks in
+/// sim/situation/flaws.h take.
 situation::Situation logsOf(const MiniCluster &cluster)
 {
     situation::Situation logs;
@@ -19,13 +20,15 @@ situation::Situation logsOf(const MiniCluster &cluster)
     return logs;
 }
 
-/// An entry on a majority, and a server without it whose log ends in a later term.
+/// An entry that is on a majority, and a server that lacks the entry although its log ends in a
+/// later term.
 struct SkippedMajorityEntry {
     EntryKey entry;
     NodeId server;
 };
 
-/// Returns the one with the latest entry. Figure 8 shows that it need not be a flaw.
+/// Returns the SkippedMajorityEntry whose entry has the highest term, if there is one. Such a state
+/// is not necessarily impossible, as Figure 8 shows.
 std::optional<SkippedMajorityEntry> findSkippedMajorityEntry(const MiniCluster &cluster)
 {
     std::optional<SkippedMajorityEntry> latest;
@@ -42,7 +45,9 @@ std::optional<SkippedMajorityEntry> findSkippedMajorityEntry(const MiniCluster &
     return latest;
 }
 
-/// Returns a bypass that is a flaw: only the entry's own leader can have replicated it.
+/// Returns the result of findSkippedMajorityEntry() if it proves that the logs are impossible. That
+/// is the case if the cluster's highest term directly follows the entry's term, because then no
+/// leader of a term in between can have replicated the entry.
 std::optional<SkippedMajorityEntry> electionFlawOf(const MiniCluster &cluster)
 {
     const std::optional<SkippedMajorityEntry> skipped = findSkippedMajorityEntry(cluster);
@@ -50,7 +55,8 @@ std::optional<SkippedMajorityEntry> electionFlawOf(const MiniCluster &cluster)
                                                                                     : std::nullopt;
 }
 
-/// Can these logs exist together? An impossible case is a real one in which one server is changed.
+/// Asks whether the logs shown can exist at the same time. An impossible state is generated from a
+/// reachable state by introduceFlaw().
 class LogPossibleCase : public QuestionCase {
     Q_DECLARE_TR_FUNCTIONS(LogPossibleCase)
 
@@ -117,7 +123,9 @@ public:
     }
 
 private:
-    /// Returns false if the drawn change does not apply.
+    /// Changes the log or the term of a random server in m_shownState, so that the state has the
+    /// flaw that m_rightOption names, if any. For BadElection, all servers also move to a new term.
+    /// Returns false if the random choices do not allow that change.
     bool introduceFlaw(Dice &dice, bool lowersTerm)
     {
         m_changedServer = dice.randomServerOf(m_reachableState.all());
@@ -184,7 +192,8 @@ private:
                 .scenario = historyScenario(question)};
     }
 
-    /// Returns a run in which the leader of m_leadership sends entries to the changed server.
+    /// Returns feedback whose scenario begins in `start`. In it, the leader in m_leadership sends
+    /// `entries` to the changed server, which does not end up in the state of the question.
     [[nodiscard]] Feedback explainByAppendEntries(const QString &title, const MiniCluster &start,
                                                   EntryKey prev, const EntryTerms &entries) const
     {
@@ -273,7 +282,8 @@ private:
     MiniCluster m_reachableState;
     MiniCluster m_shownState;
     NodeId m_changedServer;
-    MiniCluster::LeaderOfTerm m_leadership; ///< whose term the change is about
+    /// The leader whose term introduceFlaw() uses for a flaw in the terms or in log matching.
+    MiniCluster::LeaderOfTerm m_leadership;
 };
 
 } // namespace

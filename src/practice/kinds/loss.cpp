@@ -29,7 +29,10 @@ NodeSet Loss::votersForLeader(const MiniCluster &cluster)
     });
 }
 
-/// It is safe if the leader's other voters are a majority: they elect nobody else up to its term.
+/// Elects a new leader, and chooses a rival candidate and the voter that will forget its vote.
+/// Returns false if the resulting state does not match m_lossViolatesSafety. The loss is safe if the leader's
+/// other voters are still a majority, because they will not vote for another server in the leader's
+/// term or in an earlier one.
 bool Loss::generateVoteLoss(Dice &dice)
 {
     m_cluster.crashAndRestart(m_leader);
@@ -50,7 +53,9 @@ bool Loss::generateVoteLoss(Dice &dice)
            && (m_lossViolatesSafety ? votes.size() >= later.majority() : isBlocked);
 }
 
-/// The server has committed entries only, so the leader's matchIndex for it commits nothing more.
+/// Chooses a rival candidate and the follower that will lose its log. Returns false if the
+/// resulting state does not match m_lossViolatesSafety. The follower must hold exactly the committed entries,
+/// so that the leader's outdated matchIndex for it cannot commit anything more.
 bool Loss::generateLogLoss(Dice &dice)
 {
     const unsigned leaderCommitIndex = m_cluster[m_leader].commitIndex;
@@ -151,7 +156,9 @@ Feedback Loss::explainVoteLoss(const QString &title, const QString &firstPage) c
                  votersForLeader(clusterAfterRestart()))});
     feedback.watchButtonLabel = watchElectionLabel(m_rivalCandidate);
     Demo demo(m_cluster, title);
-    demo.addLine("run 1us"); // as part of the set-up, the rule would leave the preset on the disk
+    // Start the run before turning the rule off. If the rule were turned off during set-up, the
+    // preset vote and term would stay on the disk, and survive the crash.
+    demo.addLine("run 1us");
     demo.addLine(m_lostVariable == Variable::VotedFor ? "set %1 rule.persistVote=off"
                                                       : "set %1 rule.persistTerm=off",
                  m_crashingServer);
@@ -179,7 +186,8 @@ Feedback Loss::explainLogLoss(const QString &title, const QString &firstPage) co
                                 m_rivalCandidate)
              : tr("That is still a majority, which votes for no server without it (§5.4).")});
     feedback.watchButtonLabel = watchElectionLabel(m_rivalCandidate);
-    // The safety monitor would end the run at once: a committed entry is on a minority.
+    // Turn the safety monitor off, because it would end the run at once if a committed entry is on
+    // a minority.
     Demo demo(later, title, QStringLiteral("invariants=off"));
     demo.addPage(firstPage, m_crashingServer);
     demo.addElectionWithRetry(m_rivalCandidate);
@@ -191,7 +199,8 @@ Feedback Loss::explainLogLoss(const QString &title, const QString &firstPage) co
     return feedback;
 }
 
-/// A server keeps the entries up to its commitIndex, so those that know of the commit restart.
+/// Adds the steps in which the newly elected rival overwrites the committed `entry`. A server does
+/// not delete entries up to its commitIndex, so the servers that would have to are restarted first.
 void Loss::addEntryOverwriteSteps(Demo &demo, EntryKey entry, const QString &reason) const
 {
     const MiniServerState rival = demo.cluster()[m_rivalCandidate];

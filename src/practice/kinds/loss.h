@@ -9,34 +9,35 @@ namespace flotilla::practice {
 
 class Demo;
 
-/// A position in which one server loses one variable. Either a run violates safety, or a proof
-/// shows that none can.
+/// A cluster state in which one server crashes and loses one of its variables. The state is chosen
+/// so that either an example run violates safety, or a proof shows that no run can.
 class Loss {
     Q_DECLARE_TR_FUNCTIONS(Loss)
 
 public:
     enum class Variable { VotedFor, CurrentTerm, Log, CommitIndex, LastApplied, MatchIndex };
 
-    /// isUnsafe: has to be false for a volatile variable.
+    /// Generates a state in which losing `variable` is unsafe or safe, as `isUnsafe` requests.
+    /// `isUnsafe` must be false for a volatile variable.
     Loss(Dice &dice, Grade grade, Variable variable, bool isUnsafe);
 
     [[nodiscard]] const MiniCluster &cluster() const { return m_cluster; }
     [[nodiscard]] NodeId crashingServer() const { return m_crashingServer; }
-    /// Returns the name of the variable in Figure 2.
+    /// Returns the name that Figure 2 gives to the lost variable.
     [[nodiscard]] QString lostVariableName() const;
-    /// Returns how the server restarts.
+    /// Returns a sentence that says which server crashes, and in which state it restarts.
     [[nodiscard]] QString crashAndRestartWords() const;
-    /// Returns the reason, the label and the run that show the consequence. preface: begins the
-    /// first page of the run.
+    /// Returns feedback with a reason, a button label and a scenario that shows the consequence of
+    /// the loss. For a persistent variable, the scenario's first page begins with `preface`.
     [[nodiscard]] Feedback explainOutcome(const QString &title, const QString &preface = {}) const;
 
 private:
     [[nodiscard]] bool generateVoteLoss(Dice &dice);
     [[nodiscard]] bool generateLogLoss(Dice &dice);
     [[nodiscard]] bool generateVolatileLoss(Dice &dice);
-    /// Returns the position after the restart.
+    /// Returns the cluster after the server has restarted without its persistent variable.
     [[nodiscard]] MiniCluster clusterAfterRestart() const;
-    /// Returns who has voted for the leader in its term.
+    /// Returns the servers that have voted for the current leader in its term.
     [[nodiscard]] static NodeSet votersForLeader(const MiniCluster &cluster);
 
     [[nodiscard]] Feedback explainVoteLoss(const QString &title, const QString &firstPage) const;
@@ -49,7 +50,7 @@ private:
     MiniCluster m_cluster;
     NodeId m_leader;
     NodeId m_crashingServer;
-    NodeId m_rivalCandidate; ///< tries to be elected
+    NodeId m_rivalCandidate; ///< The server that starts an election after the loss.
 };
 
 } // namespace flotilla::practice

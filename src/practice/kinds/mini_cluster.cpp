@@ -212,7 +212,8 @@ void replicateToRandomFollowers(MiniCluster &cluster, Dice &dice, NodeId leader,
     });
 }
 
-/// A leader may spread older entries first, as in Figure 8. Then it appends entries in bursts.
+/// Plays one leader's term at random. The leader may first replicate entries of earlier terms, as
+/// in Figure 8. Then it appends and replicates one or two bursts of new entries.
 void simulateLeaderTerm(MiniCluster &cluster, Dice &dice, NodeId leader, unsigned leastCommitted)
 {
     const auto followers = static_cast<unsigned>(cluster.size() - 1);

@@ -12,10 +12,10 @@ namespace flotilla::practice {
 
 using situation::EntryKey;
 
-/// A log, as the terms of its entries.
+/// A log, represented by the term of each entry.
 using EntryTerms = std::vector<unsigned>;
 
-/// One server of a Position.
+/// The state of one server in a MiniCluster.
 struct MiniServerState {
     unsigned term = 0;
     std::optional<NodeId> votedFor;
@@ -25,7 +25,7 @@ struct MiniServerState {
     bool up = true;
 
     [[nodiscard]] unsigned length() const { return static_cast<unsigned>(log.size()); }
-    /// Returns 0 where there is no entry.
+    /// Returns the term of the entry at `index` (from 1), or 0 if there is no such entry.
     [[nodiscard]] unsigned termAt(unsigned index) const
     {
         return index >= 1 && index <= log.size() ? log[index - 1] : 0;
@@ -34,25 +34,27 @@ struct MiniServerState {
     [[nodiscard]] EntryKey entry(unsigned index) const { return {index, termAt(index)}; }
     [[nodiscard]] bool has(EntryKey id) const { return termAt(id.index) == id.term; }
     [[nodiscard]] LogEnd logEnd() const { return {lastTerm(), length()}; }
-    /// True if its log is less up to date than the other's (§5.4.1).
+    /// True if this server's log is less up to date than the log of `other` (§5.4.1).
     [[nodiscard]] bool isLessUpToDateThan(const MiniServerState &other) const
     {
         return logEnd() < other.logEnd();
     }
     /// Returns how many entries at the beginning of both logs have the same terms.
     [[nodiscard]] unsigned commonPrefixLength(const MiniServerState &other) const;
-    /// Returns the index of its last entry of a term, or 0.
+    /// Returns the index of the last entry of term `entryTerm`, or 0 if the log has no such entry.
     [[nodiscard]] unsigned lastIndexOf(unsigned entryTerm) const;
-    /// Adopts a higher term (§5.1).
+    /// Adopts `seenTerm` and becomes a follower, if that term is higher than its own (§5.1).
     void adoptTermIfHigher(unsigned seenTerm);
-    /// Applies rules 3 and 4 of AppendEntries (Figure 2).
+    /// Deletes conflicting entries and appends the new ones (Figure 2, AppendEntries rules 3 and
+    /// 4).
     void appendEntries(unsigned prevLogIndex, const EntryTerms &entries);
 };
 
-/// A cluster with no message in flight, and the steps that led to it from empty logs.
+/// A simplified Raft cluster, which records the steps that led to its state from empty logs.
 ///
-/// It is Raft without the no-op, in steps that are large enough to draw thousands of states for one
-/// question. Demo plays the same steps on the real servers.
+/// Each step is a whole exchange, such as an election, so no message is ever in flight. Leaders
+/// append no no-op. This is fast enough to generate thousands of states for one question. Demo
+/// turns the same steps into a scenario for the real servers.
 class MiniCluster {
 public:
     struct Step {
@@ -60,9 +62,10 @@ public:
 
         StepType type = StepType::StartElection;
         NodeId server;
-        NodeSet reached; ///< by its messages
+        /// The servers that receive the messages that `server` sends in this step.
+        NodeSet reached;
     };
-    /// A leader as it was last in its term.
+    /// The leader of one term, with its latest state as leader.
     struct LeaderOfTerm {
         NodeId leader;
         MiniServerState state;
@@ -75,7 +78,7 @@ public:
     [[nodiscard]] std::size_t size() const { return m_servers.size(); }
     [[nodiscard]] std::size_t majority() const { return majorityOf(size()); }
     [[nodiscard]] NodeSet all() const { return NodeSet::first(size()); }
-    /// Returns the servers for whose Replica a condition is true.
+    /// Returns the servers whose Replica satisfies `condition`.
     template <typename Condition>
     [[nodiscard]] NodeSet where(const Condition &condition) const
     {
@@ -85,11 +88,12 @@ public:
     [[nodiscard]] NodeSet serversWithEntry(EntryKey entry) const;
     [[nodiscard]] std::optional<NodeId> leader() const;
     [[nodiscard]] unsigned highestTerm(NodeSet among) const;
-    /// Returns those of the voters whose logs let them vote for a candidate.
+    /// Returns the members of `voters` whose logs are not more up to date than the candidate's.
     [[nodiscard]] NodeSet votersAcceptingLogOf(NodeId candidate, NodeSet voters) const;
-    /// Returns those of the voters whom a majority of the cluster among them supports.
+    /// Returns the members of `voters` that can win an election in which only `voters` take part.
+    /// Only the logs count, not currentTerm. A winner needs a majority of the whole cluster.
     [[nodiscard]] NodeSet electableAmong(NodeSet voters) const;
-    /// Returns the first of the servers with the most up-to-date log.
+    /// Returns the server in `among` with the most up-to-date log. The lowest id wins a tie.
     [[nodiscard]] NodeId mostUpToDate(NodeSet among) const;
 
     /// Returns the highest index that a leader has committed.
@@ -100,40 +104,45 @@ public:
         return m_leadersOfAllTerms;
     }
 
-    /// A server starts an election, and these servers get its RequestVote and reply. Returns who
-    /// voted for it.
+    /// Lets `candidate` start an election. The running servers in `reached` receive its RequestVote
+    /// and reply. Returns the servers that voted for the candidate, including itself.
     NodeSet startElection(NodeId candidate, NodeSet reached);
-    /// A leader appends one entry.
+    /// Appends one entry to the leader's log.
     void propose(NodeId leader);
-    /// A leader brings a follower, whose term is not higher, up to date.
+    /// Replicates the leader's whole log to `follower`, and then advances the leader's commitIndex
+    /// if possible. The follower's term must not be higher than the leader's.
     void replicate(NodeId leader, NodeId follower);
     void crash(NodeId server);
     void restart(NodeId server);
-    /// A crash and a restart.
     void crashAndRestart(NodeId server);
 
-    /// Returns the picture, without timers. commitIndex is 0 unless withCommits.
+    /// Returns the state as a ClusterView without timers. Every commitIndex is 0 unless
+    /// `withCommits` is true.
     [[nodiscard]] ClusterView view(bool withCommits) const;
 
 private:
     std::vector<MiniServerState> m_servers;
-    std::array<unsigned, kMaxServers> m_matchIndex{}; ///< of the latest leader
+    /// The matchIndex of the most recently elected leader, indexed by server.
+    std::array<unsigned, kMaxServers> m_matchIndex{};
     unsigned m_highestCommitIndex = 0;
     std::vector<Step> m_steps;
     std::vector<LeaderOfTerm> m_leadersOfAllTerms;
 };
 
-/// Returns the command of an entry: as in a puzzle, "b3" is entry 2, of term 3.
+/// Returns the command text of an entry, in the format that puzzles use: a letter for the index,
+/// then the term. For example, "b3" is entry 2 of term 3.
 [[nodiscard]] std::string commandTextOf(EntryKey entry);
 
-/// Returns a state after so many leaders, which reach few followers and then crash and restart. The
-/// last one still leads. The first one commits at least leastCommitted. No log is longer than
-/// kMostEntries.
+/// Generates a random cluster state in which `leaders` leaders have been elected in succession.
+/// Each leader replicates its log to random followers. The last leader still leads; the others have
+/// crashed and restarted. The first leader commits at least `leastCommitted` entries. No log is
+/// longer than kMostLogEntries.
 [[nodiscard]] MiniCluster generateCluster(Dice &dice, unsigned servers, unsigned leaders,
                                           unsigned leastCommitted = 1);
 inline constexpr unsigned kMostLogEntries = 8;
 
-/// Elects a server with the votes of a bare majority; these others get its RequestVote too.
+/// Repeats elections until `candidate` is the leader. Its RequestVote reaches just enough random
+/// servers for a majority, plus the servers in `alsoReached`.
 void electByBareMajority(MiniCluster &cluster, Dice &dice, NodeId candidate, NodeSet alsoReached);
 
 } // namespace flotilla::practice

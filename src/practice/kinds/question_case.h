@@ -8,7 +8,8 @@
 
 namespace flotilla::practice {
 
-/// The situation behind one question. Each kind derives a class, whose constructor draws it.
+/// The Raft situation that one question asks about. Each kind of question derives a class, whose
+/// constructor generates a random situation.
 class QuestionCase {
 public:
     QuestionCase() = default;
@@ -16,16 +17,19 @@ public:
     QuestionCase(const QuestionCase &) = delete;
     QuestionCase &operator=(const QuestionCase &) = delete;
 
-    /// Fills in the texts, the picture, the parts and the right answer.
+    /// Fills in the texts, the picture, the parts and the right answer of `question`.
     virtual void fillQuestion(Question &question) const = 0;
-    /// Returns the response to a complete answer. judge() sets the verdict of a right one.
+    /// Returns the feedback for a complete answer. If the answer is right, judge() replaces the
+    /// verdict.
     [[nodiscard]] virtual Feedback feedbackFor(const Question &question,
                                                const Answer &answer) const = 0;
-    /// As historyOf().
+    /// Returns a scenario that leads from empty logs to the state in the question, or "" if there
+    /// is no such scenario.
     [[nodiscard]] virtual QString historyScenario(const Question &question) const = 0;
 };
 
-/// A case whose logs are those of one position, which also has their history.
+/// A case whose state is one MiniCluster. The steps that the cluster has recorded become the
+/// history scenario.
 class MiniClusterCase : public QuestionCase {
 public:
     [[nodiscard]] QString historyScenario(const Question &question) const final
@@ -43,7 +47,7 @@ template <typename Value>
     return grade == Grade::Easy ? easy : grade == Grade::Medium ? medium : hard;
 }
 
-/// Returns the pick of a part that takes one.
+/// Returns the user's choice in a part of the question that takes exactly one choice.
 [[nodiscard]] inline unsigned singlePickOf(const Answer &answer, std::size_t part = 0)
 {
     return *answer.parts[part].begin();

@@ -10,7 +10,8 @@ namespace flotilla::practice {
 
 namespace {
 
-/// Returns prevLogIndex of each AppendEntries of a new leader, up to the first that is accepted.
+/// Returns the prevLogIndex of each AppendEntries that a new leader sends to `follower`, up to and
+/// including the first one that the follower accepts.
 std::vector<unsigned> prevLogIndexesTried(const MiniServerState &leader,
                                           const MiniServerState &follower)
 {
@@ -28,7 +29,8 @@ std::vector<unsigned> prevLogIndexesTried(const MiniServerState &leader,
     return probes;
 }
 
-/// How many round trips until this log is repaired, and what is deleted? (§5.3)
+/// Asks how many round trips a new leader needs to repair a follower's log, and which entries the
+/// follower deletes (§5.3).
 class RepairCase : public MiniClusterCase {
     Q_DECLARE_TR_FUNCTIONS(RepairCase)
 
@@ -173,7 +175,9 @@ private:
 
     [[nodiscard]] QString repairScenario(const Question &question) const
     {
-        MiniCluster elected = m_cluster; // a preset leader's nextIndex is just after its log
+        // A preset leader starts with nextIndex just after its log. So preset the log without the
+        // new entry, and append that entry in the scenario.
+        MiniCluster elected = m_cluster;
         elected[m_leader].log.pop_back();
         Demo demo(elected, question.title);
         demo.propose(m_leader);

@@ -10,7 +10,7 @@ namespace flotilla::practice {
 
 namespace {
 
-/// The reply to an AppendEntries (§5.3).
+/// Asks what a server does with an AppendEntries (§5.3).
 class AppendReplyCase : public ReplyCase {
     Q_DECLARE_TR_FUNCTIONS(AppendReplyCase)
 
@@ -149,7 +149,8 @@ protected:
     }
 
 private:
-    /// Takes a piece of the log of a present or former leader.
+    /// Generates an AppendEntries for a random receiver, from a random slice of the log of a
+    /// current or former leader.
     void generateMessage(Dice &dice)
     {
         const auto &[leader, state] =
@@ -187,7 +188,8 @@ private:
                    : Verdict::Appended;
     }
 
-    /// True if one rule decides, and a wrong rule would give another log.
+    /// True if the message makes a good question: a single rule decides the reply, and applying a
+    /// wrong rule would give a different log.
     [[nodiscard]] bool isInstructive() const
     {
         return !m_entries.empty() && (!hasStaleTerm() || receiverBefore().has(m_prevLogEntry))
@@ -197,7 +199,7 @@ private:
                && plausibleLogs().size() >= 3;
     }
 
-    /// Returns the results of the right rules and of the usual wrong ones.
+    /// Returns the logs to offer as options: the right result, and the results of common mistakes.
     [[nodiscard]] std::vector<EntryTerms> plausibleLogs() const
     {
         const auto cut = [&](unsigned length, const EntryTerms &entries) {
@@ -223,8 +225,9 @@ private:
     EntryKey m_prevLogEntry;
     EntryTerms m_entries;
     unsigned m_leaderCommit = 0;
-    unsigned m_firstCommitOption = 0;     ///< of the options
-    std::vector<EntryTerms> m_logOptions; ///< the options
+    /// The lowest commitIndex that is offered as an answer.
+    unsigned m_firstCommitOption = 0;
+    std::vector<EntryTerms> m_logOptions; ///< The logs that are offered as answers.
 };
 
 } // namespace

@@ -9,7 +9,7 @@ namespace flotilla::practice {
 
 namespace {
 
-/// The reply to a RequestVote (§5.2, §5.4.1).
+/// Asks what a server does with a RequestVote (§5.2, §5.4.1).
 class VoteReplyCase : public ReplyCase {
     Q_DECLARE_TR_FUNCTIONS(VoteReplyCase)
 
@@ -131,7 +131,8 @@ private:
                               receiverBefore().votedFor.has_value(), receiverBefore().logEnd()});
     }
 
-    /// True if one rule decides. Above the easy grade, the lengths suggest the wrong reply.
+    /// True if a single rule decides the reply. Above the easy grade, if that rule is the
+    /// comparison of the logs, their lengths must also suggest the wrong reply.
     [[nodiscard]] bool isInstructive(Grade grade) const
     {
         if (verdict() == Verdict::Granted)
@@ -141,7 +142,8 @@ private:
         return !candidate().isLessUpToDateThan(receiverBefore());
     }
 
-    std::vector<std::optional<NodeId>> m_votedForOptions; ///< the options
+    /// The values of votedFor that are offered as answers.
+    std::vector<std::optional<NodeId>> m_votedForOptions;
 };
 
 } // namespace

@@ -6,11 +6,12 @@ namespace flotilla::practice {
 
 namespace {
 
-/// May this leader answer this read? (§8)
+/// Asks whether a leader may answer a read-only request now (§8).
 class StaleReadCase : public QuestionCase {
     Q_DECLARE_TR_FUNCTIONS(StaleReadCase)
 
-    /// An option is the set of the precautions that are still missing.
+    /// The two precautions that §8 requires before a read, as bit flags. The index of each answer
+    /// option is the bit mask of the precautions that the option says are missing.
     enum Precaution : unsigned { ConfirmLeadership = 1, CommitInOwnTerm = 2 };
 
 public:
@@ -143,7 +144,9 @@ private:
         demo.addLine("run until client C1 done within 100ms");
     }
 
-    /// Returns the run up to the read. Followers learn of a commit with the next entry only.
+    /// Returns a Demo that plays up to just before the read. In it, followers learn of a commit
+    /// only with the next entry, so the new leader does not know that the last write of x is
+    /// committed until it commits an entry of its own.
     [[nodiscard]] Demo demoUpToRead(const QString &title, const QString &options = {}) const
     {
         Demo demo(m_emptyCluster, title, QStringLiteral("read=index ") + options);
@@ -231,12 +234,14 @@ private:
     Grade m_grade;
     MiniCluster m_emptyCluster;
     unsigned m_missingPrecautions;
-    NodeId m_formerLeader; ///< the leader of term 1
+    NodeId m_formerLeader; ///< The leader of term 1.
     NodeId m_leader;
-    NodeSet m_repliedToNewHeartbeat; ///< answered a heartbeat that was sent after the read
-    NodeSet m_repliedToOldHeartbeat; ///< answered only one that was sent before
+    /// The followers that replied to a heartbeat that was sent after the read arrived.
+    NodeSet m_repliedToNewHeartbeat;
+    /// The followers that replied only to a heartbeat that was sent before the read arrived.
+    NodeSet m_repliedToOldHeartbeat;
     std::vector<unsigned> m_valuesToWrite{1, 2, 3, 4, 5, 6, 7, 8, 9};
-    unsigned m_writeCount = 0; ///< of x, in term 1
+    unsigned m_writeCount = 0; ///< The number of writes to x in term 1.
 };
 
 } // namespace

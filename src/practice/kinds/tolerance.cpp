@@ -6,7 +6,8 @@ namespace flotilla::practice {
 
 namespace {
 
-/// Does the cluster still commit with these faults, or during this change of members? (§5.2, §6)
+/// Asks whether the cluster can still commit despite crashes and a partition, possibly during a
+/// membership change (§5.2, §6).
 class ToleranceCase : public QuestionCase {
     Q_DECLARE_TR_FUNCTIONS(ToleranceCase)
 
@@ -124,7 +125,8 @@ private:
 
     [[nodiscard]] bool hasQuorum(NodeSet group) const { return isMajorityOf(m_members, group); }
 
-    /// Returns the running servers on that side of the partition which can commit, or is larger.
+    /// Returns the running servers on the side of the partition that has a quorum. If neither side
+    /// has one, returns the side with more running servers.
     [[nodiscard]] NodeSet bestPartitionSide() const
     {
         const NodeSet one = all() - m_cutOffServers - m_crashedServers;
@@ -132,7 +134,9 @@ private:
         return hasQuorum(one) || (!hasQuorum(other) && one.size() >= other.size()) ? one : other;
     }
 
-    /// Returns a server whose crash stops the cluster; else the leader, or any server of the group.
+    /// Returns a server whose crash takes the quorum away from bestPartitionSide(). If there is no
+    /// such server, returns the first leader if it is on that side, or else the side's first
+    /// server.
     [[nodiscard]] NodeId mostCriticalServer() const
     {
         const NodeSet group = bestPartitionSide();
@@ -150,7 +154,8 @@ private:
                                                                            : AnotherCrashCanStop;
     }
 
-    /// True if counting the running servers, or looking at the leader, gives the wrong answer.
+    /// True if a shortcut gives the wrong answer: just counting the running servers, or just
+    /// checking whether the first leader is in bestPartitionSide().
     [[nodiscard]] bool isMisleading() const
     {
         const NodeSet counted = isJoint() ? bestPartitionSide() : all() - m_crashedServers;
@@ -179,8 +184,8 @@ private:
                                    (group & m_members.next).size(), m_members.next.size())});
     }
 
-    /// Returns the run up to the question. In a change, the leader crashes as soon as all logs have
-    /// the joint configuration.
+    /// Returns a Demo that plays up to the state in the question. In a membership change, the
+    /// leader crashes and restarts as soon as all logs have the joint configuration.
     [[nodiscard]] Demo demoUpToQuestion(const QString &title) const
     {
         Demo demo(MiniCluster(m_serverCount), title,
@@ -217,9 +222,10 @@ private:
     unsigned m_rightOption;
     unsigned m_serverCount = 0;
     Configuration m_members;
-    NodeId m_firstLeader; ///< of term 1
+    NodeId m_firstLeader; ///< The leader of term 1.
     NodeSet m_crashedServers;
-    NodeSet m_cutOffServers; ///< one side of the partition
+    /// The servers on one side of the partition; empty if the network is not split.
+    NodeSet m_cutOffServers;
 };
 
 } // namespace

@@ -9,15 +9,15 @@ namespace flotilla::practice {
 
 namespace {
 
-/// Who becomes the leader, with these timeouts and delays? (§5.2)
+/// Asks which server becomes the leader, given the election timeouts and message delays (§5.2).
 class WhoWinsCase : public MiniClusterCase {
     Q_DECLARE_TR_FUNCTIONS(WhoWinsCase)
 
 public:
     WhoWinsCase(Dice &dice, Grade grade)
     {
-        const unsigned quicker =
-            dice.between(0, 2); // servers with a shorter timeout than the winner
+        // The number of servers that must have a shorter timeout than the winner.
+        const unsigned quicker = dice.between(0, 2);
         do {
             m_cluster = generateCluster(dice, 5, valueForDifficulty(grade, 1U, 2U, 3U));
             const NodeId former = *m_cluster.leader();
@@ -104,7 +104,7 @@ private:
         return static_cast<unsigned>(std::ranges::find(order, server) - order.begin());
     }
 
-    /// True if several servers start elections, and at least two of them could win.
+    /// True if at least two of the servers that start an election have logs that allow them to win.
     [[nodiscard]] bool hasCompetingCandidates() const
     {
         NodeSet candidates;
@@ -161,7 +161,7 @@ private:
             m_race.wonAtMillis, name, timeout);
     }
 
-    /// Returns the running servers in the order of their timeouts.
+    /// Returns the running servers, sorted by election timeout, shortest first.
     [[nodiscard]] std::vector<NodeId> serversByTimeout() const
     {
         std::vector<NodeId> servers = idsOf(m_cluster.up());
@@ -170,7 +170,8 @@ private:
         return servers;
     }
 
-    /// The winner's story follows those of all servers with a shorter timeout.
+    /// Explains why `chosen` wins or loses. For the winner, it first explains what happens to each
+    /// server with a shorter timeout.
     [[nodiscard]] QString reasonFor(NodeId chosen) const
     {
         QStringList stories;

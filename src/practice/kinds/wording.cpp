@@ -48,7 +48,9 @@ QString termsText(const EntryTerms &terms, QChar separator)
 
 QString joinSentences(const QStringList &sentences)
 {
-    constexpr char16_t kFirstWideCharacter = 0x3000; // such punctuation includes its space
+    // CJK punctuation starts at this code point. Such punctuation includes its own spacing, so no
+    // space is added after it.
+    constexpr char16_t kFirstWideCharacter = 0x3000;
     QString text;
     for (const QString &sentence : sentences) {
         if (!text.isEmpty() && !sentence.isEmpty() && text.back().unicode() < kFirstWideCharacter)
