@@ -13,7 +13,7 @@
 
 namespace flotilla {
 
-// Requests to the threads
+// Requests to the servers' threads and the ledger's thread
 
 void Cluster::startLedgerHost()
 {
@@ -46,7 +46,7 @@ Result<Done> Cluster::awaitFiles()
     return done;
 }
 
-// What the engine asks for
+// File operations that the engine requests
 
 Result<Done> Cluster::putAside(NodeId server)
 {
@@ -100,7 +100,7 @@ void Cluster::flushLedgerFile()
         m_ledger->flush();
 }
 
-// Leaving the files, and returning to them
+// Closing the files and opening them again during a run
 
 Result<Done> Cluster::outlive(const Result<Done> &result)
 {
@@ -116,7 +116,7 @@ void Cluster::closeFiles()
     for (const NodeId id : names().serverIds())
         askForFile(id, &Node::closeFile);
     m_ledger.reset();
-    (void)awaitFiles(); // a cluster that is broken says so with the next request
+    (void)awaitFiles(); // If the cluster is broken, the next request reports that.
     setFolder(nullptr);
 }
 
@@ -137,7 +137,9 @@ Result<Done> Cluster::useFiles(std::shared_ptr<DataFolder> files, bool mayBeEdit
     return done;
 }
 
-/// Keeps the databases that other programs have changed, and deletes those of other branches' servers.
+/// Prepares the folder's databases for being rewritten. Preserves those that other programs have
+/// changed, moves the files of lost servers aside, and deletes the files of servers that this
+/// branch does not have.
 Result<Done> Cluster::makeRoom(bool mayBeEdited)
 {
     const RunDirectory &directory = folder()->directory();
@@ -161,11 +163,13 @@ Result<Done> Cluster::makeRoom(bool mayBeEdited)
     }
     for (std::size_t i = 0; const QString &file : files)
         if (const std::string &name = stored[i++]; !needed.contains(file))
-            (void)discard(file, name); // the next change of branch tries again
+            (void)discard(file, name); // If this fails, the next branch switch tries again.
     return keepIfChanged(ledgerFile(), *change);
 }
 
-/// Prepares the closed file of a server for being written again. isComplete: as in NodeStore::changeOf().
+/// Prepares the closed file of the server `id` for being rewritten. Discards the file if `isWiped`,
+/// and otherwise preserves any changes by other programs. With `isComplete`, missing rows at the
+/// end of the file count as such a change.
 Result<Done> Cluster::makeRoomFor(NodeId id, bool isWiped, bool isComplete)
 {
     const QString file = folder()->directory().serverFile(names(), id);
@@ -176,7 +180,8 @@ Result<Done> Cluster::makeRoomFor(NodeId id, bool isWiped, bool isComplete)
     return change ? keepIfChanged(file, *change) : change.error();
 }
 
-/// Deletes a server's file, unless it has something of another program.
+/// Deletes a server's file. If another program has edited the file or added to it, moves the file
+/// aside instead, and tells the user.
 Result<Done> Cluster::discard(const QString &file, const std::string &server)
 {
     const FileOwner owner{folder()->cluster(), QString::fromStdString(server)};
@@ -256,7 +261,8 @@ Result<Done> Cluster::mendFolder()
     return *wasDeleted ? rewriteServerFiles() : Done{};
 }
 
-/// The file of a server that is down is all that it has, and is checked when it starts.
+/// Checks the file of each server that is up, and rewrites the file if another program has changed
+/// it. A crashed server is skipped: its file is its only state, and is checked at the restart.
 Result<Done> Cluster::mendServerFiles()
 {
     for (const NodeId id : names().serverIds())
@@ -278,7 +284,8 @@ Result<Done> Cluster::mendServerFiles()
     return Done{};
 }
 
-/// Writes the rows that the run begins with.
+/// Writes the run's initial rows to leader_logs.db. If another program has changed the file since
+/// the previous run, preserves the changed file and rewrites the ledger.
 Result<Done> Cluster::beginLedger()
 {
     folder()->beginWriting();
@@ -290,7 +297,8 @@ Result<Done> Cluster::beginLedger()
     return rewriteLedger();
 }
 
-/// Says what becomes of the entries that a resumed run has, and its ledger has not.
+/// Returns sentences about the entries of a resumed run that its ledger lacks: how many rows cannot
+/// be restored, and whether the next leader adds the others. Returns "" if there is nothing to say.
 QString Cluster::lackingRowsWords() const
 {
     const auto lackingBefore = [this](Index end) {
@@ -299,7 +307,8 @@ QString Cluster::lackingRowsWords() const
             count += ledger().has(at) ? 0U : 1U;
         return count;
     };
-    std::vector<std::uint32_t> missing; // if this server becomes the leader
+    // For each server that is up: the number of rows that stay missing if it becomes the leader.
+    std::vector<std::uint32_t> missing;
     Index last;
     for (const ServerView &each : servers())
         if (each.up) {
@@ -325,7 +334,8 @@ QString Cluster::missingRowsWords(const QString &count)
                  .arg(count);
 }
 
-/// Without the mark of a saved row, a missing file may never have been written.
+/// Preserves `file` if another program has changed it. A missing file counts as deleted only if its
+/// WrittenMark shows that a row was saved, since otherwise the file may never have existed.
 Result<Done> Cluster::keepIfChanged(const QString &file, FileChange change)
 {
     const bool isNew = change == FileChange::Deleted && WrittenMark(file).read() == 0U;

@@ -14,34 +14,50 @@ namespace flotilla {
 
 class DataFolder;
 
-#ifdef Q_OS_WASM // a browser has no sockets for the servers
+#ifdef Q_OS_WASM // A browser has no sockets for the servers.
 inline constexpr bool kHasRealServers = false;
 #else
 inline constexpr bool kHasRealServers = true;
 #endif
 
-/// Selects the built-in servers of a run, and where they keep their files.
+/// Options for running the built-in servers: whether they are real or simulated, and where they
+/// keep their files.
 struct ClusterOptions {
-    QString dataFolder;  ///< new or empty; "": a temporary one that goes with the cluster
-    bool resume = false; ///< the folder holds an earlier run's files, to go on from
-    /// With resume: the setup's servers are a guess from the names of files, if the folder does not list them.
+    /// The folder for the run's files. It must be new or empty, unless a stored run is continued
+    /// (see `resume`) or replaced. With "", real servers get a temporary folder that is deleted
+    /// with the cluster, and simulated servers get no folder.
+    QString dataFolder;
+    /// If true, the run continues from an earlier run's files in `dataFolder`.
+    bool resume = false;
+    /// True if the setup's servers were guessed from file names. This matters only with `resume`,
+    /// and only if the folder has no list of its servers.
     bool guessesServers = false;
-    bool simulated =
-        !kHasRealServers; ///< a SimulatedCluster; the options below are for real servers
+    /// If true, the run uses a SimulatedCluster. Most of the options below apply to real servers
+    /// only.
+    bool simulated = !kHasRealServers;
     Durability durability = Durability::Full;
-    bool stores = true;                    ///< false: nothing is written to disk (bench)
-    bool oracle = true;                    ///< the pure engine runs along and compares every turn
-    bool timeline = true;                  ///< the whole run is kept, to be gone back to
-    bool waitsForBytes = true;             ///< off only in the test that shows what it is for
-    Checksums checksums = Checksums::Made; ///< left out only in the bench: what they cost
-    std::uint32_t epoch = 1;               ///< stands in every frame: a branch has one of its own
-    /// A thread that owes an answer for so long is stuck: the run ends, and says so.
+    bool stores = true; ///< If false, the cluster starts without files, as in benchmarks.
+    bool oracle = true; ///< If true, every turn is compared with the reference simulation.
+    /// If true, the run's history is kept, so that the user can go back in time.
+    bool timeline = true;
+    /// If true, an endpoint waits for the bytes of exactly the message that it is asked to handle.
+    /// Only the test that shows why this is necessary turns it off.
+    bool waitsForBytes = true;
+    /// Whether frames carry checksums. Only the benchmark that measures their cost omits them.
+    Checksums checksums = Checksums::Made;
+    /// A number that is sent in every frame. Each branch of a run has its own epoch.
+    std::uint32_t epoch = 1;
+    /// How long to wait for a thread's answer. After that the thread counts as stuck, and the run
+    /// ends with an error.
     std::chrono::milliseconds patience = std::chrono::minutes(1);
     Grant grant = Grant::Window;
-    /// For the window: a run whose files fail continues without them, and its events are observed.
+    /// True for an interactive run in the window. The run then continues in memory if its files
+    /// fail, and an Observation is recorded for each event.
     bool isWatched = false;
-    std::shared_ptr<DataFolder> openFolder = {}; ///< dataFolder, if it is open already
-    int (*interruption)() = nullptr;             ///< the run ends when this returns other than 0
+    /// The DataFolder for `dataFolder`, if the caller has already opened it; otherwise null.
+    std::shared_ptr<DataFolder> openFolder = {};
+    /// An optional callback that is polled during the run. A nonzero result ends the run.
+    int (*interruption)() = nullptr;
 };
 
 /// The result of comparing each event with the reference simulation.

@@ -22,7 +22,8 @@ bool containsAllRows(const LedgerModel &ledger, const std::vector<LedgerRow> &ro
     return std::ranges::all_of(rows, [&](const LedgerRow &row) { return ledger.holds(row); });
 }
 
-/// Returns nothing if the journal cannot be played.
+/// Replays `journalFile` in the reference simulation, and returns the final state. Returns nothing
+/// if the journal is empty or cannot be replayed.
 std::optional<EngineCheckpoint> replayJournalToEnd(const QString &journalFile)
 {
     if (QFileInfo(journalFile).size() == 0)
@@ -124,7 +125,9 @@ void FolderHistory::noteOtherHistory(const QString &folder)
                .arg(QDir::toNativeSeparators(folder));
 }
 
-/// A change of branch has happened if the ledger has changed, which it does in one transaction.
+/// Chooses between the current and the pending journal after the program ended with a write
+/// pending, as during a branch switch. The ledger decides, because a switch rewrites it in one
+/// transaction: the pending journal wins if it matches the ledger and the current journal does not.
 Result<Done> FolderHistory::recoverBranchSwitch()
 {
     const std::vector<LedgerRow> held = intactLedgerRows();
@@ -150,12 +153,13 @@ Result<Done> FolderHistory::recoverBranchSwitch()
     return containsAllRows(m_stateToWrite->state.ledger, held) ? Done{} : backUpStoredRun();
 }
 
-/// The window of earlier versions continued in a branch folder, and their command line in the
-/// directory itself. After a kill, all steps can be repeated.
+/// Converts a folder of an earlier version to the current layout, in which the databases are in the
+/// run's directory. In those versions the window wrote to a branch folder, while the command line
+/// wrote to the directory itself. If the program is killed halfway, the conversion can be repeated.
 Result<Done> FolderHistory::migrateBranchFolders()
 {
     const RunDirectory live(directory().latestServerFolder());
-    const bool hasFiles = !live.serverFiles().isEmpty(); // simulated servers have none
+    const bool hasFiles = !live.serverFiles().isEmpty(); // Simulated servers have no files.
     if (QDir(live.path()) == QDir(directory().path())
         || (!hasFiles && directory().serverFiles().isEmpty()))
         return Done{};
@@ -199,7 +203,7 @@ Result<Done> FolderHistory::adoptDatabasesOf(const RunDirectory &branch)
     if (!owner || Database::isBeyondRepair(file))
         RunDirectory::removeDatabase(file);
     if (!owner)
-        return Done{}; // the next run writes a new one
+        return Done{}; // The next run writes a new ledger.
     const auto written =
         LedgerFile::rewrite(file, Durability::Full, owner->cluster, ledgerRowsIn(branch));
     return written ? Result<Done>(Done{}) : written.error();

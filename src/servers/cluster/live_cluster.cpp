@@ -61,9 +61,11 @@ void LiveCluster::noteStart()
         return;
     const std::shared_ptr<DataFolder> folder = m_folder;
     for (const act::Disk &disk : folder->disks())
-        (void)engine().act(disk); // a cluster that is broken says so with the next request
+        (void)engine().act(disk); // If the cluster is broken, the next request reports that.
     storeRunMetadata();
-    if (!folder->lost().empty() || !folder->notes().isEmpty()) // who starts a run listens later
+    // The call is queued, because the code that starts a run connects to the signals only
+    // afterwards.
+    if (!folder->lost().empty() || !folder->notes().isEmpty())
         QMetaObject::invokeMethod(this, &LiveCluster::reportFolderFindings, Qt::QueuedConnection);
 }
 

@@ -18,15 +18,16 @@ namespace flotilla {
 
 class DataFolder;
 
-/// A cluster that people play with: an engine with its data folder, and checkpoints for its history and its
-/// branches. Subclasses differ in where servers handle their events.
+/// The base class of the built-in clusters that a session runs. It adds a data folder to an engine,
+/// and checkpoints for going back in time and for branching. Subclasses differ in where the servers
+/// handle their events.
 ///
-/// Created, used and destroyed in the session's thread.
+/// It is created, used and destroyed in the session's thread.
 class LiveCluster : public QObject {
     Q_OBJECT
 
 public:
-    /// The history of a run from which another run continues.
+    /// The history that a new branch inherits from the run that it continues.
     struct Past {
         Timeline timeline;
         Checkpoints checkpoints;
@@ -36,31 +37,36 @@ public:
     ~LiveCluster() override;
 
     [[nodiscard]] virtual Engine &engine() = 0;
-    /// Returns the state at a place of this run. Refused if the run has no checkpoints.
+    /// Returns the engine's state at `place`, by replaying the run from the nearest checkpoint.
+    /// Fails if the run has no checkpoints.
     [[nodiscard]] Result<EngineCheckpoint> checkpointAt(const RunPlace &place);
     [[nodiscard]] const Checkpoints &checkpoints() const { return m_checkpoints; }
-    /// Returns the folder of the run's files; "" if it has none.
+    /// Returns the folder of the run's files, or "" if the run has no folder.
     [[nodiscard]] QString dataFolder() const;
-    /// Returns the path of leader_logs.db; "" if there is none.
+    /// Returns the path of leader_logs.db, or "" if the run has no such file.
     [[nodiscard]] virtual QString ledgerFile() const { return {}; }
     [[nodiscard]] virtual DeterminismReport determinism() const { return {}; }
-    /// Describes a connection whose reader is slow, before so much waits that the run ends; "" if there is none.
+    /// Returns a warning about a connection whose send queue is growing because the receiver reads
+    /// too slowly. The run ends if that queue fills up. Returns "" if there is no such connection.
     [[nodiscard]] virtual QString pressure() const { return {}; }
     /// True if sockets or threads have failed, so that the run cannot continue.
     [[nodiscard]] virtual bool isBroken() const { return false; }
-    /// Restarts servers that could not save and can do so now. To be called often; it tries once per second at most.
+    /// Restarts the servers that crashed because they could not save, if they can save now. Call
+    /// this often; it tries at most once per second.
     virtual void restartWhoCanSave() {}
 
 Q_SIGNALS:
-    /// Emitted after an action; it is the last one of the recording.
+    /// Emitted after an action was applied. That action is then the last item of
+    /// Engine::recording().
     void actionRecorded();
-    /// Emitted when a server cannot save. It counts as crashed.
+    /// Emitted when `server` cannot write its file. The engine treats the server as crashed.
     void saveFailureMet(const QString &server, const QString &why);
-    /// Emitted when that server can save again and is up.
+    /// Emitted when a server that could not write its file has been restarted successfully.
     void saveFailureMended(const QString &server);
     /// Emitted when a run is resumed and a server's file cannot be read. The server stays down.
     void memoryLost(flotilla::NodeId server, const QString &why);
-    /// Emitted for everything else that was found in the folder, and if the disks' options cannot be stored.
+    /// Emitted with a message for the user about the data folder, for example when a changed file
+    /// was rewritten or the disk options cannot be stored.
     void folderNoteRaised(const QString &what);
     /// Emitted when pressure() changes.
     void pressed();
@@ -70,20 +76,23 @@ Q_SIGNALS:
 protected:
     explicit LiveCluster(std::shared_ptr<DataFolder> folder, Checkpoints checkpoints = {});
 
-    /// Opens the folder of a new run. If it resumes an earlier one, the setup gets the state of its servers.
+    /// Opens the data folder for a new run. With ClusterOptions::resume, also loads the stored
+    /// state of the servers into `setup`.
     [[nodiscard]] static Result<std::shared_ptr<DataFolder>>
     openFolder(const ClusterOptions &options, RunSetup &setup);
-    /// Returns nullptr if nothing is written to disk.
+    /// Returns the data folder, or nullptr if the run writes nothing to disk.
     [[nodiscard]] DataFolder *folder() const { return m_folder.get(); }
     void setFolder(std::shared_ptr<DataFolder> folder) { m_folder = std::move(folder); }
-    /// Writes the list of servers and the options of the disks.
+    /// Writes the list of servers and the disk options to the data folder, if there is one.
     void storeRunMetadata();
     void addCheckpoint(EngineCheckpoint checkpoint);
-    /// From now on checkpointAt() refuses.
+    /// Discards all checkpoints, so that checkpointAt() fails.
     void forgetCheckpoints() { m_checkpoints = {}; }
-    /// To be called when a new engine has started. A resumed run gets the options of its disks, as actions.
+    /// Restores the disk options of a resumed run by applying them as actions, and writes the run's
+    /// metadata. Subclasses call this after a new engine has started.
     void noteStart();
-    /// To be called after each action.
+    /// Emits actionRecorded(), and updates the stored disk options or list of servers if `action`
+    /// has changed them. Subclasses call this after each action.
     void noteAction(const Action &action);
 
 private:

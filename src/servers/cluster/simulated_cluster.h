@@ -9,13 +9,15 @@
 
 namespace flotilla {
 
-/// The reference simulation as a live cluster: all servers handle their events in the conductor's thread, without
-/// sockets and files. Its data folder holds only what belongs to the run as a whole, such as its journal.
+/// A LiveCluster that runs the reference simulation. All servers handle their events in the
+/// session's thread, without sockets or databases. The data folder holds only files about the run
+/// as a whole, such as the journal.
 class SimulatedCluster final : public LiveCluster, public PureEngine {
 public:
     static Result<std::unique_ptr<SimulatedCluster>> make(RunSetup setup,
                                                           const ClusterOptions &options);
-    /// Continues another run from a checkpoint, without a data folder.
+    /// Creates a cluster that continues another run from the checkpoint `from`. The new cluster has
+    /// no data folder.
     static Result<std::unique_ptr<SimulatedCluster>>
     branch(const EngineCheckpoint &from, const ClusterOptions &options, const Past &past = {});
 

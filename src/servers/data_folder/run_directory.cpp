@@ -19,7 +19,8 @@ namespace flotilla {
 
 namespace {
 
-/// The names in a run's directory; resources/docs/data-folder.md describes them.
+/// The names of the files and folders in a run's directory. resources/docs/data-folder.md describes
+/// them.
 namespace stored_name {
 constexpr QLatin1StringView kLock("flotilla.lock");
 constexpr QLatin1StringView kRunIni("run.ini");
@@ -35,7 +36,7 @@ constexpr QLatin1StringView kSetAsideDatabase("%1.lost-%2");
 constexpr QLatin1StringView kBranchFolder("branch-%1");
 constexpr QLatin1StringView kEarlierFolder("earlier-%1");
 constexpr QLatin1StringView kArchivedBranches("branches");
-/// The endings of a database and of its companion files.
+/// The file name suffixes of a database and its companion files.
 constexpr std::array kDatabaseSuffixes{"", "-wal", "-shm", "-mark", "-journal"};
 } // namespace stored_name
 
@@ -45,22 +46,27 @@ constexpr QLatin1StringView kTitle("title");
 constexpr QLatin1StringView kBranchFolderKey("branch");
 } // namespace run_ini
 
-/// Returns the part of a name that replaces the pattern's %1; empty if the name does not match.
+/// Returns the part of `name` that matches the %1 in `pattern`, or "" if `name` does not match.
 QString placeholderValueIn(const QString &name, QLatin1StringView pattern)
 {
     const QString part = name.mid(pattern.indexOf(u'%'), name.size() - pattern.size() + 2);
     return pattern.arg(part) == name ? part : QString();
 }
 
-/// Returns the number that replaces the pattern's %1, if it is written as Flotilla does; else 0.
+/// Returns the positive number in `name` that matches the %1 in `pattern`. Returns 0 if `name` does
+/// not match, or if the number is spelled unusually, such as with leading zeros.
 int placeholderNumberIn(const QString &name, QLatin1StringView pattern)
 {
     const int number = placeholderValueIn(name, pattern).toInt();
     return number > 0 && pattern.arg(QString::number(number)) == name ? number : 0;
 }
 
-/// Tells a server's database from a copy or another file with such a name. The list decides. It may be lost,
-/// or lack the server that was created last: then the file's owner decides, or else its companions.
+/// True if `file` is the database of `server`, and not a copy or an unrelated file with that name.
+///
+/// A server in the member list `list` always counts. The list may lack the newest server, so an
+/// unlisted file counts if it has a -mark file and names the right owner. Without a list, the owner
+/// stored in the file decides. If that owner cannot be read either, an empty file or a -mark file
+/// is enough.
 bool isDatabaseOf(const std::string &server, const QString &file,
                   const std::optional<MemberList> &list)
 {
@@ -90,7 +96,8 @@ QString unusedSetAsideName(const QString &database)
     }
 }
 
-/// Returns the files that make up these databases, with the lists of servers and disks.
+/// Returns the existing files of `databases`, including their companion files, and the servers.txt
+/// and disks.txt of `folder`.
 QFileInfoList filesToCopy(const RunDirectory &folder, const QStringList &databases)
 {
     QFileInfoList files{QFileInfo(QDir(folder.path()), stored_name::kMemberList),
@@ -183,7 +190,8 @@ QString RunDirectory::serverFile(const Names &names, NodeId server) const
     if (similar == all.end())
         return filePath(plain);
     const QString hash = QString::number(static_cast<std::uint32_t>(hashOf(own)), 16);
-    const QString distinct = stored_name::kServer.arg(name + u'~' + hash); // no name has a ~
+    // The result cannot collide with another server's file, because no server name contains a ~.
+    const QString distinct = stored_name::kServer.arg(name + u'~' + hash);
     // Existing files take precedence, since a resumed run may name its servers in another order.
     const QStringList existing = QDir(m_path).entryList(QDir::Files);
     const bool isFirst = similar - all.begin() > server.value;
@@ -229,8 +237,9 @@ QString RunDirectory::lockedDatabase() const
 QStringList RunDirectory::branchFolders() const
 {
     if (!lastPlayed().isValid() && !QFileInfo::exists(journalFile()))
-        return {}; // only the window made such folders
-    // It has databases, unless the servers were simulated. A copy of a run also has run.ini.
+        return {}; // Only the window created branch folders, and it never ran here.
+    // A branch folder has databases, unless the servers were simulated. Unlike a user's copy of a
+    // run, it has no run.ini.
     const auto isBranchFolder = [this](const QString &name) {
         const RunDirectory branch(filePath(name));
         return numberOfBranchFolder(name) > 0 && !branch.lastPlayed().isValid()
@@ -247,7 +256,9 @@ Result<QString> RunDirectory::moveBranchFolders(const QString &earlier) const
 {
     const QDir to(QDir(earlier).filePath(stored_name::kArchivedBranches));
     QDir().mkpath(to.path());
-    for (const QString &name : branchFolders()) // after a kill, the live one is still the newest
+    // Move the oldest folder first. If the program is killed halfway, the newest folder is then
+    // still in place.
+    for (const QString &name : branchFolders())
         if (!renamePath(filePath(name), to.filePath(name)))
             return fileError(QStringLiteral("%1 cannot be moved to %2; close the programs that "
                                             "have its files open")
@@ -256,14 +267,15 @@ Result<QString> RunDirectory::moveBranchFolders(const QString &earlier) const
     return to.path();
 }
 
-/// That is the newest one in which all servers were started. The one that run.ini names may be
-/// outdated, deleted or another run's.
+/// Picks the newest branch folder that run.ini names or in which all servers were started. run.ini
+/// alone is not reliable: the folder that it names may be outdated, deleted or from another run.
 QString RunDirectory::latestServerFolder() const
 {
     const QString noted = QSettings(filePath(stored_name::kRunIni), QSettings::IniFormat)
                               .value(run_ini::kBranchFolderKey)
                               .toString();
-    // Both files are written after the start. Folders of earlier versions have no list of members.
+    // The member list and the ledger are both written after the servers have started. The oldest
+    // versions wrote no member list.
     const auto wasStarted = [](const RunDirectory &branch) {
         return branch.memberList() || QFileInfo(branch.ledgerFile()).size() > 0;
     };
@@ -281,7 +293,8 @@ std::optional<PastRun> RunDirectory::describe() const
     auto stored = findSetup(live, ini.value(run_ini::kSetup).toString());
     if (!stored)
         return std::nullopt;
-    // A run with committed entries was played, even if its times are lost. So was one with a damaged mark.
+    // A run with committed entries was played, even if its end time is lost. A damaged -mark file
+    // of the ledger also counts as a sign of commits.
     const bool hasCommitted = WrittenMark(live.ledgerFile()).read().value_or(1) > 0;
     const QDateTime played = lastPlayed();
     return PastRun{m_path,
@@ -335,7 +348,7 @@ std::optional<Error> RunDirectory::setTitle(const QString &title) const
 
 std::optional<MemberList> RunDirectory::memberList() const
 {
-    constexpr qint64 kMostBytes = 65'536; // more than any list has
+    constexpr qint64 kMostBytes = 65'536; // No valid member list is this large.
     QFile file(filePath(stored_name::kMemberList));
     if (file.size() > kMostBytes || !file.open(QIODevice::ReadOnly))
         return std::nullopt;
@@ -363,12 +376,13 @@ QStringList RunDirectory::recordFileNames() const
                                                 stored_name::kRunIni, stored_name::kBranchesIni},
                                                QDir::Files);
     for (const auto &[id, file] : branchJournals())
-        if (endOfJournalFile(file)) // else it is a scenario with such a name
+        if (endOfJournalFile(file)) // Otherwise the file is a user's scenario with such a name.
             names << QFileInfo(file).fileName();
     return names;
 }
 
-/// Returns the names of all but the files of the current branch, and what the system has added.
+/// Returns the names of the directory's entries, except the files of the current branch and files
+/// that the operating system has added.
 QStringList RunDirectory::extraDirEntryNames() const
 {
     QStringList own{stored_name::kLock,        stored_name::kRunIni,
@@ -409,7 +423,8 @@ std::optional<RunSetup> RunDirectory::setupIfNothingHappened() const
     auto journal = readJournal();
     if (!journal || journal->run.end.turnsFirst > 0)
         return std::nullopt;
-    // A record has the setup of the network and of the disks as actions.
+    // A journal stores the initial network and disk options as actions, so these actions do not
+    // count.
     const Recording &actions = journal->run.actions;
     for (std::size_t i = 0; i < actions.size(); ++i)
         if (!std::holds_alternative<act::Net>(actions[i].action)
@@ -475,7 +490,7 @@ Result<Done> RunDirectory::copyServerFilesFrom(const RunDirectory &from) const
             return fileError(
                 QStringLiteral("%1 cannot be replaced; close the program that has it open")
                     .arg(file));
-    for (const QString &file : from.serverFiles()) // a user's file may have that name
+    for (const QString &file : from.serverFiles()) // A user's file may already have that name.
         if (const auto aside = moveDatabaseAside(filePath(QFileInfo(file).fileName())); !aside)
             return aside.error();
     return copyFilesInto(QDir(m_path), filesToCopy(from, from.serverFiles()));
@@ -494,7 +509,8 @@ Result<QString> RunDirectory::preserveChangedFile(const QString &file, FileChang
         return QString();
     if (change != FileChange::Edited || Database::isBeyondRepair(file))
         return moveDatabaseAside(file);
-    // The program that has edited it may still have it open.
+    // Copy the file instead of moving it, because the program that edited it may still have it
+    // open.
     QString copy = unusedSetAsideName(file);
     if (const auto copied = Database::copy(file, copy); !copied)
         return copied.error();
@@ -510,7 +526,7 @@ Result<QString> RunDirectory::moveDatabaseAside(const QString &file)
     };
     const QString aside = unusedSetAsideName(file);
     const bool hadDatabase = exists(file);
-    // A companion that stayed would be taken for the new database's.
+    // Rename the companion files too, or they would be mistaken for those of the new database.
     for (const char *companion : stored_name::kDatabaseSuffixes)
         if (const QString from = file + QLatin1StringView(companion);
             exists(from) && !renamePath(from, aside + QLatin1StringView(companion)))

@@ -24,73 +24,90 @@ class QSettings;
 
 namespace flotilla {
 
-/// The servers, clients and options of a stored run. The servers' state is in their files.
+/// The servers, clients and options of a stored run, without the servers' state, which is in their
+/// databases.
 struct StoredSetup {
     RunSetup setup;
-    bool isGuess = false; ///< some servers are known by the names of their files only
+    bool isGuess = false; ///< True if some servers are known only from the names of their files.
 };
 
 /// The description of a stored run, for listing and opening it.
 struct PastRun {
-    QString root;   ///< the run's directory
-    QString folder; ///< has the servers' files: the root, or an earlier version's branch folder
-    RunSetup setup; ///< without the servers' state
-    bool guessesServers;  ///< for ClusterOptions, if the run is resumed from the servers' files
-    Instant end;          ///< the time that the run has reached; 0 if it was never played
-    QString title;        ///< empty if it has none
-    QDateTime lastPlayed; ///< invalid if the window has never opened it
+    QString root; ///< The run's directory.
+    /// The folder with the servers' files: `root`, or a branch folder of an earlier version.
+    QString folder;
+    RunSetup setup; ///< The setup, without the servers' state.
+    /// The value for ClusterOptions::guessesServers when the run is resumed from the servers'
+    /// files.
+    bool guessesServers;
+    Instant end;   ///< The virtual time that the run has reached; 0 if it was never played.
+    QString title; ///< Empty if the run has no title.
+    /// When run.ini was last written; invalid if the window has never opened the run.
+    QDateTime lastPlayed;
     std::vector<RunBookmark> bookmarks;
 };
 
-/// How the user has left the window of a run.
+/// The view settings that the window restores when it reopens a run.
 struct StoredView {
-    std::optional<double> speed = {};                   ///< empty if the user has chosen none
-    std::vector<std::pair<NodeId, QPointF>> moved = {}; ///< as of LayoutWishes
+    /// The playback speed; empty if the user has not chosen a speed.
+    std::optional<double> speed = {};
+    /// The positions of the servers and clients that the user has dragged; see LayoutWishes::moved.
+    std::vector<std::pair<NodeId, QPointF>> moved = {};
 };
 
-/// The content of a journal.
+/// The content of a journal, the file in which a run is recorded while it is played.
 struct JournalledRun {
     RunRecord run;
-    bool endIsMissing = false;    ///< its last piece is incomplete, and is left out
-    bool isOfEarlierRaft = false; ///< it was written before the latest corrections of Raft
+    /// True if the last block of the file was incomplete, and was ignored.
+    bool endIsMissing = false;
+    /// True if the journal was written before the latest corrections to Flotilla's Raft, so a
+    /// replay may differ.
+    bool isOfEarlierRaft = false;
 };
 
-/// The directory of a stored run: knows the names of all its files, and reads and writes the small
-/// ones. Earlier versions made a branch folder for the servers' files whenever these started again.
+/// The directory of a stored run. This class knows the names of all files in the directory, and
+/// reads and writes the small files. It holds only a path; DataFolder locks the directory while a
+/// run uses it.
 ///
-/// It is a value that holds only a path. DataFolder locks the directory while a run uses it.
+/// Earlier versions of Flotilla put the servers' files into a new subfolder, a "branch folder",
+/// each time the servers were started again.
 class RunDirectory {
 public:
-    /// An empty path means that the run is not stored: create() and run.ini's setters do nothing.
+    /// An empty `path` means that the run is not stored. Then create() and the functions that write
+    /// run.ini do nothing.
     explicit RunDirectory(QString path = {}) : m_path(std::move(path)) {}
 
     [[nodiscard]] const QString &path() const { return m_path; }
 
-    /// Returns the run as the window lists it; empty if the directory holds no run.
+    /// Returns the description of the run for listing and opening it, or nothing if the directory
+    /// holds no run.
     [[nodiscard]] std::optional<PastRun> describe() const;
-    /// Returns the setup for the servers' files in this very directory, ignoring run.ini and branch
-    /// folders. Empty if the directory holds no run.
+    /// Returns the setup that matches the servers' files in this directory, ignoring run.ini and
+    /// branch folders. Returns nothing if the directory holds no run.
     [[nodiscard]] std::optional<StoredSetup> storedSetup() const;
-    /// Returns the record of the current branch. A journal that has lost an action is refused.
+    /// Reads the journal of the current branch. Fails if the journal is damaged or has lost an
+    /// action.
     [[nodiscard]] Result<JournalledRun> readJournal() const;
-    /// Returns the branches, except those whose journal cannot be read. If branches.ini is lost,
-    /// they have no names.
+    /// Reads the run's branches, and skips those whose journal cannot be read. If branches.ini is
+    /// lost, the branches are recovered from their journals, without names.
     [[nodiscard]] PastBranches readBranches() const;
     [[nodiscard]] std::vector<RunBookmark> bookmarks() const;
     [[nodiscard]] StoredView view() const;
-    /// True if a run was recorded here, even if only a part of its record is left.
+    /// True if a run was recorded here: the directory still has a journal, run.ini or branches.ini.
     [[nodiscard]] bool wasRecorded() const { return !recordFileNames().isEmpty(); }
-    /// True if the directory has a recorded run of empty servers in which nothing has happened.
+    /// True if the directory has a recorded run in which nothing has happened yet, and whose
+    /// servers start without any state.
     [[nodiscard]] bool isUnplayed() const;
 
-    /// Creates the directory if necessary, and writes the setup to run.ini. The next three
-    /// functions do nothing until run.ini exists. All four return why it cannot be written.
+    /// Creates the directory if necessary, and writes `setup` to run.ini. setTitle(),
+    /// setBookmarks() and setProgress() do nothing until run.ini exists. All four functions return
+    /// an error if run.ini cannot be written.
     std::optional<Error> create(const RunSetup &setup) const;
     std::optional<Error> setTitle(const QString &title) const;
     std::optional<Error> setBookmarks(const std::vector<RunBookmark> &bookmarks) const;
-    /// Stores the time that was reached, and the view.
+    /// Stores the virtual time `end` that the run has reached, and the view settings, in run.ini.
     std::optional<Error> setProgress(Instant end, const StoredView &view = {}) const;
-    /// Returns when run.ini was last written; invalid if there is none.
+    /// Returns when run.ini was last written, or an invalid time if that file does not exist.
     [[nodiscard]] QDateTime lastPlayed() const;
 
     /// Returns the content of servers.txt; empty if it is missing or damaged.
@@ -98,40 +115,49 @@ public:
     /// Replaces servers.txt. A failure is ignored, since each server's file has a copy.
     void setMemberList(const MemberList &list) const;
 
-    /// Replaces branches.ini, and deletes the journals of branches that were deleted or resumed.
-    /// Returns why it cannot be written; then all files stay.
+    /// Replaces branches.ini. Then deletes the left-N.flotilla journals of deleted branches and of
+    /// the branch that is now current. If branches.ini cannot be written, returns the error and
+    /// deletes nothing.
     [[nodiscard]] std::optional<Error> setBranches(const Branches &branches) const;
-    /// After a kill during a change of branch: keeps the branch that was being left as another one.
+    /// Recovers from a kill during a branch switch. If the journal of the branch that was being
+    /// left differs from the current journal, gives it a new branch number, so that it is kept.
     void preserveOutgoingBranch() const;
     /// Returns the names of the branch folders, oldest first.
     [[nodiscard]] QStringList branchFolders() const;
-    /// Returns the branch folder that an earlier version has used last, or else this directory.
+    /// Returns the folder with the newest servers' files: the branch folder that an earlier version
+    /// used last, or else this directory.
     [[nodiscard]] QString latestServerFolder() const;
-    /// Moves the branch folders to a new folder in `earlier`. Returns its path.
+    /// Moves the branch folders into a new subfolder of the folder `earlier`. Returns the
+    /// subfolder's path.
     [[nodiscard]] Result<QString> moveBranchFolders(const QString &earlier) const;
-    /// Replaces the servers' files, but not the ledger, by copies of those in another directory.
+    /// Replaces the servers' databases, servers.txt and disks.txt by copies of those in `from`. The
+    /// ledger is not changed.
     [[nodiscard]] Result<Done> copyServerFilesFrom(const RunDirectory &from) const;
 
-    /// Moves the record, with its branches and bookmarks, to a new folder earlier-N. Returns its
-    /// path; empty if the record has only a setup. After an error, all files are where they were.
+    /// Moves the recorded run (journals, branches and bookmarks) to a new folder earlier-N, and
+    /// returns that folder's path. Returns "" and moves nothing if nothing beyond a setup was
+    /// recorded. After an error, the files are moved back.
     [[nodiscard]] Result<QString> moveRecordToEarlierFolder() const;
-    /// Copies them, and the databases, to a new folder earlier-N. Returns its path.
+    /// Copies the recorded run and the databases to a new folder earlier-N. Returns that folder's
+    /// path.
     [[nodiscard]] Result<QString> copyToEarlierFolder() const;
-    /// Renames a database and its companion files, so that a new one can be created. Returns the
-    /// new path; empty if there was no database.
+    /// Renames a database and its companion files (such as -wal and -mark), so that a new database
+    /// can be created. Returns the new path, or "" if there was no database.
     [[nodiscard]] static Result<QString> moveDatabaseAside(const QString &file);
-    /// Keeps what another program has made of a database, so that it can be written again. Returns
-    /// the path of what was kept; empty if nothing was there.
+    /// Moves or copies a database that another program has changed to NAME.lost-N, so that `file`
+    /// can be rewritten. Returns the new path, or "" if there was nothing to preserve.
     [[nodiscard]] static Result<QString> preserveChangedFile(const QString &file,
                                                              FileChange change);
-    /// Deletes a database and its companion files. Returns false if one stays.
+    /// Deletes a database and its companion files. Returns false if one of them cannot be deleted.
     static bool removeDatabase(const QString &file);
-    /// Returns the paths of the servers' databases, also of those of which only companions are left.
+    /// Returns the paths of the servers' databases. A missing database is included if its -wal or
+    /// -mark file still exists.
     [[nodiscard]] QStringList serverFiles() const;
-    /// True if deleting the directory would lose more than the current branch: other branches, earlier
-    /// runs, or files and tables that Flotilla has not written.
+    /// True if deleting the directory would lose more than the current branch: other branches,
+    /// earlier runs, or files and tables that Flotilla has not written.
     [[nodiscard]] bool hasAdditions() const;
-    /// Returns the path of a database that another program has locked; empty if there is none.
+    /// Returns the path of a database that another program has locked, or "" if no database is
+    /// locked.
     [[nodiscard]] QString lockedDatabase() const;
 
     [[nodiscard]] static QString ledgerName();
@@ -142,16 +168,16 @@ public:
     [[nodiscard]] QString lockFile() const { return filePath(lockName()); }
     /// Returns the path of the current branch's journal.
     [[nodiscard]] QString journalFile() const;
-    /// Returns the path of a file that exists while the databases may differ from the journal. During
-    /// a change of branch, it has the next journal.
+    /// Returns the path of a marker file that exists while the databases may differ from the
+    /// journal. During a branch switch, the file holds the journal of the new branch.
     [[nodiscard]] QString pendingFile() const;
     /// Returns the path of a branch's journal while another branch is the current one.
     [[nodiscard]] QString journalFile(int branch) const;
-    /// Returns the path of a server's database. If names differ in letter case only, all but the
-    /// first get a suffix, since many file systems would keep one file for them.
+    /// Returns the path of a server's database. If several server names differ only in letter case,
+    /// all except the first get a suffix, because many file systems ignore case.
     [[nodiscard]] QString serverFile(const Names &names, NodeId server) const;
-    /// Returns the servers that have a database here, or the mark or write-ahead log of a lost one.
-    /// A copy, or another file with such a name, is no server.
+    /// Returns the names of the servers that have a database here, or the -mark or -wal file of a
+    /// lost database. A user's copy or an unrelated file with a matching name does not count.
     [[nodiscard]] std::vector<std::string> serversWithFiles() const;
 
 private:
@@ -163,7 +189,9 @@ private:
                                                       const std::function<void(QSettings &)> &edit);
     [[nodiscard]] std::map<int, QString> branchJournals() const;
     [[nodiscard]] QStringList recordFileNames() const;
-    /// Returns the setup of a record that has no time, action, branch or bookmark; else nothing.
+    /// Returns the recorded setup if nothing has happened in the run: no time has passed, and there
+    /// are no branches, no bookmarks, and no actions except network and disk settings. Otherwise
+    /// returns nothing.
     [[nodiscard]] std::optional<RunSetup> setupIfNothingHappened() const;
     [[nodiscard]] QDir makeEarlierFolder() const;
     [[nodiscard]] QStringList extraDirEntryNames() const;

@@ -23,7 +23,8 @@ constexpr QLatin1StringView kIsUndo("isUndo");
 constexpr QLatin1StringView kParting("parting");
 } // namespace branches_ini
 
-/// Returns the time of a branch's first action that the current branch does not share; else 0.
+/// Returns the time of the first action in `branch` that differs from the actions in `current`.
+/// Returns 0 if there is no such action.
 Instant firstDivergingActionTime(const Recording &branch, const Recording &current)
 {
     std::size_t same = 0;
@@ -34,8 +35,8 @@ Instant firstDivergingActionTime(const Recording &branch, const Recording &curre
     return same < branch.size() ? branch[same].at : Instant{};
 }
 
-/// Adds the branches that have a journal but are missing in branches.ini, as children of the
-/// current one.
+/// Adds to `past` the branches that have a journal but are missing from branches.ini. They become
+/// children of the current branch.
 void addUnlistedBranches(const RunDirectory &directory, const std::map<int, QString> &journals,
                          PastBranches &past)
 {
@@ -74,7 +75,8 @@ std::set<int> branchesListedIn(QSettings &ini)
     return ids;
 }
 
-/// Frees the name of a branch's journal. A file that Flotilla has not written like this is kept.
+/// Deletes a branch's journal if branches.ini listed the branch and the file is intact. Any other
+/// file of that name is renamed instead, because it may be a user's file.
 void discardBranchJournal(const QString &file, bool isListed)
 {
     if (!QFile::exists(file))
@@ -89,11 +91,12 @@ void discardBranchJournal(const QString &file, bool isListed)
 
 std::optional<Error> RunDirectory::setBranches(const Branches &branches) const
 {
-    if (branches.all.size() == 1 && !QFile::exists(branchesFile())) { // most runs need no such file
+    // A run with a single branch needs no branches.ini.
+    if (branches.all.size() == 1 && !QFile::exists(branchesFile())) {
         discardBranchJournal(journalFile(branches.current), true);
         return std::nullopt;
     }
-    std::set<int> listed; // until now
+    std::set<int> listed; // The branches that branches.ini listed before this call.
     auto failure = editIni(branchesFile(), [&](QSettings &ini) {
         listed = branchesListedIn(ini);
         ini.clear();
@@ -131,7 +134,8 @@ PastBranches RunDirectory::readBranches() const
     PastBranches past;
     QSettings ini(branchesFile(), QSettings::IniFormat);
     past.facts.current = ini.value(branches_ini::kCurrent, 1).toInt();
-    std::map<int, int> parentOfUnreadable; // it takes over the children
+    // Maps each unreadable branch to its parent, which adopts the unreadable branch's children.
+    std::map<int, int> parentOfUnreadable;
     const int count = ini.beginReadArray(branches_ini::kBranches);
     for (int i = 0; i < count; ++i) {
         ini.setArrayIndex(i);
@@ -155,7 +159,7 @@ PastBranches RunDirectory::readBranches() const
         past.facts.all.push_back(std::move(branch));
     }
     addUnlistedBranches(*this, branchJournals(), past);
-    if (!past.left.empty() && !past.facts.find(past.facts.current)) // branches.ini is damaged
+    if (!past.left.empty() && !past.facts.find(past.facts.current)) // branches.ini is damaged.
         past.facts.all.emplace_back().id = past.facts.current;
     return past;
 }

@@ -1,4 +1,4 @@
-// The window's notes in run.ini: progress, view and bookmarks.
+// Reads and writes what the window stores in run.ini: the time reached, the view and the bookmarks.
 
 #include "servers/data_folder/run_directory.h"
 
@@ -94,7 +94,8 @@ std::vector<RunBookmark> RunDirectory::bookmarks() const
     QSettings ini(runIniFile(), QSettings::IniFormat);
     std::vector<RunBookmark> all;
     const int count = ini.beginReadArray(run_notes::kBookmarks);
-    // The caption of a bookmark that names no branch may be about any of them.
+    // If the run has several branches, a bookmark without a stored branch may belong to any of
+    // them, so its caption may not fit the current branch.
     const bool isBranchUnknown = count > 0 && !branchJournals().empty();
     for (int i = 0; i < count; ++i) {
         ini.setArrayIndex(i);

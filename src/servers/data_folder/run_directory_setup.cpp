@@ -13,7 +13,8 @@ namespace {
 
 using StoredMembers = std::vector<MemberList::Member>;
 
-/// Returns the servers that have files, as voters, S2 before S10.
+/// Returns the servers that have a database in `files`, all as voters, in natural order (S2 before
+/// S10).
 StoredMembers membersWithFiles(const RunDirectory &files)
 {
     QStringList names;
@@ -26,7 +27,7 @@ StoredMembers membersWithFiles(const RunDirectory &files)
     return members;
 }
 
-/// Returns the server or member of that name, or nullptr.
+/// Returns the item of `servers` that has the given `name`, or nullptr.
 template <typename Server>
 const Server *serverNamed(const std::vector<Server> &servers, const std::string &name)
 {
@@ -41,7 +42,8 @@ bool setupHasAllMembers(const RunSetup &setup, const StoredMembers &members)
     });
 }
 
-/// Returns the setup in the journal with the servers that were created later, without their state.
+/// Returns the journal's setup, extended by the servers that its actions create, and without the
+/// servers' state. Returns nothing if the journal cannot be read.
 std::optional<RunSetup> setupInJournal(const RunDirectory &directory)
 {
     auto journal = directory.readJournal();
@@ -58,7 +60,7 @@ std::optional<RunSetup> setupInJournal(const RunDirectory &directory)
     return setup;
 }
 
-/// Returns the setup with these servers and voters in place of its own.
+/// Returns a copy of `setup` whose servers and voters are replaced by `members`.
 RunSetup setupWithMembers(const RunSetup &setup, const StoredMembers &members)
 {
     RunSetup result = setup;
@@ -83,7 +85,9 @@ std::optional<StoredSetup> RunDirectory::storedSetup() const
     return findSetup(*this, {});
 }
 
-/// Applies the order of precedence that README.md states under "Members of a run".
+/// Reconstructs the run's setup from the servers' files in `files`, the scenario lines `setupLines`
+/// from run.ini, and the journal. README.md gives the precedence of these sources under "Members of
+/// a run".
 std::optional<StoredSetup> RunDirectory::findSetup(const RunDirectory &files,
                                                    const QString &setupLines) const
 {
@@ -102,7 +106,8 @@ std::optional<StoredSetup> RunDirectory::findSetup(const RunDirectory &files,
         members = MemberList::of({}, setup->names(), setup->voters).servers;
     for (const MemberList::Member &member : withFiles)
         if (!serverNamed(members, member.name))
-            members.push_back({member.name, false}); // created later, so without a vote
+            // This server was created during the run, so it is not an initial voter.
+            members.push_back({member.name, false});
     if (members.empty() || members.size() > kMaxServers)
         return std::nullopt;
 

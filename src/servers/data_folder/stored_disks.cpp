@@ -44,7 +44,7 @@ Result<Done> storeDisks(const RunDirectory &folder, const Engine &run)
 
 Result<std::vector<act::Disk>> storedDisks(const RunDirectory &folder, const Names &names)
 {
-    constexpr qint64 kMostBytes = 65'536; // more than the lines of all servers have
+    constexpr qint64 kMostBytes = 65'536; // No valid disks.txt is this large.
     std::vector<act::Disk> actions;
     QFile file(folder.diskOptionsFile());
     if (!file.exists())

@@ -10,13 +10,14 @@ namespace flotilla {
 
 class Engine;
 
-/// Returns the actions that give the disks of a new run the options that they have in this one.
+/// Returns the `disk` actions that recreate the current disk options of `run` in a new run.
 [[nodiscard]] std::vector<act::Disk> diskOptionActionsOf(const Engine &run);
 
-/// Replaces disks.txt, which has these actions as scenario lines. Without any, it is deleted.
+/// Writes the disk options of `run` to disks.txt, as scenario lines. Deletes the file if all disks
+/// have the default options.
 [[nodiscard]] Result<Done> storeDisks(const RunDirectory &folder, const Engine &run);
 
-/// Returns the actions in disks.txt; an empty list if there is no such file.
+/// Returns the actions in disks.txt, or an empty list if the file does not exist.
 [[nodiscard]] Result<std::vector<act::Disk>> storedDisks(const RunDirectory &folder,
                                                          const Names &names);
 

@@ -34,7 +34,7 @@ bool containsName(const std::vector<std::string> &names, const std::string &name
 
 using OpenedStores = std::vector<Result<std::unique_ptr<NodeStore>>>;
 
-/// Returns the cluster that is named most often; of those that are named equally often, the first.
+/// Returns the most frequent cluster id in `clusters`. In a tie, the earliest wins.
 QString mostFrequentCluster(const QStringList &clusters)
 {
     const auto most = std::ranges::max_element(
@@ -42,12 +42,13 @@ QString mostFrequentCluster(const QStringList &clusters)
     return most == clusters.cend() ? QString() : *most;
 }
 
-/// A list only grows, so the longest one of a cluster is the latest.
+/// Returns the latest member list of `cluster`, choosing among `list` and the copies in `stores`. A
+/// member list only grows, so the longest is the latest.
 std::optional<MemberList> longestMemberList(std::optional<MemberList> list,
                                             const OpenedStores &stores, const QString &cluster)
 {
     if (list && list->cluster != cluster)
-        list.reset(); // another run's
+        list.reset(); // The list belongs to another run.
     for (const auto &store : stores)
         if (auto copy = store ? (*store)->members() : std::nullopt;
             copy && copy->cluster == cluster
@@ -56,7 +57,8 @@ std::optional<MemberList> longestMemberList(std::optional<MemberList> list,
     return list;
 }
 
-/// A run's beginning can be written down with what follows on a snapshot, and no more.
+/// Returns `state` without the log entries that its snapshot covers. A journal's setup can only
+/// express entries that follow the snapshot.
 PersistentState trimmedToSnapshot(PersistentState state)
 {
     if (Log &log = state.log; log.snapshot())
@@ -102,18 +104,19 @@ public:
 
 private:
     [[nodiscard]] QString fileOf(NodeId id) const { return m_folder.serverFile(m_names, id); }
-    /// Of whichever cluster, as long as none has been found.
+    /// Opens the file of the server `id`. Until the run's cluster id is known, a file of any
+    /// cluster is accepted.
     [[nodiscard]] Result<std::unique_ptr<NodeStore>> openStore(NodeId id) const
     {
         return NodeStore::open(fileOf(id), {m_run.cluster, QString::fromStdString(m_names.of(id))},
                                m_durability, IfMissing::Refuse);
     }
 
-    /// Returns the cluster to which most files belong. If two have as many, the list of servers decides,
+    /// Returns the id of the cluster to which most files belong. In a tie, servers.txt decides, and
     /// then the ledger.
     [[nodiscard]] QString findClusterId() const
     {
-        QStringList clusters; // by file
+        QStringList clusters; // One cluster id per file.
         if (m_memberList)
             clusters << m_memberList->cluster;
         if (const auto owner = Database::ownerOf(m_folder.ledgerFile()))
@@ -124,8 +127,9 @@ private:
         return mostFrequentCluster(clusters);
     }
 
-    /// Folders of earlier versions have no list: there every server with a file takes part, and one
-    /// without may have lost it.
+    /// Fails unless the setup names exactly the stored run's servers. A folder of an earlier
+    /// version has no member list. There the setup must name every server that has a file, but may
+    /// name more servers, whose files may be lost.
     [[nodiscard]] Result<Done> checkServerNames() const
     {
         std::vector<std::string> known = m_folder.serversWithFiles();
@@ -166,7 +170,8 @@ private:
     {
         return QString::fromStdString(m_names.of(servers, ", "));
     }
-    /// Returns the configuration that a server acts on.
+    /// Returns the latest configuration in the log of `server`, or the initial voters if the log
+    /// has no configuration.
     [[nodiscard]] Configuration activeConfigurationOf(const ServerSetup &server) const
     {
         const auto members = server.state.log.members();
@@ -177,7 +182,7 @@ private:
         return *std::ranges::max_element(
             m_run.setup.servers, {}, [](const ServerSetup &one) { return endOf(one.state.log); });
     }
-    /// Returns all servers that a configuration in one of the logs names.
+    /// Returns all servers that appear in a configuration in any server's log or snapshot.
     [[nodiscard]] NodeSet serversNamedInLogs() const
     {
         NodeSet named;
@@ -191,7 +196,8 @@ private:
         return named;
     }
 
-    /// Says who votes if that is unexpected or uncertain. named: the voters that the setup had.
+    /// Adds a note that lists the voters, if they are uncertain or differ from what the caller
+    /// expected. `named` holds the voters of the caller's setup.
     void noteUnexpectedVoters(NodeSet named)
     {
         const NodeSet voters = activeConfigurationOf(serverWithNewestLog()).allVoters();
@@ -204,8 +210,10 @@ private:
                 << QStringLiteral("the run continues with its own voters: %1").arg(namesOf(voters));
     }
 
-    /// Files without a list of servers are of a version that did not save a vote for a server that was created
-    /// later. If such a server may have been a candidate in a file's term, the vote of that term counts as given.
+    /// Restores votes that an earlier version may have failed to save. That version wrote no member
+    /// list into a server's file, and did not save a vote for a server that was created later. If
+    /// such a server may have been a candidate in the file's term, the vote counts as given to that
+    /// server.
     void addMissingVotes()
     {
         std::vector<ServerSetup> &servers = m_run.setup.servers;
@@ -255,13 +263,15 @@ private:
     {
         auto &store = m_stores[id.value];
         if (store && (*store)->owner().cluster != m_run.cluster)
-            store = openStore(id); // which is refused now, and says why
+            store = openStore(id); // This fails, with an error that names the other cluster.
         if (!store)
             return store.error();
         return (*store)->load([&](std::string_view name) { return m_names.find(name); });
     }
 
-    /// A log names members by their place in the list of servers.
+    /// Fails if the logs contain a configuration, and the order of the setup's servers is wrong or
+    /// only guessed. The order matters because a configuration refers to servers by their position
+    /// in the member list.
     [[nodiscard]] Result<Done> checkServerOrder() const
     {
         const NodeSet named = serversNamedInLogs();
@@ -289,7 +299,8 @@ private:
                 .arg(QDir::toNativeSeparators(m_folder.path()), commaSeparatedNames(first)));
     }
 
-    /// The ledger tells what was committed; the servers' logs have it as well, so it may be lost.
+    /// Reads the intact rows of the ledger. A missing or changed ledger is not an error, because
+    /// the servers' logs also have the committed entries.
     [[nodiscard]] Result<Done> readLedger()
     {
         const auto change = LedgerFile::changeOf(m_folder.ledgerFile(), m_run.cluster);
@@ -302,8 +313,9 @@ private:
         return Done{};
     }
 
-    /// Behind a changed row, the checksums of another run's rows fit as well. If one row contradicts
-    /// the newest log, only those count that the log confirms.
+    /// Drops ledger rows that may come from another run. Such rows can have valid checksums if they
+    /// follow a changed row. If any row contradicts the newest log, only the rows that this log
+    /// confirms are kept.
     void dropForeignRows()
     {
         const Log &log = serverWithNewestLog().state.log;
@@ -317,7 +329,8 @@ private:
             std::erase_if(m_run.setup.ledger, std::not_fn(isConfirmed));
     }
 
-    /// Returns the voters of a server's configuration of which too few would vote for it; none if it can win.
+    /// Returns the set of voters in which `candidate` cannot get a majority, by the configuration
+    /// in its own log. Returns an empty set if the candidate can win.
     [[nodiscard]] NodeSet votersLackingMajority(const ServerSetup &candidate) const
     {
         NodeSet votes;
@@ -328,12 +341,13 @@ private:
         return votersWithoutMajority(activeConfigurationOf(candidate), votes);
     }
 
-    /// Some server has to be able to win an election, by the members in its own log.
+    /// Fails if so many files are lost that no server can win an election, each by the
+    /// configuration in its own log.
     [[nodiscard]] Result<Done> checkLeaderIsElectable() const
     {
         for (const ServerSetup &server : m_run.setup.servers)
             if (server.isLost && server.options.isOff(Rule::RefuseDamaged))
-                return Done{}; // it can start with what is left
+                return Done{}; // This server can start with what is left of its file.
         for (const NodeId id : m_names.serverIds())
             if (const ServerSetup &server = m_run.setup.servers[id.value];
                 !server.isLost && mayStartElections({id, m_run.setup.voters}, server.state.log, {})
@@ -342,7 +356,7 @@ private:
         const NodeSet voters = votersLackingMajority(serverWithNewestLog());
         std::vector<std::string> lost;
         QStringList files;
-        std::string why; // of the first one
+        std::string why; // The error of the first lost voter.
         for (const StoredRun::Lost &each : m_run.lost)
             if (voters.contains(each.server)) {
                 lost.push_back(m_names.of(each.server));
@@ -362,7 +376,8 @@ private:
                      Fault::Environment};
     }
 
-    /// Without a majority's files.
+    /// Returns sentences that say which entries are known to be committed, and where they still
+    /// exist. They end the error message for a run that has lost a majority's files.
     [[nodiscard]] QString knownCommitsWords() const
     {
         const auto longest =
@@ -385,8 +400,9 @@ private:
             .arg(RunDirectory::ledgerName(), unknown);
     }
 
-    /// Whoever stands for election votes for itself first. So a server can't have voted for another one
-    /// in a later term than any of the others has been in.
+    /// Gives each server whose file is lost the highest term of all servers. The lost server cannot
+    /// have voted for a surviving server in a higher term, because a candidate saves its term and
+    /// vote before it requests votes.
     void setTermsOfLostServers()
     {
         Term highest;
@@ -397,12 +413,13 @@ private:
                 server.state.currentTerm = highest;
     }
 
-    /// With rule.refuseDamaged=off, a server starts with what is left of its file.
+    /// Reads what is left of each unusable file. With `rule.refuseDamaged=off`, the server starts
+    /// from that state.
     void salvageLostFiles()
     {
         for (const StoredRun::Lost &lost : m_run.lost) {
             ServerSetup &server = m_run.setup.servers[lost.server.value];
-            m_stores[lost.server.value] = lost.why; // closes the file
+            m_stores[lost.server.value] = lost.why; // Replacing the store closes the file.
             auto left = NodeStore::salvage(
                 fileOf(lost.server), {m_run.cluster, QString::fromStdString(server.name)},
                 m_durability, [&](std::string_view name) { return m_names.find(name); });
@@ -417,7 +434,7 @@ private:
     const bool m_areServersGuessed;
     const Names m_names;
     std::optional<MemberList> m_memberList;
-    OpenedStores m_stores; ///< by server
+    OpenedStores m_stores; ///< The opened file of each server, or the error, indexed by server id.
     StoredRun m_run;
 };
 

@@ -16,31 +16,36 @@
 
 namespace flotilla {
 
-/// What an earlier run has left in a data folder, to go on from.
+/// The state that an earlier run has left in a data folder, from which a new run can resume.
 struct StoredRun {
     struct Lost {
         NodeId server;
         Error why;
     };
 
-    RunSetup setup;               ///< with every server's state and the ledger's rows
-    QString cluster;              ///< as in FileOwner
-    std::vector<Lost> lost;       ///< servers whose file can't be used; they begin down
-    QStringList notes;            ///< what else is to be known, in sentences
-    FileChange ledgerChange = {}; ///< if there is one, the setup has the sound rows
+    RunSetup setup;         ///< The setup, with every server's state and the ledger's rows.
+    QString cluster;        ///< The cluster's id, as in FileOwner::cluster.
+    std::vector<Lost> lost; ///< The servers whose file is unusable. They start as crashed.
+    QStringList notes;      ///< Further messages for the user.
+    /// How another program has changed leader_logs.db. After a change, `setup` has only the intact
+    /// rows.
+    FileChange ledgerChange = {};
 };
 
-/// Reads the files of the servers that the setup names. One that is missing, empty, damaged or foreign
-/// doesn't keep the others from going on, as long as they can elect a leader. Who has a vote is what the
-/// run knows, not what the setup says.
+/// Reads the files of the servers that `setup` names. A missing, empty, damaged or foreign file is
+/// tolerated as long as the other servers can elect a leader. The stored voters override the voters
+/// in `setup`.
 ///
-/// Refused: other servers than the run's, presets, a majority whose files are lost, and a good file that
-/// can't be written now (Database::isObstructed). isGuess: the setup's servers are a guess; that is refused
-/// if the logs name members and no file lists the servers.
+/// Fails if `setup` names other servers than the stored run or presets their state, if a majority's
+/// files are lost, or if a file cannot be written now (Database::isObstructed()).
+///
+/// `isGuess` says that the servers in `setup` were guessed from file names. The function then also
+/// fails if the logs contain a configuration and no file lists the servers.
 [[nodiscard]] Result<StoredRun> readStoredRun(const RunDirectory &folder, RunSetup setup,
                                               Durability durability, bool isGuess = false);
 
-/// Returns the servers of the run in a folder, from servers.txt or else from the copies in their files.
+/// Returns the member list of the run in `folder`, from servers.txt or else from the copies in the
+/// servers' files. Returns nothing if no list can be read.
 [[nodiscard]] std::optional<MemberList> storedMembers(const RunDirectory &folder);
 
 } // namespace flotilla

@@ -8,8 +8,8 @@ class QString;
 
 namespace flotilla {
 
-/// Returns the port of an address such as "127.0.0.1:7001". Addresses of other machines are refused: servers
-/// accept connections from their own machine only.
+/// Returns the port of an address such as "127.0.0.1:7001". Fails for any host except 127.0.0.1 and
+/// localhost, because the servers accept only local connections.
 [[nodiscard]] Result<quint16> portOnThisMachine(const QString &address);
 
 } // namespace flotilla

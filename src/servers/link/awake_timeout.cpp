@@ -4,7 +4,8 @@ namespace flotilla {
 
 namespace {
 
-/// The first tick may come at any time after start(), so it does not count.
+/// The number of timer intervals in one timeout. The first tick may come at any time after start(),
+/// so the timeout expires one tick later than this number.
 constexpr int kTicksPerTimeout = 4;
 
 } // namespace

@@ -9,31 +9,33 @@
 
 namespace flotilla {
 
-/// A timeout for an answer that another thread or program owes. It counts ticks, so that a machine
-/// which sleeps through the night uses up one of them and not the timeout.
+/// A timeout for an answer from another thread or program, which does not expire merely because the
+/// computer was suspended. It counts timer ticks, so a long suspension uses up only one tick.
 ///
 /// start() and stop() are cheap enough to be called around every wait.
 class AwakeTimeout final : public QObject {
     Q_OBJECT
 public:
-    /// Expires after `timeout`, or up to a quarter later.
+    /// Creates a timeout that expires between 1 and 1.25 times `timeout` after start().
     explicit AwakeTimeout(std::chrono::milliseconds timeout, QObject *parent = nullptr);
 
-    /// Counts from 0.
+    /// Starts the timeout from the beginning.
     void start();
     void stop() { m_isCounting = false; }
     [[nodiscard]] bool isCounting() const { return m_isCounting; }
-    /// Starts over, if it is counting.
+    /// Restarts the timeout if it is running. A stopped timeout stays stopped.
     void restart() { m_ticks = 0; }
-    /// A quarter of the timeout has passed. The timer calls it; a test may stand in for the timer.
+    /// Counts one tick, which is a quarter of the timeout. The timer calls this; it is public so
+    /// that a test can replace the timer.
     void tick();
 
 Q_SIGNALS:
-    /// Emitted once for each start().
+    /// Emitted when the timeout expires, at most once per start().
     void expired();
 
 private:
-    QTimer m_timer; ///< runs on for a tick after stop(), which saves starting it for every wait
+    /// Keeps running for one tick after stop(), so that it need not be started for every wait.
+    QTimer m_timer;
     bool m_isCounting = false;
     int m_ticks = 0;
 };

@@ -4,8 +4,9 @@
 
 namespace flotilla {
 
-/// The first time the file is given the state that the run begins with, and after a save that failed
-/// the one that counts; else it is asked for its own.
+/// Opens the server's file, and returns the state that it holds. The state `disk` is written to the
+/// file beforehand if `first` is true. It is also written after a failed save, which may have
+/// reached the file although the engine discarded it. A server without a file gets `disk` back.
 Result<PersistentState> Node::openStore(const PersistentState &disk, bool first, const Names &names,
                                         FileUse use)
 {
@@ -41,7 +42,8 @@ Result<PersistentState> Node::openStore(const PersistentState &disk, bool first,
 
 void Node::replaceFile(const PersistentState &state, const FileDamage &damage, const Names &names)
 {
-    // With a damage, the file may have one already, so that it cannot be opened as it is.
+    // If there is damage to apply, the file may already be damaged and impossible to open, so it is
+    // emptied first.
     report::FileAnswer replaced{
         writeFile(state, damage, names, damage.any() ? FileUse::Renew : FileUse::Write)};
     m_store.reset();
@@ -85,7 +87,8 @@ void Node::checkFile(const PersistentState &saved)
                 m_store->load([this](std::string_view name) { return m_names.find(name); });
             return state && *state == saved;
         });
-        m_fileChange = change ? *change : FileChange::None; // the next save tells of a lock
+        // If the file is locked, the next save reports that.
+        m_fileChange = change ? *change : FileChange::None;
         if (m_fileChange == FileChange::None)
             m_store->database().flush();
         else
@@ -94,8 +97,9 @@ void Node::checkFile(const PersistentState &saved)
     tell(report::FileAnswer{Done{}, m_fileChange});
 }
 
-/// Commits all state saved by one order in one transaction, before any of its messages is sent:
-/// what a message promises has to be on the disk (Figure 2, State).
+/// Commits all state that the turns of one request have saved, in one transaction. This happens
+/// before their messages are sent, because a server must persist its state before it responds
+/// (Figure 2, State).
 Result<Done> Node::save(const Turns &turns)
 {
     std::optional<SaveOrder> order;
@@ -108,7 +112,7 @@ Result<Done> Node::save(const Turns &turns)
         const auto from = facts->save->logFrom;
         if (from && (!order->logFrom || *from < *order->logFrom))
             order->logFrom = from;
-        order->state = facts->save->state; // the last one stands
+        order->state = facts->save->state; // The state of the last save wins.
     }
     if (!order || m_options.storeFile.isEmpty())
         return Done{};

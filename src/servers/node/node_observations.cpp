@@ -11,7 +11,7 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the number that `top -H` has for the calling thread; 0 on other systems.
+/// Returns the Linux id of the calling thread, as `top -H` shows it. Returns 0 on other systems.
 std::uint64_t systemThreadId()
 {
 #ifdef __linux__
@@ -24,7 +24,8 @@ std::uint64_t systemThreadId()
 
 } // namespace
 
-/// isSaved: what the turns had to save is in the file.
+/// Returns one Observation for each of `turns`. `isSaved` is true if the state that these turns
+/// saved was written to the file.
 std::vector<Observation> Node::observe(const Turns &turns, bool isSaved)
 {
     std::vector<Observation> observed;

@@ -1,4 +1,5 @@
-// Files that may be another program's, and what other programs have added to Flotilla's.
+// The functions of Database that deal with other programs: they inspect files of unknown origin,
+// and find what other programs have added to Flotilla's databases.
 
 #include "servers/sqlite/database.h"
 
@@ -8,13 +9,15 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the tables of a kind of file as an SQL list.
+/// Returns the names of Flotilla's own tables in a file of this `kind`, as an SQL list for use
+/// after IN.
 QString sqlTableListOf(const FileKind &kind)
 {
     return QStringLiteral("('owner', '%1')").arg(kind.tables.join(QStringLiteral("', '")));
 }
 
-/// Beside an empty file, SQLite deletes the write-ahead log.
+/// True if `file` is a regular, non-empty file. Opening an empty database would make SQLite delete
+/// the write-ahead log beside it.
 bool isSafeToOpen(const QString &file)
 {
     const QFileInfo info(file);
@@ -30,7 +33,7 @@ QVariantList Database::peek(const QString &file, const QString &statement, int c
     Database database(file, {}, {});
     if (hasEmptyLog(file))
         database.setReadOnly();
-    database.m_database.open(); // or the query fails
+    database.m_database.open(); // If opening fails, the query below fails too.
     database.setPatience(kShortLock);
     QSqlQuery query(database.m_database);
     QVariantList row;
@@ -77,7 +80,8 @@ void Database::leaveEmptyLog(const QString &file)
         (void)database.value(QStringLiteral("SELECT count(*) FROM sqlite_master"));
 }
 
-/// Only a file without a write-ahead log can be, as version 0.6.0 has left its ledgers.
+/// Returns the error for a file that cannot be written because another program is reading it. A
+/// reader can block only a file that is not in WAL mode, such as a ledger left by version 0.6.0.
 Error Database::heldByReader() const
 {
     return error(QStringLiteral("another program is reading it"),
@@ -103,7 +107,9 @@ QStringList Database::addedIndexes(const FileKind &kind) const
                  + sqlTableListOf(kind));
 }
 
-/// SQLite names the columns of such an index, and the index itself only if it has an expression.
+/// Returns an error that names the UNIQUE index, added by another program, that rejected a row.
+/// Returns nothing if no such index matches SQLite's message `sqliteSays`. That message lists the
+/// index's columns, and names the index itself only if the index is on an expression.
 std::optional<Error> Database::refusalByIndex(const QString &sqliteSays) const
 {
     const QStringList names = texts(

@@ -19,7 +19,8 @@ void Database::beginWatch()
     m_logStamp = stampOfWalFile(m_file);
 }
 
-/// Returns -1 if the file cannot be read.
+/// Returns SQLite's `PRAGMA data_version`, which changes when another connection commits. Returns
+/// -1 if the file cannot be read.
 qint64 Database::dataVersion()
 {
     const bool isRead = m_askVersion.exec() && m_askVersion.next();
@@ -41,7 +42,7 @@ bool Database::flush()
         return true;
     if (const FileStamp now = FileStamp::of(m_file);
         !m_hasWritten && now.isSameFile(m_stamp) && now != m_stamp)
-        return false; // its content may be another program's
+        return false; // Another program may have overwritten the file.
     const auto patience = m_patience;
     setPatience({});
     QSqlQuery query(m_database);
@@ -60,14 +61,15 @@ Result<FileChange> Database::outsideChange(const std::function<bool()> &isAsWrit
 {
     const FileStamp now = FileStamp::of(m_file);
     if (!now.isSameFile(m_stamp)) {
-        flush(); // the write-ahead log belongs to the file that has gone
+        flush(); // Empty the write-ahead log, which belongs to the old file.
         return now.exists ? FileChange::Replaced : FileChange::Deleted;
     }
     if (m_logStamp.exists && !stampOfWalFile(m_file).isSameFile(m_logStamp))
         return FileChange::Edited;
     const qint64 version = dataVersion();
     if (version != m_dataVersion || (!m_hasWritten && now != m_stamp)) {
-        (void)run(QStringLiteral("PRAGMA shrink_memory")); // reads the pages again
+        // Drop SQLite's page cache, so that it reads the file again.
+        (void)run(QStringLiteral("PRAGMA shrink_memory"));
         const bool isOurs = hasOwner();
         if (!isOurs && isLocked(m_file))
             return error(QStringLiteral("another program has locked it"),

@@ -6,15 +6,18 @@
 
 namespace flotilla {
 
-/// What another program has done to a database that is in use.
+/// How another program has changed a database.
 enum class FileChange { None, Deleted, Replaced, Edited };
 
-/// What the file system says about a file. Taking it does not open the file, which would end
-/// SQLite's locks on it.
+/// A file's metadata, for detecting changes by other programs. It is read without opening the file,
+/// because closing the file again would release SQLite's locks on it.
 struct FileStamp {
     bool exists = false;
-    std::uint64_t inode = 0; ///< 0 on Windows, where an open file keeps its name
+    /// The inode number; 0 on Windows, where an open file cannot be replaced.
+    std::uint64_t inode = 0;
     std::int64_t size = 0;
+    /// The status change time in nanoseconds on Unix; elsewhere the modification time in
+    /// milliseconds.
     std::int64_t changeTime = 0;
 
     [[nodiscard]] static FileStamp of(const QString &file);

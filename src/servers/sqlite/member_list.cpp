@@ -8,7 +8,7 @@ namespace flotilla {
 namespace {
 
 constexpr std::string_view kVoterPrefix = "voter ";
-constexpr std::string_view kNonVoterPrefix = "server "; // without a vote
+constexpr std::string_view kNonVoterPrefix = "server ";
 constexpr std::string_view kClusterPrefix = "cluster ";
 constexpr std::string_view kChecksumPrefix = "# checksum ";
 

@@ -13,8 +13,9 @@
 
 namespace flotilla {
 
-/// The servers of a run in the order in which logs refer to them, and which of them voted at its beginning.
-/// The list is in a small file beside theirs, since one of these may be lost. Each of them has a copy.
+/// The servers of a run, in the order by which logs refer to them, and which of them were voters at
+/// the start. The list is stored in servers.txt, because any server's database may be lost. Each
+/// server's database also has a copy.
 struct MemberList {
     struct Member {
         std::string name;
@@ -22,13 +23,13 @@ struct MemberList {
         bool operator==(const Member &) const = default;
     };
 
-    QString cluster; ///< as in FileOwner
+    QString cluster; ///< The cluster's id, as in FileOwner::cluster.
     std::vector<Member> servers;
 
     [[nodiscard]] static MemberList of(const QString &cluster, const Names &names, NodeSet voters);
-    /// Returns the list that text() has written; empty if the text is another.
+    /// Parses the output of text(). Returns nothing if the checksum is missing or wrong.
     [[nodiscard]] static std::optional<MemberList> parse(std::string_view text);
-    /// Returns the list as lines with a checksum.
+    /// Returns the list as lines of text, followed by a checksum line.
     [[nodiscard]] std::string text() const;
 };
 

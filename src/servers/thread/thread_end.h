@@ -10,17 +10,19 @@
 
 namespace flotilla {
 
-/// Tells the thread sanitizer that a thread has ended, and does nothing in other builds.
+/// Makes the end of a thread visible to ThreadSanitizer. In other builds it does nothing.
 ///
-/// If the thread ends before QThread::wait() is called, that takes only a lock of Qt's, which the
-/// sanitizer cannot see.
+/// If a thread ends before QThread::wait() is called, wait() synchronizes only through a lock
+/// inside Qt, which the sanitizer cannot see.
 class TsanThreadEndSync {
 public:
 #if defined(__SANITIZE_THREAD__)
-    /// To be called in the thread.
+    /// Makes wait() return when the calling thread ends. Call this in the thread that is about to
+    /// end.
     void registerThread()
     {
-        // Its destructor makes the future ready, after Qt has deleted the thread's objects.
+        // The promise's destructor makes the future ready when the thread exits, after Qt has
+        // deleted the thread's objects.
         thread_local const std::promise<void> life = std::move(m_endPromise);
     }
     void wait()
@@ -37,11 +39,12 @@ private:
 #endif
 };
 
-/// Ends a thread after a last request, and waits for that. `post(quit)` sends the request, which
-/// has to call `quit()` on the thread.
+/// Ends `thread` after one last request, and waits until the thread has ended. `post(quit)` must
+/// queue that request, and the request must call `quit()` in the thread.
 ///
-/// The thread lives until `post` has returned. Qt queues an event first, and then wakes the thread's
-/// event dispatcher without a lock. A thread that ends in between has deleted that dispatcher.
+/// A mutex keeps the thread alive until `post` has returned. Qt first queues an event, and then
+/// wakes the thread's event dispatcher without holding a lock. A thread that ended between these
+/// two steps would already have deleted that dispatcher.
 template <typename Post>
 void endThread(QThread &thread, const Post &post)
 {
