@@ -15,11 +15,13 @@ namespace flotilla {
 
 namespace {
 
-/// In another course of events, the id of a message belongs to another message.
+/// True if `action` targets individual messages. It cannot be repeated, because the same ids belong
+/// to other messages in another branch.
 bool targetsSingleMessages(const Action &action)
 {
+    // An injected message from a client is an external client's command, which can be repeated.
     if (const auto *inject = std::get_if<act::Inject>(&action))
-        return !inject->message.from.isClient(); // that is the command of an external client
+        return !inject->message.from.isClient();
     return std::visit(
         [](const auto &one) {
             if constexpr (requires { one.match; })
@@ -46,8 +48,8 @@ bool alignsAllTimers(const Action &action)
     return timers != nullptr && timers->align && timers->servers.empty();
 }
 
-/// A client that the branch has added shifts the ids of later ones. Returns nothing if the action
-/// would meet an endpoint of another name.
+/// Returns `action` with its client ids mapped to the branch, where an added client shifts the ids
+/// of later ones. Returns nothing if the action would reach an endpoint of another name.
 std::optional<Action> withClientIdsMapped(const Names &inBranch, const Action &action,
                                           const Names &inParent)
 {
@@ -89,7 +91,8 @@ Role plainRoleOf(const ServerView &server)
     return seeksVotes(server.status.role) ? Role::Candidate : server.status.role;
 }
 
-/// Of several servers, the parent's leader matters most.
+/// Returns a server of `action` whose role differs from its role in the parent. If there are
+/// several, the parent's leader is preferred.
 std::optional<RepeatReport::RoleMismatch> roleMismatchIn(const Action &action, const Engine &engine,
                                                          const ClusterView &parent)
 {
@@ -130,7 +133,8 @@ ActionRepeater::ActionRepeater(BackendCheckpointPtr parent, const BranchDiff &di
         const RecordedAction &done = m_parentEndState.recording[number];
         if (branch.isUndo && done.at == branch.parting
             && actionText(done.action, m_parentEndState.names) == branch.cause.toStdString()) {
-            skip(number, SkipReason::OverwritesBranchSetting); // the change is to do without it
+            // The branch exists to leave out this action.
+            skip(number, SkipReason::OverwritesBranchSetting);
             continue;
         }
         m_actionsToRepeat.push_back(done);
@@ -167,7 +171,8 @@ void ActionRepeater::repeat(Engine &engine, std::size_t number)
     if (!action)
         return skip(number, SkipReason::Inapplicable);
     catchUpOnEvents(engine, {number, done.at, done.turnsFirst});
-    // Commands come by the thousand, and need no state unless they name a server.
+    // There can be thousands of commands, so compute the parent's state only for those that name a
+    // server.
     const auto *submit = std::get_if<act::Submit>(&done.action);
     const auto inParent =
         submit != nullptr && !submit->at ? std::nullopt : parentStateBefore(number);
@@ -208,7 +213,9 @@ void ActionRepeater::repeatOrdinaryAction(Engine &engine, std::size_t number, Ac
         m_report.roleMismatches.push_back(*role);
 }
 
-/// The delivery of the parent's heartbeats is left out, and the alignment brings those of this branch.
+/// Repeats a click that causes a split vote. Such a click may first deliver the heartbeats in
+/// flight, and then aligns the election timers. The parent's delivery is skipped. At the parent's
+/// action that aligns the timers, the whole click is rebuilt for this branch.
 bool ActionRepeater::repeatSplitVote(Engine &engine, std::size_t number,
                                      const ClusterView &inParent)
 {
@@ -234,7 +241,8 @@ bool ActionRepeater::repeatSplitVote(Engine &engine, std::size_t number,
     return true;
 }
 
-/// A click that crashes a leader right after it got a command also drops the entry's messages.
+/// Repeats the drop that belongs to a crash. A click that crashes a leader right after it got a
+/// command also drops the AppendEntries that it has just sent.
 bool ActionRepeater::repeatDropAfterCrash(Engine &engine, std::size_t number,
                                           const ClusterView &inParent)
 {
@@ -258,7 +266,8 @@ bool ActionRepeater::repeatMemberChange(Engine &engine, std::size_t number,
     const auto *reconfig = std::get_if<act::Reconfig>(&action);
     if (!change && reconfig == nullptr)
         return false;
-    // A scenario may ask a deposed leader on purpose, or take a waiting change back.
+    // A scenario may ask a deposed leader on purpose, or withdraw a waiting change. Repeat such an
+    // action literally, if its server has the same configuration in both branches.
     if (!change || (reconfig != nullptr && reconfig->server != leaderAmong(inParent.servers)->id)) {
         if (engine.server(reconfig->server).members != inParent.server(reconfig->server)->members
             || !apply(engine, action))
@@ -280,7 +289,7 @@ bool ActionRepeater::repeatStopOfRemovedServer(Engine &engine, std::size_t numbe
     const NodeId server = crash->server;
     if (const ServerView *leader = leaderAmong(inParent.servers);
         leader != nullptr && leader->members.members().contains(server))
-        return false; // it is joining
+        return false; // The server is joining, not leaving.
     if (m_serversStoppedEarly.contains(server) && !engine.server(server).up) {
         m_serversStoppedEarly.erase(server);
         ++m_report.repeatedCount;

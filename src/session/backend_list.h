@@ -8,19 +8,23 @@ namespace flotilla {
 
 class Backend;
 
-/// Makes a back end that has not started, or says why the source does not apply to it. It is quick and starts
-/// nothing, so that it also serves as a check.
+/// Creates a back end without starting it, or returns why `source` does not suit that back end. A
+/// factory is fast and starts nothing, so it also serves to validate a source.
 using BackendFactory = Result<std::unique_ptr<Backend>> (*)(const RunSource &source);
 
-/// Returns all back ends, by their name in RunSource::engine. Tests may add theirs before the first session opens.
+/// Returns the factories of all back ends, by their name in RunSource::engine. Tests may add their
+/// own before the first session opens.
 [[nodiscard]] QMap<QString, BackendFactory> &backendFactories();
 
-/// Makes the back end that a source names; it starts nothing. An error says why the source cannot be played.
+/// Creates the back end that `source` names, without starting it. An error says why the source
+/// cannot be played.
 [[nodiscard]] Result<std::unique_ptr<Backend>> makeBackend(const RunSource &source);
 
-/// Returns the source of a run on etcd members that are started for it. `etcd/etcd_backend.h` lists the settings.
+/// Returns the source of a run that starts its own etcd members. `etcd/etcd_backend.h` lists the
+/// settings.
 [[nodiscard]] RunSource newEtcdSource(RunSetup setup, QVariantMap settings);
-/// Returns the source of a run that watches an etcd cluster. `etcd/watch_backend.h` lists the settings.
+/// Returns the source of a run that watches an existing etcd cluster. `etcd/watch_backend.h` lists
+/// the settings.
 [[nodiscard]] RunSource watchedEtcdSource(QVariantMap settings);
 
 /// Returns the error of makeBackend(), if there is one.

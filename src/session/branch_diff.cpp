@@ -8,7 +8,7 @@ namespace flotilla {
 
 namespace {
 
-/// True for a command that is not among those seen so far.
+/// True if `entry` is a command that is not in `seen` yet. Adds a client's command to `seen`.
 template <typename Seen>
 bool isUnseenCommand(const Entry &entry, Seen &seen)
 {
@@ -22,7 +22,7 @@ std::uint64_t commandHashOf(const Entry &entry)
     return entry.command ? entry.command->hash : 0;
 }
 
-/// Returns false if the key is not there.
+/// Erases one element with `key`. Returns false if there is none.
 template <typename Container>
 bool eraseFirstOf(Container &all, const typename Container::key_type &key)
 {

@@ -15,30 +15,33 @@ namespace flotilla {
 struct BackendCheckpoint;
 class Engine;
 
-/// Compares the live branch with one that was left. Commands are compared by their texts, and
-/// actions by their lines and times, so work that was done in both branches is in no gap.
+/// Finds the commands and actions that an inactive branch has and the live branch lacks. Commands
+/// are compared by text, and actions by scenario line and time. So work that was done separately in
+/// both branches does not count as a difference.
 class BranchDiff {
 public:
     BranchDiff(const BackendCheckpoint &left, const Engine &live);
 
-    /// Takes in what the live branch has done since the last call.
+    /// Updates the comparison with what the live branch has done since the last call.
     void update(const Engine &live, const Timeline &timeline);
 
     [[nodiscard]] LeftBehind leftBehind() const;
-    /// Returns the last place that both branches had in common at the first comparison.
+    /// Returns the last place that both branches had in common when this object was created.
     [[nodiscard]] const RunPlace &parting() const { return m_lastCommonPlace; }
-    /// Returns the numbers of the actions that only the left branch has, in ascending order.
+    /// Returns the recording indexes of the actions that only the inactive branch has, in ascending
+    /// order.
     [[nodiscard]] std::vector<std::size_t> missingActionIndexes() const;
-    /// Likewise for the live branch.
+    /// Returns the recording indexes of the actions that only the live branch has.
     [[nodiscard]] const std::vector<std::size_t> &liveOnlyActionIndexes() const
     {
         return m_liveOnlyActionIndexes;
     }
-    /// True if one of the missing actions is not before a time.
+    /// True if one of missingActionIndexes() happened at or after `at`.
     [[nodiscard]] bool hasMissingActionFrom(Instant at) const;
 
 private:
-    /// A client that sends a command again can get it into the log twice.
+    /// Pairs of client and operation number. They detect a command that is in the log twice because
+    /// its client has retried.
     using SeenCommands = std::set<std::pair<std::string, std::uint64_t>>;
 
     RunPlace m_lastCommonPlace;

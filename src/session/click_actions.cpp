@@ -12,7 +12,7 @@ struct SplitVote {
     Q_DECLARE_TR_FUNCTIONS(SplitVote)
 };
 
-/// Returns the candidate that a message may help to win, or nullptr.
+/// Returns the candidate that `message` may help to win an election, or nullptr.
 const ServerView *candidateHelpedBy(const Message &message, const ClusterView &view)
 {
     const auto *vote = std::get_if<RequestVoteReply>(&message.body);
@@ -38,7 +38,7 @@ Result<std::vector<Action>> splitVoteActions(const ClusterView &view,
         return refusal(SplitVote::tr("The heartbeats of %1 restart all election timers. Crash %1 "
                                      "first, and then cause the split vote."),
                        *leader);
-    Match heartbeats; // each would restart a timer
+    Match heartbeats; // Deliver these first, because each would restart an election timer.
     for (const MessageView &flying : view.inFlight) {
         const Message &message = *flying.message;
         const ServerView *receiver = view.server(message.to);

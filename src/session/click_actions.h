@@ -1,7 +1,7 @@
 #pragma once
 
-// Clicks whose actions depend on the messages in flight. The window makes them, and Repeat makes
-// them again for another branch.
+// Builds the actions of clicks that depend on the messages in flight. The window uses these
+// functions, and ActionRepeater uses them to repeat such a click in another branch.
 
 #include "core/result.h"
 #include "model/action.h"
@@ -11,11 +11,13 @@
 
 namespace flotilla {
 
-/// Returns the actions that let the voters become candidates together, or says what is in the way.
+/// Returns the actions that make all voters become candidates at the same time, or an error that
+/// says what prevents a split vote.
 [[nodiscard]] Result<std::vector<Action>> splitVoteActions(const ClusterView &view,
                                                            const std::vector<RaftOptions> &options);
 
-/// Selects the AppendEntries in flight that a server has sent at one time. The list of ids may be empty.
+/// Returns a Match for the AppendEntries in flight that `server` sent at the time `at`. Its list of
+/// ids may be empty.
 [[nodiscard]] Match appendsSentAt(const ClusterView &view, NodeId server, Instant at);
 
 } // namespace flotilla

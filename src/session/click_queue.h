@@ -12,8 +12,8 @@ namespace flotilla {
 /// click. The actions of one click are refused together, and one Undo takes them back.
 class ClickQueue {
 public:
-    /// The wish that the server of this name becomes a voter. An earlier action may still have to
-    /// create the server, so it has no id yet.
+    /// A request to make the server `name` a voter. It has a name and no id, because an earlier
+    /// action may still have to create the server.
     struct AddVoterRequest {
         std::string name;
     };
@@ -23,19 +23,20 @@ public:
     void joinNextToLastClick() { m_nextJoinsLastClick = true; }
     /// Appends an action, unless it is a part of a click that was refused.
     void add(const Item &item);
-    /// Drops the further actions of the current click when they arrive.
+    /// Marks the current click as refused, so that add() drops its remaining actions.
     void refuseClick() { m_isClickRefused = true; }
     /// Removes the waiting actions of the last click.
     void dropLastClick();
-    /// Removes all actions, because they were meant for the state before a switch. With
-    /// `resumesClick`, further actions of the last click still share its Undo.
+    /// Removes all waiting actions. Call this when the run switches to another state, as for Undo,
+    /// because the actions were meant for the old state. With `resumesClick`, actions that are then
+    /// joined to the last click are undone together with that click.
     void clear(bool resumesClick);
 
     [[nodiscard]] bool isEmpty() const { return m_waitingActions.empty(); }
     /// Removes and returns the oldest action.
     [[nodiscard]] Item take();
-    /// To be called when a taken action has been recorded. Returns true for the first such action
-    /// of a click, which is the one that Undo goes back to.
+    /// Notes that the action from take() has been recorded. Returns true for the first recorded
+    /// action of a click, which is the point that Undo goes back to.
     [[nodiscard]] bool claimUndoPoint();
     /// True if an action of the current click has been recorded.
     [[nodiscard]] bool hasUndoPoint() const { return m_hasUndoPoint; }
@@ -50,8 +51,8 @@ private:
     std::deque<QueuedItem> m_waitingActions;
     bool m_nextJoinsLastClick = false;
     bool m_isClickRefused = false; ///< True if the last click could not start its branch.
-    bool m_hasUndoPoint =
-        false; ///< True if claimUndoPoint() has been called for the current click.
+    /// True if claimUndoPoint() has been called for the current click.
+    bool m_hasUndoPoint = false;
 };
 
 } // namespace flotilla

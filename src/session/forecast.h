@@ -11,22 +11,25 @@
 
 namespace flotilla {
 
-/// A copy of the reference simulation that runs ahead, with the script and the autopilot. It sets
-/// the pace, and says which servers will join a step. Nothing of it is drawn or written.
+/// Runs a copy of the reference simulation ahead of the real run, with copies of the script and the
+/// autopilot. The result sets the pace of each story step, and tells which servers will join the
+/// step. The simulated state is never drawn or written to files.
 class Forecast {
 public:
     Forecast(const BackendCheckpoint &from, Driver driver);
 
-    /// Returns the next end after a place of the run, as nextStepEnd().
+    /// Returns the end of the next step after `from`, simulating as far as needed. See
+    /// nextStepEnd() for the parameters.
     [[nodiscard]] StepEnd stepEndAfter(StoryPlace from, Gait gait, IdleHeartbeatPacing rounds,
                                        bool showsStep);
-    /// Returns those of the lesson, as far as it has looked.
+    /// Returns the lesson's fast-forwards that the simulation has reached so far.
     [[nodiscard]] std::span<const FastForward> fastForwards();
-    /// Returns the first bookmark of the script after a point at which Step stops, as far as it has looked.
+    /// Returns the first script bookmark after `from` at which Step stops, among those that the
+    /// simulation has reached.
     [[nodiscard]] std::optional<BranchPoint> bookmarkStopAfter(const BranchPoint &from);
-    /// Returns the run as far as it has looked.
+    /// Returns the timeline as far as it has been simulated.
     [[nodiscard]] const Timeline &timeline() const { return m_timeline; }
-    /// True if it can tell more about a run that has come so far.
+    /// True if the forecast agrees with the last moment of `run` and extends beyond it.
     [[nodiscard]] bool isAheadOf(const Timeline &run) const;
 
 private:

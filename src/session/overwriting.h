@@ -4,7 +4,7 @@
 
 namespace flotilla {
 
-/// True if a later action gives another value to a setting that a change has set.
+/// True if the action `later` gives another value to a setting that the action `change` has set.
 [[nodiscard]] bool overwritesSetting(const Action &later, const Action &change);
 
 } // namespace flotilla

@@ -7,11 +7,12 @@ namespace flotilla {
 
 namespace {
 
-/// Virtual time that is run at once; short, so that no frame is held up.
+/// The virtual time that is run in one piece. It is short, so that a frame ends on time.
 constexpr double kSliceMicros = 5'000;
-/// After a pause of the wall clock (a laptop's lid) time does not jump.
+/// The most wall-clock time that counts for one frame, so that virtual time does not jump after the
+/// computer has slept.
 constexpr double kMostWallMicros = 100'000;
-/// More virtual time than can pass in one frame: as fast as it can.
+/// The budget at infinite speed: more virtual time than can pass in one frame.
 constexpr double kMostBudgetMicros = 1e12;
 
 } // namespace
@@ -23,7 +24,7 @@ void Pacer::setSpeed(double speed, bool isSuggested)
     m_speed = speed;
     if (playsSteps())
         m_speed = m_userSpeed < 1 ? m_userSpeed : kNormalSpeed;
-    m_dueVirtualMicros = 0; // it was earned at another speed
+    m_dueVirtualMicros = 0; // The budget was computed for the old speed.
 }
 
 void Pacer::setFollowing(bool follows)
@@ -52,7 +53,7 @@ double Pacer::beginFrame()
     const double wallMicros =
         std::min(static_cast<double>(m_wallTimer.nsecsElapsed()) / 1000, kMostWallMicros);
     m_wallTimer.start();
-    if (m_dueVirtualMicros >= kSliceMicros) // what could not be done in one frame is not owed
+    if (m_dueVirtualMicros >= kSliceMicros) // Drop the backlog of a frame that was too slow.
         m_dueVirtualMicros = 0;
     m_dueVirtualMicros =
         std::isinf(m_speed) ? kMostBudgetMicros : m_dueVirtualMicros + wallMicros * m_speed;

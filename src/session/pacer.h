@@ -9,34 +9,42 @@
 
 namespace flotilla {
 
-/// The speed of a session, and how much virtual time passes in a frame at a constant speed.
+/// Holds the speed of a session, and computes how much virtual time passes in each frame at a
+/// constant speed.
 class Pacer {
 public:
-    /// Returns virtual time per wall-clock time; infinity: as fast as it can. With playsSteps(), see pace().
+    /// Returns the ratio of virtual time to wall-clock time; infinity means as fast as possible.
+    /// While playsSteps() is true, stepSpeedFactor() applies instead.
     [[nodiscard]] double speed() const { return m_speed; }
+    /// True if Play should follow the story step by step, which it does at speeds below 1.
     [[nodiscard]] bool isFollowingStory() const { return m_isFollowingStory; }
     /// True if Play goes through the steps of the story, each at its own speed.
     [[nodiscard]] bool playsSteps() const { return m_isFollowingStory && m_speed < 1; }
     /// Returns how many times faster than normal a step is played.
     [[nodiscard]] double stepSpeedFactor() const { return std::min(m_speed, 1.0) / kNormalSpeed; }
-    /// isSuggested: by a script. Steps keep the user's pace then.
+    /// Sets the speed. `isSuggested` marks a speed that the user has not chosen, such as a
+    /// script's. Story steps then keep the user's pace.
     void setSpeed(double speed, bool isSuggested = false);
     void setFollowing(bool follows);
-    /// Another run begins, and the user's speed returns.
+    /// Returns to the speed that the user has chosen, if isFollowingStory() is true. Called when another
+    /// run begins.
     void restoreUserSpeed();
-    /// Time begins to run, or stops. Returns the seconds since the last frame or restart.
+    /// Restarts the wall-clock timer and clears the budget of virtual time. Returns the seconds
+    /// since the last frame or restart.
     double restart();
 
-    /// Adds what the wall clock has earned since the last frame. Returns the seconds since then.
+    /// Adds the virtual time that is due since the last frame to the budget. Returns the wall-clock
+    /// seconds since that frame, at most 0.1.
     double beginFrame();
-    /// Returns the virtual time to be run next; 0: this frame has run all that it may.
+    /// Takes the next slice of virtual time from the budget. Returns 0 when the frame's budget is
+    /// used up.
     [[nodiscard]] Duration takeVirtualTimeSlice();
 
 private:
     QElapsedTimer m_wallTimer;
-    double m_dueVirtualMicros = 0; ///< virtual time that has been earned and has not passed
+    double m_dueVirtualMicros = 0; ///< Virtual time that is due but has not passed yet.
     double m_speed = kNormalSpeed;
-    double m_userSpeed = kNormalSpeed; ///< by the user
+    double m_userSpeed = kNormalSpeed; ///< The last speed that the user has chosen.
     bool m_isFollowingStory = false;
 };
 

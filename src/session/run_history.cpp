@@ -16,7 +16,7 @@ std::vector<UserAction> asUndoableActions(std::size_t count)
     return actions;
 }
 
-/// True if the branch has started with the action at this place of its recording.
+/// True if `branch` was started by the action at index `place` of its recording.
 bool isFirstActionOfBranch(const BranchFacts &branch, const Engine &engine, std::size_t place)
 {
     const auto fits = [&](std::size_t at) {
@@ -27,7 +27,8 @@ bool isFirstActionOfBranch(const BranchFacts &branch, const Engine &engine, std:
     return branch.parent != 0 && !branch.isUndo && fits(place) && (place == 0 || !fits(place - 1));
 }
 
-/// Returns the action that names the click at a place. Its first action may only prepare that one.
+/// Returns the action that best describes the click which begins at index `place`. That is the
+/// second action if the first one only prepares it.
 const Action &mainActionOfClick(const Recording &done, std::size_t place)
 {
     const Action &first = done[place].action;
@@ -42,7 +43,8 @@ const Action &mainActionOfClick(const Recording &done, std::size_t place)
     return prepares ? second : first;
 }
 
-/// Returns the number of further commands that were sent at the time of the action at `place`.
+/// Returns how many commands, beyond the first, were submitted at the time of the action at index
+/// `place`.
 std::size_t furtherCommandsAt(const Recording &done, std::size_t place)
 {
     std::size_t commands = 0;
@@ -75,7 +77,9 @@ bool RunHistory::isFirstActionOfLastClick(std::size_t place) const
 
 Result<SessionCheckpoint> RunHistory::currentState(Backend &backend, const Driver &driver) const
 {
-    if (!backend.can().repeats) { // such a branch cannot continue, but can still be looked at
+    // Without Capabilities::repeats, the branch cannot be continued later. Keep only its timeline,
+    // so that it can still be viewed.
+    if (!backend.can().repeats) {
         auto history = std::make_shared<BackendCheckpoint>();
         history->timeline = backend.timeline();
         return SessionCheckpoint{std::move(history)};
@@ -222,7 +226,7 @@ void RunHistory::commitUndo(const RunSwitch::Undo &undo, SessionCheckpoint left,
     if (undo.removesBranch) {
         m_branches.goTo(undo.branch.parent, left);
         m_branches.remove(undo.branch.id);
-    } else if (undo.renamesBranch) { // its title would name an action that it has lost
+    } else if (undo.renamesBranch) { // Otherwise its title would name the undone action.
         BranchFacts without = undo.branch;
         without.cause = undo.action;
         without.isUndo = true;

@@ -11,65 +11,72 @@
 
 namespace flotilla {
 
-/// The states that a run can return to: the actions for Undo and Redo, the branches, and the marks.
+/// Keeps the states that a run can return to: the actions for Undo and Redo, the branches, and the
+/// marks.
 ///
-/// It changes no back end. Its `plan` functions return a RunSwitch; Session restores that state,
-/// and then calls commit().
+/// It never changes the state of a back end. Functions such as planUndo() return a RunSwitch;
+/// Session restores that state, and then calls commit().
 class RunHistory {
     Q_DECLARE_TR_FUNCTIONS(RunHistory)
 
 public:
     RunHistory() = default;
-    /// Begins with the actions and branches of an opened run. Undo takes them back one by one.
+    /// Creates the history of an opened run, with its actions and branches. Undo takes these
+    /// actions back one by one.
     explicit RunHistory(LoadedHistory past);
 
     [[nodiscard]] const BranchesPtr &branches() const { return m_branches.facts(); }
     [[nodiscard]] const BranchFacts &currentBranch() const;
     /// True if the run has a branch with this id, other than the current one.
     [[nodiscard]] bool hasOtherBranch(int id) const { return m_branches.left(id) != nullptr; }
-    /// Returns nullptr in the original run, and for a back end without Capabilities::repeats.
+    /// Returns the end state of the current branch's parent. Returns nullptr if there is no parent,
+    /// or if the back end lacks Capabilities::repeats.
     [[nodiscard]] BackendCheckpointPtr parentEndCheckpoint() const;
     [[nodiscard]] bool canUndo() const { return !m_undoableActions.empty(); }
     [[nodiscard]] bool canRedo() const { return !m_redoStack.empty(); }
-    /// True if the last click has begun with the action at this place of the recording.
+    /// True if the last click began with the action at index `place` of the recording.
     [[nodiscard]] bool isFirstActionOfLastClick(std::size_t place) const;
 
     /// Returns the current state of the run, from which its branch can continue later.
     [[nodiscard]] Result<SessionCheckpoint> currentState(Backend &backend,
                                                          const Driver &driver) const;
-    /// Returns the state at a place of the current branch. It has no script and no autopilot.
+    /// Returns the state at `place` in the current branch, with a driver that has no script and no
+    /// autopilot.
     [[nodiscard]] Result<SessionCheckpoint> stateAt(const RunPlace &place, Backend &backend,
                                                     const Driver &driver) const;
 
-    /// Adds the first action of a click, and so ends the offer of Redo.
+    /// Makes a click undoable by adding its first action, and clears the Redo stack.
     void addAction(UserAction action);
     void addMark(BackendCheckpointPtr checkpoint);
     void nameBranch(int id, const QString &name);
     /// Removes a branch with its descendants. Returns false if the current branch is among them.
     bool removeBranch(int id) { return m_branches.remove(id); }
 
-    /// Returns an error if the run has too many branches.
+    /// Plans a new branch that starts at `from`. Returns an error if the run has too many branches.
     [[nodiscard]] Result<RunSwitch> planBranch(SessionCheckpoint from, BranchFacts facts) const;
-    /// Returns nothing if the run has no mark with this number, from 0.
+    /// Plans a new branch that starts at a mark, counted from 0. Returns nothing if there is no
+    /// such mark.
     [[nodiscard]] std::optional<Result<RunSwitch>> planBranchAtMark(int mark) const;
-    /// Requires hasLeft(id).
+    /// Plans a switch to the branch `id`. Requires hasOtherBranch(id).
     [[nodiscard]] RunSwitch planGoToBranch(int id, bool showsForkPoint) const;
-    /// Requires canUndo().
+    /// Plans to take back the last click. Requires canUndo().
     [[nodiscard]] Result<RunSwitch> planUndo(Backend &backend, const Driver &driver) const;
-    /// Requires canRedo().
+    /// Plans to restore the state before the last Undo. Requires canRedo().
     [[nodiscard]] RunSwitch planRedo() const;
-    /// Simulates the later actions of the parent in the current branch, and requires endOfParent().
-    /// The arrival of the plan has the report, and stays at `shown` if that point is unchanged.
+    /// Plans a Repeat by simulating the parent's later actions in the current branch. Requires
+    /// parentEndCheckpoint(). The plan's BranchArrival has the RepeatReport. Its point is `shown`, or the
+    /// same time in the new timeline if the repeated actions have changed that point.
     [[nodiscard]] Result<RunSwitch> planRepeat(Backend &backend, const Driver &driver,
                                                const BranchPoint &shown) const;
     /// Records a switch that `backend` has carried out. `left` is the state before the switch.
     void commit(const RunSwitch &done, SessionCheckpoint left, const Backend &backend);
 
-    /// Returns the last switch once, if it was an Undo.
+    /// Returns the Undo that was committed since the last call, if there is one.
     [[nodiscard]] std::optional<RunSwitch::Undo> takeLastUndo();
-    /// Returns the arrival of the last switch once, if it has one.
+    /// Returns the BranchArrival of a switch that was committed since the last call, if there is
+    /// one.
     [[nodiscard]] std::optional<BranchArrival> takeBranchArrival();
-    /// Adds the offers of Undo, Redo and Repeat, the branches and the marks to a snapshot.
+    /// Adds the branches, the marks, and what Undo, Redo and Repeat would do to the snapshot `now`.
     void addToSnapshot(const Backend &backend, Snapshot &now);
 
 private:
@@ -83,23 +90,25 @@ private:
     };
 
     // run_history.cpp
-    /// Returns the line of the action that Undo takes back, or words for several actions.
+    /// Returns the scenario line of the action that Undo takes back, or a description if it takes
+    /// back a Repeat.
     [[nodiscard]] QString lastActionText(const Engine &engine) const;
     void commitUndo(const RunSwitch::Undo &undo, SessionCheckpoint left, Instant now);
     void commitRedo(SessionCheckpoint left);
 
     // run_history_parent.cpp
-    /// Returns the point at which a branch that was just left has parted from the live one.
+    /// Returns the point at which the branch `child` forked from the live branch, and the work that
+    /// only `child` has.
     [[nodiscard]] BranchArrival arrivalFromChildBranch(int child, const Engine &live) const;
     void addParentDiffToSnapshot(const Engine &engine, Snapshot &now);
 
     std::vector<UserAction> m_undoableActions;
-    std::vector<RedoEntry>
-        m_redoStack; ///< The latest is last. An action or another branch empties it.
+    /// The latest Undo is last. A new action or a branch switch clears the stack.
+    std::vector<RedoEntry> m_redoStack;
     BranchTree m_branches;
     std::vector<Mark> m_marks;
-    std::optional<BranchDiff>
-        m_parentDiff; ///< The gap to the parent; empty until a snapshot needs it.
+    /// The difference from the parent branch; empty until a snapshot needs it.
+    std::optional<BranchDiff> m_parentDiff;
     std::optional<RunSwitch::Undo> m_lastUndo;
     std::optional<BranchArrival> m_pendingBranchArrival;
 };

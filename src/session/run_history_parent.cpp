@@ -1,4 +1,5 @@
-// A branch and its parent: what stays behind, the way back, and repeating later actions.
+// The part of RunHistory that compares a branch with its parent, returns to the parent, and repeats
+// the parent's later actions.
 
 #include "session/action_repeater.h"
 #include "session/run_history.h"
@@ -13,7 +14,8 @@ RunPlace placeAfterLastAction(const Engine &engine)
     return {done.size(), done.empty() ? Instant{} : done.back().at, 0};
 }
 
-/// A child may have begun with the very action that its parent has there.
+/// Returns the place at which `child` forked from its parent. The recordings may agree beyond that
+/// place, if the child began with the same action that its parent has there.
 RunPlace beginningOfChild(const BranchFacts &child, const BranchDiff &diff, const Engine &live)
 {
     return diff.parting().at > child.parting ? firstPlaceAt(child.parting, live.recording())

@@ -9,7 +9,7 @@
 
 namespace flotilla {
 
-/// The plan to continue a run from another state. It holds copies, since restoring that state
+/// A plan to continue a run from another state. It holds copies, because restoring that state
 /// destroys the engine. RunHistory makes the plan, and commits it when the restore has succeeded.
 struct RunSwitch {
     struct NewBranch {
@@ -17,22 +17,25 @@ struct RunSwitch {
     };
     struct OtherBranch {
         int id = 0;
-        bool showsForkPoint = false; ///< True if the window is to show where the left branch began.
+        /// True if the window should show the point at which the previous branch forked.
+        bool showsForkPoint = false;
     };
     struct Undo {
         BranchFacts branch; ///< The current branch before the Undo.
         QString action;     ///< The action that is taken back, in the scenario language.
         Instant at;         ///< The time of the action.
-        /// The point before the action; empty if the timeline no longer reaches back so far.
+        /// The point before the action; empty if the timeline no longer reaches back that far.
         std::optional<BranchPoint> point;
-        std::size_t furtherCommands = 0; ///< The commands that were sent together with the action.
-        bool removesBranch = false; ///< True if the branch began with the action, and goes with it.
+        /// The number of other commands that were submitted at the same time as the action.
+        std::size_t furtherCommands = 0;
+        /// True if the Undo removes the branch, which began with the action.
+        bool removesBranch = false;
         bool renamesBranch = false; ///< True if the branch stays, but its title must change.
     };
     struct Redo {};
     struct Repeat {
-        std::size_t firstActionIndex =
-            0; ///< The place of the first repeated action in the recording.
+        /// The index of the first repeated action in the recording.
+        std::size_t firstActionIndex = 0;
         BranchArrival arrival;
     };
 

@@ -10,10 +10,12 @@ namespace flotilla {
 struct SessionCheckpoint;
 using SessionCheckpointPtr = std::shared_ptr<const SessionCheckpoint>;
 
-/// Returns the state that a search can continue from; null without Capabilities::repeats.
+/// Returns the engine's state in `from`, which a search can continue from. Returns null without
+/// Capabilities::repeats.
 [[nodiscard]] std::shared_ptr<const EngineCheckpoint> engineStateOf(const SessionCheckpoint &from);
 
-/// A branch in which a script is played before it is shown.
+/// Describes a new branch that starts at `from`. Its script is played up to `playTo` before the
+/// window shows the branch.
 struct ScriptedBranch {
     SessionCheckpointPtr from;
     Script script;
@@ -21,13 +23,15 @@ struct ScriptedBranch {
     Instant playTo;
 };
 
-/// A wait of the session's run, ready to be played again.
+/// A wait for a leader or a reply in the session's run, prepared to be replayed with other random
+/// values.
 struct SessionReruns {
     SessionCheckpointPtr from;
     Reruns reruns;
     Names names;
 
-    /// Returns one of the runs as a branch, which is shown at the cause of the wait.
+    /// Returns rerun number `run` as a branch. The branch is first shown at the event that caused
+    /// the wait.
     [[nodiscard]] ScriptedBranch branch(const RerunSettings &with, std::size_t run,
                                         const QString &name) const;
 };

@@ -14,11 +14,12 @@ namespace flotilla {
 namespace {
 
 constexpr std::chrono::milliseconds kWindowFrameInterval{16};
-/// Without a window, frames serve clients. The network's least latency is of this order.
+/// The frame interval without a window, where frames serve external clients. It is of the same
+/// order as the network's lowest latency.
 constexpr std::chrono::milliseconds kHeadlessFrameInterval{5};
-/// How often a script looks at a back end in real time.
+/// How often finishScript() polls a real-time back end.
 constexpr std::chrono::milliseconds kScriptPollInterval{2};
-/// So much virtual time passes between two looks for an interruption.
+/// The virtual time that execute() lets pass between two checks for an interruption.
 constexpr Duration kInterruptibleSlice = Duration::millis(100);
 
 } // namespace
@@ -74,7 +75,7 @@ void Session::open(const RunSource &source)
 
 Result<Done> Session::start(const RunSource &source)
 {
-    suspendOrEndRun(); // its folder is free for the next one
+    suspendOrEndRun(); // This frees the data folder for the next run.
     auto run = makeRun(source);
     if (!run)
         return run.error();
@@ -172,7 +173,8 @@ void Session::connectBackend(Backend *backend)
     });
 }
 
-/// Called when the back end has started, or has restarted at a checkpoint.
+/// Sets up the history and the script after the back end has started, or has restarted at a
+/// checkpoint.
 void Session::beginRun(SessionRun &run)
 {
     Backend &backend = *run.backend;
@@ -271,7 +273,7 @@ void Session::request(const BackendRequest &request)
             return Q_EMIT refused(tr("The members are starting. Try again in a moment."));
         if (const auto done = m_run->backend->handle(request); !done)
             reportRefusal(done.error());
-        if (!m_isPlaying) // else the next frame follows soon
+        if (!m_isPlaying) // Otherwise the next frame does the update.
             update();
     });
 }
@@ -281,7 +283,8 @@ void Session::update()
     if (!backend())
         return;
     SessionRun &run = *m_run;
-    const bool isPolled = run.can().clock == Capabilities::Clock::Wall; // frames follow its changes
+    // With a wall clock, the back end's changed() signal starts the frames.
+    const bool isPolled = run.can().clock == Capabilities::Clock::Wall;
     if (!(m_isPlaying && !isPolled) && !m_isPlayingOneStoryStep
         && run.backend->phase() != Backend::Phase::Busy)
         m_frameTimer->stop();
@@ -305,7 +308,8 @@ void Session::update()
         first.undoneAt = undo->point;
     if (const auto &point = first.undoneAt;
         point && (point->at < run.now() || point->moment + 1 < first.timeline.end())) {
-        run.setNotice({}); // it is about that point of the history, and not about the live end
+        // The Undo notice belongs to that point of the history, not to the live state.
+        run.setNotice({});
         m_isSnapshotStale = true;
     }
     if (next == SnapshotSignal::Opened)

@@ -23,10 +23,12 @@ namespace flotilla {
 struct RunSwitch;
 struct SessionRun;
 
-/// Plays a run on any back end: speed, stop condition, script, lesson, branches, and snapshots for the window.
+/// Plays a run on any back end. It controls the speed, the stop condition, the script or lesson and
+/// the branches, and sends a Snapshot of the state to the window.
 ///
-/// A back end may run the event loop while it works. Requests that arrive meanwhile wait, and keep their order. A
-/// snapshot that the window has not shown holds back the next one, but never an event.
+/// A back end may run the event loop while it works. Requests that arrive meanwhile wait, and keep
+/// their order. The next snapshot is delayed until the window has shown the previous one, but the
+/// run itself does not wait for the window.
 class Session : public QObject {
     Q_OBJECT
 
@@ -34,118 +36,141 @@ public:
     explicit Session(QObject *parent = nullptr);
     ~Session() override;
 
-    /// Carries out a call as soon as the back end is idle; at once if it is.
+    /// Runs `call` at once, or queues it if an earlier posted call is still running.
     void post(std::function<void()> call);
-    /// Adds a receiver of the events of all runs that are opened later. It must outlive the session.
+    /// Adds a sink for the events of all runs that are opened later. The sink must outlive the
+    /// session.
     void addSink(TraceSink *sink) { m_sinks.push_back(sink); }
     /// Sets the function that is called with each line of a script as it begins.
     void setScriptListener(Runner::Listener listener) { m_scriptListener = std::move(listener); }
 
-    // These return when their work is done. Call them while the back end is idle, or through post().
+    // The following functions block until their work is done. Call them while the back end is idle,
+    // or through post().
 
-    /// Replaces the current run by a new one, which is paused. A real-time back end may still be starting.
+    /// Replaces the current run with a new one. The new run is paused, unless its back end follows
+    /// the wall clock or a lesson has yet to reach its first page. A real-time back end may still
+    /// be starting when this returns.
     Result<Done> start(const RunSource &source);
     /// Plays the run's script to its end, as fast as possible.
     [[nodiscard]] ScriptResult finishScript();
-    /// Plays one line of a scenario in virtual time. isInterrupted: is asked now and then, and ends the line
-    /// with an error.
+    /// Plays one line of a scenario in virtual time. `isInterrupted` is polled meanwhile; if it
+    /// returns true, the line ends with an error.
     Result<ActionResult> execute(const Statement &statement,
                                  const std::function<bool()> &isInterrupted = {});
-    /// Returns nullptr if there is no run, or while it is starting.
+    /// Returns the back end of the current run, or nullptr if there is no run or it is still
+    /// starting.
     [[nodiscard]] Backend *backend() const;
 
-    // These are requests. Signals bring their results.
+    // The following functions are requests. Their results arrive as signals.
 
-    /// As start(). Emits opened() or failed().
+    /// Opens a run as start() does, and emits opened() or failed().
     void open(const RunSource &source);
     /// Ends all runs, and emits closed().
     void close();
     void play();
     void pause();
-    /// While the user chooses, Play and Step let no virtual time pass.
+    /// Sets whether the user is choosing something, for example in a menu. Play and Step let no
+    /// virtual time pass meanwhile.
     void setUserChoosing(bool isChoosing);
     /// Handles one event.
     void step();
-    /// Plays one step of the story, and pauses. A call meanwhile finishes it at once.
-    /// Without Capabilities::repeats, it runs until the cluster is quiet: see Snapshot::aheadFrom.
+    /// Plays one step of the story, and pauses. A second call during the step finishes it at once.
+    /// Without Capabilities::repeats, the run continues until the cluster is quiet (see
+    /// Snapshot::aheadFrom).
     void playStoryStep();
     /// Finishes the step that is playing, if there is one.
     void finishStoryStep();
-    /// Sets the run's time per wall-clock time, from 1/1000 to infinity. Real time is at most 1.
+    /// Sets the ratio of run time to wall-clock time, from 1/1000 to infinity. A real-time back end
+    /// is limited to 1.
     void setSpeed(double speed);
-    /// As setSpeed(), for a speed that the user has not chosen. It does not change the pace of steps.
+    /// Sets a speed that the user has not chosen. Unlike setSpeed(), this leaves the pace of story
+    /// steps unchanged.
     void suggestSpeed(double speed);
-    /// Lets Play go through the steps of the story. A speed below 1 is their pace then (kNormalSpeed).
+    /// Sets whether Play goes through the story step by step. A speed below 1 then sets the pace of
+    /// the steps, and kNormalSpeed is the normal pace.
     void setFollowing(bool follows);
-    /// Plays as fast as possible until the condition is met. Emits reached() or refused().
+    /// Plays as fast as possible until `stop` is met, and pauses. Emits refused() if it is not met
+    /// within its time limit.
     void runTo(const StopCondition &stop);
-    /// Plays a lesson as fast as possible up to its next page. Does nothing if time has stopped there.
+    /// Plays a lesson as fast as possible up to its next page. Does nothing while the run is
+    /// paused.
     void skipToNextPage();
-    /// Pauses a run to a stop condition.
+    /// Cancels runTo() and pauses. Does nothing if no stop condition is active.
     void cancel();
     void setAutopilot(const Autopilot &autopilot);
-    /// Solves the current task of a lesson. isStep: plays only its first step.
+    /// Solves the current task of a lesson for the reader, and plays on. With `isStep`, it pauses
+    /// after one step of the story.
     void solveTask(bool isStep = false);
+    /// Applies an action of the user as soon as the back end is not busy.
     void act(const Action &action);
     /// Makes the server of this name a voter, as soon as a leader can do that.
     void addVoter(const QString &name);
-    /// The next action belongs to the same click as the last one, and is undone with it.
+    /// Makes the next action a part of the same click as the last one, so that one Undo takes back
+    /// both.
     void joinNextAction();
     void request(const BackendRequest &request);
     /// Confirms that the window has shown the last snapshot.
     void shown();
-    /// Emits answered(), after a snapshot with the effects of all earlier requests.
+    /// Emits syncAnswered(), after a snapshot that has the effects of all earlier requests.
     void answerSyncRequest();
 
-    /// Goes back to the time before the user's last action. A branch that it has started is removed; the
-    /// branch before is live again, and Snapshot::undoneAt has that time.
+    /// Goes back to the time before the user's last action. If that action started the current
+    /// branch, and the branch has no name and no children, the branch is removed. Its parent is
+    /// then live again, and Snapshot::undoneAt has the point of the action.
     void undo();
-    /// Returns to the state that undo() has left, unless the user has acted or switched branches since.
+    /// Restores the state before the last undo(), unless the user has acted or switched branches
+    /// since.
     void redo();
-    /// Starts a branch with an action at a point of the history. The script does not continue there.
-    /// plays: time runs on after the action.
+    /// Starts a new branch at `point` of the history, and applies `action` in it. The script does
+    /// not continue in the new branch. With `plays`, the run plays on after the action.
     void branchAt(const BranchPoint &point, const Action &action, bool plays = false);
     /// Emits checkpointTaken() with the current state.
     void takeCheckpoint();
-    /// Emits rerunsPrepared() for a wait of the current branch.
+    /// Prepares to replay `wait`, a wait for a leader or a reply in the current branch, with other
+    /// random values. Emits rerunsPrepared().
     void prepareReruns(const Wait &wait);
+    /// Starts a new branch, and plays the script of `branch` in it.
     void playBranch(const ScriptedBranch &branch);
     void goToBranch(int id);
-    /// Goes to the parent of the branch. Snapshot::arrival has the point at which they parted.
+    /// Switches to the parent of the current branch. Snapshot::arrival then has the point at which
+    /// the branch forked.
     void returnToParent();
-    /// Plays the branch again from its last action, with the later actions of its parent. One undo() takes
-    /// that back. shown: the point that the window is to stay at.
+    /// Replays the current branch from its last action, and adds the actions that its parent made
+    /// later. One undo() takes all of them back. The window is to stay at the point `shown`.
     void repeatLaterActions(const BranchPoint &shown);
-    /// Deletes a branch, and all that started from it.
+    /// Deletes a branch with all its descendants.
     void removeBranch(int id);
     void nameBranch(int id, const QString &name);
+    /// Saves the current state as a mark, which is a checkpoint that goBackToMark() can return to.
     void keepMark();
     /// Starts a branch at one of Snapshot::marks.
     void goBackToMark(int mark);
 
 Q_SIGNALS:
     void opened(const flotilla::Snapshot &snapshot);
-    /// Emitted when another branch is live, and after undo() and redo(). Its events are listed from the beginning.
+    /// Emitted when another branch has become live, and after undo(), redo() and
+    /// repeatLaterActions(). The feed of the snapshot lists the events from the beginning again.
     void branched(const flotilla::Snapshot &snapshot);
     void snapshotTaken(const flotilla::Snapshot &snapshot);
-    /// Emitted when a StopCondition::Kind::Condition is met, so much of the run's time after it was set.
+    /// Emitted when a stop condition of Kind::Condition is met at the time `at`. `after` is the run
+    /// time that has passed since the condition was set.
     void reached(flotilla::Instant at, flotilla::Duration after);
     void checkpointTaken(const flotilla::SessionCheckpointPtr &checkpoint);
     void rerunsPrepared(const flotilla::SessionReruns &reruns);
     /// Emitted if a request cannot be carried out, and for warnings of the back end.
     void refused(const QString &message);
-    /// Emitted instead of playing while a lesson needs an action of its reader.
+    /// Emitted if Play or Step is refused because a lesson's task needs an action of the reader.
     void taskNeedsAction();
     /// Emitted if repeatLaterActions() has to skip every action, and so changes nothing.
     void nothingRepeated(const flotilla::RepeatReport &report);
-    /// Emitted if a change of members is lost, or cannot begin without a further action.
+    /// Emitted if a membership change is lost, or cannot begin without a further action.
     void memberChangeFailed(const flotilla::MemberChangeOutcome &outcome,
                             const flotilla::Names &names);
     /// Emitted if the run cannot start or continue.
     void failed(const QString &message);
     void syncAnswered();
     void closed();
-    // As in Backend:
+    // These signals forward the Backend signals of the same names.
     void openingProgressed(int percent);
     void logged(const QString &line, bool isError);
     void staysDown(flotilla::NodeId server, const QString &name, const QString &why);
@@ -163,34 +188,37 @@ private:
         bool isMet = false;
     };
     using CallOnRun = std::function<void(SessionRun &)>;
-    /// How much of a frame the back end may work; the rest is for requests.
+    /// How long the back end may work in one frame. The rest of the frame is left for requests.
     static constexpr qint64 kFrameWorkBudgetNanos = 12'000'000;
 
     // session.cpp
-    /// Posts a request for the current run, and update() after it. Without a run, nothing is called.
+    /// Posts a call that runs `request` on the current run, and then update(). The request is
+    /// dropped if no run has started.
     void postForCurrentRun(CallOnRun request);
     void suspendOrEndRun();
     [[nodiscard]] Result<std::unique_ptr<SessionRun>> makeRun(const RunSource &source);
     void connectBackend(Backend *backend);
     void beginRun(SessionRun &run);
     void reportRefusal(const Error &error);
-    /// Gives the back end its speed, starts or stops the frames, and sends a snapshot.
+    /// Starts or stops the frame timer. For an interactive run, also passes the speed to the back
+    /// end and sends a snapshot.
     void update();
     void sendSnapshotIfWindowReady();
     [[nodiscard]] Snapshot makeSnapshot();
 
     // session_actions.cpp
     void queueClick(const ClickQueue::Item &item);
-    /// Carries out the waiting clicks, until the back end is busy.
+    /// Applies the user's queued actions until the queue is empty or the back end is busy.
     void applyQueuedActions(SessionRun &run);
     void requestVoter(SessionRun &run, const std::string &name);
-    /// `driverForUndo` is the driver as it was before the action's click.
+    /// Applies an action of the user. Undo restores `driverForUndo`, which is the driver as it was
+    /// before the action's click.
     void applyAction(SessionRun &run, const Action &action, const Driver &driverForUndo);
     void refuseAction(SessionRun &run, const Action &action, const Error &error);
     void handleMemberChangeOutcomes(SessionRun &run);
 
     // session_time.cpp
-    /// Returns false, and says why, if the run's time cannot pass.
+    /// Returns true if time can pass. For a finished trace, emits refused() and returns false.
     [[nodiscard]] bool checkCanPlay(const SessionRun &run);
     void setPlaying(bool playing);
     void changeSpeed(SessionRun &run, double speed, bool isSuggested);
@@ -206,7 +234,8 @@ private:
     [[nodiscard]] static bool isStopConditionMet(const SessionRun &run,
                                                  const ActiveStopCondition &stop);
     void pauseAtStopCondition(SessionRun &run, Instant since, StopCondition::Kind kind);
-    /// Reacts to the result of letting time pass: errors, violations, and what a lesson asks for.
+    /// Handles what has happened while the run advanced: an error in `result`, a new safety
+    /// violation, and a lesson's request for a pause or a speed.
     void handleAdvanceResult(SessionRun &run, const Result<Done> &result);
     void pauseForViolation(SessionRun &run);
     [[nodiscard]] bool stallOnDiskError(SessionRun &run, const Result<Done> &result);
@@ -226,27 +255,30 @@ private:
     void runAhead(SessionRun &run);
 
     // session_branches.cpp
-    /// Pauses, and continues the run from the state that RunHistory has planned. Returns false, and
-    /// says why, if the plan is an error or the back end refuses. The run is unchanged then.
+    /// Pauses, and restores the state that RunHistory has planned. If the plan is an error or the
+    /// restore fails, emits refused(), leaves the run unchanged and returns false.
     bool switchTo(SessionRun &run, const Result<RunSwitch> &plan);
+    /// Emits refused(), because the back end cannot continue from a point of the history.
     void refuseBranching(const SessionRun &run);
     static void storeBranches(SessionRun &run);
 
     std::vector<TraceSink *> m_sinks;
     Runner::Listener m_scriptListener;
-    std::unique_ptr<SessionRun> m_run; ///< null if there is none
+    std::unique_ptr<SessionRun> m_run; ///< The current run; null if there is none.
+    /// Suspended runs, which can be reopened while their RunSource::token exists.
     std::vector<std::unique_ptr<SessionRun>> m_suspendedRuns;
     std::deque<std::function<void()>> m_postedCalls;
     bool m_isInPostedCall = false;
-    QTimer *m_frameTimer; ///< runs only while there is something to do
+    QTimer *m_frameTimer; ///< Runs only while there is something to do.
     Pacer m_pacer;
     bool m_isPlaying = false;
     bool m_isUserChoosing = false;
-    bool m_isPlayingOneStoryStep = false;                     ///< until the end of one step
-    std::optional<ActiveStopCondition> m_activeStopCondition; ///< only while it is playing
+    bool m_isPlayingOneStoryStep = false; ///< True while Step plays a single step of the story.
+    /// The stop condition that the run is playing to; empty if there is none.
+    std::optional<ActiveStopCondition> m_activeStopCondition;
     SnapshotSignal m_nextSnapshotSignal = SnapshotSignal::Update;
-    bool m_isSnapshotShown = true;  ///< the window has shown all snapshots
-    bool m_isSnapshotStale = false; ///< the run has changed since the last one
+    bool m_isSnapshotShown = true;  ///< True if the window has shown the last snapshot.
+    bool m_isSnapshotStale = false; ///< True if the run has changed since the last snapshot.
 };
 
 } // namespace flotilla

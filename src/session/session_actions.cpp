@@ -1,4 +1,5 @@
-// The user's actions, and what becomes of their changes of members.
+// The part of Session that applies the user's actions and reports the outcomes of their membership
+// changes.
 
 #include "explain/action_words.h"
 #include "session/session.h"
@@ -10,7 +11,8 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the server that a change of members goes to; nullptr if it needs a missing leader.
+/// Returns the server that receives a membership change: the one that a `reconfig` names, or else
+/// the leader. Returns nullptr if a leader is needed and there is none.
 const ServerView *leaderAskedBy(const Action &action, const std::vector<ServerView> &servers)
 {
     const auto *reconfig = std::get_if<act::Reconfig>(&action);
@@ -63,7 +65,8 @@ void Session::requestVoter(SessionRun &run, const std::string &name)
 {
     const std::vector<ServerView> &servers = run.backend->state().servers;
     const auto server = std::ranges::find(servers, name, &ServerView::name);
-    // The action that was to create or restart it has been refused. etcd starts a member itself.
+    // Give up if the action that should have created or restarted the server was refused. An etcd
+    // member may still be down, because it starts after it has been added.
     if (server == servers.end() || (!server->up && !server->traits.startsAfterAdding))
         return;
     const Driver before = run.driver;
@@ -89,8 +92,8 @@ void Session::applyAction(SessionRun &run, const Action &action, const Driver &d
     const std::vector<ServerView> &servers = run.backend->state().servers;
     const auto change = run.isInteractive ? MemberChange::of(action, servers) : std::nullopt;
     const ServerView *asked = change ? leaderAskedBy(action, servers) : nullptr;
-    const auto leader =
-        asked != nullptr ? std::optional(*asked) : std::nullopt; // before the action
+    // Copy the leader's state before the action changes it.
+    const auto leader = asked != nullptr ? std::optional(*asked) : std::nullopt;
     if (run.isInteractive)
         run.resyncStepClock();
     const std::size_t stepsBefore = run.backend->timeline().story().stepCount();
@@ -98,7 +101,8 @@ void Session::applyAction(SessionRun &run, const Action &action, const Driver &d
     // A refused action is not recorded.
     if (recorded() > undo.recordingIndex && run.clicks.claimUndoPoint())
         run.history.addAction(undo);
-    if (done && change && leader) // a script stops its servers itself
+    // While a script plays, it is up to the script to stop the servers that a change removes.
+    if (done && change && leader)
         run.driver.members().trackSentChange(
             *change, run.driver.script() != nullptr ? NodeSet() : change->leaving, *leader,
             *run.backend);
@@ -109,7 +113,7 @@ void Session::applyAction(SessionRun &run, const Action &action, const Driver &d
     if ((done || recorded() > undo.recordingIndex) && run.driver.takeAction(*run.backend))
         setPlaying(true);
     handleAdvanceResult(run, isFatal ? Result<Done>(done.error()) : Done{});
-    if (m_isPlayingOneStoryStep) // the action is a step of its own
+    if (m_isPlayingOneStoryStep) // The action counts as a step of its own.
         setPlaying(false);
     if (!m_isPlaying)
         m_pacer.restart();
@@ -148,7 +152,8 @@ void Session::handleMemberChangeOutcomes(SessionRun &run)
     for (const MemberChangeOutcome &outcome : run.driver.members().takeOutcomes()) {
         if (outcome.kind == Kind::Lost || outcome.kind == Kind::Blocked)
             Q_EMIT memberChangeFailed(outcome, run.backend->state().names);
-        // The click has no other action that Undo could take back. That Undo would end a script.
+        // Make the delayed change undoable, because its click has no other action. Skip this while
+        // a script plays, because the Undo would end the script.
         if (outcome.kind == Kind::Sent && outcome.origin == MemberChanges::Origin::WholeClick
             && run.can().repeats && run.driver.script() == nullptr)
             run.history.addAction({outcome.actionIndex, {}});

@@ -1,5 +1,5 @@
-// Step on a back end whose future is unknown: the run goes ahead until it is quiet, and the window
-// steps through that history.
+// Implements Step for back ends that have no forecast. The run goes ahead until the cluster is
+// quiet, and the window then steps through the recorded history.
 
 #include "model/story/run_story.h"
 #include "model/working_leader.h"
@@ -12,14 +12,15 @@ namespace flotilla {
 
 namespace {
 
-/// A cluster is quiet after so many heartbeat intervals without a step of the story.
+/// A cluster counts as quiet after this many heartbeat intervals without a step of the story.
 constexpr int kQuietHeartbeats = 3;
-/// A cluster that does not become quiet is stopped after so many of its longest election timeouts.
+/// A cluster that does not become quiet is paused after this many maximum election timeouts.
 constexpr int kMostAheadElectionTimeouts = 2;
-/// Of virtual time, in one frame.
+/// The virtual time that passes in one frame while the run goes ahead.
 constexpr Duration kAheadSlice = Duration::millis(50);
 
-/// True if a leader works, all servers within its reach have committed its log, and no client waits.
+/// True if there is a working leader, the members that it reaches have committed its whole log, and
+/// no client waits for a reply.
 bool isSettled(const ClusterView &view, ServerOptions options)
 {
     const ServerView *leader = workingLeaderAmong(view.servers, view.links, options);
@@ -57,7 +58,8 @@ void Session::beginRunAhead(SessionRun &run)
     m_isPlayingOneStoryStep = true;
 }
 
-/// Real servers time their requests by the wall clock, so a pause in the middle of one would fail it.
+/// Lets the run go ahead for one frame, and pauses once the cluster is quiet. It does not pause
+/// during an action, because real servers time out requests by the wall clock.
 void Session::runAhead(SessionRun &run)
 {
     if (!run.can().isRealTime())

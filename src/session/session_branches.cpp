@@ -10,7 +10,8 @@ namespace flotilla {
 
 namespace {
 
-/// Applies an action in the reference simulation, so that no branch is made for one that is refused.
+/// Tries `action` in the reference simulation, so that no branch is created for an action that
+/// would be refused.
 Result<Done> tryInSimulation(const Action &action, const EngineCheckpoint &checkpoint)
 {
     PureEngine there(checkpoint);
@@ -51,7 +52,8 @@ bool Session::switchTo(SessionRun &run, const Result<RunSwitch> &plan)
     run.clicks.clear(std::holds_alternative<RunSwitch::Redo>(plan->kind));
     run.history.commit(*plan, *std::move(left), *run.backend);
     m_nextSnapshotSignal = SnapshotSignal::Branched;
-    if (backend() != nullptr) // etcd is still starting, and calls back
+    // A back end that is still starting, as etcd is here, begins the run when it emits started().
+    if (backend() != nullptr)
         beginRun(run);
     return true;
 }
@@ -68,8 +70,8 @@ void Session::refuseBranching(const SessionRun &run)
 void Session::undo()
 {
     postForCurrentRun([this](SessionRun &run) {
-        if (run.waitsForLockedFile()
-            && !run.clicks.isEmpty()) // the last click has not happened yet
+        // If the last click is still waiting in the queue, it is enough to drop it from there.
+        if (run.waitsForLockedFile() && !run.clicks.isEmpty())
             run.clicks.dropLastClick();
         else if (run.history.canUndo())
             switchTo(run, run.history.planUndo(*run.backend, run.driver));
@@ -87,16 +89,16 @@ void Session::redo()
 void Session::branchAt(const BranchPoint &point, const Action &action, bool plays)
 {
     postForCurrentRun([this, point, action, plays](SessionRun &run) {
-        if (!run.can().takes(act::Crash{})) // the back end says why
+        if (!run.can().takes(act::Crash{})) // The back end refuses the action and gives the reason.
             return act(action);
-        run.clicks.refuseClick(); // until the branch has begun
+        run.clicks.refuseClick(); // Drop the rest of the click if the branch fails to start.
         if (!run.can().repeats)
             return refuseBranching(run);
         setPlaying(false);
         const Engine &engine = *run.backend->engine();
         const Timeline timeline = run.backend->timeline();
         if (point.moment < timeline.first() || point.moment >= timeline.end())
-            return; // of an earlier run
+            return; // The point belongs to an earlier run.
         const RunPlace place = placeOf(timeline, engine.recording().size(), point);
         const auto there = run.history.stateAt(place, *run.backend, run.driver);
         if (const auto tried =
@@ -132,10 +134,11 @@ void Session::prepareReruns(const Wait &wait)
         const std::uint64_t last = wait.end.value_or(timeline.end() - 1);
         if (!run.can().repeats || wait.cause < timeline.first()
             || std::max(wait.cause, last) >= timeline.end())
-            return; // of an earlier run
+            return; // The wait belongs to an earlier run.
         const Recording &done = run.backend->engine()->recording();
         RunPlace start = placeOf(timeline, done.size(), {wait.cause, wait.from});
-        // The delay of a command's first message is drawn when it is sent.
+        // Start before the command is submitted, because the random delay of its first message is
+        // chosen when that message is sent.
         const bool isSent = wait.client.isClient() && start.actions > 0
                             && timeline.moment(wait.cause).marks.contains(Mark::Act)
                             && std::holds_alternative<act::Submit>(done[start.actions - 1].action);
@@ -243,7 +246,8 @@ void Session::nameBranch(int id, const QString &name)
 void Session::keepMark()
 {
     postForCurrentRun([this](SessionRun &run) {
-        run.backend->setSpeed(0); // copying takes none of the run's time
+        // Stop the run's clock, so that no run time passes while the state is copied.
+        run.backend->setSpeed(0);
         const auto checkpoint = run.backend->checkpoint({});
         if (!checkpoint)
             return reportRefusal(checkpoint.error());

@@ -14,9 +14,11 @@ namespace flotilla {
 
 /// An action that the user can undo.
 struct UserAction {
-    std::size_t recordingIndex = 0;             ///< in the engine's recording
-    std::shared_ptr<const Driver> driverBefore; ///< as it was before; null if there was none
-    /// Set if it has repeated the actions of the parent: the branch as it was before.
+    std::size_t recordingIndex = 0; ///< The index of the action in the engine's recording.
+    /// The driver that Undo restores; null if none was saved.
+    std::shared_ptr<const Driver> driverBefore;
+    /// If the action was a Repeat of the parent's actions, the state of the branch before it.
+    /// Otherwise null.
     SessionCheckpointPtr checkpointBeforeRepeat = {};
 };
 

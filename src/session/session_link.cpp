@@ -108,7 +108,7 @@ void SessionLink::enableSyncRequests()
     awaits(&SessionLink::goBackToMarkRequested, true);
 }
 
-/// One question is on its way at a time, so a thousand pasted commands cost two snapshots.
+/// Only one sync request is pending at a time, so a thousand pasted commands cost two snapshots.
 void SessionLink::awaitAnswer()
 {
     if (!m_isSyncEnabled || m_isOpeningRun)

@@ -20,35 +20,41 @@
 
 namespace flotilla {
 
-/// The window's end of a session. Widgets emit its requests, and connect to its results. Without a
-/// SessionThread, nothing answers.
+/// The window's interface to a Session. Widgets emit its request signals and connect to its result
+/// signals. Requests are answered only after a SessionThread has connected them.
 ///
-/// It has the window's only copy of the run's state. A part of the window subscribes to the signals below "The
-/// shown run", and asks shown() in between.
+/// It also holds the window's only copy of the run's state. Widgets connect to the signals about
+/// the shown run, such as frameChanged(), and call shown() between these signals.
 class SessionLink : public QObject {
     Q_OBJECT
 
 public:
     explicit SessionLink(QObject *parent = nullptr);
 
-    /// Requests a user's action at the time that the window shows. In the history, it starts a branch.
-    /// From Snapshot::aheadFrom on, it goes to the live run.
+    /// Requests a user's action at the time that the window shows. If that time is in the history,
+    /// the action starts a branch. At or after Snapshot::aheadFrom, it goes to the live run
+    /// instead.
     void act(const Action &action);
-    /// Requests that a server becomes a voter as soon as a leader can do that. `preparation`
-    /// creates or restarts the server in the same click. Without it, the live run gets the request.
+    /// Requests that the server `name` becomes a voter as soon as a leader can add it.
+    /// `preparation` creates or restarts the server in the same click. If it is empty, the request
+    /// goes to the live run.
     void addVoter(const QString &name, const std::optional<Action> &preparation);
-    /// Requests the actions of one click.
+    /// Requests several actions as one click, so that one Undo takes them all back.
     void actAll(const std::vector<Action> &actions);
     void undo();
     void redo();
-    /// As in Session, for the point that the window shows.
+    /// Requests Session::repeatLaterActions(), and keeps the window at the point that it shows.
     void repeatLaterActions();
-    /// While another run is being opened, actions are dropped: they were meant for the old one.
+    /// Sets whether another run is being opened. Actions are dropped meanwhile, because they were
+    /// meant for the old run.
     void setOpening(bool isOpening);
 
-    /// To be called when the requests have been connected to a session.
+    /// Enables awaitAnswer(), and calls it after the requests to act, play, pause or step, and
+    /// after those that replace the history, such as Undo or a branch switch. Call this once the
+    /// requests are connected to a session.
     void enableSyncRequests();
-    /// True from a request that changes the run until shown() has its effect. Input should wait then.
+    /// True from a call of awaitAnswer() until shown() reflects the effect of the requests so far,
+    /// or until the sync timeout expires. User input should wait meanwhile.
     [[nodiscard]] bool isBehind() const { return m_syncTimeout.isActive(); }
     /// Makes isBehind() true until the session has carried out all requests so far.
     void awaitAnswer();
@@ -58,18 +64,19 @@ public:
 
     /// Returns the last snapshot of the session, without its feed.
     [[nodiscard]] const Snapshot &live() const { return m_liveSnapshot; }
-    /// Returns what the window shows, without its feed: the live run, or a time of its history. Its view is null
-    /// if there is no run.
+    /// Returns the state that the window shows, without its feed: the live run, or a time in its
+    /// history. The view is null if there is no run.
     [[nodiscard]] const Snapshot &shown() const { return m_shownSnapshot; }
     /// Sets live(), and emits liveChanged().
     void setLive(const Snapshot &snapshot);
-    /// Sets shown(), and emits frameChanged() and, if it is due, textsChanged().
+    /// Sets shown() and emits frameChanged(). Also emits textsChanged() if the texts are due for an
+    /// update.
     void show(Snapshot snapshot);
     /// Empties shown(), and emits aboutToSwitch().
     void beginSwitch(const Snapshot &next, bool isOtherRun);
 
 Q_SIGNALS:
-    // Requests, as in Session:
+    // Requests. SessionThread connects each to the matching function of Session.
     void openRequested(const flotilla::RunSource &source);
     void playRequested();
     void pauseRequested();
@@ -106,21 +113,22 @@ Q_SIGNALS:
     void keepMarkRequested();
     void goBackToMarkRequested(int mark);
 
-    // Requests to show the history, which the window answers:
+    // Requests to show a point of the history. The window handles these itself.
     void instantRequested(flotilla::Instant at);
     void pointRequested(const flotilla::BranchPoint &point);
-    /// Asks for a short animation that ends at a moment, or later than that at a time.
+    /// Asks for a short animation that ends at `moment`, or at the time `at` if that is later.
     void glideToMomentRequested(quint64 moment, flotilla::Instant at);
-    /// Asks for the step that an event of the trace belongs to.
+    /// Asks to show the moment that the trace event `seq` belongs to.
     void lookRequested(flotilla::Instant at, quint64 seq);
-    /// Asks the panel "Why?" whether the length of a wait was luck.
+    /// Asks the "Why?" panel to replay `wait` with other random values, to see whether its length
+    /// was typical.
     void luckRequested(const flotilla::Wait &wait);
 
-    /// Emitted by a widget that refuses the user's input. The message ends with the next action, or
-    /// as soon as isObeyed, which may be empty, returns true.
+    /// Emitted by a widget that refuses the user's input. The message is shown until the next
+    /// action, or until `isResolved` returns true. `isResolved` may be empty.
     void inputRefused(const QString &message, const std::function<bool()> &isResolved = {});
 
-    // Results, as in Session.
+    // Results. These forward the Session signals of the same names.
     void opened(const flotilla::Snapshot &snapshot);
     void branched(const flotilla::Snapshot &snapshot);
     void snapshotTaken(const flotilla::Snapshot &snapshot);
@@ -141,21 +149,24 @@ Q_SIGNALS:
     /// Emitted when isBehind() has become false.
     void caughtUp();
 
-    // The shown run. Slots are called in the order in which the parts were made.
-    /// Emitted before the first frame of another run or branch, and after an Undo: the history so far is void.
-    /// The view of `next` is null if the run could not start.
+    // Signals about the shown run. Slots are called in the order in which the window's parts were
+    // created.
+    /// Emitted before the first frame of another run or branch, and after an Undo. The history
+    /// shown so far is no longer valid. The view of `next` is null if the run could not start.
     void aboutToSwitch(const flotilla::Snapshot &next, bool isOtherRun);
-    /// Emitted after that first frame.
+    /// Emitted after the first frame that follows aboutToSwitch().
     void switched(const flotilla::Snapshot &live, bool isOtherRun);
     void liveChanged(const flotilla::Snapshot &live, const flotilla::Snapshot &before);
-    /// Emitted for every frame, with the feed since the last one.
+    /// Emitted for every frame. `shown` has the feed lines that are new since the previous frame.
     void frameChanged(const flotilla::Snapshot &shown);
-    /// Emitted after frameChanged(); while time runs, no more often than a text can be read.
+    /// Emitted after frameChanged(). While the run plays, it is throttled so that texts stay
+    /// readable.
     void textsChanged(const flotilla::Snapshot &shown);
 
 private:
-    /// A switch replaces the history that an action refers to. Screen readers and native menus act
-    /// without the input that the window holds back, so their requests wait here.
+    /// Runs `request` at once, or after a pending Undo, Redo or branch switch, which replaces the
+    /// history that the request refers to. The window delays keyboard and mouse input itself, but
+    /// screen readers and native menus bypass that delay.
     void callAfterHistorySwitch(std::function<void()> request);
     void requestClick(const std::vector<Action> &actions);
     void finishSync();
@@ -165,9 +176,10 @@ private:
     QElapsedTimer m_sinceTextsChanged;
     bool m_isOpeningRun = false;
     bool m_isSyncEnabled = false;
-    bool m_isSyncPending = false;          ///< syncRequested() has no answer yet
-    bool m_needsAnotherSync = false;       ///< a request has followed it
-    bool m_isHistorySwitchPending = false; ///< one of these requests replaces the history
+    bool m_isSyncPending = false;    ///< True while syncRequested() is unanswered.
+    bool m_needsAnotherSync = false; ///< True if a request has followed the pending sync.
+    bool m_isHistorySwitchPending =
+        false; ///< True while an unanswered request replaces the history.
     QTimer m_syncTimeout;
     std::deque<std::function<void()>> m_deferredRequests;
 };

@@ -21,25 +21,31 @@ namespace flotilla {
 /// The state that a Session has for one run.
 struct SessionRun {
     EventCounter eventCounter;
-    std::unique_ptr<Backend> backend; ///< sends its events to the counter
+    /// The run's back end. In an interactive run, it sends its events to `eventCounter`.
+    std::unique_ptr<Backend> backend;
     std::weak_ptr<const void> token;
     bool isInteractive = true;
-    std::optional<NewRun> pendingNewRun; ///< until the back end has started
+    /// The requested run and its script; empty once the back end has started.
+    std::optional<NewRun> pendingNewRun;
 
     StepClock stepClock;
-    std::unique_ptr<Forecast> forecast;   ///< null until a step is planned
-    RunPlace stepClockPlace;              ///< where the last planned frame has left the run
-    std::optional<BranchPoint> aheadFrom; ///< as of Snapshot
+    std::unique_ptr<Forecast> forecast; ///< Null until a step is planned.
+    /// The place of the run that `stepClock` has last been synchronized with.
+    RunPlace stepClockPlace;
+    std::optional<BranchPoint> aheadFrom; ///< See Snapshot::aheadFrom.
 
     Driver driver;
-    Player player; ///< for Session::execute()
+    Player player; ///< Plays the lines given to Session::execute().
     ClickQueue clicks;
     RunHistory history;
-    std::shared_ptr<const Recording> recordedActions; ///< as of the last snapshot
-    std::optional<BranchPoint> bookmarkEndingStep; ///< the bookmark at which the planned Step ends
+    /// The copy of the recorded actions that the last snapshot got.
+    std::shared_ptr<const Recording> recordedActions;
+    /// The script's bookmark at which the planned Step ends; empty if it ends elsewhere.
+    std::optional<BranchPoint> bookmarkEndingStep;
     double realTimeSpeed = 1;
     std::size_t seenViolationCount = 0;
-    QElapsedTimer sinceDiskError; ///< valid while a disk error stops a run that is not interactive
+    /// The time since the last disk error; valid while that error stalls a non-interactive run.
+    QElapsedTimer sinceDiskError;
 
     [[nodiscard]] const Capabilities &can() const { return backend->can(); }
     [[nodiscard]] Instant now() const { return backend->state().now; }
@@ -53,24 +59,26 @@ struct SessionRun {
     {
         return driver.lesson() != nullptr && !driver.lesson()->state()->pages.empty();
     }
-    /// To be called when the future may differ from the forecast.
+    /// Discards the forecast and the planned step. Call this when the run may no longer follow the
+    /// forecast.
     void dropForecast()
     {
         stepClock.forgetAim();
         forecast.reset();
     }
-    /// Returns how far the run has been told.
+    /// Returns the current place of the run, with the number of steps whose captions have appeared.
     [[nodiscard]] StoryPlace currentStoryPlace(const Timeline &past) const
     {
         return {past.end() - 1, now(), stepClock.steps()};
     }
-    /// True while a violation waits for the captions of the steps that have led to it.
+    /// True if a safety violation has happened, but its caption has not appeared yet because the
+    /// steps before it are still being shown.
     [[nodiscard]] bool hasUncaptionedViolation() const
     {
         return isInteractive && can().repeats && seenViolationCount > 0
                && violationAfter(backend->timeline(), stepClock.steps());
     }
-    /// Drops the plan, and tells the last step.
+    /// Discards the forecast, and shows the caption of the latest step.
     void showLatestStep()
     {
         const Timeline past = backend->timeline();
@@ -79,19 +87,19 @@ struct SessionRun {
             stepClock.jumpTo(past, placeAfter(past, past.end() - 1, now()));
         updateStepClockPlace();
     }
-    /// The clock knows of all that has happened so far.
+    /// Records that `stepClock` is up to date with the run.
     void updateStepClockPlace()
     {
         if (backend->engine())
             stepClockPlace = backend->engine()->place();
     }
-    /// Tells the last step if anything but the plan has moved or changed the run.
+    /// Shows the latest step if the run has advanced or changed without `stepClock`.
     void resyncStepClock()
     {
         if (backend->engine() && backend->engine()->place() != stepClockPlace)
             showLatestStep();
     }
-    /// Shows a text in place of the last step, unless it is empty.
+    /// Shows `news` in the headline. If it has no title, the latest step is shown instead.
     void setNotice(News news)
     {
         showLatestStep();

@@ -1,4 +1,4 @@
-// Plays a run in the steps of its story.
+// The part of Session that plays a run step by step, with a caption for each step of its story.
 
 #include "model/story/run_story.h"
 #include "model/working_leader.h"
@@ -11,7 +11,7 @@ namespace flotilla {
 
 namespace {
 
-/// True while further servers may join the last step.
+/// True while further servers may still join `step`, for example by granting their votes too.
 bool canServersStillJoin(const Timeline &timeline, const StoryStep &step)
 {
     const StoryFact &titleFact = step.titleFact();
@@ -21,9 +21,9 @@ bool canServersStillJoin(const Timeline &timeline, const StoryStep &step)
     return isOfSeveral && timeline.frontier() - step.last().at < kStepStaysOpenFor;
 }
 
-/// Returns the caption of a single command that has only joined its client's queue. While captions
-/// play, it gets one only if that queue is stuck. Without a working leader, the headline keeps
-/// that cause.
+/// Returns the caption for a single command that waits in its client's queue, or an empty caption.
+/// While steps are playing, the command gets a caption only if the queue is stuck. Without a
+/// working leader it gets none, so the headline keeps showing that cause.
 News newsIfCommandIsQueued(SessionRun &run, const act::Submit &submit, bool isPlayingInStorySteps)
 {
     const bool beginsClick =
@@ -75,7 +75,8 @@ void Session::beginStoryStep(SessionRun &run)
     m_isPlayingOneStoryStep = true;
 }
 
-/// A fast-forward of a lesson has its own speed, also if the user has chosen a constant one.
+/// True if Play goes step by step and not at a constant speed. A lesson's fast-forward counts as a
+/// step, even if the user has chosen a constant speed.
 bool Session::isInStoryStepMode(SessionRun &run) const
 {
     const Lesson *lesson = run.driver.lesson();
@@ -83,7 +84,7 @@ bool Session::isInStoryStepMode(SessionRun &run) const
            && (m_pacer.playsSteps() || (lesson != nullptr && lesson->isInFastForward()));
 }
 
-/// True while Play or Step goes through the steps of a run whose future is known.
+/// True while Play or Step is going through story steps, on a back end that can be forecast.
 bool Session::isPlayingInStorySteps(SessionRun &run) const
 {
     return m_isPlaying && !m_activeStopCondition && run.can().repeats
@@ -106,7 +107,8 @@ void Session::planStoryStep(SessionRun &run)
             ? IdleHeartbeatPacing::PassAsOne
             : IdleHeartbeatPacing::StopAtEach;
     const StoryPlace from = run.currentStoryPlace(past);
-    // No step is faster than real time, which is the next speed of the slider.
+    // No step plays faster than real time, because real time is what the next higher setting of the
+    // speed slider gives.
     const double fastest = 1 / m_pacer.stepSpeedFactor();
     if (!run.forecast)
         return run.stepClock.aim(
@@ -129,7 +131,7 @@ void Session::planStoryStep(SessionRun &run)
                       gait, fastest);
 }
 
-/// seconds: of the wall clock.
+/// Plays story steps for `seconds` of wall-clock time.
 void Session::advanceInStorySteps(SessionRun &run, double seconds)
 {
     QElapsedTimer work;
@@ -150,8 +152,9 @@ void Session::advanceInStorySteps(SessionRun &run, double seconds)
              && work.nsecsElapsed() < kFrameWorkBudgetNanos);
 }
 
-/// The events and actions at the very time of the end are handled one by one, since each may be a
-/// step of its own. The clock may forget its end meanwhile, so this is a copy.
+/// Advances the run to the end of a step. Events and actions at exactly that time are handled one
+/// by one, because each may be a step of its own. `end` is a copy, because the step clock may
+/// discard its own meanwhile.
 // NOLINTNEXTLINE(performance-unnecessary-value-param)
 void Session::advanceToStoryStepEnd(SessionRun &run, StepEnd end, bool hadPendingViolation)
 {
@@ -170,7 +173,7 @@ void Session::advanceToStoryStepEnd(SessionRun &run, StepEnd end, bool hadPendin
     if ((isQuiet || end.text == StepEnd::Text::TellsPage) && canGoOn())
         handleAdvanceResult(run, run.driver.advance(*run.backend, std::max(place.at, run.now())));
     const std::size_t steps = run.backend->timeline().story().stepCount();
-    if (steps < run.stepClock.steps()) // the run has not got there
+    if (steps < run.stepClock.steps()) // The run has not reached the forecast step.
         run.showLatestStep();
     if (m_isPlaying && hadPendingViolation && !run.hasUncaptionedViolation())
         pauseForViolation(run);
@@ -178,8 +181,8 @@ void Session::advanceToStoryStepEnd(SessionRun &run, StepEnd end, bool hadPendin
         setPlaying(false);
 }
 
-/// Play tells the action's steps from the first one on. An action that the story leaves out gets
-/// a caption too.
+/// Shows the caption for an action of the user. During Play, the steps that the action has caused
+/// are shown from the first one on. An action that the story omits gets a caption of its own.
 void Session::showActionCaption(SessionRun &run, const Action &action, std::size_t stepsBefore)
 {
     const Timeline past = run.backend->timeline();
@@ -190,7 +193,7 @@ void Session::showActionCaption(SessionRun &run, const Action &action, std::size
     News own;
     if (const auto *submit = std::get_if<act::Submit>(&action))
         own = newsIfCommandIsQueued(run, *submit, isPlayingInStorySteps(run));
-    else if (!std::holds_alternative<act::Drop>(action) // with a crash, it is a part of that
+    else if (!std::holds_alternative<act::Drop>(action) // A drop may be part of a crash.
              && !hasCaptionedFactAt(past, past.end() - 1))
         own = newsOfAction(actionText(action, past.names()));
     const bool isUntold = !own.title.empty();
@@ -222,7 +225,7 @@ News Session::newsFor(const Snapshot &now) const
         return {.steps = past.story().stepCount()};
     if (run.backend->engine() != nullptr)
         return run.stepClock.news(past, how);
-    // Without a forecast, a caption comes at the end of its step.
+    // Without a forecast, a caption appears only when its step is complete.
     StoryPlace place = placeAfter(past, now.moment(), run.now());
     auto step = stepShownAt(past, place);
     if (step && m_isPlaying && canServersStillJoin(past, *step))

@@ -17,7 +17,8 @@ SessionThread::SessionThread() : m_session(new Session)
     QObject::connect(&m_thread, &QThread::finished, m_session, &QObject::deleteLater);
     m_thread.start();
 #ifdef Q_OS_WASM
-    // Qt 6.8 forgets a thread's timer that expires between two of its events, until the next event arrives.
+    // In Qt 6.8, a thread's timer that expires between two events does not fire until the next
+    // event arrives. So send the thread an event regularly.
     auto *reminder = new QTimer(&m_thread);
     QObject::connect(reminder, &QTimer::timeout, m_session, [] {});
     reminder->start(std::chrono::milliseconds{100});
@@ -26,7 +27,7 @@ SessionThread::SessionThread() : m_session(new Session)
 
 SessionThread::~SessionThread()
 {
-    m_thread.requestInterruption(); // ends the replay of a run that is being opened
+    m_thread.requestInterruption(); // Aborts the replay of a run that is being opened.
     endThread(m_thread, [this](auto quit) {
         QObject::connect(m_session, &Session::closed, m_session, quit);
         QMetaObject::invokeMethod(m_session, &Session::close, Qt::QueuedConnection);

@@ -7,8 +7,8 @@ namespace flotilla {
 class Session;
 class SessionLink;
 
-/// Runs a Session on its own thread. Only queued calls and values pass between it and the window, so that neither
-/// waits for the other.
+/// Runs a Session on its own thread. The session and the window exchange only queued calls and
+/// values, so neither waits for the other.
 class SessionThread {
 public:
     SessionThread();
@@ -22,7 +22,7 @@ public:
 
 private:
     QThread m_thread;
-    Session *m_session; ///< lives and is deleted on the thread
+    Session *m_session; ///< Lives in m_thread, and is deleted there.
 };
 
 } // namespace flotilla

@@ -8,9 +8,10 @@ namespace flotilla {
 
 namespace {
 
-/// How often a run that is not interactive tries a disk that has failed.
+/// How often a non-interactive run retries after a disk error.
 constexpr qint64 kDiskRetryMillis = 1000;
-/// Enough for every page of the built-in lessons.
+/// The most events that are handled before the window shows a newly opened lesson. This is enough
+/// to reach any page of the built-in lessons.
 constexpr std::uint64_t kMostEventsBeforeOpening = 1000;
 
 } // namespace
@@ -179,7 +180,8 @@ void Session::skipToNextPage()
     });
 }
 
-/// The page stops the time, so the condition is never met.
+/// Runs as fast as possible to the lesson's next page. The stop condition is never met, because the
+/// page itself pauses the run.
 void Session::runFastToNextPage(const SessionRun &run)
 {
     const StopCondition stop{.kind = StopCondition::Kind::Condition,
@@ -189,13 +191,13 @@ void Session::runFastToNextPage(const SessionRun &run)
     m_activeStopCondition = {stop, run.now(), 0};
 }
 
-/// The first page of a lesson is there from the beginning. If the way to it is long, the window
-/// shows the rest of that way, and can cancel it or close.
+/// Plays a lesson up to its first page before the window shows it. If that takes many events, the
+/// rest is played in frames, so that the user can cancel it or close the window.
 void Session::playToFirstPage(SessionRun &run)
 {
     const bool isRealTime = run.can().isRealTime();
     std::uint64_t events = run.isInteractive && !isRealTime ? kMostEventsBeforeOpening : kAllEvents;
-    setPlaying(m_isPlaying || isRealTime); // in case earlier pages take time
+    setPlaying(m_isPlaying || isRealTime); // In real time, the skipped pages may need time to pass.
     handleAdvanceResult(run, run.driver.advance(*run.backend, Instant::never(), events));
     setPlaying((m_isPlaying || events == 0) && run.driver.script());
     if (m_isPlaying && events == 0)
@@ -257,11 +259,12 @@ void Session::advanceAtConstantSpeed(SessionRun &run)
     }
 }
 
-/// Handles one event after the other, so that the run stops right after the awaited one.
+/// Handles events one at a time, so that the run pauses right after the awaited event.
 void Session::advanceToStopCondition(SessionRun &run)
 {
-    const ActiveStopCondition stop =
-        *m_activeStopCondition; // a violation pauses the run, and may be what is awaited
+    // Work on a copy: a violation clears m_activeStopCondition, but may be the very condition that is
+    // awaited.
+    const ActiveStopCondition stop = *m_activeStopCondition;
     const Instant deadline = stop.since + stop.condition.within;
     QElapsedTimer work;
     work.start();
@@ -271,8 +274,8 @@ void Session::advanceToStopCondition(SessionRun &run)
         const auto done = run.driver.advance(*run.backend, deadline, events);
         bool isThere = done && isStopConditionMet(run, stop);
         handleAdvanceResult(run, done);
-        if (!isThere && m_activeStopCondition && stop.condition.at
-            && events > 0) { // no event moves the clock
+        // No event is due, so move the clock towards the awaited time.
+        if (!isThere && m_activeStopCondition && stop.condition.at && events > 0) {
             const Instant next = std::min(deadline, run.now() + Duration::millis(50));
             handleAdvanceResult(run, run.driver.advance(*run.backend, next));
             isThere = isStopConditionMet(run, stop);
@@ -291,7 +294,8 @@ void Session::advanceToStopCondition(SessionRun &run)
     }
 }
 
-/// Events happen between the frames. A script also follows the user's steps.
+/// Advances the script and checks the stop condition of a real-time run, whose events happen
+/// between frames. The script also advances in a pause, to keep up with the user's single steps.
 void Session::advanceInRealTime(SessionRun &run)
 {
     const std::optional<ActiveStopCondition> stop = m_activeStopCondition;
@@ -312,7 +316,8 @@ void Session::advanceInRealTime(SessionRun &run)
     }
 }
 
-/// Called after each event in real time, since a condition may be met only between two frames.
+/// Checks the script's condition and the stop condition after each real-time event, because a
+/// condition may be true only briefly between two frames.
 void Session::observeRealTimeEvent(SessionRun &run)
 {
     if (Runner *script = run.driver.script())
@@ -326,8 +331,8 @@ void Session::observeRealTimeEvent(SessionRun &run)
         m_frameTimer->start();
 }
 
-/// Turns the pages of a lesson, but does not solve its tasks. A script that fails on the way is no news, since the
-/// user is about to look at the result.
+/// Plays the script up to `until`. It turns the pages of a lesson, but does not solve its tasks. A
+/// failing line is not reported, because the user is about to see the result.
 void Session::playScriptTo(SessionRun &run, Instant until)
 {
     const auto place = [&run] {
@@ -369,10 +374,11 @@ void Session::handleAdvanceResult(SessionRun &run, const Result<Done> &result)
         return;
     setPlaying(false);
     run.showLatestStep();
-    run.stepClock.showNotice({}); // the page's text is about the state
+    run.stepClock.showNotice({}); // The page describes the state, so hide the step's caption.
 }
 
-/// A lesson that awaits the violation turns to its page, for which no time has to pass.
+/// Pauses at a safety violation. A lesson that has been waiting for the violation moves on to its
+/// next page, without letting time pass.
 void Session::pauseForViolation(SessionRun &run)
 {
     run.showLatestStep();
@@ -382,7 +388,8 @@ void Session::pauseForViolation(SessionRun &run)
         handleAdvanceResult(run, run.driver.advance(*run.backend, run.now()));
 }
 
-/// Without a window, time stops after a disk error until the disk works again. Returns true while it is stopped.
+/// Stops the time of a non-interactive run after a disk error, until the disk works again. Returns
+/// true while time is stopped.
 bool Session::stallOnDiskError(SessionRun &run, const Result<Done> &result)
 {
     const bool isHeld = !run.isInteractive && !result && result.error().fault == Fault::Environment

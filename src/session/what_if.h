@@ -10,10 +10,10 @@
 
 namespace flotilla {
 
-/// The work that one branch has and another one lacks.
+/// Counts the work that one branch has and another branch lacks.
 struct LeftBehind {
-    std::size_t messages = 0; ///< committed commands
-    std::size_t rows = 0;     ///< of the ledger: these, no-ops and changes of members
+    std::size_t messages = 0; ///< Committed commands.
+    std::size_t rows = 0;     ///< Ledger rows: commands, no-ops and membership changes.
     std::size_t actions = 0;
 
     [[nodiscard]] bool isEmpty() const { return messages == 0 && actions == 0; }
@@ -22,15 +22,16 @@ struct LeftBehind {
 
 /// The result of repeating the later actions of a branch's parent.
 struct RepeatReport {
-    /// A repeated action that has met a server in another role than in the parent.
+    /// A repeated action whose server had a different role than in the parent.
     struct RoleMismatch {
         Instant at;
-        std::string action; ///< in the scenario language
+        std::string action; ///< The action, in the scenario language.
         std::string server;
         Role parentRole = Role::Follower;
         Role branchRole = Role::Follower;
     };
 
+    /// Why an action of the parent was not repeated.
     enum class SkipReason {
         TimeAlreadyPassed,
         TargetsMessage,
@@ -39,7 +40,7 @@ struct RepeatReport {
         StillMember,
         NoLeader
     };
-    /// An action, in the user's words.
+    /// An action with its time and a description for the user.
     struct DescribedAction {
         Instant at;
         std::string words;
@@ -47,13 +48,14 @@ struct RepeatReport {
 
     std::size_t repeatedCount = 0;
     std::map<SkipReason, std::vector<DescribedAction>> skipped;
-    /// The changes of members that had to wait, with the times at which a leader took them.
+    /// The membership changes that had to wait, with the times at which a leader accepted them.
     std::vector<DescribedAction> postponedMemberChanges;
-    std::vector<DescribedAction>
-        lostMemberChanges; ///< The changes of members that will not be committed.
-    std::vector<DescribedAction>
-        uncommittedMemberChanges; ///< The changes that a leader is still pursuing at the end.
-    std::size_t uncommittedExternalWriteCount = 0; ///< commands of external clients
+    /// The membership changes that will never be committed.
+    std::vector<DescribedAction> lostMemberChanges;
+    /// The membership changes that are still uncommitted at the end.
+    std::vector<DescribedAction> uncommittedMemberChanges;
+    /// The number of repeated writes of external clients that were not committed.
+    std::size_t uncommittedExternalWriteCount = 0;
     std::vector<RoleMismatch> roleMismatches;
 };
 

@@ -23,13 +23,13 @@ namespace flotilla {
 
 struct Diagnosis;
 
-/// What has become of the lines of a SavedRun.
+/// The bookmarks and the failed lines that resulted from playing the script of a PrePlayedScenario.
 struct ScriptPlayOutcome {
     struct Failure {
         enum class Kind {
-            Skipped,  ///< The line has changed nothing.
+            Skipped,  ///< The line has failed without changing the run.
             Failed,   ///< The line is an unmet `expect`, or has failed after it had begun.
-            TimedOut, ///< The line has let time pass for a condition that was not met.
+            TimedOut, ///< The line has waited for a condition that was never met.
         };
 
         int line = 0;
@@ -41,32 +41,35 @@ struct ScriptPlayOutcome {
 
     QList<RunBookmark> bookmarks;
     std::vector<Failure> failures;
-    /// True if `explore` has written the failing lines to show what the cluster does not achieve.
+    /// True if `explore` wrote the failing lines on purpose, to show what the cluster fails to do.
     bool isExploreFinding = false;
 };
 
-/// What a back end can do. The session and the window ask this, and never which back end it is.
+/// Describes what a back end can do. The session and the window check these flags, and not the type
+/// of the back end.
 struct Capabilities {
     enum class Clock {
-        Virtual,  ///< events happen in Backend::run() and Backend::step() only
-        Slowed,   ///< events happen in real time, which can be slowed down, stopped and stepped
-        Wall,     ///< events happen in real time
-        Finished, ///< all events have happened; a script can move through them
+        Virtual,  ///< Events happen only inside Backend::run() and Backend::step().
+        Slowed,   ///< Events happen in real time, which can be slowed down, paused and stepped.
+        Wall,     ///< Events happen in real time, which cannot be controlled.
+        Finished, ///< All events have already happened. A script can move through them.
     };
-    /// The properties that are checked: those of the servers, and linearizability too.
+    /// Which properties are checked: none, Raft's safety properties, or linearizability as well.
     enum class Safety { None, Servers, All };
 
     Clock clock = Clock::Virtual;
     Safety safety = Safety::All;
-    /// The actions determine the run, so it can be saved as a scenario, undone and searched. Backend::engine() is
-    /// not null.
+    /// True if the run is deterministic: its setup and actions determine all events. It can then be
+    /// saved as a scenario, undone and searched, and Backend::engine() is not null.
     bool repeats = false;
-    bool files = true;      ///< the run has a folder or a file
-    bool ports = false;     ///< external clients can connect: request::TakeClients
-    bool reference = false; ///< the reference simulation repeats each event and compares the state
-    bool canHoldMessages = false; ///< request::HoldMessage and request::HoldLink
-    bool hasTerminal = false;     ///< request::Type
-    bool marks = false;           ///< the user keeps checkpoints to go back to
+    bool files = true;  ///< True if the run has a folder or a file.
+    bool ports = false; ///< True if external clients can connect (request::TakeClients).
+    /// True if the reference simulation repeats each event and compares the resulting state.
+    bool reference = false;
+    /// True if request::HoldMessage and request::HoldLink are supported.
+    bool canHoldMessages = false;
+    bool hasTerminal = false; ///< True if request::ExecuteTerminalLine is supported.
+    bool marks = false;       ///< True if the user can save checkpoints (marks) to go back to.
     /// Returns false for a kind of action that the back end always refuses.
     bool (*takes)(const Action &) = [](const Action &) { return true; };
 
@@ -80,37 +83,46 @@ inline constexpr Capabilities kBuiltInCapabilities{
 /// The part of the window's state that comes from the back end.
 struct BackendReport {
     Capabilities can = kBuiltInCapabilities;
-    std::shared_ptr<const ClusterView> view; ///< null if there is no run
+    std::shared_ptr<const ClusterView> view; ///< Null if there is no run.
     Timeline timeline;
-    std::shared_ptr<const ScriptPlayOutcome>
-        playedLines;            ///< null unless it has begun as a SavedRun
-    std::vector<FeedLine> feed; ///< the lines for the event list since the last report
-    /// What the servers' processes have written in this branch, in order; null without Capabilities::terminal.
+    /// Null unless the run was opened as a PrePlayedScenario.
+    std::shared_ptr<const ScriptPlayOutcome> playedLines;
+    std::vector<FeedLine> feed; ///< The new lines for the event list since the last report.
+    /// The output of the servers' processes in this branch, in order. Null without
+    /// Capabilities::hasTerminal.
     std::shared_ptr<const std::vector<std::shared_ptr<const OutputLine>>> output;
-    QString nextEvent;          ///< what a step does; "" if no event is scheduled
-    std::vector<Coming> upNext; ///< scheduled events, in order, then those that wait for the user
-    std::uint64_t turns = 0;    ///< events so far
-    std::uint64_t acts = 0;     ///< actions so far, by the user, a scenario or the autopilot
-    std::uint64_t runHash = 0;  ///< of all events so far
+    QString nextEvent; ///< Describes the next event; "" if no event is scheduled.
+    /// The scheduled events in order, followed by the messages that wait for the user.
+    std::vector<Coming> upNext;
+    std::uint64_t turns = 0; ///< The number of events so far.
+    /// The number of actions so far, whether by the user, a scenario or the autopilot.
+    std::uint64_t acts = 0;
+    std::uint64_t runHash = 0; ///< A hash of all events so far.
     std::uint64_t seed = 1;
     std::uint64_t ledgerRows = 0;
-    std::vector<RaftOptions> options; ///< by server
+    std::vector<RaftOptions> options; ///< The options of each server, indexed by its id.
     std::vector<Violation> violations;
     std::vector<Unchecked> unchecked;
-    std::shared_ptr<const Diagnosis> diagnosis; ///< null unless the run is a recorded Raft
+    /// The findings about a recording of another Raft implementation; null for other runs.
+    std::shared_ptr<const Diagnosis> diagnosis;
     DeterminismReport determinism;
-    QString ledgerFile; ///< "" if the run has no files
+    QString ledgerFile; ///< The path of leader_logs.db; "" if the run has no files.
     QString dataFolder;
-    QString traceFile;            ///< "" unless the run is read from a file
-    QString pressure;             ///< describes a connection whose reader is slow, if there is one
-    QString engineWords;          ///< for the status line: what differs from the built-in servers
-    QString clientCommand;        ///< a command line that connects to the cluster
-    std::uint16_t clientPort = 0; ///< of the first server, for external clients; 0 if it is closed
-    std::vector<std::pair<NodeId, NodeId>> heldLinks; ///< from, to
-    std::vector<NodeId> externalClientIds;            ///< they send only their own commands
+    QString traceFile; ///< The trace or recording that the run is read from, or "".
+    QString pressure;  ///< Describes a connection under back pressure; "" if there is none.
+    /// Text for the status line that says how this back end differs from the built-in servers.
+    QString engineWords;
+    QString clientCommand; ///< A command line with which a client can connect to the cluster.
+    /// The first server's port for external clients; 0 if it is closed.
+    std::uint16_t clientPort = 0;
+    /// The links whose messages are held, as pairs of sender and receiver.
+    std::vector<std::pair<NodeId, NodeId>> heldLinks;
+    /// The clients that represent external programs. They send only those programs' commands.
+    std::vector<NodeId> externalClientIds;
     RealParts real;
     Observations observations;
-    QString filesProblem; ///< why the files lack a part of the run, and what to do; else ""
+    /// Says why the files lack a part of the run, and what to do; "" if there is no problem.
+    QString filesProblem;
 
     [[nodiscard]] bool isInLedgerFile(Index at) const { return real.isInLedgerFile(at); }
 };

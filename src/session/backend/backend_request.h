@@ -11,10 +11,11 @@
 
 namespace flotilla {
 
-/// Requests that only some back ends follow (Capabilities). Unlike actions, they are no part of a scenario.
+/// Requests that only some back ends support (see Capabilities). Unlike actions, they are not part
+/// of a scenario.
 namespace request {
 
-/// Holds a message in flight until it is delivered.
+/// Holds a message in flight back until the user delivers it.
 struct HoldMessage {
     std::uint32_t id = 0;
 };
@@ -24,24 +25,26 @@ struct HoldLink {
     NodeId to;
     bool isHeld = true;
 };
-/// Carries out a line of the terminal. Backend::printed() brings the reply.
+/// Executes a line that was typed into the terminal. The reply arrives with Backend::printed().
 struct ExecuteTerminalLine {
     QString line;
 };
-/// Writes the trace of the current branch. Backend::saved() confirms it.
+/// Writes the trace of the current branch to a file. Backend::saved() is emitted on success.
 struct SaveTrace {
     QString file;
 };
-/// Asks for the run as a scenario. Backend::recorded() brings it.
+/// Asks for the run's record, from which a scenario can be written. It arrives with
+/// Backend::recorded().
 struct MakeRunRecord {
     std::vector<RunBookmark> bookmarks;
 };
 /// Opens or closes the ports for external clients.
 struct TakeClients {
     bool isOpen = true;
-    std::uint16_t firstPort = 0; ///< 0: any free ports
+    std::uint16_t firstPort = 0; ///< The first server's port; 0 chooses any free ports.
 };
-/// Stores the list of branches with the run. The session sends it after each change.
+/// Stores the list of branches with the run. The session sends this request whenever the list
+/// changes.
 struct StoreBranches {
     BranchesPtr branches;
 };

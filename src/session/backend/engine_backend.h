@@ -4,7 +4,8 @@
 
 namespace flotilla {
 
-/// A back end on an engine that somebody else owns. Scripts can be played on any engine with it.
+/// Adapts an Engine to the Backend interface, so that scripts can be played on any engine. It does
+/// not own the engine.
 class EngineBackend : public Backend {
 public:
     explicit EngineBackend(Engine &engine) : Backend({.repeats = true}), m_engine(&engine) {}

@@ -14,12 +14,14 @@ namespace flotilla {
 
 namespace {
 
-/// A run that is read from a file. Reports show all of it; scripts move through it from its start.
+/// The back end for a run that is read from a file. Reports always show the whole run, while a
+/// script moves through it from the start.
 class FileBackend final : public Backend {
     Q_DECLARE_TR_FUNCTIONS(FileBackend)
 
 public:
-    /// servers: the names that a script uses. The file is read in start(), unless it has been read already.
+    /// `servers` are the server names that the script uses, which the file must match. start()
+    /// reads the file, unless `run` already has the trace.
     FileBackend(TraceRun run, std::vector<std::string> servers)
         : Backend({.clock = Capabilities::Clock::Finished,
                    .safety = Capabilities::Safety::None,

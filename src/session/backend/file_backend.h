@@ -4,7 +4,8 @@
 
 namespace flotilla {
 
-/// Makes the back end of a trace or a recording: a TraceRun, or a scenario with `engine file "NAME"`.
+/// Creates the back end that shows a trace or a recording. `source` is a TraceRun, or a scenario
+/// with `engine file "NAME"`.
 [[nodiscard]] Result<std::unique_ptr<Backend>> makeFileBackend(const RunSource &source);
 
 } // namespace flotilla

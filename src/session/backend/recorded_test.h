@@ -11,24 +11,26 @@
 
 namespace flotilla {
 
-/// What has become of a recorded test.
+/// The result of checking one test in a recording of another Raft implementation.
 struct RecordedTest {
     QString file;
-    QString name;    ///< of the test; of a recording without one, of the file
-    QString problem; ///< why the file cannot be read; "": it could
+    QString name;    ///< The test's name, or the file's base name if the recording names no test.
+    QString problem; ///< Why the file cannot be read; "" if it was read.
     Diagnosis diagnosis;
     std::uint64_t lineCount = 0;
-    std::int64_t durationMicros = 0; ///< how long it took
+    std::int64_t durationMicros = 0; ///< How long the recorded test ran.
+    /// True if the last line of the recording was incomplete.
     bool isCutOff = false;
 };
 
-/// Returns the recordings (*.raft) in a folder and the folders in it, in the order of their names.
+/// Returns the recordings (*.raft) in `folder` and its subfolders, in natural order of their names.
 [[nodiscard]] QStringList recordingFilesIn(const QString &folder);
 
-/// Reads and checks a file, or the files of the machines of one cluster. A file may have several tests.
+/// Reads and checks one recording, which may consist of one file per machine of a cluster. Returns
+/// a result for each test in it.
 [[nodiscard]] QList<RecordedTest> checkRecording(const QStringList &files);
 
-/// Sorts tests by what has become of them: those that failed, then by their worst finding.
+/// Sorts `tests` so that failed tests come first, and then by the severity of their worst finding.
 void sortByVerdict(QList<RecordedTest> &tests);
 
 } // namespace flotilla

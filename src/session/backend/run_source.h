@@ -18,35 +18,37 @@ namespace flotilla {
 
 struct ImportedTrace;
 
-/// A run from its start.
+/// A run that starts from its setup, optionally with a script.
 struct NewRun {
     RunSetup setup;
     std::optional<Script> script = {};
-    /// The page, from 1, at which a reader begins the script as a lesson. With 0 it is played without pauses.
+    /// The page, counted from 1, at which a reader begins the script as a lesson. With 0, the
+    /// script is played without pauses.
     std::size_t firstPage = 0;
-    Instant playTo = {}; ///< the script is played up to here before the run is shown
+    Instant playTo = {}; ///< The script is played up to this time before the run is shown.
 };
 
-/// A scenario that is played whole before it is shown. It continues after a line that fails.
+/// A scenario that is played to its end before it is shown. A failing line does not stop it.
 struct PrePlayedScenario {
     std::shared_ptr<const Script> script;
 };
 
-/// The record of a run, which continues at its end.
+/// A run that is replayed from its record, and then continues from the end of that record.
 struct RecordedRun {
     RunRecord record;
     PastBranches branches = {};
-    bool isStored = false;        ///< it is the record in the data folder
-    bool isOfEarlierRaft = false; ///< and was written before the latest corrections of Raft
+    bool isStored = false; ///< True if the record comes from the run's data folder.
+    /// True if that stored record was written before the latest corrections to Flotilla's Raft.
+    bool isOfEarlierRaft = false;
 };
 
-/// A trace or a recording that has been read.
+/// A trace or a recording from a file.
 struct TraceRun {
     QString file;
     std::shared_ptr<const ImportedTrace> trace;
 };
 
-/// The run that was opened with the same RunSource::token, as it was left.
+/// Resumes the suspended run that was opened with the same RunSource::token.
 struct KeptRun {};
 
 /// Names of back ends, as in the scenario command `engine`.
@@ -59,23 +61,27 @@ inline constexpr QLatin1StringView kFileEngine("file");
 struct RunSource {
     std::variant<NewRun, PrePlayedScenario, RecordedRun, TraceRun, KeptRun> run;
     QString engine = kBuiltInEngine;
-    QVariantMap settings = {}; ///< for one back end; its header lists the keys
+    QVariantMap settings = {}; ///< Settings for the chosen back end, whose header lists the keys.
     ClusterOptions options = {};
-    QString journalFolder = {}; ///< the run is stored here while it happens; "": it is not stored
-    /// True for the window. Otherwise the run has no history and no snapshots, and continues after a violation.
+    /// The folder to which the run's journal is written; "" if the run is not stored.
+    QString journalFolder = {};
+    /// True if the run is shown in the window. Otherwise it keeps no history by default, sends no
+    /// Snapshot, and continues after a violation.
     bool isInteractive = true;
-    /// When another run replaces this one, the session keeps it as long as a copy of this exists.
+    /// When another run replaces this one, the session keeps it suspended as long as a copy of this
+    /// token exists.
     std::shared_ptr<const void> token = {};
-    bool replacesUnplayed = false; ///< the run takes the place of an unplayed one in its folder
+    /// True if the run replaces a run in the same folder that has not been played yet.
+    bool replacesUnplayed = false;
 
-    /// Returns a run that plays a scenario, on the back end that it names.
+    /// Returns the source of a run that plays `script` on the back end that the script names.
     [[nodiscard]] static RunSource of(Script script, std::size_t firstPage = 0, Instant playTo = {})
     {
         const QString name = script.engine.name.isEmpty() ? kBuiltInEngine : script.engine.name;
         RunSetup setup = script.setup;
         return {NewRun{std::move(setup), std::move(script), firstPage, playTo}, name};
     }
-    /// Returns nullptr if the run has no script.
+    /// Returns the script of a NewRun, or nullptr if there is none or the run is of another kind.
     [[nodiscard]] const Script *script() const
     {
         const auto *fresh = std::get_if<NewRun>(&run);

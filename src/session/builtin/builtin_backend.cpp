@@ -36,7 +36,7 @@ BuiltInBackend::BuiltInBackend(RunSource source)
         m_source.isInteractive || m_source.settings.value(QStringLiteral("story")).toBool();
     connect(&m_fileCheckTimer, &QTimer::timeout, this, &BuiltInBackend::requestFileCheckIfDue);
     m_journal.onFailure = [this](const Error &error) {
-        if (!m_filesProblem) // else the user knows
+        if (!m_filesProblem) // Otherwise the user has already been warned.
             Q_EMIT warned(tr("%1. The run continues, but it is not stored: if the program crashes, "
                              "the run is lost. Save the run before you close the window.")
                               .arg(QString::fromStdString(error.message)));
@@ -65,7 +65,8 @@ void BuiltInBackend::suspend()
 {
     appendToJournal();
     m_suspendedState = checkpoint({});
-    if (!*m_suspendedState) // the reference simulation has been given up
+    // There is no checkpoint if the reference simulation was abandoned. Then replay the whole run.
+    if (!*m_suspendedState)
         if (auto again = replay(m_initialSetup, engine()->recording(), engine()->place()))
             m_suspendedState = {std::make_shared<const BuiltInCheckpoint>(std::move(again->state))};
     m_journal.open(RunDirectory(), {});
@@ -144,7 +145,8 @@ void BuiltInBackend::maintain()
     const bool isCheckDue = m_nextFileCheck.hasExpired();
     if (isCheckDue)
         checkFiles();
-    // Each action is stored at once, so under a steady load the journal is never due.
+    // Each action is written at once, so the journal never becomes due under a steady load. An
+    // endless run must still discard its past, and does so with each file check.
     if (!m_journal.isDue() && !(isCheckDue && discardsJournaledPast()))
         return;
     appendToJournal();
@@ -168,7 +170,7 @@ Result<Done> BuiltInBackend::handle(const BackendRequest &request)
     if (const auto *stored = std::get_if<request::StoreBranches>(&request)) {
         m_branchId = stored->branches->current;
         m_journal.setBranches(*stored->branches);
-        updatePendingMarkerFile(); // a change of branch ends here
+        updatePendingMarkerFile(); // This is the last step of a branch switch.
     }
     return Done{};
 }
@@ -194,7 +196,8 @@ Result<Done> BuiltInBackend::setClientPortsOpen(const request::TakeClients &requ
                 &BuiltInBackend::reportRejectedConnection);
         connect(m_clientPorts.get(), &ClientPorts::strangerMet, this,
                 [this](NodeId server, const QString &why) {
-                    if (!m_source.isInteractive && m_servers) // the window has it among its events
+                    // The window already shows the rejection in its event list.
+                    if (!m_source.isInteractive && m_servers)
                         Q_EMIT logged(
                             QStringLiteral("%1 has closed a connection: %2. To send a "
                                            "message, use flotilla-cli client")

@@ -21,12 +21,15 @@ namespace flotilla {
 class Cluster;
 class FolderHistory;
 
-/// Flotilla's own servers, real or simulated, with their journal and their ports for external clients.
+/// The back end of Flotilla's own servers, real or simulated, with their journal and their ports
+/// for external clients.
 ///
-/// The servers of each branch have their own epoch. They start without files, and then take over those of the
-/// last branch. If the files of an interactive run fail, its servers do without them until they work again.
+/// Each branch gets new servers with a new epoch. They start without files, and then take over the
+/// files of the previous branch. If the files of an interactive run cannot be written, the servers
+/// continue without them until they work again.
 ///
-/// RunSource::settings: "endless" (bool) lets the engine forget what the journal has stored.
+/// In RunSource::settings, "endless" (bool) lets the engine discard the past that the journal has
+/// stored, and "story" (bool) keeps the timeline of a non-interactive run.
 class BuiltInBackend final : public EngineBackend {
     Q_OBJECT
 
@@ -62,10 +65,10 @@ private:
         std::unique_ptr<LiveCluster> cluster;
     };
     using ServersResult = Result<std::unique_ptr<Servers>>;
-    /// Why the servers are without their files.
+    /// Describes why the servers are running without their files.
     struct FilesProblem {
         QString why;
-        QString lockedFile; ///< "" if there is none
+        QString lockedFile; ///< The file that another program has locked, or "".
         Index lastInLedger;
     };
 
@@ -77,12 +80,13 @@ private:
     void reportRejectedConnection(NodeId server, const QString &why);
 
     // builtin_servers.cpp
-    /// Returns nullptr if the servers are simulated.
+    /// Returns the cluster of real servers, or nullptr if the servers are simulated or suspended.
     [[nodiscard]] Cluster *realCluster() const;
     Result<Done> startNewRun(const NewRun &plan);
-    /// Starts servers with new files, or with those that are resumed. An earlier record is moved.
+    /// Starts servers with new files, or with the folder's existing files if the run is resumed. An
+    /// earlier record in the folder is moved aside.
     Result<Done> startFromSetup(RunSetup setup);
-    /// Starts servers that take over the files of an unplayed run.
+    /// Starts servers that take over the files of a run that has not been played yet.
     Result<Done> startInPlaceOfUnplayedRun(RunSetup setup);
     Result<Done> setNetwork(const std::optional<act::Net> &network);
     /// Starts servers at a checkpoint, and gives them the journal and the files of the open folder.
@@ -95,10 +99,12 @@ private:
 
     // builtin_files.cpp
     Result<Done> openFolder(bool mayHaveRun);
-    /// Writes the run to the databases, or notes why that is not possible.
+    /// Gives the servers their database files and writes the run to them, or records why that
+    /// fails.
     void attachFiles();
     void recordFilesProblem(const QString &why);
-    /// Lets the folder say whether its databases have the recorded run.
+    /// Creates or deletes pending.flotilla, which marks that the databases may differ from the
+    /// journal.
     void updatePendingMarkerFile();
     void requestFileCheckIfDue();
     void repairJournalIfChanged();
@@ -108,9 +114,11 @@ private:
     // builtin_record.cpp
     Result<Done> resumeSuspendedRun(const BuiltInCheckpoint &checkpoint);
     Result<Done> startPrePlayedScenario(const Script &script);
-    /// Returns a function that reports the progress of opening, and is false when the program quits.
+    /// Returns a callback that emits openingProgressed(), and that aborts the replay when the
+    /// program quits.
     [[nodiscard]] ReplayProgressCallback makeProgressCallback();
-    /// Moves another run out of the way of one that is not yet stored in the folder.
+    /// Keeps a copy of the run that is stored in the folder, before a run from elsewhere replaces
+    /// it.
     Result<Done> backUpOtherRun(FolderHistory &history);
     Result<Done> startRecordedRun(RecordedRun run);
     Result<Done> prepareFolder(FolderHistory &history, RecordedRun &run);
@@ -120,24 +128,28 @@ private:
 
     RunSource m_source;
     RunSetup m_initialSetup;
-    std::shared_ptr<DataFolder>
-        m_folder; ///< null while suspended, and if simulated servers have none
+    /// The open data folder; null while the run is suspended, and if the run has no folder.
+    std::shared_ptr<DataFolder> m_folder;
     Journal m_journal;
-    bool m_didJournalWriteSucceed = true; ///< false after a write error of the journal was logged
+    bool m_didJournalWriteSucceed = true; ///< False while the last write to the journal has failed.
     int m_branchId = 1;
     std::optional<LoadedHistory> m_loadedHistory;
     std::shared_ptr<const ScriptPlayOutcome> m_scriptPlayOutcome;
     std::optional<FilesProblem> m_filesProblem;
     QTimer m_fileCheckTimer;
-    std::size_t m_lastFolderStamp = 0; ///< of the folder, before the last check
+    /// The folder's stamp (see folderStampOf()) before the last check.
+    std::size_t m_lastFolderStamp = 0;
     QDeadlineTimer m_nextFileCheck;
-    std::chrono::seconds m_fileRetryDelay{1}; ///< grows while the disk fails
-    bool m_isStarting = false;                ///< new servers are running the event loop
+    /// The pause before the files are tried again. It doubles after each disk error, up to a limit.
+    std::chrono::seconds m_fileRetryDelay{1};
+    bool m_isStarting = false; ///< True while new servers start, which runs the event loop.
     bool m_isFileCheckFailing = false;
     std::optional<Result<BackendCheckpointPtr>> m_suspendedState;
-    std::unique_ptr<ClientPorts> m_clientPorts; ///< null until they are first opened
+    std::unique_ptr<ClientPorts> m_clientPorts; ///< Null until the ports are first opened.
     bool m_acceptsExternalClients = false;
-    std::unique_ptr<Servers> m_servers; ///< uses all of the above; null while suspended
+    /// The current servers; null while the run is suspended. Declared last, because they use the
+    /// members above.
+    std::unique_ptr<Servers> m_servers;
 };
 
 } // namespace flotilla

@@ -11,6 +11,7 @@ namespace flotilla {
 
 /// Everything that new built-in servers need to continue a run.
 struct BuiltInCheckpoint : BackendCheckpoint {
+    /// Engine checkpoints from earlier in the branch, from which past states are recomputed.
     Checkpoints earlierCheckpoints;
     std::vector<FeedLine> feed;
     Observations observations;

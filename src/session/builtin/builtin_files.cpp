@@ -19,8 +19,8 @@ constexpr std::chrono::seconds kFileCheckInterval{1};
 constexpr std::chrono::seconds kIdleFileCheckInterval{10};
 constexpr std::chrono::seconds kLongestRetryPause{8};
 
-/// Returns a number that changes when the run moves, when leader_logs.db is written, and when a
-/// file of the folder is added or deleted.
+/// Returns a hash that changes when the run advances, when leader_logs.db is written, and when a
+/// file in the folder is added or deleted.
 std::size_t folderStampOf(const DataFolder &folder, const Engine &run)
 {
     const QString ledger = folder.directory().ledgerFile();
@@ -33,7 +33,7 @@ std::size_t folderStampOf(const DataFolder &folder, const Engine &run)
     return stamp;
 }
 
-/// Returns the index up to which the file has the rows of this run.
+/// Returns the last index up to which leader_logs.db agrees with the ledger of `run`.
 Index lastRowInFile(const DataFolder &folder, const Engine &run)
 {
     Index last;
@@ -86,7 +86,8 @@ void BuiltInBackend::recordFilesProblem(const QString &why)
             std::exchange(m_fileRetryDelay, std::min(2 * m_fileRetryDelay, kLongestRetryPause)));
 }
 
-/// If the record cannot be written, the last note stays: the databases may have more than it has.
+/// If the journal cannot be written, pending.flotilla is left as it is, because the databases may
+/// then be ahead of the journal.
 void BuiltInBackend::updatePendingMarkerFile()
 {
     if (!m_folder || !m_didJournalWriteSucceed || (m_filesProblem && !m_folder->reclaim()))
@@ -95,7 +96,8 @@ void BuiltInBackend::updatePendingMarkerFile()
                                        : QFileInfo::exists(m_folder->directory().ledgerFile()));
 }
 
-/// A check wakes every server's thread, so it is rare while nothing changes.
+/// Emits fileCheckDue() if the files should be checked. A check wakes the thread of every server,
+/// so checks are rare while nothing changes.
 void BuiltInBackend::requestFileCheckIfDue()
 {
     const bool isDue = !m_isStarting && !realCluster()->isWaiting()
@@ -116,7 +118,8 @@ bool BuiltInBackend::checkFiles()
 {
     if (phase() == Phase::Busy && Database::isLocked(m_filesProblem->lockedFile))
         return false;
-    // The window also checks as soon as something changes: requestFileCheckIfDue().
+    // An interactive run can wait longer, because requestFileCheckIfDue() asks for a check as soon
+    // as something changes.
     m_nextFileCheck.setRemainingTime(m_source.isInteractive ? kIdleFileCheckInterval
                                                             : kFileCheckInterval);
     if (!realCluster() || !m_folder || phase() == Phase::Broken)
@@ -150,7 +153,7 @@ void BuiltInBackend::repairJournalIfChanged()
     const RunDirectory directory(m_source.journalFolder);
     const QString name = QFileInfo(directory.journalFile()).fileName();
     m_journal.open(discardsJournaledPast() ? RunDirectory() : directory, m_initialSetup);
-    if (discardsJournaledPast()) // it has forgotten its actions
+    if (discardsJournaledPast()) // An endless run has discarded the actions needed to rewrite the journal.
         return reportFolderNote(
             tr("%1 was changed or deleted, so the run is no longer recorded. The "
                "databases are still written.")
@@ -183,7 +186,7 @@ RealParts BuiltInBackend::realParts() const
     if (m_filesProblem) {
         real.files = m_filesProblem->lockedFile.isEmpty() ? Files::Unwritable : Files::Locked;
         real.lastIndexInLedgerFile = m_filesProblem->lastInLedger;
-    } else if (cluster->hasUnwrittenRows()) { // without a window
+    } else if (cluster->hasUnwrittenRows()) { // This happens only without a window.
         real.files = Files::Unwritable;
         real.lastIndexInLedgerFile = lastRowInFile(*m_folder, *cluster);
     } else if (m_folder) {

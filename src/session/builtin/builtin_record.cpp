@@ -13,7 +13,7 @@ namespace flotilla {
 
 namespace {
 
-/// A run that opens within this time needs no word about it.
+/// No progress is reported for a run that opens within this time.
 constexpr qint64 kOpeningProgressDelayMillis = 300;
 constexpr qint64 kOpeningProgressIntervalMillis = 100;
 
@@ -24,7 +24,8 @@ bool isQuitting()
 
 } // namespace
 
-/// Another program may have continued the folder meanwhile.
+/// Resumes a suspended run. If another program has continued the run in its folder meanwhile, a
+/// copy of that version is kept.
 Result<Done> BuiltInBackend::resumeSuspendedRun(const BuiltInCheckpoint &checkpoint)
 {
     if (auto opened = openFolder(true); !opened)
@@ -102,7 +103,8 @@ Result<Done> BuiltInBackend::prepareFolder(FolderHistory &history, RecordedRun &
         return settled;
     if (!QFile::exists(directory.pendingFile()))
         return Done{};
-    auto journal = directory.readJournal(); // it may be another branch's now
+    // Read the journal again, because prepareForReplay() may have chosen another branch's.
+    auto journal = directory.readJournal();
     if (!journal)
         return journal.error();
     run.record = std::move(journal->run);
@@ -124,7 +126,8 @@ Result<Done> BuiltInBackend::startWithServerFiles()
 
 Result<Done> BuiltInBackend::replayRecordedRun(FolderHistory &history, const RecordedRun &run)
 {
-    std::optional<ReplayDeviation> deviation; // of the run, or else of one of its branches
+    // The first deviation of the current branch, or else of another branch.
+    std::optional<ReplayDeviation> deviation;
     const auto replays = static_cast<double>(run.branches.left.size() + 1);
     double replaysDone = 0;
     const ReplayProgressCallback watch = makeProgressCallback();
@@ -134,7 +137,8 @@ Result<Done> BuiltInBackend::replayRecordedRun(FolderHistory &history, const Rec
         auto played = replay(run.record.begun, actions, end, run.record.revision, onProgress);
         if (!played)
             return played.error();
-        // A correction is the cause of an omission that follows it.
+        // If an action or event was omitted after a correction took effect, report the correction
+        // as the cause.
         auto &[state, omission, correction] = *played;
         const bool isCorrected =
             run.isOfEarlierRaft && correction && (!omission || correction->at <= omission->at);
@@ -195,7 +199,8 @@ Result<BackendCheckpointPtr> BuiltInBackend::simulate(const BackendCheckpoint &f
     return {std::make_shared<const BuiltInCheckpoint>(*std::move(state))};
 }
 
-/// Says that a run may take another course than its record, and keeps the files of a stored one.
+/// Warns that the replay may differ from the record. If an older revision of Raft recorded the run,
+/// also preserves the old files.
 Result<Done> BuiltInBackend::handleDeviation(const ReplayDeviation &deviation, bool isOfEarlierRaft)
 {
     const QString seconds = QString::fromStdString(inSeconds(deviation.at));

@@ -21,7 +21,8 @@ Result<std::unique_ptr<LiveCluster>> asLiveCluster(Result<std::unique_ptr<Made>>
     return std::unique_ptr<LiveCluster>(*std::move(made));
 }
 
-/// Moves the latency of the network from a setup to an action, since a record has it only as one.
+/// Removes the network settings from `setup` and returns them as an action, because a record can
+/// store them only as an action. Returns nothing for the default settings.
 std::optional<act::Net> extractNetworkAction(RunSetup &setup)
 {
     const LinkTraits network = setup.links.commonTraits();
@@ -56,7 +57,7 @@ Result<Done> BuiltInBackend::startNewRun(const NewRun &plan)
         return settled;
     reportFolderNote(history.notes().join(u' '));
     if (m_source.journalFolder.isEmpty() && QFileInfo::exists(directory.journalFile()))
-        m_source.journalFolder = directory.path(); // the window continues the record
+        m_source.journalFolder = directory.path(); // The window will continue this record later.
     return mayGetOtherServers && !plan.script ? startWithServerFiles() : startFromSetup(plan.setup);
 }
 
@@ -71,7 +72,8 @@ Result<Done> BuiltInBackend::startFromSetup(RunSetup setup)
     auto servers = cluster ? launchServers(*std::move(cluster), {}) : cluster.error();
     if (!servers)
         return servers.error();
-    m_initialSetup = (*servers)->cluster->engine().setup(); // with what a resumed folder held
+    // The engine's setup includes the state that was read from a resumed folder.
+    m_initialSetup = (*servers)->cluster->engine().setup();
     const RunDirectory directory(m_source.journalFolder);
     const auto moved =
         directory.path().isEmpty() ? QString() : directory.moveRecordToEarlierFolder();
@@ -85,11 +87,13 @@ Result<Done> BuiltInBackend::startFromSetup(RunSetup setup)
     m_journal.open(directory, m_initialSetup);
     adoptServers(*std::move(servers));
     m_journal.rewrite(*engine());
-    QCoreApplication::sendPostedEvents(m_servers->cluster.get()); // its notes on the folder
+    // Deliver the cluster's queued notes about the folder.
+    QCoreApplication::sendPostedEvents(m_servers->cluster.get());
     return setNetwork(network);
 }
 
-/// The databases are rewritten as for another branch, so a program that has one open follows.
+/// The databases are rewritten in place, as for a branch switch, so a program that has one of them
+/// open sees the new run.
 Result<Done> BuiltInBackend::startInPlaceOfUnplayedRun(RunSetup setup)
 {
     const auto network = extractNetworkAction(setup);
@@ -174,7 +178,7 @@ void BuiltInBackend::connectCluster(LiveCluster *cluster)
         if (const QString words = cluster->pressure(); !words.isEmpty())
             Q_EMIT logged(words);
     });
-    // The window shows the last message, so that has to name all servers.
+    // The window shows only the last message, so each message repeats the earlier reasons.
     connect(cluster, &LiveCluster::memoryLost, this,
             [this, cluster, before = QString()](NodeId server, const QString &why) mutable {
                 const QString name = QString::fromStdString(cluster->engine().names().of(server));
@@ -227,7 +231,7 @@ Result<Done> BuiltInBackend::restore(const BackendCheckpoint &checkpoint)
     if (!m_filesProblem)
         checkFiles();
     if (m_filesProblem && QFileInfo::exists(m_folder->directory().journalFile()))
-        if (const auto own = m_folder->reclaim(); !own) // that may be another run's record
+        if (const auto own = m_folder->reclaim(); !own) // The journal may belong to another run.
             return own.error();
     auto servers = startServersFrom(static_cast<const BuiltInCheckpoint &>(checkpoint));
     if (!servers)

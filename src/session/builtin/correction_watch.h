@@ -12,11 +12,12 @@ namespace flotilla {
 /// The time from which a replay may differ from the run that was recorded, and why.
 struct ReplayDeviation {
     Instant at;
-    QString why; ///< a clause, such as "a change of members is given up"
+    QString why; ///< A clause, such as "a change of members is given up".
 };
 
-/// Watches the replay of a run that was recorded with an earlier revision of Raft. It finds the first
-/// event at which one of the later corrections may take effect. The changelog lists them.
+/// Watches the replay of a run that was recorded with an earlier revision of Flotilla's Raft. It
+/// finds the first event at which a later correction to Raft may change the run. The changelog
+/// lists these corrections.
 class CorrectionWatch final : public TraceSink {
     Q_DECLARE_TR_FUNCTIONS(CorrectionWatch)
 
@@ -28,21 +29,24 @@ public:
 
     void begin(const TraceHeader &) override {}
     void take(const Event &event, const Names &names) override;
-    /// To be called before each action.
+    /// Checks whether a correction affects `action`. Call this before each action is applied.
     void checkAction(const Action &action);
 
-    /// Returns nothing if the replay is the recorded run so far.
+    /// Returns the first possible deviation, or nothing if no correction has affected the replay so
+    /// far.
     [[nodiscard]] const std::optional<ReplayDeviation> &deviation() const { return m_deviation; }
 
 private:
     void checkMessageToLeader(const Event &event, const Message &message);
     [[nodiscard]] bool usesLeases() const;
-    /// since: the revision that has this correction.
+    /// Records the first deviation, if the run is older than the revision `correctedIn`, which
+    /// introduced the correction.
     void recordDeviation(int correctedIn, const QString &why);
 
     const Engine &m_engine;
     int m_recordedRaftRevision;
-    bool m_mayLeaseBeShorter = false; ///< a lease may be shorter than the leader's options say
+    /// True if a lease may be shorter than the leader's options say.
+    bool m_mayLeaseBeShorter = false;
     bool m_wasPipelineTurnedOff = false;
     std::optional<ReplayDeviation> m_deviation;
 };

@@ -14,7 +14,8 @@ namespace flotilla {
 
 namespace {
 
-constexpr std::int64_t kReplaySlices = 1000; ///< of a replay; after each there may be a checkpoint
+/// The number of slices into which a replay is divided. A checkpoint may be taken after each slice.
+constexpr std::int64_t kReplaySlices = 1000;
 
 void addCheckpointIfDue(PureEngine &engine, BuiltInCheckpoint &state)
 {
@@ -29,7 +30,8 @@ void storeEndState(PureEngine &engine, Feed &feed, BuiltInCheckpoint &state)
     state.feed = feed.takeLines();
 }
 
-/// One replay, with the timeline, event list and checkpoints that a live run continues from.
+/// Replays a recorded run, and collects the timeline, event list and checkpoints that the live run
+/// needs to continue.
 class Replayer {
     Q_DECLARE_TR_FUNCTIONS(Replayer)
 
@@ -71,7 +73,7 @@ private:
                / static_cast<double>(m_end.at.micros + 1);
     }
 
-    /// Goes on to a time, and handles so many of its events.
+    /// Runs up to the time `at`, and then handles `events` events of that time.
     Result<Done> advanceTo(Instant at, std::uint64_t events)
     {
         while (true) {
@@ -119,7 +121,8 @@ private:
     Replay m_replay;
 };
 
-/// Plays the lines of a scenario in parts, and keeps what a live run continues from.
+/// Plays a whole scenario in slices, and collects the timeline, event list and checkpoints that the
+/// live run needs to continue.
 class WholePlayer {
     Q_DECLARE_TR_FUNCTIONS(WholePlayer)
 
@@ -159,7 +162,8 @@ public:
 private:
     using Failure = ScriptPlayOutcome::Failure;
 
-    /// Returns false if it is interrupted.
+    /// Plays one line, and records its failure if it fails. Returns false if the progress callback
+    /// aborts the replay.
     bool playLine(const Statement &statement)
     {
         constexpr std::uint64_t kEventsAtOnce = 1000;
@@ -188,7 +192,8 @@ private:
                                     const RunPlace &before) const
     {
         Failure failure{statement.number, statement.text, QString::fromStdString(error.message)};
-        // One `step` can pass several times, whose lines then share their reason.
+        // One `step` can pass the times of several `at` lines. Give them all the same reason, so
+        // that they are reported together.
         if (const auto *at = statement.as<line::At>(); at && at->instant < m_engine.now())
             failure.why = tr("earlier lines have already taken the run past that time");
         if (statement.is<line::RunUntil>() && m_engine.now() > before.at) {
@@ -200,7 +205,8 @@ private:
         return failure;
     }
 
-    /// `explore` ends a file with the waits and expectations that its run fails.
+    /// True if the failures are the ones that `explore` has put there on purpose. It ends a file
+    /// with the waits and expectations that its run fails to meet.
     [[nodiscard]] bool isExploreFinding() const
     {
         const std::vector<Failure> &failures = m_result.lines.failures;
@@ -217,7 +223,7 @@ private:
     EngineBackend m_backend;
     Player m_player;
     Feed m_feed;
-    Duration m_estimatedLength = Duration::seconds(1); ///< roughly
+    Duration m_estimatedLength = Duration::seconds(1); ///< The estimated duration of the run.
     ReplayProgressCallback m_onProgress;
     WholeScriptResult m_result;
 };

@@ -4,10 +4,10 @@
 
 namespace flotilla {
 
-/// The settings of random faults.
+/// The settings of the autopilot, which injects random faults and commands.
 struct Autopilot {
     bool on = false;
-    double faultsPerSecond = 0.5; ///< of virtual time
+    double faultsPerSecond = 0.5; ///< Per second of virtual time.
     std::uint64_t seed = 1;
 
     bool operator==(const Autopilot &) const = default;

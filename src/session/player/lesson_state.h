@@ -15,54 +15,59 @@
 
 namespace flotilla {
 
-/// The pages of a lesson so far, and what it waits for.
+/// The state of a lesson: the pages shown so far, and what the lesson is waiting for.
 struct LessonState {
-    /// The prediction that an `ask` line asks for.
+    /// A question from an `ask` line, which asks the reader to predict what will happen.
     struct Question {
-        int number = 0; ///< among the lesson's questions, from 1
+        int number = 0; ///< The question's number in the lesson, from 1.
         QString text;
         QString reason;
-        QStringList options;            ///< empty: the answer is yes (0) or no (1)
-        bool optionsAreServers = false; ///< the options are the names of the servers, by id
-        Instant at;                     ///< the time at which it was asked
-        /// The places of the right options; nothing until the run has decided.
+        QStringList options; ///< If empty, the answer is yes (0) or no (1).
+        /// True if the options are the server names, in order of their ids.
+        bool optionsAreServers = false;
+        Instant at; ///< The time at which the question was asked.
+        /// The indexes of the correct options; unset until the run has decided the question.
         std::optional<std::vector<std::size_t>> right;
     };
-    /// The text of one `say`, with the lines that follow it.
+    /// One page of a lesson: the text of a `say` line, and what the lines after it add.
     struct Page {
         QString text;
-        QStringList looks;   ///< what it highlights: "S1", "S1-S2", "log"
-        QString task;        ///< "" if the page has none
-        bool isDone = false; ///< the task
-        // The time at which the page was shown:
+        QStringList looks;   ///< What the page highlights, such as "S1", "S1-S2" or "log".
+        QString task;        ///< The text of the reader's task; "" if the page has none.
+        bool isDone = false; ///< True if the task is done.
+        // When the page was shown, as a time and as a moment of the timeline.
         Instant at;
-        std::uint64_t moment = 0; ///< of the timeline
+        std::uint64_t moment = 0;
         std::optional<Question> question = {};
-        QStringList answers =
-            {}; ///< the actions that do the task, in the scenario language, if they are known
+        /// The actions that solve the task, in the scenario language; empty if they are unknown.
+        QStringList answers = {};
 
         [[nodiscard]] BranchPoint point() const { return {moment, at}; }
     };
     enum class Waits {
         No,
-        Reader, ///< time is stopped until the page has been read
-        Task,   ///< time may pass until the task is done
+        Reader, ///< Time is stopped until the reader has read the page.
+        Task,   ///< The lesson waits for its task to be done. Time may pass meanwhile.
     };
 
     QString file;
     QString title;
     std::vector<Page> pages;
-    std::size_t pageCount = 0; ///< with those to come
+    std::size_t pageCount = 0; ///< The total number of pages, including those not shown yet.
     std::vector<FastForward> fastForwards;
-    QList<RunBookmark> bookmarks; ///< whose lines the run has reached
-    QStringList captions;         ///< of those, and of the bookmarks to come
+    QList<RunBookmark> bookmarks; ///< The bookmarks whose lines the run has reached.
+    /// The texts of all bookmarks in the script, including those not reached yet.
+    QStringList captions;
     Waits waits = Waits::No;
-    bool isTaskUnderWay = false; ///< it needs no further action, only time
+    bool isTaskUnderWay = false; ///< True if the task needs only time, and no further action.
     bool isOver = false;
-    /// The moment since which the reader has led the run away from the last page.
+    /// The moment at which the reader's run stopped matching the last page shown; empty while it
+    /// matches.
     std::optional<std::uint64_t> strayedAt;
-    QString difference; ///< from the lesson's own run at that moment, in words; may be empty
-    QString trouble;    ///< why it could not continue as written; "" if it could
+    /// Describes how the reader's run differed from the lesson's own run at `strayedAt`; may be
+    /// empty.
+    QString difference;
+    QString trouble; ///< Why the lesson could not continue as written; "" if it could.
 };
 using LessonStatePtr = std::shared_ptr<const LessonState>;
 

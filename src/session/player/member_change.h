@@ -9,52 +9,62 @@
 
 namespace flotilla {
 
-/// A change of members as the user means it, such as "add S6", so that any leader can make it.
+/// A membership change as the user means it, such as "add S6". It names no leader and no complete
+/// configuration, so any leader can carry it out.
 struct MemberChange {
-    NodeSet voters;   ///< become voters
-    NodeSet learners; ///< become learners
+    NodeSet voters;   ///< The servers that become voters.
+    NodeSet learners; ///< The servers that become learners.
     NodeSet leaving;
-    bool isFromLearnerCommand = false; ///< it was a `learner` command
+    bool isFromLearnerCommand = false; ///< True if the change came from a `learner` command.
 
     /// Returns the change that makes one server a voter.
     [[nodiscard]] static MemberChange adding(NodeId server) { return {only(server), {}, {}}; }
-    /// Returns the change that an action makes if the servers are in the state `before`. Returns
-    /// nothing for other actions, and for one that only takes a waiting change back.
+    /// Returns the change that `action` makes if the servers are in the state `before`. Returns
+    /// nothing if the action is no membership change, or only withdraws a waiting change.
     [[nodiscard]] static std::optional<MemberChange> of(const Action &action,
                                                         const std::vector<ServerView> &before);
-    /// Returns nothing if the leader has these members already, or if no voter would be left.
+    /// Returns the action that asks `leader` for this change. Returns nothing if the leader has
+    /// these members already, if no voter would be left, or if a `learner` command would add a
+    /// server that is already a voter.
     [[nodiscard]] std::optional<Action> actionFor(const ServerView &leader) const;
-    /// True if a configuration has the change in full effect.
+    /// True if `members` includes the whole change and is not a joint configuration.
     [[nodiscard]] bool isDoneIn(const Configuration &members) const;
     [[nodiscard]] std::string words(const Names &names) const;
     bool operator==(const MemberChange &) const = default;
 };
 
-/// Something that has happened to a change which MemberChanges follows.
+/// Reports what has happened to a membership change that MemberChanges tracks.
 struct MemberChangeOutcome {
     enum class Kind {
-        Sent,     ///< A leader has taken the change, which had been waiting.
+        Sent,     ///< A leader has accepted the change, which had been waiting.
         Blocked,  ///< The leader must commit an entry of its term first, and has no such entry.
         Unneeded, ///< The leader has these members already, or no voter would be left.
-        Lost,     ///< A leader had taken the change, and it will not be committed.
+        Lost,     ///< A leader had accepted the change, but it will never be committed.
         Stopped,  ///< The removal of `server` is committed, and that server has been stopped.
     };
-    /// Who has asked for the change.
+    /// Who requested the change.
     enum class Origin {
         PartOfClick, ///< The user, with a click that has an action in the run's recording.
         WholeClick,  ///< The user, with a click that has no other action.
+        /// ActionRepeater, which repeats an action of the parent branch.
         Repeat,
-        AlreadyInProgress, ///< The change was found under way. Only its stops are reported.
+        /// The change was already in progress. It is reported only when a removed server is
+        /// stopped.
+        AlreadyInProgress,
     };
 
     Kind kind = Kind::Sent;
     Origin origin = Origin::AlreadyInProgress;
     MemberChange change;
     Instant requestedAt;
-    NodeId server = {};   ///< The leader that was asked; for Kind::Stopped, the stopped server.
-    Term term = {};       ///< The term of the leader that was asked.
-    Term lostInTerm = {}; ///< The term of the leader that has settled without the change.
-    std::size_t actionIndex = 0; ///< For Kind::Sent, the place of the action in the recording.
+    /// For Kind::Lost, the leader that had accepted the change. For Kind::Blocked, the leader that
+    /// cannot accept it yet. For Kind::Stopped, the server that was stopped.
+    NodeId server = {};
+    /// For Kind::Lost, the term of the leader that had accepted the change.
+    Term term = {};
+    /// For Kind::Lost, the term of the leader that has committed an entry without the change.
+    Term lostInTerm = {};
+    std::size_t actionIndex = 0; ///< For Kind::Sent, the index of the action in the recording.
 };
 
 } // namespace flotilla

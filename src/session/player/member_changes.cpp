@@ -8,8 +8,8 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the newest configuration that a running server knows to be committed, if its entry
-/// follows the index `after`.
+/// Returns the newest configuration that a running server knows to be committed, if its log index
+/// is greater than `after`.
 std::optional<Configuration> committedMembersAmong(const std::vector<ServerView> &servers,
                                                    Index after)
 {
@@ -67,7 +67,7 @@ void MemberChanges::request(const MemberChange &change, NodeSet serversToStop, O
     if (m_unfinishedChanges.empty() || m_unfinishedChanges.back().sent
         || m_unfinishedChanges.back().change != change)
         m_unfinishedChanges.push_back({change, serversToStop, origin, currentPlaceOf(backend)});
-    else if (origin == Origin::Repeat) // the branch has inherited the wish that it now repeats
+    else if (origin == Origin::Repeat) // The branch has inherited the request that it now repeats.
         m_unfinishedChanges.back().origin = origin;
 }
 
@@ -181,9 +181,11 @@ void MemberChanges::markSent(std::vector<TrackedChange>::iterator entry, const S
 {
     const RunPlace now = currentPlaceOf(backend);
     entry->sent = {now, leader.id, leader.status.currentTerm, leader.status.commitIndex};
-    if (entry->origin == Origin::WholeClick) // going back before its action takes back the click
+    // If the action is the whole click, rewinding to before it must remove the request too.
+    if (entry->origin == Origin::WholeClick)
         entry->requested = now;
-    // The user has withdrawn an earlier change that adds one of these servers, so it is not lost.
+    // If this change removes a server that an earlier change adds, the user has withdrawn the
+    // earlier change. Close it, so that it is not reported as lost.
     for (auto earlier = m_unfinishedChanges.begin(); earlier != entry; ++earlier)
         if (!((earlier->change.voters | earlier->change.learners) & entry->change.leaving).empty())
             earlier->closed = now;
@@ -208,7 +210,8 @@ Result<Done> MemberChanges::closeIfDecided(TrackedChange &entry, const Submissio
         entry.closed = currentPlaceOf(backend);
         return Done{};
     }
-    // A leader that has committed an entry of its term has settled the changes of earlier terms.
+    // Once a leader has committed an entry of its own term, each change from an earlier term is
+    // either committed or lost.
     const ServerView *leader = leaderAmong(servers);
     if (leader == nullptr || leader->status.currentTerm < sent.term || leader->changesMembers
         || !hasCommittedInItsTerm(*leader))
@@ -245,7 +248,7 @@ Result<bool> MemberChanges::sendNext(Backend &backend)
                 leads->id;
         return false;
     }
-    const ServerView leader = *leads; // as it is before the action
+    const ServerView leader = *leads; // Copy the state before the action changes it.
     MemberChangeOutcome outcome = entry->outcome(MemberChangeOutcome::Kind::Sent);
     outcome.actionIndex = currentPlaceOf(backend).actions;
     const auto done = backend.applyAs(Author::User, *action);

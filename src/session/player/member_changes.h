@@ -8,48 +8,49 @@
 
 namespace flotilla {
 
-/// Returns the servers that the newest committed configuration lacks, as far as a running server
-/// knows it.
+/// Returns the servers that are not in the newest configuration that a running server knows to be
+/// committed.
 [[nodiscard]] NodeSet removedServersAmong(const std::vector<ServerView> &servers);
 
-/// Follows changes of members from their request until they are committed or lost.
+/// Tracks membership changes from their request until they are committed or lost.
 ///
-/// A change waits until a leader can take it, and is sent once. It is lost if a leader settles
-/// without it. A removed server does not learn of its removal, and would start elections for ever
-/// (dissertation, 4.2.3), so it can be stopped as soon as the removal is committed.
+/// A change waits until a leader can accept it, and is sent once. It is lost if a leader commits an
+/// entry of its own term without having the change. A removed server does not learn of its removal,
+/// and would start elections for ever (dissertation, 4.2.3). So it can be stopped as soon as the
+/// removal is committed.
 ///
-/// This is a value, so a branch or a forecast continues with a copy. For the same reason, its
-/// outcomes are data and not signals. A back end without an engine pursues a change itself, so
-/// such a change is only followed until it is sent.
+/// This class is a value type, so a branch or a forecast continues with a copy. For the same
+/// reason, outcomes are data and not signals. A back end without an engine completes a change
+/// itself, so there a change is tracked only until it is sent.
 class MemberChanges {
 public:
     using Origin = MemberChangeOutcome::Origin;
 
-    /// Adds a change that waits for a leader. `stops` are the servers to stop once it has removed
-    /// them.
+    /// Adds a change that waits for a leader. `serversToStop` are stopped once the change is
+    /// committed.
     void request(const MemberChange &change, NodeSet serversToStop, Origin origin,
                  const Backend &backend);
-    /// Follows a change that somebody else has just given to `leader`, whose state is the one
-    /// before that. An equal change that was waiting counts as sent.
+    /// Tracks a change that the caller has just sent to `leader`, which is the leader's state
+    /// before that action. An equal change that was waiting counts as sent.
     void trackSentChange(const MemberChange &change, NodeSet serversToStop,
                          const ServerView &leader, const Backend &backend);
-    /// Stops a server if the change that is under way at `leader` removes it.
+    /// Arranges for `server` to be stopped if the change in progress at `leader` removes it.
     void stopServerOnceRemoved(NodeId server, const ServerView &leader, const Backend &backend);
-    /// Takes back the stops of these servers.
+    /// Keeps `servers` running even if a tracked change removes them.
     void cancelServerStops(NodeSet servers);
-    /// Forgets the waiting changes of one origin, and returns them.
+    /// Removes the unsent changes that have this `origin`, and returns them.
     std::vector<MemberChangeOutcome> dropUnsentChanges(Origin origin);
 
     [[nodiscard]] bool isIdle() const { return m_unfinishedChanges.empty(); }
-    /// Returns the changes that a leader has taken, and that are neither committed nor lost.
+    /// Returns the changes that a leader has accepted, and that are neither committed nor lost.
     [[nodiscard]] std::vector<MemberChangeOutcome> uncommitted() const;
     /// Returns the action for the first waiting change, if the leader would accept it now.
     [[nodiscard]] std::optional<Action> dueAction(const Backend &backend) const;
     /// Returns the changes as they were at an earlier place of the run.
     [[nodiscard]] MemberChanges rewoundTo(const RunPlace &place) const;
 
-    /// Stops removed servers, closes settled changes, and sends the waiting ones that are due. To
-    /// be called after each event. Returns true if it has sent a change.
+    /// Stops removed servers, closes changes that are committed or lost, and sends waiting changes
+    /// that are due. Call this after each event. Returns true if it has sent a change.
     Result<bool> tend(Backend &backend);
     /// Returns the outcomes since the last call, in their order.
     [[nodiscard]] std::vector<MemberChangeOutcome> takeOutcomes();
@@ -59,7 +60,8 @@ private:
         RunPlace place; ///< The place right after the action.
         NodeId leader;
         Term term;
-        Index commitIndex; ///< The leader's commitIndex. The entries of the change follow it.
+        /// The leader's commitIndex at that place. The log entries of the change come after it.
+        Index commitIndex;
     };
     struct TrackedChange {
         MemberChange change;
@@ -78,13 +80,14 @@ private:
                   const Backend &backend);
     Result<Done> closeIfDecided(TrackedChange &entry, const SubmissionToLeader &sent,
                                 Backend &backend);
-    /// Returns false if no change could be sent.
+    /// Sends the first waiting change to the leader. Returns false if no change could be sent.
     Result<bool> sendNext(Backend &backend);
     /// Moves the entries that have been closed from m_open to m_closed.
     void archiveFinishedChanges();
 
-    std::vector<TrackedChange> m_unfinishedChanges; ///< In the order of their requests.
-    std::vector<TrackedChange> m_finishedChanges;   ///< Kept for rewoundTo().
+    /// The changes that are waiting or uncommitted, in the order of their requests.
+    std::vector<TrackedChange> m_unfinishedChanges;
+    std::vector<TrackedChange> m_finishedChanges; ///< The finished changes, kept for rewoundTo().
     std::vector<MemberChangeOutcome> m_outcomes;
 };
 

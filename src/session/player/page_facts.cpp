@@ -24,7 +24,8 @@ bool isNamedIn(const QString &text, const QString &name)
         QStringLiteral("(?<![A-Za-z0-9])%1(?![A-Za-z0-9])").arg(QRegularExpression::escape(name))));
 }
 
-/// Returns the facts as clauses, the most visible ones first. servers: how many to describe.
+/// Returns the facts as clauses of a sentence, the most visible ones first. Only the first
+/// `servers` servers are described.
 std::vector<std::string> clausesOf(const PageFacts &facts, std::size_t servers)
 {
     std::vector<std::string> all;
@@ -155,7 +156,8 @@ std::vector<RehearsedPage> rehearsePages(const Script &script)
     if (!engine.start())
         return pages;
     EngineBackend backend(engine);
-    std::optional<std::size_t> firstAnswer; // in the recording, while a task is open
+    // While a task is open, the recording index of its first action.
+    std::optional<std::size_t> firstAnswer;
     const auto endTask = [&] {
         const auto first = std::exchange(firstAnswer, std::nullopt);
         if (!first)

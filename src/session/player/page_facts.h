@@ -13,9 +13,9 @@ namespace flotilla {
 
 class Engine;
 
-/// What a page of a lesson may state about a cluster.
+/// The facts about a cluster that the text of a lesson page may rely on.
 struct PageFacts {
-    /// What only an action changes.
+    /// The part of a server's state that only an action can change.
     struct Setting {
         bool up = true;
         bool paused = false;
@@ -38,29 +38,35 @@ struct PageFacts {
     QStringList waitingClients = {};
 
     [[nodiscard]] static PageFacts of(const Engine &engine);
-    /// Returns a text that names all servers.
+    /// Returns the names of all servers as one text, for comparisons that should cover every
+    /// server.
     [[nodiscard]] QString serverNamesText() const;
-    /// True if a text that is true of one is taken to be true of the other. Followers that the text
-    /// does not name may differ in their logs, and servers that it does not name may change places.
+    /// True if `other` is so similar to these facts that the page text `text` is assumed to be true
+    /// of both. Followers that the text does not name may differ in their terms and logs, and
+    /// servers that it does not name may swap roles.
     [[nodiscard]] bool isEquivalentForPageText(const PageFacts &other, const QString &text) const;
-    /// True if the servers that both have are in the same role and term.
+    /// True if each server that is also in `other` has the same role and term there.
     [[nodiscard]] bool hasSameRolesAs(const PageFacts &other) const;
-    /// True if the rules and each server that a text names are set as in one of the two.
+    /// True if the disabled rules are as in `one` or `other`, and each server that `text` names is
+    /// up, down or paused as in one of them.
     [[nodiscard]] bool hasFaultStateOfEither(const PageFacts &one, const PageFacts &other,
                                              const QString &text) const;
-    /// Names the most visible fact that is as in neither of the two; "" if there is none.
+    /// Returns a message about the most visible fact that matches neither `one` nor `other`.
+    /// Returns "" if there is no such fact.
     [[nodiscard]] QString describeDifference(const PageFacts &one, const PageFacts &other,
                                              Instant now) const;
 };
 
-/// A page as it is in the run that the script plays without a reader.
+/// The facts of one page in the rehearsal, which is the run that the script produces without a
+/// reader.
 struct RehearsedPage {
     PageFacts factsWhenShown;
-    PageFacts factsWhenSolved; ///< when its task is done
-    QStringList answers;       ///< the actions that do its task, in the scenario language
+    PageFacts factsWhenSolved; ///< The facts when the page's task is done.
+    QStringList answers;       ///< The actions that solve the task, in the scenario language.
 };
 
-/// Plays a script in the reference simulation. Pages that it does not reach are left out.
+/// Plays `script` without a reader in the reference simulation, and returns the facts of each page
+/// that it reaches.
 [[nodiscard]] std::vector<RehearsedPage> rehearsePages(const Script &script);
 
 } // namespace flotilla

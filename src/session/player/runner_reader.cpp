@@ -9,7 +9,8 @@
 
 namespace flotilla {
 
-// How a lesson keeps its pages true while its reader plays with the run.
+// The part of Runner that checks whether a lesson's pages are still true while the reader changes
+// the run.
 
 namespace {
 
@@ -73,7 +74,7 @@ bool Runner::wouldFinishTask(Backend &backend, bool withAnswers) const
 {
     const auto checkpoint = backend.checkpoint({});
     if (!checkpoint || !(*checkpoint)->engine)
-        return true; // it is not known
+        return true; // Without a checkpoint, assume that the task can be finished.
     PureEngine engine(*(*checkpoint)->engine);
     if (!engine.start())
         return true;
@@ -117,7 +118,7 @@ bool Runner::takeAction(Backend &backend)
                             actionText(engine.recording().back().action, engine.names()))));
     }
     return m_isOnCourse
-           || m_ending == Ending::Held; // behind the last page, the run is the reader's
+           || m_ending == Ending::Held; // After the last page, the reader is free to play.
 }
 
 bool Runner::needsAction(Backend &backend) const

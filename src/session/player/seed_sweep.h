@@ -12,23 +12,25 @@
 
 namespace flotilla {
 
-/// The results of a scenario, for each seed of a range.
+/// The results of playing one scenario with each seed of a range.
 struct SeedSweep {
     enum class Outcome : std::uint8_t { Held, MeasureNotReached, Failed, Violated };
 
-    /// Plays them on the reference simulation. threads: 0 for all cores. progress: is called in the
-    /// caller's thread with the number of finished runs. isStopped: is asked in any thread before each
-    /// run; the results then end before the first seed that was left out.
+    /// Plays `script` in the reference simulation with `count` seeds, starting at `first`. If
+    /// `threads` is 0, all cores are used. `progress` is called in the caller's thread with the
+    /// number of finished runs. `isStopped` is called in any thread before each run. Once it
+    /// returns true, the results end before the first seed that was skipped.
     SeedSweep(const Script &script, std::uint64_t first, std::size_t count, unsigned threads = 0,
               const std::function<void(std::size_t)> &progress = {},
               const std::function<bool()> &isStopped = {});
 
     std::uint64_t firstSeed;
-    std::vector<Outcome> outcomes;         ///< by run
-    QStringList measureNames;              ///< of the `measure` lines
-    std::vector<Samples> measures;         ///< in the order of the names
-    std::map<Outcome, std::string> errors; ///< of the lowest seed with each outcome but Held
-    std::vector<Unchecked> unchecked;      ///< of the lowest seed that left something unchecked
+    std::vector<Outcome> outcomes; ///< The outcome of each run, in order of the seeds.
+    QStringList measureNames;      ///< The names of the script's `measure` lines.
+    std::vector<Samples> measures; ///< The samples for each of `measureNames`.
+    /// For each outcome except Held, the error of the lowest seed with that outcome.
+    std::map<Outcome, std::string> errors;
+    std::vector<Unchecked> unchecked; ///< The unchecked properties of the lowest seed that had any.
 };
 
 } // namespace flotilla

@@ -7,12 +7,14 @@
 
 namespace flotilla {
 
-/// Returns a run of the search as a scenario, with a bookmark that has the sentence of each move.
+/// Returns a run that the exhaustive search has found, as the text of a scenario. Each move gets a
+/// bookmark with the sentence that describes it.
 [[nodiscard]] QString scenarioOf(const search::StagedRun &run, const QString &title);
-/// Returns the same as a lesson with a page for each move. It stops at the first violation.
+/// Returns `run` as the text of a lesson with one page per move. The lesson ends at the first
+/// violation.
 [[nodiscard]] QString lessonOf(const search::StagedRun &run, const QString &title,
                                const QString &firstPage, const QString &lastPage);
-/// Returns the same as a script.
+/// Returns `run` as a script that is ready to be played.
 [[nodiscard]] FoundRun foundRunOf(const search::StagedRun &run);
 
 } // namespace flotilla

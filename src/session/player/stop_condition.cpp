@@ -47,7 +47,8 @@ Result<StopCondition> StopCondition::parse(const QString &text, const Names &nam
     StopCondition stop{Kind::Condition};
     stop.within = until->within.value_or(stop.within);
     stop.text = text.simplified();
-    // The wait begins with the first look, which may be at the history. Copies share it.
+    // The wait begins at the first evaluation, which may be on a state from the history. All copies
+    // of the StopCondition share that beginning.
     const auto begun = std::make_shared<std::optional<Condition>>();
     stop.isMet = [begun, condition = until->condition](const ClusterState &state) {
         if (!*begun)

@@ -17,25 +17,30 @@ namespace flotilla {
 /// Says when a run stops: after the next event of a kind, or when a condition is met.
 struct StopCondition {
     enum class Kind {
-        Message,   ///< a message is handled
-        Election,  ///< a server becomes a candidate or a leader
-        Commit,    ///< an entry is committed for the first time
-        Endpoint,  ///< the chosen server or client has an event
-        Condition, ///< isMet returns true, which may be at once
+        Message,   ///< A server or a client receives a message.
+        Election,  ///< An election timeout expires, or a server becomes leader.
+        Commit,    ///< An entry is committed for the first time.
+        Endpoint,  ///< The server or client `endpoint` has an event.
+        Condition, ///< `isMet` returns true, which may be the case at once.
     };
 
     Kind kind = Kind::Message;
     NodeId endpoint = {};
-    Duration within = Duration::seconds(60); ///< of the run's time; then the session gives up
-    // Of Kind::Condition:
+    /// The run time after which the session gives up waiting.
+    Duration within = Duration::seconds(60);
+    // The remaining fields apply only to Kind::Condition.
     QString text = {};
     std::function<bool(const ClusterState &)> isMet = {};
-    bool appliesToHistory = false;  ///< a timeline has all the facts that isMet reads
-    std::optional<Instant> at = {}; ///< the time that isMet waits for; it overrides `within`
+    /// True if `isMet` can be evaluated on the history, because a timeline has all that it reads.
+    bool appliesToHistory = false;
+    /// The time to stop at, if the condition is a time. It overrides `within`.
+    std::optional<Instant> at = {};
 
-    /// Reads the words that follow `run until`, or a time. An error suggests the nearest known word.
+    /// Parses a condition as written after `run until`, or a time. An error suggests the nearest
+    /// known word.
     [[nodiscard]] static Result<StopCondition> parse(const QString &text, const Names &names);
-    /// Returns a sentence that says that it was not met in virtual time, with the reason if that is known.
+    /// Returns a message which says that the condition was not met within its limit of virtual
+    /// time, with the reason if that is known.
     [[nodiscard]] QString whyNotMet(const ClusterState &state) const;
 };
 
@@ -52,8 +57,8 @@ private:
     std::uint64_t m_receivedMessageCount = 0;
     std::uint64_t m_electionEventCount = 0;
     std::uint64_t m_commitCount = 0;
-    Index m_highestCommitIndex; ///< the highest commitIndex that any server has had
-    std::array<std::uint64_t, kEndpoints> m_eventCountsByEndpoint{}; ///< by endpoint
+    Index m_highestCommitIndex; ///< The highest commitIndex that any server has had.
+    std::array<std::uint64_t, kEndpoints> m_eventCountsByEndpoint{};
 };
 
 } // namespace flotilla
