@@ -13,7 +13,7 @@ DiskTurn::DiskTurn(Raft &raft, VirtualDisk &disk, Effects &effects, Instant now,
     (void)refreshDiskView();
 }
 
-/// Returns the disk as it is now, for an event.
+/// Brings the disk up to date with the Raft core, and returns a view of the disk for an event.
 DiskRef DiskTurn::refreshDiskView()
 {
     m_disk.trackLogAndWaitingMessages(m_raft.log(), m_raft.waitingForSave(), m_raft.coveredBySave(),
@@ -38,7 +38,8 @@ void DiskTurn::take(RaftInput input)
     saveChanges();
 }
 
-/// At one instant a save ends first, then the cache is flushed, then Raft's timer expires.
+/// Handles the server's earliest timed event. If several are due at the same time, the end of a
+/// save comes first, then the flush, then Raft's timer.
 void DiskTurn::handleTimer()
 {
     const Instant due = m_disk.nextEvent(m_raft.nextTimer() - (m_localTime - m_now));
@@ -63,7 +64,8 @@ void DiskTurn::flush()
     m_report.before.emplace_back(what::Flush{{refreshDiskView()}});
 }
 
-/// The user's `persist` saves the state as it is, without what follows from that.
+/// Handles the `persist` action: saves the current state without delay. Changes that Raft makes in
+/// response to this save are not part of it.
 void DiskTurn::saveImmediately(const Saved &saved)
 {
     m_disk.saveImmediately(m_raft.persistent(), m_now);
@@ -72,7 +74,8 @@ void DiskTurn::saveImmediately(const Saved &saved)
     m_report.before.emplace_back(what::SaveEnd{{refreshDiskView()}, true});
 }
 
-/// Changes that come during a save are saved together after it.
+/// Saves the changes that Raft has asked to save; on a slow disk it only begins the save. Changes
+/// made while a save is in progress wait, and are saved together after that save.
 void DiskTurn::saveChanges()
 {
     if (!m_effects.save || m_raft.options().persist != Persist::Implicit || m_disk.isSaving())
@@ -91,6 +94,8 @@ void DiskTurn::saveChanges()
     m_report.after.emplace_back(what::SaveEnd{{refreshDiskView()}, true});
 }
 
+/// Records that this turn has to write the server's file, with the log from index `logFrom` on.
+/// Several calls in one turn are merged, and the lowest index is used.
 void DiskTurn::requestFileWrite(std::optional<Index> logFrom)
 {
     if (!m_requestedFileWrite)

@@ -10,24 +10,27 @@
 
 namespace flotilla {
 
-/// What a server's disk did in one turn.
+/// The disk events of one server's turn, and the state of its disk afterwards.
 struct DiskReport {
-    std::vector<EventBody> before; ///< events before the turn's notes
-    std::vector<EventBody> after;  ///< events between its notes and its messages
-    VirtualDiskPtr disk;           ///< after the turn
-    DiskRef view;                  ///< of that disk
+    std::vector<EventBody> before; ///< Events to record before the turn's notes.
+    std::vector<EventBody> after;  ///< Events to record after the notes, before the messages.
+    VirtualDiskPtr disk;           ///< A copy of the disk after the turn.
+    DiskRef view;                  ///< A description of `disk`, for events and views.
 };
 
-/// One turn of a server with a VirtualDisk. It steps the core, and begins and ends its saves.
+/// Runs one turn of a server that has a VirtualDisk: steps the Raft core, and begins and ends the
+/// saves that the core asks for.
 class DiskTurn {
 public:
-    /// at: the run's time; localTime: the same on the server's clock.
+    /// Starts a turn at the run's time `now`, which is `localTime` on the server's own clock.
     DiskTurn(Raft &raft, VirtualDisk &disk, Effects &effects, Instant now, Instant localTime);
 
-    /// TimerDue stands for the server's next event, which may be one of its disk.
+    /// Handles `input`, then saves the changes if a save is due. TimerDue means the server's next
+    /// timed event: the end of a save, a flush, or Raft's own timer.
     void take(RaftInput input);
     void setOptions(const DiskOptions &options);
-    /// Sets the report, and the state that has to be written to the server's file.
+    /// Ends the turn. Stores in `facts` the DiskReport and, if a save has ended, the state to write
+    /// to the server's file.
     void finish(ServerFacts &facts);
 
 private:

@@ -9,7 +9,8 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the event of a power failure, without its disk. before: the server before it crashed.
+/// Returns a PowerFailure event that lists the entries, term and vote that a server has lost.
+/// `before` is the server before the crash. The caller fills in the event's disk.
 what::PowerFailure makePowerFailureEvent(const ServerView &before,
                                          const PersistentState &survivingState)
 {
@@ -41,9 +42,10 @@ std::string damageReason(const FileDamage &damage)
 
 } // namespace
 
-// What the engine keeps of a disk
+// Disk state in the engine
 
-/// Returns the server's disk, or a plain one with what it has saved.
+/// Returns a copy of the server's VirtualDisk. If the server has no VirtualDisk, returns a default
+/// disk that holds the server's saved state.
 VirtualDisk Engine::virtualDisk(NodeId id) const
 {
     const VirtualDiskPtr &disk = m_run.disks[id.value];
@@ -56,6 +58,8 @@ bool Engine::hasBlockingDisk() const
                        [](const VirtualDiskPtr &disk) { return disk && disk->options().blocking; });
 }
 
+/// Stores the new state of a server's disk, and updates the server's timer and blocked flag in the
+/// schedule. An empty `view` means that the server no longer needs a VirtualDisk.
 void Engine::keepDisk(NodeId id, VirtualDiskPtr disk, DiskRef view)
 {
     ServerView &server = m_run.servers[id.value];
@@ -71,7 +75,7 @@ void Engine::keepDisk(NodeId id, const VirtualDisk &disk)
     keepDisk(id, std::make_shared<const VirtualDisk>(disk), disk.view());
 }
 
-/// Keeps a disk, with an event if it differs.
+/// Stores `disk` as the server's disk, and records a DiskChange event if its view has changed.
 void Engine::changeDisk(NodeId id, const VirtualDisk &disk)
 {
     const ServerView &server = m_run.servers[id.value];
@@ -81,7 +85,8 @@ void Engine::changeDisk(NodeId id, const VirtualDisk &disk)
         tell(id, &server.status, what::DiskChange{{server.disk}});
 }
 
-/// The server's status is still that before the turn.
+/// Stores the disk that a turn has reported, and records the disk events that precede the turn's
+/// notes. These events carry the server's status from before the turn.
 void Engine::recordDisk(NodeId id, const DiskReport &report)
 {
     keepDisk(id, report.disk, report.view);
@@ -89,7 +94,8 @@ void Engine::recordDisk(NodeId id, const DiskReport &report)
         tell(id, &m_run.servers[id.value].status, event);
 }
 
-/// The cache of a crashed server is flushed all the same. It has no endpoint, so the engine takes that turn.
+/// Flushes the disk cache of each crashed server that has a request in `m_orders`. A cache outlives
+/// a crash, but a crashed server has no endpoint, so the engine handles that turn itself.
 void Engine::flushWhileDown()
 {
     const auto isDown = [this](const Order &order) {
@@ -116,7 +122,7 @@ void Engine::flushWhileDown()
     std::erase_if(m_orders, isDown);
 }
 
-// disk
+// The `disk` action
 
 Result<Done> Engine::apply(const act::Disk &disk)
 {
@@ -149,7 +155,7 @@ Result<Done> Engine::setDiskOptions(NodeId id, const DiskOptionsChange &change)
     return Done{};
 }
 
-// powerfail
+// The `powerfail` action
 
 Result<Done> Engine::apply(const act::PowerFail &failure)
 {
@@ -190,7 +196,8 @@ Result<Done> Engine::losePower(const ServerView &before)
     return losesCache ? doubtAcknowledgements() : Done{};
 }
 
-/// A leader takes a refusal below matchIndex for an old message. It would never repair a log that has lost entries.
+/// Warns all leaders that followers may have lost acknowledged entries. Otherwise a leader treats a
+/// rejection below matchIndex as a stale message, and never repairs that follower's log.
 Result<Done> Engine::doubtAcknowledgements()
 {
     for (const ServerView &server : m_run.servers)
@@ -200,7 +207,7 @@ Result<Done> Engine::doubtAcknowledgements()
     return Done{};
 }
 
-// damage
+// The `damage` action
 
 std::optional<Error> Engine::whyNotDamaged(const act::Damage &damage) const
 {
@@ -276,7 +283,8 @@ std::optional<Error> Engine::whyNotRestarted(NodeId id) const
     return std::nullopt;
 }
 
-/// With rule.refuseDamaged=off: makes a sound file of all that can be read. An unreadable entry ends the log.
+/// Replaces a server's damaged file with a valid file that holds everything still readable. The log
+/// is truncated at the first unreadable entry. Used with rule.refuseDamaged=off.
 Result<Done> Engine::salvageFile(NodeId id)
 {
     const ServerView &server = m_run.servers[id.value];

@@ -5,7 +5,7 @@ namespace flotilla {
 
 namespace {
 
-/// The members with a learner more, or fewer, or with one that votes from now on.
+/// Returns `members` after a `learner` action has added, removed or promoted a learner.
 Configuration membersAfterLearnerChange(const Configuration &members, const act::Learner &learner)
 {
     Configuration wanted{members.voters, {}, members.learners};
@@ -73,7 +73,7 @@ std::optional<Error> Engine::whyNotChanged(const act::Reconfig &reconfig) const
                          .arg(leader.name)};
     const NodeSet voters = NodeSet::of(reconfig.voters);
     if (!m_run.plans[leader.id.value].joining.empty() && voters == leader.members.voters)
-        return std::nullopt; // it takes the waiting change back
+        return std::nullopt; // The action cancels the change that waits for a learner.
     return whyNotChanged(
         leader, voters,
         (reconfig.learners ? NodeSet::of(*reconfig.learners) : leader.members.learners) - voters);
@@ -91,7 +91,7 @@ std::optional<Error> Engine::whyNotChanged(const act::Learner &learner) const
         return error;
     if (learner.how == act::Learner::How::Remove
         && m_run.plans[leader->id.value].joining.contains(learner.server))
-        return std::nullopt; // it takes the waiting change back
+        return std::nullopt; // The action cancels the change that waits for a learner.
     const bool isAdded = learner.how == act::Learner::How::Add;
     const Configuration &members = leader->members;
     if (members.voters.contains(learner.server))
@@ -106,14 +106,15 @@ std::optional<Error> Engine::whyNotChanged(const act::Learner &learner) const
     return whyNotChanged(*leader, wanted.voters, wanted.learners);
 }
 
-/// It is not refused, since stored runs may contain such an action.
+/// Detects a membership change that the leader would ignore because it is transferring leadership.
+/// act() does not refuse such an action, since stored runs may contain one.
 std::optional<Error> Engine::whyIgnored(const Action &action) const
 {
     const auto *reconfig = std::get_if<act::Reconfig>(&action);
     if ((!reconfig && !std::holds_alternative<act::Learner>(action)) || whyNot(action))
         return std::nullopt;
     const ServerView &leader = reconfig ? server(reconfig->server) : *leaderAmong(m_run.servers);
-    if (leader.changesMembers // the action takes that change back
+    if (leader.changesMembers // Then the action cancels the pending change.
         || m_run.now + leader.clockOffset >= m_run.plans[leader.id.value].handsOverUntil)
         return std::nullopt;
     return Error{phrase("Engine", "%1 is handing its leadership over and changes no members; "
@@ -128,7 +129,7 @@ Result<ActionResult> Engine::changeMembers(NodeId leader, NodeSet voters, NodeSe
     const Term term = server.status.currentTerm;
     if (auto done = input(leader, ChangeMembers{voters, learners}); !done)
         return done.error();
-    if (server.log.lastIndex() < at) // it waits for a learner to catch up
+    if (server.log.lastIndex() < at) // The change waits for a learner to catch up.
         return ActionResult{};
     return ActionResult{at, term};
 }

@@ -2,8 +2,8 @@
 
 namespace flotilla {
 
-/// How turns are granted: one event at a time, or in windows that all endpoints work through side
-/// by side. Both give the same trace.
+/// How the engine schedules turns: one event at a time (Step), or in scheduling windows whose
+/// events all endpoints handle in parallel (Window). Both give the same trace.
 enum class Grant { Step, Window };
 
 } // namespace flotilla

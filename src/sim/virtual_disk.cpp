@@ -9,7 +9,7 @@ namespace flotilla {
 
 namespace {
 
-/// Returns a waiting message as a group of its own.
+/// Returns a HeldMessages group that contains only `message`, which waits for a save.
 HeldMessages makeHeldGroup(const Message &message, Instant since)
 {
     using Type = HeldMessages::Type;
@@ -142,7 +142,7 @@ void VirtualDisk::trackLogAndWaitingMessages(const Log &log, const std::vector<M
         m_pendingSave->copy.limitMatchTo(log);
     m_cachedCopy.limitMatchTo(log);
     m_flushedCopy.limitMatchTo(log);
-    // Messages leave that list at its front, and join it at its end.
+    // `waiting` is a queue: messages leave at its front, and join at its end.
     const auto first = std::find_if(m_batchesWaitingForSave.begin(), m_batchesWaitingForSave.end(),
                                     [&](const MessageBatch &batch) {
                                         return !waiting.empty() && batch.first == waiting.front();

@@ -12,80 +12,91 @@
 
 namespace flotilla {
 
-/// Returns the last index up to which two logs agree, but not more than `most`. Entries in a snapshot agree.
+/// Returns the last index up to which two logs agree, but at most `limit`. Entries that a snapshot
+/// has replaced count as agreeing.
 [[nodiscard]] Index sharedUpTo(const Log &one, const Log &other, Index limit);
 
-/// A server's disk and its cache in virtual time, as a value. It outlives a crash of the server.
+/// Simulates a server's disk and its write cache in virtual time. It is a copyable value, and
+/// outlives a crash of the server.
 ///
-/// A state moves through three places: the save in progress, saved(), flushed(). The server's real file
-/// holds saved(), since a program that reads a file sees the cache too.
+/// A persistent state passes through three stages: the save in progress, the cache (saved()), and
+/// the disk itself (flushed()). The server's real file holds saved(), because a program that reads
+/// a file also sees the data in the cache.
 class VirtualDisk {
 public:
     using State = std::shared_ptr<const PersistentState>;
 
-    /// The duration of each save is drawn from the seed, the server and the time.
+    /// Creates a disk that holds `state`. The duration of each save is a hash of `seed`, `server`
+    /// and the time at which the save begins.
     VirtualDisk(std::uint64_t seed, NodeId server, PersistentState state);
 
     [[nodiscard]] const DiskOptions &options() const { return m_options; }
-    /// A save in progress keeps its end. Another interval begins now; an interval of 0 is due at once.
+    /// Changes the options. A save in progress keeps its end time. A changed flush interval counts
+    /// from `now`; if it becomes 0, a pending flush is due immediately.
     void setOptions(const DiskOptions &options, Instant now);
 
     [[nodiscard]] const State &saved() const { return m_cachedCopy.state; }
     [[nodiscard]] const State &flushed() const { return m_flushedCopy.state; }
     [[nodiscard]] bool isSaving() const { return m_pendingSave.has_value(); }
     [[nodiscard]] bool isBlocked() const { return m_options.blocking && isSaving(); }
-    /// False if it does nothing but save at once. A server then goes on without it.
+    /// False if the disk has default options, no pending save or flush, and no damage. The server
+    /// can then run without a VirtualDisk.
     [[nodiscard]] bool isNeeded() const;
 
-    /// Each returns never if there is none.
+    /// Returns when the save in progress ends, or Instant::never() if the disk is not saving.
     [[nodiscard]] Instant saveEndTime() const
     {
         return m_pendingSave ? m_pendingSave->end : Instant::never();
     }
+    /// Returns when the cache is flushed next, or Instant::never() if it holds nothing new.
     [[nodiscard]] Instant nextFlush() const { return m_nextFlushTime; }
-    /// Returns the time of the server's next event: the disk's, or its Raft timer's unless it is blocked.
+    /// Returns the earliest of saveEndTime(), nextFlush() and `raftTimer`. Ignores `raftTimer` while
+    /// the server is blocked by a save.
     [[nodiscard]] Instant nextEvent(Instant raftTimer) const;
 
-    /// logFrom: the lowest index in which the state differs from saved().
+    /// Starts to save `state`. `logFrom` is the lowest log index that has changed since the last
+    /// save; it is empty if no entry has changed.
     void beginSave(PersistentState state, std::optional<Index> logFrom, Instant now);
-    /// Returns that logFrom.
+    /// Completes the save in progress, and returns the `logFrom` that beginSave() was given.
     std::optional<Index> endSave(Instant now);
-    /// Takes the place of a save in progress.
+    /// Saves `state` without delay, and discards any save in progress.
     void saveImmediately(PersistentState state, Instant now);
     void flush();
 
-    /// Takes note of the server's log and of its waiting messages, after they may have changed. covered: as of
-    /// Raft::coveredBySave().
+    /// Updates the disk's record of the server's log and of the messages that wait for a save. Call
+    /// it after either may have changed. `coveredBySave` is the result of Raft::coveredBySave().
     void trackLogAndWaitingMessages(const Log &log, const std::vector<MessagePtr> &waiting,
                                     std::optional<std::uint32_t> coveredBySave, Instant now);
 
-    /// Loses the save in progress and the waiting messages.
+    /// Simulates a crash: discards the save in progress and the messages that wait for a save.
     void crash();
-    /// Loses what is not flushed. The server has crashed.
+    /// Simulates a power failure of a crashed server: discards everything that is not flushed.
     void loseCache();
-    /// Gives a crashed server another file, with an empty cache.
+    /// Replaces the file of a crashed server with `state` and `damage`, and leaves nothing to
+    /// flush.
     void replace(PersistentState state, const FileDamage &damage = {});
     [[nodiscard]] const FileDamage &damage() const { return m_damage; }
-    /// Returns the state before the file was damaged; otherwise saved().
+    /// Returns the state from before the file was damaged, or saved() if the file is undamaged.
     [[nodiscard]] const State &undamaged() const
     {
         return m_stateBeforeDamage ? m_stateBeforeDamage : saved();
     }
 
-    /// Returns an empty one unless it isNeeded().
+    /// Returns a description of the disk for events and views; empty unless isNeeded().
     [[nodiscard]] DiskRef view() const;
     [[nodiscard]] std::uint64_t hash() const;
 
 private:
-    /// A state in one place.
+    /// The persistent state at one stage: being saved, in the cache, or flushed.
     struct StateCopy {
         explicit StateCopy(PersistentState from);
-        /// Lowers `shared` to where it agrees with this log.
+        /// Lowers `matchesLogUpTo` to the last index at which this copy agrees with `log`.
         void limitMatchTo(const Log &log);
         [[nodiscard]] DiskContent content() const;
 
         State state;
-        Index matchesLogUpTo; ///< up to here it has the server's entries
+        /// The last index up to which this copy agrees with the server's current log.
+        Index matchesLogUpTo;
     };
     struct PendingSave {
         StateCopy copy;
@@ -93,7 +104,8 @@ private:
         Instant begin;
         Instant end;
     };
-    /// Waiting messages that are sent together. They are only counted, since a disk is copied with each event.
+    /// Messages that wait for the same save. The batch stores counts instead of the messages,
+    /// because the disk is copied for each event.
     struct MessageBatch {
         MessagePtr first;
         std::size_t count = 0;
@@ -110,7 +122,7 @@ private:
     StateCopy m_flushedCopy;
     Instant m_flushIntervalOrigin;
     Instant m_nextFlushTime = Instant::never();
-    std::vector<MessageBatch> m_batchesWaitingForSave; ///< the oldest first
+    std::vector<MessageBatch> m_batchesWaitingForSave; ///< Oldest first.
     FileDamage m_damage;
     State m_stateBeforeDamage;
 };

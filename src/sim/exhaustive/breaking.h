@@ -9,11 +9,12 @@
 
 namespace flotilla::search {
 
-/// Unless the number of late messages is given, runs of up to so many moves can have one.
-/// Late messages multiply the states of longer runs.
+/// If ViolationSearchQuery::late is empty, runs of up to this many moves may hold back one message at a
+/// time. Longer runs hold back no message, because late messages multiply the number of states.
 inline constexpr std::uint32_t kMostMovesWithLateMessage = 8;
 
-/// Asks for a shortest run from empty logs that violates a safety property.
+/// The parameters of a search for a shortest run that starts from empty logs and violates a safety
+/// property. `broken` holds the disabled rules; `terms`, `entries` and `late` become the Bounds.
 struct ViolationSearchQuery {
     RuleSet broken = {};
     std::size_t servers = 3;
@@ -23,10 +24,12 @@ struct ViolationSearchQuery {
 };
 
 struct BreakingAnswer : ShortestRunResult {
-    Problem problem; ///< of the last search, in which the moves are possible
+    Problem problem; ///< The problem of the last search. Use it to replay the moves.
 };
 
-/// Without `late` it makes two searches, and counts the states of both.
+/// Searches for a shortest run that violates a safety property. If `breaking.late` is empty, it
+/// first tries short runs with a late message, then longer runs without. The reported number of
+/// states covers both searches.
 [[nodiscard]] BreakingAnswer findBreakingRun(const ViolationSearchQuery &breaking,
                                              const Effort &effort = {});
 

@@ -9,11 +9,11 @@
 
 namespace flotilla::search {
 
-/// Threads that share numbered jobs with the calling thread. They start with the first call that
-/// has several jobs, and no job waits for a thread to start.
+/// A thread pool for parallel loops. The calling thread runs jobs too, so no job has to wait for a
+/// worker to start. Workers are created when run() first needs them.
 class Crew {
 public:
-    /// threads: with the calling one; 0: as many as the machine has.
+    /// Creates a pool of `threads` threads, counting the caller. 0 means one per hardware thread.
     explicit Crew(unsigned threads);
     ~Crew();
     Crew(const Crew &) = delete;
@@ -29,7 +29,7 @@ private:
 
     unsigned m_threadCount;
     std::vector<std::thread> m_threads;
-    std::mutex m_mutex; ///< guards all members below
+    std::mutex m_mutex; ///< Guards all members below.
     std::condition_variable m_jobsAvailable;
     std::condition_variable m_allJobsDone;
     const std::function<void(std::size_t)> *m_job = nullptr;

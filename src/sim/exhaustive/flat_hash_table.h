@@ -8,7 +8,8 @@
 
 namespace flotilla::search {
 
-/// A hash table in one array. A Slot has a member `key`: any 64 bits except 0, which marks a free slot.
+/// An open-addressing hash table with linear probing. `Slot` must have a 64-bit member `key`. The
+/// key 0 is reserved, and marks a free slot.
 template <typename Slot>
 class FlatHashTable {
 public:
@@ -18,7 +19,7 @@ public:
         const Slot &slot = m_slots[findSlotIndex(key)];
         return slot.key == key ? &slot : nullptr;
     }
-    /// Returns false, and changes nothing, if the key is known.
+    /// Inserts `slot`. Returns false, and keeps the existing slot, if the key is already present.
     bool insert(const Slot &slot)
     {
         if (wouldGrowWith(1))
@@ -30,14 +31,15 @@ public:
         ++m_keyCount;
         return true;
     }
-    /// Starts to load the memory that find() and insert() will read.
+    /// Prefetches the memory that find() and insert() will read for `key`.
     void prefetch([[maybe_unused]] std::uint64_t key) const
     {
 #ifdef __GNUC__
         __builtin_prefetch(&m_slots[homeIndexOf(key)]);
 #endif
     }
-    /// True if so many more keys make it allocate twice its bytes.
+    /// True if inserting `extraKeys` new keys would make the table allocate an array of twice the
+    /// size.
     [[nodiscard]] bool wouldGrowWith(std::size_t extraKeys) const
     {
         return m_keyCount + extraKeys > m_slots.size() / 5 * 4;
@@ -75,13 +77,14 @@ private:
     std::size_t m_keyCount = 0;
 };
 
-/// The slot of a table that gives numbers to things.
+/// A FlatHashTable slot that maps a key to an id.
 struct IdSlot {
     std::uint64_t key = 0;
     std::uint32_t id = 0;
 };
 
-/// Whether a call may add to the tables. Several threads can make calls with TableAccess::Read at once.
+/// Whether a call may add to the search's tables. Several threads may make calls with
+/// TableAccess::Read at the same time.
 enum class TableAccess { Read, Write };
 
 } // namespace flotilla::search

@@ -82,7 +82,8 @@ bool HistoryTable::hasCommittedPrefix(const ServerState &state, const SafetyHist
                   == m_serverTable.log(history.committedLog).hashAt(at);
 }
 
-/// True if a server takes other entries for committed than were committed before.
+/// True if the server's commitIndex is beyond its log, or covers entries that differ from those
+/// committed earlier in the run.
 bool HistoryTable::contradictsCommitted(const ServerState &state,
                                         const SafetyHistory &history) const
 {

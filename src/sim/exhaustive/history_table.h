@@ -12,29 +12,38 @@
 
 namespace flotilla::search {
 
-using HistoryId = std::uint32_t; ///< 0: nothing has happened
+using HistoryId = std::uint32_t; ///< An index in a HistoryTable; 0 is the empty history.
 
-/// The facts about a run that its servers may forget, and that the safety properties need.
+/// The past leaders and commits of a run. The safety properties need them, but the servers may
+/// forget them.
 struct SafetyHistory {
-    std::array<std::uint64_t, kMostServers> termsLedMasks{}; ///< by server, a bit for each term
-    InternedLogId committedLog = 0;             ///< the longest log that was known to be committed
-    std::vector<std::uint8_t> commitTerms;      ///< for each of its entries, the lowest such term
-    std::uint64_t committedLogAndTermsHash = 0; ///< a hash of these two
-    std::array<std::uint64_t, kMostServers> termsLedHashes{}; ///< hashes of termsLed
+    /// For each server, a bit mask of the terms in which it has been leader.
+    std::array<std::uint64_t, kMostServers> termsLedMasks{};
+    /// The longest log prefix that any server has known to be committed.
+    InternedLogId committedLog = 0;
+    /// For each entry of `committedLog`, the lowest term in which a server knew it to be committed.
+    std::vector<std::uint8_t> commitTerms;
+    std::uint64_t committedLogAndTermsHash = 0; ///< A hash of `committedLog` and `commitTerms`.
+    /// For each server, a hash of its `termsLedMasks`.
+    std::array<std::uint64_t, kMostServers> termsLedHashes{};
 };
 
-/// All histories that a search has met. It judges from what servers report, as SafetyMonitor does.
+/// Stores each distinct SafetyHistory of a search under an id, and checks the safety properties.
+/// Like SafetyMonitor, it relies on the state that the servers report.
 class HistoryTable {
 public:
-    /// tracksLeaders: false if Election Safety is not asked for, which makes fewer states.
+    /// Creates a table that holds the empty history. Pass false for `tracksLeaders` if Election
+    /// Safety is not checked; the search then has fewer states.
     HistoryTable(ServerTable &servers, bool tracksLeaders);
 
     [[nodiscard]] const SafetyHistory &operator[](HistoryId id) const { return m_histories[id]; }
-    /// Adds that a server leads in its term, or what it knows to be committed. Returns nothing if
-    /// the result is not known yet and access is Read.
+    /// Returns the history `before`, extended by the fact that `server` leads its current term.
+    /// Returns nothing if that history is not cached yet and `access` is Read.
     [[nodiscard]] std::optional<HistoryId> withLeaderRecorded(HistoryId before, std::size_t server,
                                                               const ServerState &state,
                                                               TableAccess access);
+    /// Returns the history `before`, extended by the entries that a server in `state` knows to be
+    /// committed. Returns nothing if that history is not cached yet and `access` is Read.
     [[nodiscard]] std::optional<HistoryId>
     withCommitRecorded(HistoryId before, const ServerState &state, TableAccess access);
 
@@ -44,7 +53,7 @@ public:
 
 private:
     [[nodiscard]] HistoryId intern(SafetyHistory history);
-    /// True if a server's log has the committed entries up to an index.
+    /// True if the server's log contains the committed entries up to index `last`.
     [[nodiscard]] bool hasCommittedPrefix(const ServerState &state, const SafetyHistory &history,
                                           std::size_t last) const;
     [[nodiscard]] bool contradictsCommitted(const ServerState &state,

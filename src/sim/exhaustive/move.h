@@ -11,26 +11,31 @@
 namespace flotilla::search {
 
 enum class MoveKind : std::uint8_t {
-    Timeout, ///< the server starts an election
-    Vote,    ///< the peer gets the server's RequestVote, and the server the reply
-    Append,  ///< the peer gets one AppendEntries of the server, and the server the reply
-    Command, ///< the server, a leader, appends an entry
-    Reboot,  ///< the server crashes and restarts; messages on their way to it are dropped
-    Release, ///< a late message from the server reaches the peer; a reply to it follows at once
+    Timeout, ///< The server starts an election.
+    Vote,    ///< The peer receives the server's RequestVote, and the server receives the reply.
+    Append,  ///< The peer receives one AppendEntries, and the server receives the reply.
+    Command, ///< The server, which is a leader, appends an entry.
+    Reboot,  ///< The server crashes and restarts. Messages in flight to it are dropped.
+    /// A held-back message from the server reaches the peer. If the message is a request, the
+    /// server receives the reply at once.
+    Release,
 };
 inline constexpr std::size_t kMoveKindCount = 6;
 
-/// The message of a Vote or an Append that is held back until a Release.
+/// Which message of a Vote or Append move is held back until a Release move delivers it. Such a
+/// message is called late.
 enum class HeldBackMessage : std::uint8_t { None, Request, Reply };
 
-/// One step of a run, as a person would name it. A message that no move delivers is dropped.
+/// One step of a searched run, such as an election timeout, or a request together with its reply. A
+/// message that no move delivers is dropped.
 struct Move {
     MoveKind kind = MoveKind::Timeout;
     NodeId server;
-    NodeId peer = {};                             ///< of Vote, Append and Release
-    HeldBackMessage late = HeldBackMessage::None; ///< of Vote and Append
-    std::uint8_t lateMessageIndex =
-        0; ///< of Release: the place among the late messages, oldest first
+    NodeId peer = {}; ///< The receiver, for Vote, Append and Release moves.
+    HeldBackMessage late =
+        HeldBackMessage::None; ///< The message that a Vote or Append move holds back.
+    /// For a Release move, the index among the late messages, oldest first.
+    std::uint8_t lateMessageIndex = 0;
 
     bool operator==(const Move &) const = default;
 };
@@ -39,8 +44,8 @@ struct Move {
 [[nodiscard]] const char *moveKindName(MoveKind kind);
 /// Returns the move in a few English words, such as "vote S1 S2" or "append S1 S3 late=reply".
 [[nodiscard]] std::string moveText(const Move &move, const Names &names);
-/// Returns the text of the entry that a Command appends. It does not name the leader, so that
-/// servers stay interchangeable.
+/// Returns the command text of the entry that a Command move appends. The text does not name the
+/// leader, so that servers stay interchangeable.
 [[nodiscard]] std::string commandText(Term term, Index index);
 
 } // namespace flotilla::search

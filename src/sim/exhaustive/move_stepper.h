@@ -6,7 +6,7 @@
 
 namespace flotilla::search {
 
-/// One run of a problem, move by move.
+/// Plays one run of a Problem move by move, with undo.
 class MoveStepper {
 public:
     explicit MoveStepper(const Problem &problem)
@@ -16,15 +16,16 @@ public:
 
     /// Returns the moves that the problem allows now.
     [[nodiscard]] std::vector<Move> possibleMoves() const;
-    /// Returns false, and does nothing, if the move is not possible now.
+    /// Plays `move`. Returns false, and changes nothing, if the move is not possible now.
     bool play(const Move &move);
-    /// Takes the last move back, if there is one.
+    /// Undoes the last move, if any move was played.
     void undo();
     [[nodiscard]] const std::vector<Move> &playedMoves() const { return m_playedMoves; }
     [[nodiscard]] bool isAtGoal() { return m_space.isGoal(m_states.back()); }
-    /// True if a possible move would change a server or the late messages.
+    /// True if `move`, which must be possible, would change a server or the held-back messages.
     [[nodiscard]] bool wouldChangeState(const Move &move);
-    /// Returns the message of a possible Release, without its sender and receiver.
+    /// Returns the held-back message that `release`, a possible Release move, would deliver. The
+    /// message's sender and receiver are not meaningful; read them from the move.
     [[nodiscard]] const Message &lateMessage(const Move &release) const
     {
         return m_space.message(m_states.back().lateMessages[release.lateMessageIndex]);

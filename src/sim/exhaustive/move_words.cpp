@@ -97,7 +97,7 @@ std::string describeExchangeOutcome(const Move &move, const std::vector<ServerVi
     return words;
 }
 
-/// Returns the sentences for a server's change of role and commitIndex, each after a space.
+/// Describes how a server's role and commitIndex have changed. Each sentence begins with a space.
 std::string describeRoleAndCommitChange(const ServerView &before, const ServerView &after)
 {
     const bool led = before.status.role == Role::Leader;

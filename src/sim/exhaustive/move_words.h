@@ -10,7 +10,8 @@
 
 namespace flotilla::search {
 
-/// Returns what happened in a move, in the user's language. received: the first message that arrived.
+/// Describes the outcome of `move` in the user's language, from the servers before and after it.
+/// `received` is the first message that arrived during the move, if any.
 [[nodiscard]] std::string moveOutcomeWords(const Move &move, const std::vector<ServerView> &before,
                                            const std::vector<ServerView> &after,
                                            const std::optional<what::Receive> &received);

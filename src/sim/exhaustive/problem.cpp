@@ -10,7 +10,7 @@ namespace flotilla::search {
 
 namespace {
 
-/// True if a server needs no clock and no other messages than those of Figure 2.
+/// True if a server with these options needs no clock, and sends only the messages of Figure 2.
 bool hasSearchableOptions(const RaftOptions &options)
 {
     RaftOptions plain;

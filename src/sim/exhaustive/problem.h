@@ -22,16 +22,17 @@ inline constexpr std::uint32_t kMostTerms = 60;
 inline constexpr std::uint32_t kMostEntries = 60;
 inline constexpr std::uint32_t kMostLate = 2;
 
-/// The runs that a search goes through.
+/// Limits that keep the state space of a search finite.
 struct Bounds {
-    std::uint32_t highestTerm = 4;      ///< no election is started for a higher term
-    std::uint32_t longestLog = 2;       ///< a leader with so many entries takes no command
-    std::uint32_t mostLateMessages = 0; ///< messages that are held back at the same time
+    std::uint32_t highestTerm = 4;      ///< No election is started for a higher term.
+    std::uint32_t longestLog = 2;       ///< A leader with this many entries accepts no command.
+    std::uint32_t mostLateMessages = 0; ///< How many messages may be held back at once.
 
     bool operator==(const Bounds &) const = default;
 };
 
-/// The safety properties that moves can violate. The others concern clients, or repeat a rule.
+/// The safety properties that a search checks. Flotilla's other properties concern clients, or only
+/// restate one of Raft's rules.
 enum class SafetyProperty : std::uint8_t {
     ElectionSafety,
     LogMatching,
@@ -39,30 +40,34 @@ enum class SafetyProperty : std::uint8_t {
     StateMachineSafety,
     CommitOnMajority,
 };
-/// Their names in violations, in the same order.
+/// The name that a Violation gives each SafetyProperty, in the order of the enumerators.
 inline constexpr std::array<std::string_view, 5> kPropertyNames{
     "Election Safety", "Log Matching", "Leader Completeness", "State Machine Safety",
     "Commit on Majority"};
 [[nodiscard]] std::optional<SafetyProperty> propertyNamed(std::string_view name);
 
-/// The states that a search looks for. They satisfy both parts.
+/// Describes the states that a search looks for. A goal state satisfies both `violations` and
+/// `predicate`.
 struct Goal {
-    /// One of these properties is violated. Empty: violations do not matter.
+    /// At least one of these properties must be violated. If empty, violations do not matter.
     std::vector<SafetyProperty> violations = {};
-    /// Called once for each new state, in the thread that searches. The servers have id, name, status
-    /// and log. Empty: always true.
+    /// A condition on the servers; an empty function accepts every state. The search calls it in
+    /// its own thread, for each new state that satisfies `violations`. The views have their id,
+    /// name, members, status and log filled in.
     std::function<bool(const std::vector<ServerView> &)> predicate = {};
-    /// The servers that `holds` tells apart. It has to treat all others alike.
+    /// The servers that `predicate` refers to individually. The predicate must treat all other
+    /// servers alike, because the search considers them interchangeable.
     NodeSet distinguishedServers = {};
 };
 
-/// A start, the allowed moves, and a goal.
+/// The input of a search: the initial cluster, the allowed moves, and the goal.
 struct Problem {
-    /// Servers with their options, terms, votes, logs and presets. Timing and network are not used.
+    /// The initial servers, with their options, terms, votes, logs and presets. The search ignores
+    /// the timing and network settings.
     RunSetup setup;
     Bounds bounds = {};
     Goal goal = {};
-    /// By MoveKind: the servers that may not make such a move. A Release is always allowed.
+    /// For each MoveKind, the servers that may not make that move. A Release is always allowed.
     std::array<NodeSet, kMoveKindCount> forbiddenServersByMoveKind = {};
     /// Pairs of servers that cannot reach each other, in either direction.
     std::vector<std::pair<NodeId, NodeId>> cutLinks = {};
@@ -74,13 +79,17 @@ struct Problem {
     [[nodiscard]] bool isCut(NodeId one, NodeId other) const;
 };
 
-/// Returns S1, S2 .. with empty logs. Leaders add no no-op and send one entry per AppendEntries.
+/// Returns a set-up of the servers S1, S2, … with empty logs and the rules in `broken` disabled.
+/// Leaders add no no-op entry, and send one entry per AppendEntries.
 [[nodiscard]] RunSetup setupWithEmptyLogs(std::size_t servers, RuleSet broken = {});
-/// Returns the goal of violating any property that a run with these rules off reports.
+/// Returns the goal of violating any safety property, except properties that only restate a
+/// disabled rule in `broken`.
 [[nodiscard]] Goal anyViolationGoal(RuleSet broken);
-/// Returns the options with which moves are played: no timer expires, and no entry is sent unasked.
+/// Returns `options` adjusted so that servers act only on moves: timers outlast the run, and a
+/// leader sends entries only with a heartbeat.
 [[nodiscard]] RaftOptions optionsDrivenOnlyByMoves(RaftOptions options);
-/// Returns why a problem cannot be searched or played. All other functions require that it can.
+/// Returns why `problem` cannot be searched or played, or nothing if it can. The functions that
+/// search or play a problem require that it passes this check.
 [[nodiscard]] std::optional<Error> whyUnsearchable(const Problem &problem);
 
 } // namespace flotilla::search

@@ -15,7 +15,8 @@ namespace {
 
 constexpr NodeId kOwnId{0};
 constexpr ServerStateId kNoParentState = UINT32_MAX;
-constexpr InternedMessageId kMostMessages = 1U << 25; ///< that fit into the key of a reaction
+/// A message id has 25 bits in the key of a ServerTransition.
+constexpr InternedMessageId kMostMessages = 1U << 25;
 
 /// Returns the hash of a message, without sender and receiver.
 std::uint64_t hashOfMessage(const Message &message)
@@ -43,7 +44,7 @@ NodeId rotateServerId(NodeId id, std::size_t by, std::size_t servers)
     return Names::serverId((id.value + by) % servers);
 }
 
-/// Returns the number that a hash has, or gives it the next one.
+/// Returns the id that `table` has for `hash`. An unknown hash is inserted with the id `next`.
 std::uint32_t findOrAssignId(FlatHashTable<IdSlot> &table, std::uint64_t hash, std::size_t next)
 {
     if (const IdSlot *known = table.find(hash | 1))
@@ -54,13 +55,14 @@ std::uint32_t findOrAssignId(FlatHashTable<IdSlot> &table, std::uint64_t hash, s
 
 } // namespace
 
-/// A core with its disk and its open RequestVote.
+/// A running Raft core, with its saved state and the RequestVote that it has in flight.
 struct ServerTable::CoreHost {
     std::optional<Raft> raft;
     PersistentState disk;
     MessagePtr voteRequest;
     NodeSet voteRequestDroppedTo;
-    std::size_t firstWithSameOptions = 0; ///< the first server that has its options
+    /// The index of the first server that has the same options.
+    std::size_t firstWithSameOptions = 0;
 };
 
 ServerTable::ServerTable(const RunSetup &setup) : m_setup(setup), m_messages(1), m_messageHashes(1)
@@ -91,7 +93,7 @@ void ServerTable::initializeHost(CoreHost &host, std::size_t server) const
 
 void ServerTable::replayToState(CoreHost &host, ServerStateId state)
 {
-    std::vector<ServerInput> inputs; // backwards
+    std::vector<ServerInput> inputs; // From the last input to the first.
     for (; m_states[state].parentState != kNoParentState; state = m_states[state].parentState)
         inputs.push_back(m_states[state].parentInput);
     initializeHost(host, m_states[state].parentInput.peer);
@@ -133,7 +135,7 @@ MessagePtr ServerTable::applyInput(CoreHost &host, ServerInput serverInput)
         const Message &message = m_messages[serverInput.message];
         step(Received{makeMessage(peer, kOwnId, message.term, message.body)});
         if (isReply(message))
-            m_scratchEffects.sends.clear(); // the first heartbeats of a new leader
+            m_scratchEffects.sends.clear(); // Discard the first heartbeats of a new leader.
         break;
     }
     case ServerInput::Kind::DropVoteRequest:

@@ -11,26 +11,29 @@
 
 namespace flotilla::search {
 
-/// Numbers of the distinct states of a server, of the distinct messages and of the distinct logs.
+/// Ids that a ServerTable gives to each distinct server state, message and log.
 using ServerStateId = std::uint32_t;
-using InternedMessageId = std::uint32_t; ///< 0: no message
+using InternedMessageId = std::uint32_t; ///< 0 means no message.
 using InternedLogId = std::uint32_t;
 
-/// An input of one server. Peers are numbered from that server on: 1 is the next one in the cluster.
+/// An input to one server. Peer ids are relative to that server: 1 is the next server in the
+/// cluster.
 struct ServerInput {
     enum class Kind : std::uint8_t {
         Timeout,
         Command,
         Reboot,
-        Heartbeat,       ///< the reaction has the AppendEntries for the peer
-        Receive,         ///< the message, from the peer; the reaction has the reply
-        DropVoteRequest, ///< the RequestVote on its way to the peer is dropped
+        Heartbeat, ///< The resulting transition carries the AppendEntries for `peer`.
+        Receive,   ///< `message` arrives from `peer`. The resulting transition carries the reply.
+        DropVoteRequest, ///< The RequestVote in flight to `peer` is dropped.
     };
     Kind kind = Kind::Timeout;
     std::uint8_t peer = 0;
     InternedMessageId message = 0;
 };
 
+/// The cached result of one input in one server state: the next state, and the message that the
+/// server sends to the input's peer (0 if it sends nothing).
 struct ServerTransition {
     std::uint64_t key = 0;
     ServerStateId nextState = 0;
@@ -39,25 +42,28 @@ struct ServerTransition {
 
 /// One state of a server, reduced to what the search reads.
 struct ServerState {
-    /// Hashes of its own variables, at 0, and of its variables about each peer, without `lost`.
+    /// Element 0 is a hash of the server's own variables; element i is a hash of its variables
+    /// about peer i. `voteRequestDroppedTo` is not included.
     std::array<std::uint64_t, kMostServers> hashes{};
     InternedLogId log = 0;
-    InternedMessageId voteRequest = 0; ///< of a candidate
-    NodeSet
-        voteRequestDroppedTo; ///< the peers that have rebooted since, and so dropped its request
+    InternedMessageId voteRequest = 0; ///< A candidate's RequestVote; 0 in other roles.
+    /// The peers that can no longer receive `voteRequest`, because they rebooted after it was sent.
+    NodeSet voteRequestDroppedTo;
     std::uint8_t currentTerm = 0;
     std::uint8_t lastLogIndex = 0;
     std::uint8_t commitIndex = 0;
     bool leads = false;
-    /// How it was first reached. A start has no state before it, and its server in `by.peer`.
+    /// The state and the input from which this state was first reached. An initial state has no
+    /// parent, and stores the index of its server in `parentInput.peer`.
     ServerStateId parentState = 0;
     ServerInput parentInput;
 };
 
-/// All states of single servers that a search has met, and the real core's reaction to each input.
+/// Stores each distinct state of a single server that a search has reached, and caches how the real
+/// Raft core responds to each input.
 ///
-/// The core runs once for each pair of state and input, always as server 0. No Raft object is kept:
-/// one is made by repeating the inputs that first led to its state.
+/// The core runs once for each pair of state and input, always as server 0. The table keeps no Raft
+/// objects: it rebuilds a server by replaying the inputs that first led to its state.
 class ServerTable {
 public:
     explicit ServerTable(const RunSetup &setup);
@@ -67,7 +73,8 @@ public:
         return m_initialStates[server];
     }
     [[nodiscard]] const ServerState &operator[](ServerStateId id) const { return m_states[id]; }
-    /// Returns nullptr if the reaction is not known yet and access is Read. Valid until the next Write.
+    /// Returns the result of `serverInput` in `state`, or nullptr if that result is not cached and
+    /// `access` is Read. The pointer is valid until the next call with Write access.
     [[nodiscard]] const ServerTransition *
     findTransition(ServerStateId state, ServerInput serverInput, TableAccess access)
     {
@@ -86,7 +93,8 @@ public:
     }
     [[nodiscard]] const Log &log(InternedLogId id) const { return m_logs[id]; }
     [[nodiscard]] InternedLogId intern(const Log &log);
-    /// Returns the state as that of a server of the cluster.
+    /// Returns `state` as a view of the server with index `server`, with relative peer ids
+    /// converted to the cluster's ids.
     [[nodiscard]] ServerView view(ServerStateId state, std::size_t server);
     [[nodiscard]] std::size_t bytes() const;
 
@@ -97,7 +105,8 @@ private:
                                               ServerInput serverInput);
     void initializeHost(CoreHost &host, std::size_t server) const;
     void replayToState(CoreHost &host, ServerStateId state);
-    /// Returns the message for the stimulus's peer, if there is one.
+    /// Applies the input to the core in `host`. Returns the message that the core sends to the
+    /// input's peer, or null.
     MessagePtr applyInput(CoreHost &host, ServerInput serverInput);
     [[nodiscard]] ServerStateId intern(const CoreHost &host, ServerStateId parentState,
                                        ServerInput parentInput);
@@ -113,7 +122,7 @@ private:
     FlatHashTable<IdSlot> m_messageIdByHash;
     FlatHashTable<IdSlot> m_logIdByHash;
     FlatHashTable<ServerTransition> m_transitions;
-    Effects m_scratchEffects; ///< kept for its memory
+    Effects m_scratchEffects; ///< Reused between calls to avoid allocations.
 };
 
 } // namespace flotilla::search

@@ -15,20 +15,22 @@ constexpr std::size_t kStatesPerSlice = 128;
 constexpr std::size_t kSlicesPerBatch = 32;
 constexpr HistoryId kSkippedMarker = UINT32_MAX;
 
-/// A state that may be new.
+/// A state that one move leads to, and that may not have been visited yet.
 struct Successor {
     PackedState state;
-    std::uint64_t key = 0;      ///< 0: the move is still to be played, with TableAccess::Write
-    std::uint32_t parent = 0;   ///< the number of the state before, in the order of discovery
-    std::uint8_t moveIndex = 0; ///< its place in StateSpace::listMoves
+    /// The state's key, or 0 if the move still has to be played with TableAccess::Write.
+    std::uint64_t key = 0;
+    std::uint32_t parent = 0;   ///< The index of the previous state, in order of discovery.
+    std::uint8_t moveIndex = 0; ///< The index of the move in StateSpace::listMoves().
 };
 
 struct VisitedKey {
     std::uint64_t key = 0;
 };
 
-/// True if a move leads nowhere new. A reboot that changes no server only drops open RequestVotes,
-/// and a run can as well leave them undelivered.
+/// True if the search can skip `move` because it changes nothing that matters. A reboot that leaves
+/// its server unchanged only drops RequestVotes in flight, and a run can just as well leave those
+/// undelivered.
 bool isRedundantMove(const PackedState &before, const Move &move, const PackedState &after)
 {
     if (move.kind != MoveKind::Reboot)
@@ -37,8 +39,8 @@ bool isRedundantMove(const PackedState &before, const Move &move, const PackedSt
            && before.lateMessages == after.lateMessages;
 }
 
-/// One search. States are expanded in batches: all threads read the tables and collect successors,
-/// then one thread adds these in a fixed order.
+/// Runs one search. States are expanded in batches: all threads read the tables and collect
+/// successors, then one thread adds the successors in a fixed order.
 class BreadthFirstSearch {
 public:
     BreadthFirstSearch(const Problem &problem, const Effort &effort)
@@ -80,7 +82,8 @@ private:
         return std::nullopt;
     }
 
-    /// Marks the queued states that equal another one, reached as early, except for dropped requests.
+    /// Marks a queued state as skipped if the search has already visited the same state without
+    /// dropped RequestVotes. That visited state allows every run that the queued state allows.
     void skipDominatedStates()
     {
         for (PackedState &state : m_queue)
@@ -116,10 +119,12 @@ private:
         return std::nullopt;
     }
 
-    /// Collects the unseen successors of a range of the queue. Runs in any thread.
+    /// Replaces `slice` with the unvisited successors of the queued states from `first` up to
+    /// `end`. Several threads may call this at the same time.
     void expand(std::size_t first, std::size_t end, std::vector<Successor> &slice)
     {
-        std::vector<Successor> found = std::move(slice); // neighbours share its cache line
+        // Work on a local vector, because adjacent slices share a cache line.
+        std::vector<Successor> found = std::move(slice);
         std::vector<Move> moves;
         found.clear();
         for (std::size_t place = first; place < end; ++place) {
@@ -147,7 +152,8 @@ private:
         slice = std::move(found);
     }
 
-    /// Returns true as soon as a new state is a goal.
+    /// Adds the successors in `slice`, after playing the moves that needed write access. Returns
+    /// true as soon as a new state is a goal.
     bool mergeAndCheckGoal(std::vector<Successor> &slice)
     {
         for (const Successor &next : slice)
@@ -168,7 +174,7 @@ private:
         return false;
     }
 
-    /// Returns true if the state is new and a goal.
+    /// Queues the successor unless it was visited before. Returns true if it is new and a goal.
     bool addAndCheckGoal(const Successor &next)
     {
         if (!m_visitedKeys.insert({next.key}))
@@ -179,7 +185,7 @@ private:
         return m_space.isGoal(next.state);
     }
 
-    /// Returns the most memory that is in use while so many states are added.
+    /// Returns the peak memory use, in bytes, while `more` states are added.
     [[nodiscard]] std::size_t peakBytesAfterAdding(std::size_t more) const
     {
         return m_space.bytes() + m_visitedKeys.bytes() * (m_visitedKeys.wouldGrowWith(more) ? 3 : 1)
@@ -206,13 +212,13 @@ private:
     Crew m_crew;
     Progress m_progress;
     FlatHashTable<VisitedKey> m_visitedKeys;
-    std::deque<PackedState> m_queue;   ///< the states that are still to be expanded
-    std::uint32_t m_expandedCount = 0; ///< the number of its first state
-    /// Of every state, by its number: how it was reached.
+    std::deque<PackedState> m_queue;   ///< The states that are still to be expanded.
+    std::uint32_t m_expandedCount = 0; ///< The discovery index of the first state in `m_queue`.
+    /// For each state in order of discovery, the index of its parent and of the move from there.
     std::deque<std::uint32_t> m_parents;
     std::deque<std::uint8_t> m_moveIndexes;
     std::vector<std::vector<Successor>> m_slices;
-    std::vector<Move> m_scratchMoves; ///< kept for its memory
+    std::vector<Move> m_scratchMoves; ///< Reused between calls to avoid allocations.
 };
 
 } // namespace

@@ -12,24 +12,24 @@ namespace flotilla::search {
 
 /// How far a search has come.
 struct Progress {
-    std::uint64_t states = 0;  ///< distinct ones
-    std::uint32_t depth = 0;   ///< no run of so many moves, or fewer, reaches the goal
-    std::size_t peakBytes = 0; ///< most memory of its tables so far
+    std::uint64_t states = 0;  ///< The number of distinct states reached.
+    std::uint32_t depth = 0;   ///< No run of this many moves or fewer reaches the goal.
+    std::size_t peakBytes = 0; ///< The peak memory use of the search's tables.
 };
 
-/// When a search gives up.
+/// The resources that a search may use before it gives up. `memoryLimit` is in bytes.
 struct Effort {
     std::size_t memoryLimit = std::size_t{1} << 30;
-    std::uint64_t states = UINT32_MAX / 2; ///< it stops soon after so many
-    std::uint32_t moveLimit = UINT32_MAX;  ///< longer runs are not tried
-    unsigned threads = 0;                  ///< 0: as many as the machine has
-    /// Called every few milliseconds in the thread that searches; false cancels the search.
+    std::uint64_t states = UINT32_MAX / 2; ///< The search stops soon after this many states.
+    std::uint32_t moveLimit = UINT32_MAX;  ///< Runs with more moves are not tried.
+    unsigned threads = 0;                  ///< 0 means one per hardware thread.
+    /// Called every few milliseconds in the searching thread. Returning false cancels the search.
     std::function<bool(const Progress &)> goOn = {};
 };
 
 enum class SearchOutcome {
     Found,
-    Exhausted, ///< no run within the bounds reaches the goal
+    Exhausted, ///< No run within the bounds reaches the goal.
     MoveLimit,
     StateLimit,
     MemoryLimit,
@@ -38,12 +38,13 @@ enum class SearchOutcome {
 
 struct ShortestRunResult {
     SearchOutcome outcome = SearchOutcome::Exhausted;
-    std::vector<Move> moves; ///< if Found; empty if the start is a goal
+    /// The run, if `outcome` is Found. It is empty if the search starts in a goal state.
+    std::vector<Move> moves;
     Progress progress;
 };
 
-/// Returns a shortest run that reaches the goal, breadth first. The answer does not depend on the
-/// number of threads. played: moves from the problem's start to the state where the search begins.
+/// Searches breadth first for a shortest run that reaches the goal. The search starts from the
+/// state after `initialMoves`. The result does not depend on the number of threads.
 [[nodiscard]] ShortestRunResult findShortestRun(const Problem &problem, const Effort &effort = {},
                                                 const std::vector<Move> &initialMoves = {});
 

@@ -12,12 +12,15 @@ namespace flotilla::search {
 
 namespace {
 
-/// Actions at a time come before its events, so those that concern an event's messages come later.
+/// Actions run before the events of the same timestamp. So an action on the messages that an event
+/// sends has to wait this long after the event.
 constexpr Duration kDelayAfterEvent = Duration::millis(1);
-/// Later than the end of every run.
+/// An arrival time after the end of any staged run, for messages that stay in flight.
 constexpr Instant kFarFuture = Instant{} + Duration::seconds(3600);
 
-/// A finished run gets timers that only just outlast it, so that its cluster can go on afterwards.
+/// Returns the problem's set-up with timers that do not expire during the moves. With
+/// UndeliveredPolicy::Dropped no further move will be added, so the timers only just outlast the
+/// moves and the cluster can continue normally afterwards.
 RunSetup makeStagedSetup(const Problem &problem, std::size_t moves, UndeliveredPolicy undelivered)
 {
     constexpr Duration kShortestHeartbeat = Duration::millis(500);
@@ -39,7 +42,8 @@ RunSetup makeStagedSetup(const Problem &problem, std::size_t moves, UndeliveredP
     return setup;
 }
 
-/// Returns for each move the place of the Release of its late message, if there is one.
+/// Returns, for each move that holds a message back, the index of the Release move that delivers
+/// the message. The element is empty for other moves, and if the message is never released.
 std::vector<std::optional<std::size_t>> findReleaseIndexes(const std::vector<Move> &moves)
 {
     std::vector<std::optional<std::size_t>> releases(moves.size());
@@ -62,8 +66,8 @@ std::vector<std::optional<std::size_t>> findReleaseIndexes(const std::vector<Mov
     return releases;
 }
 
-/// Plays the moves on an engine. It knows the moves to come, so it can give each message its time
-/// of arrival as soon as the message is sent.
+/// Plays the moves on a PureEngine and records the actions. All moves are known in advance, so each
+/// message gets its arrival time as soon as it is sent.
 class MoveStager : public TraceSink {
 public:
     MoveStager(const Problem &problem, const std::vector<Move> &moves,
@@ -84,7 +88,7 @@ public:
     {
         m_engine.addSink(this);
         m_engine.keepTimeline();
-        (void)m_engine.start(); // the reference simulation has no files or sockets that could fail
+        (void)m_engine.start(); // The reference simulation has no files or sockets that could fail.
         for (const Action &action : m_run.openingActions)
             (void)m_engine.act(action);
         for (m_moveIndex = 0; m_moveIndex < m_moves.size(); ++m_moveIndex)
@@ -169,7 +173,8 @@ private:
             perform(act::Delay{selectorFor(message), at - *message.arrives});
     }
 
-    /// Returns the times at which a new message and its copies arrive.
+    /// Returns the times at which a newly sent message and its duplicates have to arrive. An empty
+    /// list means that the message is to be dropped.
     std::vector<Instant> arrivalTimesOf(const MessageView &sent)
     {
         const Move &move = m_moves[m_moveIndex];
@@ -207,7 +212,8 @@ private:
         return arrivals;
     }
 
-    /// Drops the waiting RequestVotes of an election that is over.
+    /// Drops the RequestVotes of `server` that were kept in flight for an election that is now
+    /// over.
     void dropUnusedVoteRequests(NodeId server)
     {
         for (const MessageView &waiting : m_engine.inFlight())
@@ -218,7 +224,8 @@ private:
                 perform(act::Drop{selectorFor(waiting)});
     }
 
-    /// Selects a message by sender, receiver and type, and by its id if that is ambiguous.
+    /// Returns a selector for `wanted`: its sender, receiver and type, and also its id if these are
+    /// ambiguous.
     [[nodiscard]] Match selectorFor(const MessageView &wanted) const
     {
         const Message &message = *wanted.message;
@@ -234,10 +241,11 @@ private:
     bool m_keepsUndelivered;
     PureEngine m_engine;
     StagedRun m_run;
-    std::size_t m_moveIndex = 0; ///< of the move that is being played
+    std::size_t m_moveIndex = 0; ///< The index of the move being played.
     std::uint32_t m_lastRoutedId = 0;
     std::vector<std::uint32_t> m_unusedVoteRequestIds;
-    std::optional<what::Receive> m_firstReceived; ///< the first message that arrived in this move
+    /// The first message that arrived during the current move.
+    std::optional<what::Receive> m_firstReceived;
 };
 
 } // namespace

@@ -12,13 +12,14 @@
 
 namespace flotilla::search {
 
-/// A request arrives one hop after its move begins, and the reply one hop later.
+/// The network delay of a staged run. A request arrives this long after its move begins, and the
+/// reply takes as long again.
 inline constexpr Duration kMessageDelay = Duration::millis(10);
 inline constexpr Duration kMoveLength = kMessageDelay * 3;
-/// A run of so many moves ends before any timer of withMoveOptions() expires.
+/// The longest run that can be staged. It ends before any timer set by optionsDrivenOnlyByMoves() expires.
 inline constexpr std::size_t kMostMoves = 999;
 
-/// Returns the time at which a move begins, by its place in the run. The move before it ends there.
+/// Returns the time at which the move with this index begins, and the previous move ends.
 [[nodiscard]] constexpr Instant beginOfMove(std::size_t moveIndex)
 {
     return Instant{} + kMoveLength * static_cast<std::int64_t>(moveIndex);
@@ -31,29 +32,31 @@ struct StagedAction {
 
 struct StagedMove {
     Move move;
-    std::string sentence; ///< what happens, in the user's language
+    std::string sentence; ///< The outcome of the move, in the user's language.
     std::vector<StagedAction> actions;
 };
 
-/// A list of moves as an ordinary run: a set-up, and actions that delay and drop messages.
+/// A list of moves converted to an ordinary run: a set-up, and timed actions that trigger each move
+/// and delay or drop its messages.
 struct StagedRun {
     RunSetup setup;
-    std::vector<Action> openingActions; ///< before the first move
+    std::vector<Action> openingActions; ///< The actions that precede the first move.
     std::vector<StagedMove> moves;
-    /// From playing it on the reference simulation.
+    /// The result of playing the run on the reference simulation.
     Timeline timeline;
     std::vector<Violation> violations;
 
     [[nodiscard]] Instant end() const { return beginOfMove(moves.size()); }
 };
 
-/// What becomes of a message that none of the moves delivers.
+/// How a staged run treats a message that no move delivers.
 enum class UndeliveredPolicy {
-    Dropped,      ///< right after it is sent
-    KeptInFlight, ///< it stays in flight as long as a further move could deliver it
+    Dropped,      ///< The message is dropped right after it is sent.
+    KeptInFlight, ///< The message stays in flight while a further move could deliver it.
 };
 
-/// Plays moves, at most kMostMoves, that are possible one after the other.
+/// Converts `moves` to an ordinary run, by playing them on the reference simulation. Each move must
+/// be possible after the previous ones, and there may be at most kMostMoves.
 [[nodiscard]] StagedRun stage(const Problem &problem, const std::vector<Move> &moves,
                               UndeliveredPolicy undelivered = UndeliveredPolicy::Dropped);
 

@@ -10,8 +10,8 @@ namespace flotilla::search {
 
 namespace {
 
-/// A state as hashes: of each server on the diagonal, and of what the row's server knows of the
-/// column's, or has sent to it.
+/// A cluster state as a matrix of hashes. Element [i][i] describes server i. Element [i][k]
+/// describes server i's variables about server k, and its messages to server k.
 using HashMatrix = std::array<std::array<std::uint64_t, kMostServers>, kMostServers>;
 using ServerOrder = std::array<std::uint8_t, kMostServers>;
 
@@ -24,8 +24,9 @@ constexpr HashMatrix kPositionFactors = [] {
     return factors;
 }();
 
-/// Returns the least hash of the matrix over the orders of its servers. They are sorted by a
-/// signature that does not depend on names, so only servers with equal signatures are permuted.
+/// Returns a hash of the matrix that does not depend on how the servers are numbered: the minimum
+/// over permutations of the servers. The servers are first sorted by a signature that is
+/// independent of their numbers, so only servers with equal signatures have to be permuted.
 std::uint64_t canonicalHashOf(const HashMatrix &hashes, std::size_t size)
 {
     std::array<std::uint64_t, kMostServers> signatures{};
@@ -114,7 +115,7 @@ StateSpace::StateSpace(Problem problem)
     }
 }
 
-/// True if swapping the two names changes neither the allowed moves nor the goal.
+/// True if swapping the two servers changes neither the allowed moves nor the goal.
 bool StateSpace::areInterchangeable(NodeId one, NodeId other) const
 {
     bool alike = !m_problem.goal.distinguishedServers.contains(one)
@@ -213,7 +214,8 @@ const ServerTransition *StateSpace::applyInput(PackedState &state, std::size_t s
     return history ? transition : nullptr;
 }
 
-/// Delivers a message and the reply to it, except the one that is late.
+/// Delivers `message` and then its reply, but holds back the part that `late` selects. Returns
+/// false if `access` is Read and a new table entry is needed.
 bool StateSpace::deliverWithReply(PackedState &state, LateMessage message, HeldBackMessage late,
                                   TableAccess access)
 {

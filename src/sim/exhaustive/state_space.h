@@ -12,25 +12,25 @@
 
 namespace flotilla::search {
 
-/// A message that is held back.
+/// A message that is held back until a Release move delivers it.
 struct LateMessage {
-    InternedMessageId message : 26 = 0; ///< 0: the slot is free
+    InternedMessageId message : 26 = 0; ///< 0 means that the slot is free.
     std::uint32_t from : 3 = 0;
     std::uint32_t to : 3 = 0;
 
     bool operator==(const LateMessage &) const = default;
 };
 
-/// A state of the whole cluster, as numbers in the tables of its Space.
+/// A state of the whole cluster, stored as ids in the tables of its StateSpace.
 struct PackedState {
     std::array<ServerStateId, kMostServers> servers{};
-    std::array<LateMessage, kMostLate> lateMessages{}; ///< oldest first
+    std::array<LateMessage, kMostLate> lateMessages{}; ///< Oldest first.
     HistoryId history = 0;
 
     bool operator==(const PackedState &) const = default;
 };
 
-/// The states of a problem, and the moves between them.
+/// The state graph of a Problem: lists the moves of a state, plays them, and detects goal states.
 class StateSpace {
 public:
     explicit StateSpace(Problem problem);
@@ -38,18 +38,19 @@ public:
     StateSpace &operator=(const StateSpace &) = delete;
 
     [[nodiscard]] const PackedState &initialState() const { return m_initialState; }
-    /// Replaces `moves` by those that are allowed in a state, always in the same order.
+    /// Fills `moves` with the moves that are allowed in `state`, in a deterministic order.
     void listMoves(const PackedState &state, std::vector<Move> &moves) const;
-    /// Makes a move that listMoves() names. Returns false, with `state` unusable, if access is Read
-    /// and the tables lack something.
+    /// Applies `move`, which must come from listMoves(), to `state`. Returns false, and leaves
+    /// `state` invalid, if `access` is Read and the move needs a new table entry.
     [[nodiscard]] bool play(PackedState &state, const Move &move, TableAccess access);
     /// Returns a hash, never 0, that is the same for states that differ only in the names of
     /// interchangeable servers.
     [[nodiscard]] std::uint64_t keyOf(const PackedState &state) const { return keyOf(state, true); }
-    /// Returns the key of the same state with all RequestVotes of its candidates still in flight,
-    /// or 0 if they are. Every run from this state is possible from that one too.
+    /// Returns the key that `state` would have if no candidate's RequestVote had been dropped, or 0
+    /// if no request was dropped. That variant allows every run that `state` allows.
     [[nodiscard]] std::uint64_t keyIgnoringDroppedRequests(const PackedState &state) const;
-    /// Needs TableAccess::Write.
+    /// True if `state` satisfies the goal. It may add to the tables, so no other thread may use
+    /// them during the call.
     [[nodiscard]] bool isGoal(const PackedState &state);
 
     [[nodiscard]] const Message &message(const LateMessage &late) const
@@ -60,13 +61,14 @@ public:
 
 private:
     [[nodiscard]] std::uint64_t keyOf(const PackedState &state, bool includesDrops) const;
-    /// Returns nullptr if the tables lack something.
+    /// Applies an input to one server of `state`, and updates the state's history. Returns nullptr
+    /// if `access` is Read and a new table entry is needed.
     const ServerTransition *applyInput(PackedState &state, std::size_t server,
                                        ServerInput serverInput, TableAccess access);
     bool deliverWithReply(PackedState &state, LateMessage message, HeldBackMessage late,
                           TableAccess access);
     bool reboot(PackedState &state, std::size_t server, TableAccess access);
-    /// Returns the number that a server has for a peer.
+    /// Returns the id of `peer` relative to `server`, as ServerTable uses it: 1 is the next server.
     [[nodiscard]] std::uint8_t relativePeerId(std::size_t server, std::size_t peer) const
     {
         return static_cast<std::uint8_t>(peer >= server ? peer - server
@@ -81,10 +83,11 @@ private:
     HistoryTable m_histories;
     PackedState m_initialState;
     std::array<NodeSet, kMostServers> m_reachablePeers{};
-    std::array<std::uint64_t, kMostServers> m_symmetryClassHashes{}; ///< equal if interchangeable
+    /// One hash per server. Interchangeable servers have the same hash.
+    std::array<std::uint64_t, kMostServers> m_symmetryClassHashes{};
     std::deque<ServerView> m_viewCache;
     FlatHashTable<IdSlot> m_viewIndexByKey;
-    std::vector<ServerView> m_scratchViews; ///< by isGoal(); kept for its memory
+    std::vector<ServerView> m_scratchViews; ///< Reused by isGoal() to avoid allocations.
 };
 
 } // namespace flotilla::search

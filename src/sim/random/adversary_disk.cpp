@@ -7,7 +7,9 @@
 
 namespace flotilla::explore {
 
-/// With dice of its own, and only if the plan or its run names the disk: other plans keep their runs.
+/// Chooses the disk options and the weights of the disk faults at random. It uses a separate
+/// generator, and enables faults only if the plan or its starting state calls for them. So the runs
+/// of a plan without disk faults do not depend on this function.
 void Adversary::drawDisks(const Plan &plan)
 {
     const auto startsDamaged = [](const RaftOptions &options) {
@@ -30,7 +32,8 @@ void Adversary::drawDisks(const Plan &plan)
     m_disks.push_back({{}, {std::pair(Duration{most.micros / 4}, most), dice.chance(0.3)}});
 }
 
-/// One disk becomes slower than an election timeout, or fast.
+/// Returns an action that gives a random server a new save delay, from zero to longer than an
+/// election timeout.
 Action Adversary::slowDisk()
 {
     const NodeId server = anyServer();
@@ -38,7 +41,8 @@ Action Adversary::slowDisk()
     return act::Disk{{server}, {std::pair(Duration{most.micros / 2}, most), m_dice.chance(0.5)}};
 }
 
-/// Of all servers now and then; otherwise of one, preferably in the middle of a save.
+/// Returns a power failure: sometimes of all servers, otherwise of one server, preferably one that
+/// is saving. Returns nothing if crashing that one server would leave too many servers down.
 std::optional<Action> Adversary::powerFailure(const Engine &engine)
 {
     if (m_dice.chance(0.15))
@@ -52,7 +56,8 @@ std::optional<Action> Adversary::powerFailure(const Engine &engine)
     return act::PowerFail{{chosen}};
 }
 
-/// Only of a server that will start with the damage: one that refuses it is just down.
+/// Returns an action that damages the file of a crashed server, or nothing if no server qualifies.
+/// The server must have rule.refuseDamaged=off, because otherwise it would simply stay down.
 std::optional<Action> Adversary::damage(const Engine &engine)
 {
     using How = act::Damage::How;

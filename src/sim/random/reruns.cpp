@@ -11,7 +11,7 @@ namespace flotilla {
 
 namespace {
 
-/// Sets a member of a change if the value has changed.
+/// Assigns `to` to `place` if `to` differs from `from`.
 template <typename Place, typename Value>
 void setIfChanged(Place &place, const Value &from, const Value &to)
 {
@@ -19,7 +19,8 @@ void setIfChanged(Place &place, const Value &from, const Value &to)
         place = to;
 }
 
-/// It has the options that the time of an election or a command depends on.
+/// Returns the change that turns `from` into `to`. It covers all disabled rules, but of the other
+/// options only those that affect how long an election or a command takes.
 OptionsChange timingOptionsDiff(const RaftOptions &from, const RaftOptions &to)
 {
     OptionsChange change;
@@ -42,7 +43,8 @@ OptionsChange timingOptionsDiff(const RaftOptions &from, const RaftOptions &to)
     return change;
 }
 
-/// Returns the actions `timers` whose timers still run, each for the servers that it still holds for.
+/// Returns the recorded `timers` actions that set an election timer which is still running. Each
+/// action is narrowed to the servers that still have that timer.
 std::vector<RecordedAction> activeTimerActions(const EngineState &state)
 {
     std::vector<const ServerView *> waiting;
@@ -70,10 +72,12 @@ std::vector<RecordedAction> activeTimerActions(const EngineState &state)
     return found;
 }
 
-/// Says when a wait is over.
+/// Detects the end of a Wait: the client's command is finished, or a working leader of a higher
+/// term exists.
 class WaitEndDetector {
 public:
-    /// The engine stands right after the cause.
+    /// Starts to watch `engine`, which must be just past the event that began the wait. `client` is
+    /// NodeId{} if the wait is for a leader.
     WaitEndDetector(const Engine &engine, NodeId client)
         : m_engine(engine), m_client(client), m_initialLeaderTerm(leaderTerm()),
           m_initialClientStatus(clientStatus())
@@ -163,7 +167,8 @@ Duration Reruns::timeLimit(const RerunSettings &newSettings) const
 
 bool Reruns::areComparableToOriginal() const
 {
-    // Timers that are spread again count from the cause, and not from the user's action.
+    // A rerun repeats `timers` actions when the wait begins. Timers that the user has spread at an
+    // earlier time would then expire later than in the original run.
     return areSettingsUnchanged
            && std::ranges::all_of(
                activeTimerActions(startCheckpoint->state), [this](const RecordedAction &done) {
@@ -174,7 +179,8 @@ bool Reruns::areComparableToOriginal() const
 std::optional<Duration> Reruns::play(Engine &engine, const RerunSettings &newSettings,
                                      std::size_t runNumber, const StopPredicate &isStopped) const
 {
-    // An action that another course of events refuses is left out.
+    // A rerun can take another course, in which the engine refuses an action. Such an action is
+    // skipped.
     for (const Action &change : settings.actionsToChangeTo(newSettings))
         (void)engine.act(change);
     (void)engine.act(act::Reseed{runNumber + 1});

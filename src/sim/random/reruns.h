@@ -15,41 +15,50 @@ namespace flotilla {
 class Engine;
 struct EngineCheckpoint;
 
-/// Plays a run on with the actions of another one, which keep their times. It handles the next
-/// event, or else takes the first action off `pending` and passes it to `act`. Returns false at `end`.
+/// Advances `engine` by one step while replaying the recorded actions of another run at their
+/// original times. Handles the next event or, if an action is due first, removes that action from
+/// `pending` and passes it to `act`. Returns false when the run has reached `end`.
 bool replayNextStep(Engine &engine, std::span<const RecordedAction> &pending, Instant end,
                     const std::function<void(const RecordedAction &)> &act);
 
-/// The settings with which a wait is played again.
+/// The server options and network settings for the reruns of a Wait.
 struct RerunSettings {
     std::vector<RaftOptions> servers;
-    LinkTraits links; ///< of all links that have none of their own
+    LinkTraits links; ///< The traits of all links that have no traits of their own.
 
-    /// Returns the actions that turn these settings into others.
+    /// Returns the `set` and `net` actions that change these settings to `other`. Of the server
+    /// options, only the rules and those that affect the length of a wait are changed.
     [[nodiscard]] std::vector<Action> actionsToChangeTo(const RerunSettings &other) const;
     bool operator==(const RerunSettings &) const = default;
 };
 
-/// A wait of a run, ready to be played again with other random values.
+/// Reruns one Wait (for a leader, or for the answer to a client) with other random seeds, to show
+/// how much its length depends on chance.
 struct Reruns {
     Wait wait;
     std::shared_ptr<const EngineCheckpoint> startCheckpoint;
-    RerunSettings settings; ///< at the start
+    RerunSettings settings; ///< The settings at the start of the wait.
+    /// True if the checkpoint precedes the action that starts the wait, which is `actions.front()`.
     bool startsBeforeTriggeringAction = false;
-    bool areSettingsUnchanged = true;    ///< false if they were changed during the wait
-    std::vector<RecordedAction> actions; ///< up to the end of the wait; they keep their times
+    /// False if a `set` action occurred during the original wait.
+    bool areSettingsUnchanged = true;
+    /// The actions from the checkpoint to the end of the original wait, except `set` and `reseed`.
+    /// Reruns repeat them at the same times.
+    std::vector<RecordedAction> actions;
 
-    /// Returns the time after which a run counts as one that never ends.
+    /// Returns how long a rerun may wait before it counts as never ending.
     [[nodiscard]] Duration timeLimit(const RerunSettings &newSettings) const;
-    /// True if the runs with `settings` differ from the wait itself only in their random values.
+    /// True if reruns with `settings` differ from the original wait only in their random values.
     [[nodiscard]] bool areComparableToOriginal() const;
 
-    /// Asked before each event, from any thread. Once it returns true, the results mean nothing.
+    /// Called before each event, from any thread. If it returns true, the reruns are cancelled and
+    /// their results are meaningless.
     using StopPredicate = std::function<bool()>;
-    /// Plays run number `run`, from 0, on an engine that stands at `from`. Returns its wait.
+    /// Plays rerun `runNumber` (counted from 0) on `engine`, which must be at `startCheckpoint`.
+    /// Returns the length of the wait, or nothing if it exceeds timeLimit() or the client gives up.
     std::optional<Duration> play(Engine &engine, const RerunSettings &newSettings,
                                  std::size_t runNumber, const StopPredicate &isStopped = {}) const;
-    /// Plays `count` runs from number `first` on, on all cores.
+    /// Plays `count` reruns, numbered from `first`, in parallel on all cores.
     [[nodiscard]] Samples play(const RerunSettings &newSettings, std::size_t first,
                                std::size_t count, const StopPredicate &isStopped = {}) const;
 };

@@ -8,7 +8,7 @@ namespace flotilla::situation {
 
 namespace {
 
-/// Returns the server with the most up-to-date log among some.
+/// Returns the server in `servers` that has the most up-to-date log.
 NodeId mostUpToDateServer(const Situation &situation, NodeSet servers)
 {
     const std::vector<NodeId> ids = idsOf(servers);
@@ -17,7 +17,9 @@ NodeId mostUpToDateServer(const Situation &situation, NodeSet servers)
     });
 }
 
-/// Says that the best of some servers cannot be elected, and marks the logs that prevent it.
+/// Explains that even the most up-to-date of `servers` cannot be elected, and marks the last
+/// entries of the servers that refuse their vote. The placeholders of `sentence` are that
+/// candidate, its votes, the cluster size, and the refusing servers.
 Reason explainNotElectable(const Situation &situation, NodeSet servers, const Phrase &sentence)
 {
     const NodeId best = mostUpToDateServer(situation, servers);

@@ -6,25 +6,26 @@
 
 namespace flotilla::situation {
 
-// The verdicts as sentences in the user's language.
+// These functions turn Verdicts into sentences in the user's language.
 
 /// Returns the most important answers, such as "These logs can exist. Only entry 1 is safe."
 [[nodiscard]] std::string headlineOf(const Verdicts &verdicts);
-/// Returns the headline for logs that may have been misread.
+/// Prefixes `headline` with a caveat, for logs whose text may have been parsed incorrectly.
 [[nodiscard]] std::string headlineWithParsingCaveat(const std::string &headline);
-/// Returns the reason that a reader needs first: the flaw, or that of the most surprising entry.
+/// Returns the explanation to show first: why the situation is impossible, or else an entry that is
+/// on a majority but can still be lost, or else who can win the next election.
 [[nodiscard]] Reason mainReasonOf(const Verdicts &verdicts);
 /// Answers "Can these logs exist?".
 [[nodiscard]] std::string describeWhetherLogsCanExist(const Verdicts &verdicts);
 /// Answers "Who can win the next election?".
 [[nodiscard]] std::string describePossibleWinners(const Verdicts &verdicts);
-/// Returns who votes for a server, and who does not.
+/// Explains which servers would vote for `candidate`, and which would not.
 [[nodiscard]] Reason reasonOf(const Situation &situation, NodeId candidate);
-/// Returns why an entry has its fate.
+/// Explains why `entry` is safe, open, doomed or undecided.
 [[nodiscard]] Reason reasonOf(const Verdicts &verdicts, const JudgedEntry &entry);
-/// Returns the answers for a drawing.
+/// Returns the answers that a drawing of the situation shows.
 [[nodiscard]] Annotation annotationOf(const Verdicts &verdicts);
-/// Returns "Entry 2 of term 3".
+/// Returns a text such as "Entry 2 of term 3".
 [[nodiscard]] std::string entryWords(EntryKey entry);
 
 } // namespace flotilla::situation

@@ -5,13 +5,14 @@
 #include <algorithm>
 #include <utility>
 
-// The cause of an impossible situation is the demand without which it would be possible.
+// Finds out why a situation is impossible, by relaxing its constraints one at a time. The cause is
+// the constraint whose removal makes the situation possible.
 
 namespace flotilla::situation {
 
 namespace {
 
-/// Returns the situation without one value of these servers.
+/// Returns `situation` with the field `value` cleared in the rows of `servers`.
 template <typename Value>
 Situation withFieldCleared(Situation situation, std::optional<Value> Row::*value, NodeSet servers)
 {
@@ -19,7 +20,8 @@ Situation withFieldCleared(Situation situation, std::optional<Value> Row::*value
     return situation;
 }
 
-/// Returns the first server whose value is impossible together with those of the servers before it.
+/// Restores the field `value` row by row, and returns the first server whose value makes the
+/// situation impossible. Returns nothing if the searches find no such server.
 template <typename Value>
 std::optional<NodeId> findFirstImpossibleRow(const Situation &situation,
                                              std::optional<Value> Row::*value, SearchBudget &budget,
@@ -102,7 +104,8 @@ std::optional<Reason> blameVote(const Situation &situation, SearchBudget &budget
                   only(*id) | only(*row.votedFor)};
 }
 
-/// Says why an election is lost, from a history in which it is won with too few votes.
+/// Explains why the election in `record` cannot be won. `record` comes from a history with relaxed
+/// rules, in which the leader wins with fewer votes than a majority.
 Reason explainLostElection(const Situation &situation, const LogTree &tree,
                            const TermRecord &record, bool isTermKnown)
 {
@@ -154,7 +157,8 @@ Reason explainLostElection(const Situation &situation, const LogTree &tree,
             others};
 }
 
-/// Demands a majority for one election after the other, until that is impossible.
+/// Finds the election that cannot be won. It first lets the leaders win with their own vote alone.
+/// It then requires a majority for one election after another, until no history remains.
 std::optional<Reason> blameElection(const Situation &situation, SearchBudget &budget)
 {
     RuleRelaxation relaxation;

@@ -5,14 +5,14 @@
 
 namespace flotilla::situation {
 
-/// The steps that one search may take: less than a second. They are counted instead of timed, so
-/// that every machine gives the same answer.
+/// The default budget of one search, which takes less than a second. Work is counted in steps
+/// instead of time, so that every machine gives the same answer.
 inline constexpr std::uint64_t kDefaultSearchSteps = 100'000'000;
 
-/// The work that is left to a search.
+/// Counts the steps that a search may still take.
 class SearchBudget {
 public:
-    /// stop: another thread ends the search by setting it.
+    /// Creates a budget of `steps`. Another thread can end the search by setting `*stopFlag`.
     explicit SearchBudget(std::uint64_t steps = kDefaultSearchSteps,
                           const std::atomic<bool> *stopFlag = nullptr)
         : m_stepsLeft(steps), m_stopFlag(stopFlag)

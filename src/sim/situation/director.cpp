@@ -9,7 +9,8 @@ namespace flotilla::situation {
 namespace {
 
 constexpr Duration kTravelTime = Duration::millis(10);
-/// Actions at a time come before its events, so a step lasts a little longer than a message travels.
+/// How long the run advances to deliver a message. It is a little longer than kTravelTime, because
+/// actions run before the events of the same timestamp.
 constexpr Duration kDeliveryStepTime = Duration::millis(11);
 constexpr Duration kHoldDuration = Duration::seconds(3600);
 
@@ -23,7 +24,7 @@ bool isAck(const Message &message)
 
 Director::Director(const RunSetup &setup) : m_engine(setup)
 {
-    (void)m_engine.start(); // the reference simulation has no files or sockets that could fail
+    (void)m_engine.start(); // The reference simulation has no files or sockets that could fail.
     TraitsChange traits;
     traits.delay = {kTravelTime, kTravelTime};
     perform(act::Net{false, traits});
@@ -58,8 +59,8 @@ void Director::reboot(NodeId server)
     perform(act::Restart{{server}});
 }
 
-/// A crash would drop the messages that wait for the leader. Then it finds instead that it has no
-/// quorum, which changes the same variables.
+/// Turns `leader` into a follower, normally by a reboot. A reboot would drop messages in flight to
+/// the leader. If there are any, a failed quorum check makes the leader step down instead.
 void Director::stepDown(NodeId leader)
 {
     if (std::ranges::none_of(m_engine.inFlight(), [leader](const MessageView &one) {
@@ -112,7 +113,8 @@ void Director::depose(NodeId leader, NodeId by)
     routeNewMessages([](const Message &) { return true; });
 }
 
-/// A leader sends entries from nextIndex on, so maxEntries decides where an AppendEntries ends.
+/// A leader sends entries from nextIndex on, so this function sets maxEntries to control where an
+/// AppendEntries ends.
 void Director::replicate(NodeId leader, PerServer<std::uint32_t> upTo, AckHandling acks)
 {
     const std::vector<NodeId> followers = idsOf((*this)[leader].status.peers);
@@ -127,7 +129,9 @@ void Director::replicate(NodeId leader, PerServer<std::uint32_t> upTo, AckHandli
         return std::min(previous(id).value + most, last);
     };
     while (leads(leader)) {
-        NodeSet reached; // by this round: at first those that reject it
+        // The followers that get this round's AppendEntries. The next loop adds those that will
+        // reject it; those that accept it are added further down.
+        NodeSet reached;
         std::vector<NodeId> accepting;
         for (const NodeId id : followers) {
             const Index next{endWith(id, 1)};

@@ -11,13 +11,14 @@
 
 namespace flotilla::situation {
 
-/// Makes the servers of the reference simulation do what a search has found, with timeouts, crashes
-/// and dropped messages only. It writes every action down as a line of a lesson.
+/// Drives the reference simulation through a run that a search has found, using ordinary actions
+/// such as timeouts, crashes and dropped messages. It records each action as a line of a lesson.
 ///
-/// A message is dropped right after it is sent, unless a function says that it arrives.
+/// A message is dropped right after it is sent, unless the function that causes it delivers or
+/// holds it. A held message stays in flight until a later call delivers or drops it.
 class Director {
 public:
-    /// The options of the set-up have to be those of search::withMoveOptions().
+    /// Starts a run from `setup`, whose options must come from search::optionsDrivenOnlyByMoves().
     explicit Director(const RunSetup &setup);
 
     [[nodiscard]] const ServerView &operator[](NodeId id) const { return m_engine.server(id); }
@@ -26,54 +27,59 @@ public:
     [[nodiscard]] const std::vector<ServerView> &servers() const { return m_engine.servers(); }
     [[nodiscard]] const std::string &lessonLines() const { return m_lessonLines; }
 
-    /// Adds a line that changes nothing in the run.
+    /// Appends `line` to the lesson, without executing it.
     void addLine(const std::string &line) { m_lessonLines += line + '\n'; }
-    /// Begins a page of the lesson.
+    /// Starts a new page of the lesson, which shows `text`.
     void startPage(const std::string &text);
     void perform(const Action &action);
     void reboot(NodeId server);
 
-    /// The servers that get the messages of an election.
+    /// Specifies which messages of an election are delivered.
     struct ElectionMessageRouting {
-        NodeSet requestRecipients = {};     ///< get the RequestVote at once
-        NodeSet heldRequestRecipients = {}; ///< get it with deliverHeldRequest()
-        NodeSet heartbeatRecipients = {};   ///< get the winner's first heartbeat
+        NodeSet requestRecipients = {}; ///< These servers get the RequestVote at once.
+        /// The RequestVote to these servers is held for deliverHeldRequest().
+        NodeSet heldRequestRecipients = {};
+        NodeSet heartbeatRecipients = {}; ///< These servers get the winner's first heartbeat.
         bool deliversReplies = false;
     };
-    /// A server times out until it is a candidate in this term; a leader restarts first.
+    /// Lets `candidate` time out until it reaches `term`, then routes the election's messages as
+    /// `routing` specifies. If the server is a leader, it steps down first.
     void startElection(NodeId candidate, std::uint32_t term, const ElectionMessageRouting &routing);
-    /// A leader's heartbeats wait for deliverHeldRequest().
+    /// Makes `leader` send heartbeats, and holds them for deliverHeldRequest().
     void holdHeartbeats(NodeId leader);
-    /// A waiting request arrives.
+    /// Delivers the held messages from `from` to `to`. The reply arrives if `deliversReply` is
+    /// true.
     void deliverHeldRequest(NodeId from, NodeId to, bool deliversReply);
-    /// A leader's heartbeat reaches a server in a higher term, and the reply makes it step down.
+    /// Makes `leader` step down: its heartbeat reaches the server `by`, which must be in a higher
+    /// term, and the reply comes back.
     void depose(NodeId leader, NodeId by);
 
-    /// The fate of the replies with which followers accept entries.
+    /// How the followers' successful AppendEntries replies are routed.
     enum class AckHandling { Dropped, Delivered, Held };
-    /// Each follower accepts an AppendEntries that ends at the given index; 0: it gets none.
-    /// If the leader knows that it has this entry, it gets a message that leaves its log as it is,
-    /// or none.
+    /// Makes each follower accept an AppendEntries that ends at its index in `upTo`. A follower
+    /// whose index is 0 gets no message. If the leader knows that a follower already has that
+    /// entry, the follower gets either no message or a message that leaves its log unchanged.
     void replicate(NodeId leader, PerServer<std::uint32_t> upTo, AckHandling acks);
-    /// The waiting replies that acknowledge exactly this index reach the leader.
+    /// Delivers to `leader` the held replies that acknowledge exactly `index`.
     void deliverHeldAcks(NodeId leader, std::uint32_t index);
-    /// Drops all waiting messages.
     void dropHeldMessages();
 
 private:
     using MessageFilter = std::function<bool(const Message &)>;
 
-    /// Lets the new messages that the first filter selects arrive, and those of the second wait.
+    /// Routes the messages in flight that are not held yet. Delivers those that `shouldDeliver`
+    /// selects, holds those that `shouldHold` selects, and drops the rest.
     void routeNewMessages(const MessageFilter &shouldDeliver, const MessageFilter &shouldHold = {});
     void deliverMatching(const MessageFilter &wanted);
     void stepDown(NodeId leader);
     void runOneMessageDelay();
-    /// Returns a selector for these messages: by sender and receivers, or by id if that is ambiguous.
+    /// Returns a selector for exactly the `wanted` messages: by senders and receivers, or by ids if
+    /// that would match other messages too.
     [[nodiscard]] Match selectorFor(const std::vector<MessageView> &wanted) const;
 
     PureEngine m_engine;
     std::string m_lessonLines;
-    std::vector<std::uint32_t> m_heldMessageIds; ///< ids of messages
+    std::vector<std::uint32_t> m_heldMessageIds;
 };
 
 } // namespace flotilla::situation

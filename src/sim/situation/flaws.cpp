@@ -190,7 +190,7 @@ std::optional<Reason> findAllFlawsWithoutSearch(Situation situation)
         all.servers = all.servers | flaw->servers;
         flawed = flawed | rows;
         Row &last = situation[idsOf(rows).back()];
-        last = Row{last.name}; // an empty row contradicts no other
+        last = Row{last.name}; // An empty row contradicts no other row.
     }
     if (texts.size() > 1)
         texts.insert(texts.begin(), phrase("Situation", "The rows of %1 contradict Raft's rules.")

@@ -9,38 +9,44 @@
 
 namespace flotilla::situation {
 
-/// The reason for an answer, in the user's language, and the parts of the table that it is about.
+/// An explanation in the user's language, with the cells and servers of the table that it refers
+/// to.
 struct Reason {
     std::string text;
     std::vector<CellPosition> cells = {};
     NodeSet servers = {};
 };
 
-/// Returns the first hole, or entry whose term is below the one before it, or above its server's term.
+/// Returns the first cell whose term is lower than the previous entry's, or higher than its
+/// server's currentTerm. A hole counts as term 0.
 [[nodiscard]] std::optional<CellPosition> findTermFlaw(const Situation &situation);
 
-/// Two logs with entries of one term that cannot both begin like the log of that term's leader.
+/// A violation of Log Matching: two logs have entries of the same term, so both must begin like the
+/// log of that term's leader, but they differ.
 struct LogMatchingFlaw {
     NodeId one;
     NodeId other;
     std::uint32_t term = 0;
-    std::uint32_t mustMatchUpTo = 0; ///< the logs would have to be equal up to this index
-    std::uint32_t differsAt = 0;     ///< the first index at which they are not
+    std::uint32_t mustMatchUpTo = 0; ///< The logs would have to be equal up to this index.
+    std::uint32_t differsAt = 0;     ///< The first index at which the logs differ.
 };
 [[nodiscard]] std::optional<LogMatchingFlaw> findLogMatchingFlaw(const Situation &situation);
 
-/// Returns why a situation is impossible, if one or two of its rows show that.
+/// Returns the first contradiction that shows in one or two rows, without a search. Returns nothing
+/// if the rows have no such contradiction.
 [[nodiscard]] std::optional<Reason> findFlawWithoutSearch(const Situation &situation);
-/// Returns such a reason for every row that has one.
+/// Returns the contradictions that findFlawWithoutSearch() finds, combined in one Reason. After each
+/// contradiction, it clears one of the rows involved and looks again.
 [[nodiscard]] std::optional<Reason> findAllFlawsWithoutSearch(Situation situation);
-/// Returns why a situation is impossible for which searchPast() has found no history.
+/// Explains why `situation` is impossible. Call it after searchHistoryLeadingTo() has found that no history
+/// exists.
 [[nodiscard]] Reason findCauseOfImpossibility(const Situation &situation, SearchBudget &budget);
 
-/// Returns "S1, S2 and S3" in the user's language.
+/// Returns the names of `servers` as a list in the user's language, such as "S1, S2 and S3".
 [[nodiscard]] std::string namesOf(const Situation &situation, NodeSet servers);
-/// Returns the cells that hold an entry.
+/// Returns the cells of all logs that contain `entry`.
 [[nodiscard]] std::vector<CellPosition> cellsHolding(const Situation &situation, EntryKey entry);
-/// Returns the sentences with a space between them; empty ones are left out.
+/// Joins the non-empty `parts` with spaces.
 [[nodiscard]] std::string joinWithSpaces(const std::vector<std::string> &parts);
 
 } // namespace flotilla::situation

@@ -9,11 +9,12 @@ namespace flotilla::situation {
 
 namespace {
 
-/// The cost of one state, in the steps of a Budget.
+/// The cost of one state, in the steps of a SearchBudget.
 constexpr std::uint64_t kStepsPerState = 200;
 
-/// A leader can make a log less up to date: it replaces the first conflicting entry and sends no
-/// more. This search tries that, the lowest logs first, until no new kind of leader is in reach.
+/// Searches for later leaders. A leader can make a follower's log less up to date, by replacing the
+/// first conflicting entry and sending no more. The search tries such steps, states with the least
+/// up-to-date logs first, until no further leader could have or lack a new prefix.
 class FutureSearch {
 public:
     FutureSearch(const Situation &situation, const LogTree &tree,
@@ -55,12 +56,13 @@ public:
 private:
     struct State {
         PerServer<LogRank> logs;
-        PerServer<NodeSet>
-            reachableFollowers; ///< of the leaders of the situation, until the first election
+        /// For each leader of the situation, the servers that it can still replicate to. The first
+        /// election clears these sets.
+        PerServer<NodeSet> reachableFollowers;
         std::size_t parent = 0;
         PartialReplication replication;
     };
-    /// The prefixes of the logs of some leaders.
+    /// For a group of leaders, the prefixes that occur in some of their logs and in all of them.
     struct PrefixCoverage {
         LogSet inSomeLog = 0;
         LogSet inEveryLog = ~LogSet{0};
@@ -72,13 +74,14 @@ private:
         }
     };
 
+    /// True if `coverage` has or lacks a prefix in a way that no leader found so far does.
     [[nodiscard]] bool addsCoverage(const PrefixCoverage &coverage) const
     {
         return (coverage.inSomeLog & ~m_covered.inSomeLog) != 0
                || (m_covered.inEveryLog & ~coverage.inEveryLog) != 0;
     }
 
-    /// Returns the least up-to-date log that a majority votes for.
+    /// Returns the least up-to-date of `logs` that a majority would vote for.
     [[nodiscard]] LogRank lowestElectableLog(const PerServer<LogRank> &logs) const
     {
         std::array<LogRank, kMaxServers> sorted{};
@@ -90,15 +93,16 @@ private:
         return *nth;
     }
 
-    /// Returns the prefix of a leader's log that ends with the first entry which another log lacks.
+    /// Returns the shortest prefix of the log `leader` that the log `follower` lacks, as a set with
+    /// one element. The set is empty if the follower has the leader's whole log.
     [[nodiscard]] LogSet firstMissingPrefix(LogRank leader, LogRank follower) const
     {
         const LogSet lacking = m_tree.prefixes(leader) & ~m_tree.prefixes(follower);
         return lacking & (~lacking + 1);
     }
 
-    /// Returns an outlook that includes every future: as if each server could keep all logs that
-    /// it has had, and choose among them.
+    /// Returns an upper bound on the coverage of all leaders that can follow `state`. The bound
+    /// assumes that each server keeps every log that it has ever had, and can choose among them.
     [[nodiscard]] PrefixCoverage coverageUpperBound(const State &state) const
     {
         PerServer<LogSet> had;
@@ -148,7 +152,9 @@ private:
         return replications;
     }
 
-    /// The leaders of the situation act first, in the order of their terms: later they can do less.
+    /// Returns `state` after `replication`. The situation's own leaders must act before any
+    /// election, and in the order of their terms, because acting later could only reach fewer
+    /// servers.
     [[nodiscard]] State afterReplication(State state, const PartialReplication &replication) const
     {
         state.logs[replication.follower] = replication.prefix;
@@ -161,7 +167,8 @@ private:
         return state;
     }
 
-    /// Returns false if the state is known.
+    /// Queues the state at index `place`, and records its electable servers that add coverage.
+    /// Returns false if an equivalent state was visited before.
     bool visit(std::size_t place)
     {
         const State &state = m_states[place];
@@ -213,7 +220,7 @@ private:
                && futureLeader.log >= lowestElectableLog(state.logs);
     }
 
-    /// Leaves out the gifts that are not needed.
+    /// Returns `futureLeader` without the replications that its election does not need.
     [[nodiscard]] FutureLeader withoutNeedlessSteps(FutureLeader futureLeader) const
     {
         for (std::size_t i = futureLeader.replications.size(); i-- > 0;) {

@@ -6,32 +6,39 @@
 
 namespace flotilla::situation {
 
-/// A leader gives one follower a prefix of its log.
+/// A leader replicates a prefix of its log to one follower, and sends no more.
 struct PartialReplication {
     NodeId leader;
     NodeId follower;
     LogRank prefix = 0;
-    bool needsElection = true; ///< false: it leads already, in the situation
+    /// False if `leader` already leads in the situation, and acts in that term.
+    bool needsElection = true;
 };
 
-/// A server that can be elected later, and the shortened logs that make this possible.
+/// A server that can be elected later, with the log that it has then. `replications` must happen
+/// first; they change logs so that the server can win.
 struct FutureLeader {
     std::vector<PartialReplication> replications;
     NodeId leader;
     LogRank log = 0;
 };
 
-/// The logs that later leaders can have.
+/// The result of searchFutureLeaders(): the logs that later leaders can have.
 struct FutureLeadersResult {
-    /// Enough of them to show every entry that a leader can have, and every one that it can lack.
+    /// Example leaders. For each entry that a later leader can have, one example has it; for each
+    /// entry that a later leader can lack, one example lacks it. Examples may be missing if the
+    /// budget runs out.
     std::vector<FutureLeader> futureLeaders;
-    /// These prefixes may be in the log of another leader too; none unless the budget ran out.
+    /// Prefixes that a later leader might have, although no example has them. searchFutureLeaders() leaves
+    /// this set empty unless its budget runs out.
     LogSet undecidedIfKeptPrefixes = 0;
-    /// The same for prefixes that another leader may lack.
+    /// Prefixes that a later leader might lack, although all examples have them. searchFutureLeaders()
+    /// leaves this set empty unless its budget runs out.
     LogSet undecidedIfLostPrefixes = 0;
 };
 
-/// Searches the future. reach: for each server that leads, the servers whose term is not higher.
+/// Searches for the logs that later leaders can have. For each current leader, `reachableFollowers`
+/// holds the servers that still accept its entries, because their term is not higher.
 [[nodiscard]] FutureLeadersResult searchFutureLeaders(const Situation &situation,
                                                       const LogTree &tree,
                                                       const PerServer<NodeSet> &reachableFollowers,

@@ -17,7 +17,8 @@ using AckHandling = Director::AckHandling;
 /// Plays one term of a history.
 class TermPlayer {
 public:
-    /// logs: those before the term; they become those after it.
+    /// Plans the term in `record`. `logs` holds the servers' logs before the term, and is updated
+    /// to their logs after it.
     TermPlayer(Director &director, const Situation &situation, const LogTree &tree,
                const TermRecord &record, PerServer<LogRank> &logs)
         : m_director(director), m_situation(situation), m_tree(tree), m_record(record),
@@ -27,7 +28,7 @@ public:
             const LogSet wanted = record.after.allowedLogs[id];
             const LogSet offered =
                 wanted & tree.prefixes(record.finalLog) & ~tree.prefixes(logs[id]);
-            // Entries that a follower keeps to the end come as early as they can.
+            // Entries that a follower keeps until the end are sent as early as possible.
             const LogSet lasting = isCommitGiven() ? 0 : tree.prefixes(tree.rankOf(situation[id]));
             const LogSet newPrefixes =
                 (wanted & logBit(logs[id])) == 0 ? offered : offered & lasting;
@@ -41,7 +42,8 @@ public:
             logs[m_leader] = record.finalLog;
     }
 
-    /// formerLeader: of the term before, if it has to step down without a restart.
+    /// Plays the term. `formerLeader` is the leader of the previous term, if that server has to
+    /// step down without a restart.
     void play(std::optional<NodeId> formerLeader)
     {
         const NodeSet askers =
@@ -70,7 +72,8 @@ public:
             [&](NodeId id) { m_director.startElection(id, m_record.term, {}); });
     }
 
-    /// Another server tells a leader of the next term.
+    /// Makes `leader` step down without a restart, if it still leads. Another server of
+    /// `serversReachingNextTerm` advances to `term`, and rejects the leader's heartbeat.
     static void depose(Director &director, NodeId leader, std::uint32_t term,
                        NodeSet serversReachingNextTerm)
     {
@@ -149,11 +152,15 @@ private:
         if (candidate == m_leader && isCommitGiven()
             && m_record.before.knownCommittedPrefixes[candidate] == 0
             && !m_director.leads(candidate) && commitIndexOf(candidate) > 0)
-            m_director.reboot(candidate); // or its followers would learn more than is given
+            // Reset the new leader's commitIndex, or its followers would learn a higher commitIndex
+            // than the situation gives.
+            m_director.reboot(candidate);
         m_director.startElection(candidate, m_record.term, routing);
     }
 
-    /// The leader first cuts the voter's log, to its longest prefix that the candidate's is not behind.
+    /// Delivers the held RequestVote of `candidate` to `voter`. First the leader replaces the
+    /// voter's log, so that the vote is granted. The new log is the longest prefix of the voter's
+    /// final log that is not more up to date than the candidate's log.
     void playLateVote(NodeId voter, NodeId candidate)
     {
         const LogRank theirs = mostUpToDateLogIn(m_record.before.allowedLogs[candidate]);
@@ -184,8 +191,9 @@ private:
         sendCommitIndex(m_situation.all());
     }
 
-    /// Commits in stages. A follower that has to end with a lower commitIndex than the leader gets
-    /// all its entries at that stage, and its replies wait for the later stages.
+    /// Commits this term's entries in stages. A follower that must end with a lower commitIndex
+    /// than the leader gets all its entries while the leader's commitIndex is still that low. The
+    /// follower's acknowledgements of later entries are held until the later stages.
     void commitInStages()
     {
         const std::uint32_t goal = m_tree.length(m_record.committedPrefix);
@@ -249,7 +257,7 @@ private:
         m_director.replicate(m_leader, upTo, acks);
     }
 
-    /// Sends some followers the entries of this term's history that they still lack.
+    /// Sends `followers` the entries that they are to receive in this term and still lack.
     void sendMissingEntries(NodeSet followers, AckHandling acks)
     {
         PerServer<std::uint32_t> upTo;
@@ -262,7 +270,7 @@ private:
         m_director.replicate(m_leader, upTo, acks);
     }
 
-    /// Sends some followers the commitIndex that they learn in this term.
+    /// Sends `followers` the commitIndex that they are to learn in this term.
     void sendCommitIndex(NodeSet followers)
     {
         PerServer<std::uint32_t> upTo;
@@ -295,13 +303,16 @@ private:
     const LogTree &m_tree;
     const TermRecord &m_record;
     NodeId m_leader;
-    PerServer<std::uint32_t>
-        m_sentPrefixLength; ///< the length of the prefix that a follower gets, or 0
-    PerServer<std::uint32_t> m_learnedCommitIndex; ///< the commitIndex that a follower learns, or 0
-    std::vector<std::pair<NodeId, NodeId>> m_lateVotes; ///< voter and candidate
+    /// For each follower, the length of the log prefix that it receives in this term, or 0.
+    PerServer<std::uint32_t> m_sentPrefixLength;
+    /// For each follower, the commitIndex that it learns in this term, or 0.
+    PerServer<std::uint32_t> m_learnedCommitIndex;
+    /// Pairs of voter and candidate whose RequestVote is held for playLateVote().
+    std::vector<std::pair<NodeId, NodeId>> m_lateVotes;
 };
 
-/// Ends the leaderships that the situation does not have, and crashes its crashed servers.
+/// Plays the last steps to the situation. Reboots the servers that must not lead or must have
+/// commitIndex 0, and crashes the servers that are marked as crashed.
 void playEnd(Director &director, const Situation &situation)
 {
     director.dropHeldMessages();

@@ -5,8 +5,8 @@
 
 namespace flotilla::situation {
 
-/// Plays a history on servers with empty logs, with a page for each term, until they are in the
-/// situation.
+/// Plays `history` on the director's servers, which must have empty logs, until they match
+/// `situation`. Each term with an election gets a page of the lesson.
 void playHistory(Director &director, const Situation &situation, const History &history);
 
 } // namespace flotilla::situation

@@ -18,7 +18,8 @@ LogTree::LogTree(const Situation &situation, const Cells &vanishedLog) : m_logEn
     rows.push_back({{}, vanishedLog});
     for (const Row &row : rows)
         for (std::uint32_t index = 1; index <= row.length(); ++index) {
-            // A server without a vote may have rejected a log that was only one entry shorter.
+            // A server that has not voted may have rejected a candidate whose log was just one
+            // entry shorter, so the tree needs that prefix too.
             const bool wasRejected = row.votedFor == kVotedForNobody && index + 1 == row.length();
             if (row.termAt(index) != row.termAt(index + 1) || index == row.commitIndex
                 || wasRejected)

@@ -11,14 +11,17 @@ namespace {
 
 constexpr std::uint64_t kStepsPerComparison = 4;
 
-/// A term that the situation names, or a range of terms that it does not name.
+/// Either one term that the situation mentions, or a range of terms that it does not mention.
 struct TermRange {
-    /// Demands from which the search has gone on, with so many terms of the era left.
+    /// Constraints that the search has already explored, with `termsLeft` terms of the range
+    /// unused.
     struct TriedConstraints {
         Constraints constraints;
         std::uint32_t termsLeft = 0;
-        NodeSet interchangeable; ///< servers that can swap their parts in all earlier terms
-        std::vector<LogSet> logSets = {}; ///< their logs, the smallest set first
+        /// The servers that can swap roles in all earlier terms.
+        NodeSet interchangeable;
+        /// The allowed logs of the `interchangeable` servers, smallest set first.
+        std::vector<LogSet> logSets = {};
     };
 
     std::uint32_t lowestTerm = 0;
@@ -27,7 +30,7 @@ struct TermRange {
     std::vector<TriedConstraints> attempts = {};
 };
 
-/// Returns the eras, the latest first.
+/// Splits the terms into ranges around the terms that the situation mentions, latest range first.
 std::vector<TermRange> splitIntoTermRanges(const Situation &situation, const LogTree &tree)
 {
     std::set<std::uint32_t> named;
@@ -50,7 +53,8 @@ std::vector<TermRange> splitIntoTermRanges(const Situation &situation, const Log
     return termRanges;
 }
 
-/// True if each of the hard sets is within an easy set of its own. It may miss a way to pair them.
+/// True if each set in `hard` is a subset of a different set in `easy`. The matching is greedy, so
+/// it may return false although such a pairing exists.
 bool fitIntoSupersets(const std::vector<LogSet> &hard, const std::vector<LogSet> &easy)
 {
     std::uint32_t taken = 0;
@@ -65,7 +69,8 @@ bool fitIntoSupersets(const std::vector<LogSet> &hard, const std::vector<LogSet>
     return true;
 }
 
-/// True if a history that meets the hard demands gives one that meets the easy ones.
+/// True if any history that meets the constraints `hard` can be turned into a history that meets
+/// the constraints `easy`.
 bool isAtLeastAsEasy(const TermRange::TriedConstraints &easy,
                      const TermRange::TriedConstraints &hard, NodeSet all)
 {
@@ -84,7 +89,8 @@ bool isAtLeastAsEasy(const TermRange::TriedConstraints &easy,
     return holds && fitIntoSupersets(hard.logSets, easy.logSets);
 }
 
-/// Goes depth first through the eras, and breadth first through the terms of one era.
+/// Searches backwards for a history: depth first across the term ranges, and breadth first through
+/// the terms within one range.
 class PastSearch {
 public:
     PastSearch(const Situation &situation, const LogTree &tree, const RuleRelaxation &relaxation,
@@ -103,14 +109,17 @@ public:
     }
 
 private:
-    /// An undone term of an era, and the place of the one after it.
+    /// A node of the breadth-first search within one range. `next` is the queue index of the
+    /// following term, from which the search undid this term.
     struct QueuedTerm {
         TermRecord record;
         std::size_t next = 0;
         std::uint32_t depth = 0;
     };
 
-    /// The recursion is as deep as there are eras: at most two for each twig and server.
+    /// True if the term ranges from index `place` on can lead from empty logs to `constraints`. The
+    /// recursion is as deep as the number of ranges: at most two per log in the tree and per
+    /// server.
     bool canReachStart(std::size_t place, const Constraints &constraints)
     {
         if (place == m_termRanges.size())
@@ -164,7 +173,8 @@ private:
         return false;
     }
 
-    /// Returns demands that are easier to meet than all to which any number of terms can lead.
+    /// Returns constraints that are at least as easy to meet as any that result from undoing terms
+    /// of `range`, however many. If even these cannot be met, the search can skip the range.
     Constraints loosenConstraints(const Constraints &constraints, const TermRange &range)
     {
         Constraints loose;
@@ -183,7 +193,7 @@ private:
         return loose;
     }
 
-    /// Returns the ways that leave the most freedom first.
+    /// Returns the ways to undo one term of `range`, those with the loosest constraints first.
     std::vector<TermRecord> sortedUndoResults(const Constraints &after, const TermRange &range)
     {
         const std::vector<TermRecord> records =
@@ -204,7 +214,8 @@ private:
         return sorted;
     }
 
-    /// Returns false if the search has tried demands that are at least as easy to meet.
+    /// Records `constraints` as tried in `range`. Returns false, and records nothing, if the search
+    /// has already tried constraints that are at least as easy to meet.
     bool recordIfNew(TermRange &range, const Constraints &constraints, std::uint32_t termsLeft)
     {
         TermRange::TriedConstraints next{constraints, termsLeft,
@@ -243,7 +254,8 @@ Reachability searchTree(const Situation &situation, LogTree tree, SearchBudget &
     return budget.isSpent() ? Reachability{} : Reachability{false};
 }
 
-/// Returns the logs of the tree with one more entry, in each term up to this one that allows it.
+/// Returns candidates for a log that has been overwritten everywhere. Each is a log of `tree` plus
+/// one entry, of a term up to `highestTerm`.
 std::vector<Cells> vanishedLogs(const LogTree &tree, std::uint32_t highestTerm)
 {
     std::vector<Cells> logs;

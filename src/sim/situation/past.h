@@ -7,21 +7,23 @@
 
 namespace flotilla::situation {
 
-/// A way from empty logs to a situation.
+/// A sequence of terms that leads from empty logs to a situation.
 struct History {
     LogTree tree;
-    /// In ascending order. In the terms that are left out, nobody is elected.
+    /// The terms in ascending order. No leader is elected in a term that is left out.
     std::vector<TermRecord> terms;
 };
 
-/// The result of a search for a history.
+/// Whether Raft can reach a situation and, if so, a history that reaches it.
 struct Reachability {
-    std::optional<bool> isPossible; ///< empty: the budget ran out
+    /// Empty if the search ran out of budget, or the LogTree became too large.
+    std::optional<bool> isPossible;
     std::optional<History> history = {};
 };
 
-/// Searches backwards, term by term, for the history whose highest term is lowest. The situation
-/// must not have a flaw that findDirectFlaw() finds.
+/// Searches backwards, term by term, for a history that leads to `situation`. It finds a history
+/// whose last term is as low as possible. The situation must not have a flaw that findFlawWithoutSearch()
+/// detects.
 [[nodiscard]] Reachability searchHistoryLeadingTo(const Situation &situation, SearchBudget &budget,
                                                   const RuleRelaxation &relaxation = {});
 

@@ -29,7 +29,8 @@ RunSetup emptySetup(const Situation &situation, const RaftOptions &options)
     return setup;
 }
 
-/// Returns the end of the history as presets. A crashed server still has to be crashed.
+/// Returns a set-up whose presets are the state at the end of the history. All its servers are up,
+/// so the caller has to crash those that the situation marks as crashed.
 RunSetup presetSetup(const Verdicts &verdicts, const RaftOptions &options)
 {
     RunSetup setup = emptySetup(verdicts.situation, options);
@@ -49,7 +50,8 @@ void addLessonHeader(Director &director, const std::string &title)
     director.addLine("speed 1/30");
 }
 
-/// Adds checks of all logs and the last page, and gives the cluster ordinary timers for whoever plays on.
+/// Ends the lesson: adds a check of each server's log and term, restores the normal timers so that
+/// the user can continue the run, and adds the last page.
 Demonstration finishDemonstration(Director &director, const RunSetup &setup,
                                   const std::string &lastPage)
 {
@@ -67,14 +69,14 @@ Demonstration finishDemonstration(Director &director, const RunSetup &setup,
     set.change.replicate = live.replicate;
     set.change.maxEntries = live.maxEntries;
     director.perform(set);
-    director.startPage(lastPage); // as the last line, it stops the time
+    director.startPage(lastPage); // As the last line, this page pauses the run.
     return {setup, director.lessonLines(), director.servers()};
 }
 
-/// Plays what can follow a situation.
+/// Plays elections and replication that start from a situation, and records them as a lesson.
 class FuturePlayer {
 public:
-    /// marked: the entry that each page marks.
+    /// Starts a lesson from the situation. Each page highlights `highlightedEntry`, if it is given.
     FuturePlayer(const Verdicts &verdicts, const std::string &title,
                  std::optional<EntryKey> highlightedEntry = {})
         : m_situation(verdicts.situation), m_highlightedEntry(highlightedEntry),
@@ -131,7 +133,7 @@ public:
             act::Propose{leader, search::commandText(Term{m_director.termOf(leader)}, last)});
         PerServer<std::uint32_t> upTo;
         m_situation.all().forEach([&](NodeId id) { upTo[id] = last.value; });
-        for (int round = 0; round < 2; ++round) // the second one tells of the commit
+        for (int round = 0; round < 2; ++round) // The second round carries the new commitIndex.
             m_director.replicate(leader, upTo, Director::AckHandling::Delivered);
         m_director.addLine("expect committed " + numeral(last));
     }

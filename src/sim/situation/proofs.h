@@ -9,22 +9,27 @@
 
 namespace flotilla::situation {
 
-/// A run on real servers that shows an answer.
+/// A scripted run that demonstrates an answer about a situation.
 struct Demonstration {
     RunSetup setup;
-    std::string lessonLines; ///< of a lesson, after the set-up; they check the run's end
-    std::vector<ServerView> finalServers; ///< the servers after the last line
+    /// The lines of the lesson that follow the set-up, including any checks of the final state.
+    std::string lessonLines;
+    /// The servers after the last line. demonstrateLiveCluster() leaves this empty.
+    std::vector<ServerView> finalServers;
 };
 
-// These functions require verdicts that have a history.
+// These functions require that `verdicts.reachability` has a history.
 
 /// Returns a run from empty logs to the situation.
 [[nodiscard]] Demonstration demonstrateHistory(const Verdicts &verdicts);
-/// Returns the situation as a cluster that can go on, with the terms and votes of its history.
+/// Returns the situation as a cluster that the user can keep running, with the terms and votes that
+/// its history ends with.
 [[nodiscard]] Demonstration demonstrateLiveCluster(const Verdicts &verdicts);
-/// Returns the next election of a server that is up, whether it wins or not.
+/// Returns a run in which `candidate` starts the next election, whether it wins or not. The
+/// candidate must be up.
 [[nodiscard]] Demonstration demonstrateElection(const Verdicts &verdicts, NodeId candidate);
-/// Returns a run in which an entry is committed, or lost. Its leaderWithEntry or leaderWithoutEntry has to be set.
+/// Returns a run in which `entry` is committed if `isKept`, and lost otherwise. The entry's
+/// leaderWithEntry or leaderWithoutEntry, respectively, must be set.
 [[nodiscard]] Demonstration demonstrateEntryFate(const Verdicts &verdicts, const JudgedEntry &entry,
                                                  bool isKept);
 

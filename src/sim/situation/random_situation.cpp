@@ -10,7 +10,7 @@ namespace flotilla::situation {
 Situation randomSituation(std::uint64_t seed, std::size_t servers, std::uint32_t terms,
                           std::uint32_t entries)
 {
-    std::mt19937_64 dice(seed); // the standard fixes its numbers
+    std::mt19937_64 dice(seed); // The C++ standard fixes this generator's output.
     const auto below = [&dice](std::size_t count) {
         return static_cast<std::uint32_t>(dice() % count);
     };

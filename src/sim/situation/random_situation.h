@@ -7,8 +7,9 @@
 
 namespace flotilla::situation {
 
-/// Returns the logs after up to so many terms, in which leaders reach few followers. An odd seed
-/// gives any logs that satisfy Log Matching, which are often impossible. For benchmarks and tests.
+/// Returns a random situation for benchmarks and tests, with at most `terms` terms and `entries`
+/// entries per log. An even `seed` simulates leaders that reach few followers. An odd `seed` gives
+/// arbitrary logs that satisfy Log Matching, which are often impossible.
 [[nodiscard]] Situation randomSituation(std::uint64_t seed, std::size_t servers,
                                         std::uint32_t terms, std::uint32_t entries);
 

@@ -9,7 +9,7 @@ namespace flotilla::situation {
 
 namespace {
 
-/// A run waits for this check, so it gets a part of the usual budget.
+/// This check delays the start of a run, so it gets only a tenth of the default budget.
 constexpr std::uint64_t kStartCheckSteps = kDefaultSearchSteps / 10;
 
 bool isPlainRaft(const ServerSetup &server)
@@ -40,7 +40,8 @@ std::optional<std::string> whyUnreachable(const RunSetup &setup)
         row.leads = server.preset.leader;
         start.rows.push_back(std::move(row));
     }
-    // A vote that is left out matters only where it could elect a second leader of a term.
+    // A preset without a vote counts as votedFor=none only where the unused vote could elect a
+    // second leader of the term. Elsewhere the vote stays unspecified.
     for (Row &row : start.rows) {
         const NodeSet behind = start.where([&](const Row &other) { return other.term < row.term; });
         const NodeSet witnesses = start.where([&](const Row &other) {

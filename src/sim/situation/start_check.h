@@ -7,13 +7,15 @@
 
 namespace flotilla::situation {
 
-/// Returns why no run of Raft can reach the presets of a set-up. Returns nothing if one can, if that
-/// is undecided, or if the set-up has disabled rules, snapshots, lost files or changes of members.
+/// Returns why no run of Raft can reach the initial state in `setup`. Returns nothing if the state
+/// is reachable, or if the search is undecided. Some set-ups are not checked, such as those with
+/// disabled rules, snapshots, lost files or membership changes.
 [[nodiscard]] std::optional<std::string> whyUnreachable(const RunSetup &setup);
 
-/// Returns the warning for such a set-up, with that reason.
+/// Returns the warning for an unreachable set-up. `why` is the result of whyUnreachable().
 [[nodiscard]] std::string unreachableWarning(const std::string &why);
-/// Returns the sentence that goes with a violation in its run.
+/// Returns the note that a violation says nothing about Raft, because the run began in an
+/// unreachable state.
 [[nodiscard]] std::string unreachableBlame();
 
 } // namespace flotilla::situation

@@ -7,7 +7,7 @@ namespace flotilla::situation {
 
 namespace {
 
-/// The cost of making one way, in the steps of a Budget.
+/// The cost of creating one TermRecord, in the steps of a SearchBudget.
 constexpr std::uint64_t kStepsPerRecord = 60;
 
 } // namespace
@@ -124,7 +124,8 @@ void TermUndoer::chooseLeader(const TermRecord &record)
     }
 }
 
-/// A leader passes on the commitIndex that it had before, or commits an entry of its term (§5.4.2).
+/// Tries each commitIndex that the leader can have at the end of the term. A leader either passes
+/// on the commitIndex that it had before, or commits an entry of its own term (§5.4.2).
 void TermUndoer::chooseCommit(const TermRecord &record)
 {
     const NodeId leader = *record.leader;
@@ -170,7 +171,8 @@ void TermUndoer::chooseCommit(const TermRecord &record)
     }
 }
 
-/// A follower that ends with a prefix of the leader's log can have had any log without that prefix.
+/// Computes the logs that each server can have had before the term. A follower that ends the term
+/// with a prefix of the leader's log can have started with any log that lacks this prefix.
 void TermUndoer::undoReplication(TermRecord record)
 {
     m_budget.spend(kStepsPerRecord);
@@ -210,8 +212,9 @@ void TermUndoer::undoVotes(const TermRecord &record, NodeSet remainingServers)
         undoVote(record, server, remainingServers - only(server));
 }
 
-/// The candidate's log was at least as up to date as the voter's, before or while the leader of the
-/// term changed that.
+/// Tries each way in which `voter` can have cast its given vote. The candidate's log must have been
+/// at least as up to date as the voter's, either before or while the term's leader changed the
+/// voter's log.
 void TermUndoer::undoVote(const TermRecord &record, NodeId voter, NodeSet remainingServers)
 {
     const NodeId candidate = *m_situation[voter].votedFor;
@@ -238,8 +241,8 @@ void TermUndoer::undoVote(const TermRecord &record, NodeId voter, NodeSet remain
     }
 }
 
-/// A server learns of a term without voting in three ways: from its leader, from a RequestVote that
-/// it rejects, or from the reply to an old RequestVote of its own.
+/// Tries each way in which `server` can have learned of the term without voting: from the term's
+/// leader, from a RequestVote that it rejects, or from the reply to an old RequestVote of its own.
 void TermUndoer::undoNoVote(const TermRecord &record, NodeId server, NodeSet remainingServers)
 {
     if (record.leader)
@@ -258,7 +261,8 @@ void TermUndoer::undoNoVote(const TermRecord &record, NodeId server, NodeSet rem
     }
 }
 
-/// A majority had logs that were not more up to date than the leader's (§5.4.1).
+/// Chooses the leader's voters: a majority whose logs were not more up to date than the leader's
+/// (§5.4.1).
 void TermUndoer::undoElection(TermRecord record)
 {
     if (!record.leader)
@@ -314,8 +318,9 @@ bool TermUndoer::mayVoteFor(const TermRecord &record, NodeId voter, NodeId candi
            || m_situation[voter].votedFor == candidate;
 }
 
-/// A leader steps down by a restart, which resets its commitIndex, or when another server tells it
-/// of the next term. In that term it cannot be a candidate any more.
+/// True if `server` can be the leader of the term. A leader steps down either by a restart, which
+/// resets its commitIndex, or by learning of the next term from another server. In the second case
+/// it cannot be a candidate in that next term.
 bool TermUndoer::mayLead(const TermRecord &record, NodeId server) const
 {
     if (!mayVoteFor(record, server, server))
@@ -329,7 +334,8 @@ bool TermUndoer::mayLead(const TermRecord &record, NodeId server) const
            && record.after.serversReachingNextTerm.size() > 1;
 }
 
-/// True if two servers that take part in the term can swap their parts in it and before it.
+/// True if two servers that take part in the term can swap roles, in this term and all earlier
+/// ones.
 bool TermUndoer::areInterchangeable(const TermRecord &record, NodeId one, NodeId other) const
 {
     const NodeSet both = only(one) | only(other);

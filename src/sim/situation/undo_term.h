@@ -22,62 +22,72 @@ private:
     std::array<Value, kMaxServers> m_values{};
 };
 
-/// Changes to the rules, with which a search finds the cause of an impossible situation.
+/// Adjusts Raft's rules for a search, mainly to find out why a situation is impossible.
 struct RuleRelaxation {
-    /// The votes that the leader of a term needs, where that is less than a majority.
+    /// Maps a term to the number of votes that its leader needs, instead of a majority.
     std::map<std::uint32_t, std::size_t> votesNeededInTerm = {};
-    /// The same for the servers that lead a term which is not given.
+    /// Maps a leader whose term the situation omits to the number of votes that it needs.
     std::map<NodeId, std::size_t> votesNeededByLeader = {};
-    /// A server that is not marked as a leader may still be one.
+    /// If true, a server that the situation does not mark as a leader may still be a leader.
     bool allowsUnmarkedLeader = false;
-    /// A follower may learn only a part of its leader's commitIndex, from a short AppendEntries.
+    /// If true, a short AppendEntries may give a follower only part of its leader's commitIndex.
     bool allowsPartialCommitByAppend = true;
 };
 
-/// The conditions on the cluster between two terms under which it can still end in the situation.
+/// The conditions that the cluster must meet between two terms, so that the later terms can still
+/// lead to the situation.
 struct Constraints {
-    PerServer<LogSet> allowedLogs;             ///< any of these will do
-    PerServer<LogRank> knownCommittedPrefixes; ///< the server knows that this prefix is committed
-    NodeSet
-        serversWithExactCommit; ///< they know no more than that, since they do not restart again
-    NodeSet serversReachingNextTerm; ///< these servers reach the next term
-    NodeSet
-        nextTermCandidates; ///< they start an election in the next term, and keep their commitIndex
-    NodeSet
-        mustHaveBeenCandidates; ///< they have been candidates, so a reply can tell them of a later term
+    PerServer<LogSet> allowedLogs; ///< For each server, the logs that it may have.
+    /// For each server, a prefix that it must know to be committed.
+    PerServer<LogRank> knownCommittedPrefixes;
+    /// The servers that must not know more than `knownCommittedPrefixes`, because no later restart resets
+    /// their commitIndex.
+    NodeSet serversWithExactCommit;
+    NodeSet serversReachingNextTerm; ///< The servers that reach the next term.
+    /// The servers that start an election in the next term, and must keep their commitIndex.
+    NodeSet nextTermCandidates;
+    /// The servers that must have been candidates before, so that the reply to their old
+    /// RequestVote can bring them into a later term.
+    NodeSet mustHaveBeenCandidates;
 };
 
-/// The events of one term, and the demands on the terms before it.
+/// One term of a history: what happens in it, and the constraints on the cluster before and after.
 struct TermRecord {
     Constraints before;
     Constraints after;
     std::uint32_t term = 0;
-    NodeSet serversWithThisFinalTerm; ///< this is their last term
+    NodeSet serversWithThisFinalTerm; ///< The servers whose final currentTerm is this term.
     std::optional<NodeId> leader;
-    LogRank logAtElection = 0;   ///< the leader's log at its election
-    LogRank finalLog = 0;        ///< the leader's log at the end of the term
-    LogRank committedPrefix = 0; ///< the leader's commitIndex at the end of the term
-    NodeSet voters;              ///< with the leader
-    NodeSet losers;              ///< candidates that do not win
-    /// For a server that ends without a vote, in a term without a leader: who told it of the term.
+    LogRank logAtElection = 0; ///< The leader's log when it is elected.
+    LogRank finalLog = 0;      ///< The leader's log at the end of the term.
+    /// The prefix that the leader knows to be committed at the end of the term.
+    LogRank committedPrefix = 0;
+    NodeSet voters; ///< The servers that vote for the leader, including the leader itself.
+    NodeSet losers; ///< The candidates that do not win.
+    /// For each server that ends in this term without a vote, the candidate from which it learned
+    /// of the term. Set only if the term has no leader.
     PerServer<NodeId> learnedTermFrom;
 };
 
-/// Lists the ways in which one term can have led to some demands.
+/// Performs one backward step of the search for a history: given the constraints after a term, it
+/// lists what can have happened in that term.
 class TermUndoer {
 public:
-    /// All arguments have to outlive this.
+    /// Keeps references to all arguments, which must outlive this object.
     TermUndoer(const Situation &situation, const LogTree &tree, const RuleRelaxation &relaxation,
                SearchBudget &budget);
 
-    /// Returns the demands that the situation itself makes.
+    /// Returns the constraints after the last term, which come from the situation itself.
     [[nodiscard]] Constraints finalConstraints() const;
-    /// True if empty logs in term 0 satisfy demands that allow only empty logs.
+    /// True if a new cluster in term 0 meets `constraints`. The logs are not checked: the
+    /// constraints must already allow only empty logs.
     [[nodiscard]] bool isMetByInitialState(const Constraints &constraints) const;
-    /// Returns the servers of which the earlier terms demand nothing but one of their logs.
+    /// Returns the servers whose only constraint in earlier terms is their set of allowed logs.
+    /// These servers can swap roles with each other.
     [[nodiscard]] NodeSet interchangeableServers(const Constraints &constraints) const;
-    /// Returns the ways, of which some are missing if the budget is spent. isNamed: the situation
-    /// mentions this term. Otherwise it stands for any term between it and the next named one.
+    /// Returns the ways in which `term` can lead to the constraints `after`; the list is incomplete
+    /// if the budget runs out. `isMentioned` is true if the situation mentions `term`. Otherwise
+    /// `term` represents any term from there up to the next mentioned term.
     [[nodiscard]] std::vector<TermRecord> undo(const Constraints &after, std::uint32_t term,
                                                bool isMentioned);
 
@@ -104,15 +114,18 @@ private:
     std::vector<NodeId> m_serverIds;
     NodeSet m_markedLeaders;
     NodeSet m_serversWithGivenVote;
-    NodeSet m_serversNamedInVotes; ///< voters and candidates of the given votes
     NodeSet
-        m_serversWithUnknownLastTerm; ///< their term is not given, but something that happened in it is
-    NodeSet m_serversFreeInEveryTerm; ///< they can take part in every term
+        m_serversNamedInVotes; ///< The voters and candidates of the votes that the situation gives.
+    /// The servers whose currentTerm is not given, although a fact about their last term is: a
+    /// vote, leadership, or a commitIndex at a crash.
+    NodeSet m_serversWithUnknownLastTerm;
+    /// The other servers whose currentTerm is not given. They can take part in every term.
+    NodeSet m_serversFreeInEveryTerm;
 
-    // Of the term that is being undone.
+    // The members below describe the term that undo() is working on.
     bool m_isTermMentioned = false;
-    LogSet m_logsEndingInEarlierTerm = 0; ///< logs that end in an earlier term
-    LogSet m_logsEndingInThisTerm = 0;    ///< logs that end in this term
+    LogSet m_logsEndingInEarlierTerm = 0; ///< The logs that end in an earlier term.
+    LogSet m_logsEndingInThisTerm = 0;    ///< The logs that end in this term.
     std::vector<TermRecord> m_possibleTermRecords;
 };
 

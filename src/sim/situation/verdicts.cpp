@@ -45,9 +45,9 @@ std::uint32_t highestTermAfter(const History &history, NodeId id)
     return term;
 }
 
-/// Returns the servers that each leader can still give entries to. A leader that can be elected
-/// again gets none, since it can do the same in its next term. Without a history, the terms
-/// that are not given are those that suit the leader best.
+/// Returns, for each running leader, the servers that still accept its entries. The set is empty
+/// for a leader that can be elected again, since that leader can do the same in its next term. If
+/// `history` is null, terms that the situation omits are chosen in the leader's favour.
 PerServer<NodeSet> reachableFollowersOf(const Situation &situation, const History *history)
 {
     const auto termOf = [&](NodeId id, std::uint32_t otherwise) {
@@ -82,8 +82,7 @@ void judgeEntries(Verdicts &verdicts, const LogTree &tree, const SearchBudget &b
     const PerServer<NodeSet> reachableFollowers =
         history ? reachableFollowersOf(situation, history) : PerServer<NodeSet>();
     FutureLeadersResult future = search(reachableFollowers);
-    if (widest
-        != reachableFollowers) { // with other terms than those of the history, an old leader may do more
+    if (widest != reachableFollowers) { // Other terms may let an old leader reach more servers.
         const FutureLeadersResult wider = search(widest);
         future.undecidedIfKeptPrefixes |= wider.undecidedIfKeptPrefixes;
         future.undecidedIfLostPrefixes |= wider.undecidedIfLostPrefixes;
@@ -118,8 +117,9 @@ void judgeEntries(Verdicts &verdicts, const LogTree &tree, const SearchBudget &b
     });
 }
 
-/// People often show only a leader and one follower. An empty log is the best voter, and a copy of
-/// a log completes a majority for its entries.
+/// Looks for a third server that makes two impossible logs possible, because people often show only
+/// a leader and one follower. It tries an empty log, which can vote for any candidate, and a copy
+/// of each log, which completes a majority for that log's entries.
 void addThirdServer(Verdicts &verdicts, const SearchBudget &budget)
 {
     const Situation &two = verdicts.situation;
@@ -175,7 +175,7 @@ Result<Verdicts> judgeReachability(const Situation &situation, const SearchBudge
         verdicts.lowerBoundOfHighestTerm = history->terms.empty() ? 0 : history->terms.back().term;
     if (verdicts.reachability.history
         && !situation.where([](const Row &row) { return row.commitIndex > 0U; }).empty()) {
-        RuleRelaxation playable; // on Flotilla's own servers
+        RuleRelaxation playable; // Prefer a history that Flotilla's own servers can play.
         playable.allowsPartialCommitByAppend = false;
         if (auto history = searchHistoryLeadingTo(situation, own, playable).history)
             verdicts.reachability.history = std::move(history);

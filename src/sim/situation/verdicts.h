@@ -16,41 +16,47 @@ inline constexpr std::uint32_t kHighestJudgedTerm = 500;
 struct JudgedEntry {
     EntryKey key;
     EntryFate fate = EntryFate::Undecided;
-    /// Places in Verdicts::successions: a later leader that has the entry, and one that lacks it.
+    /// Indexes in Verdicts::futureLeaders of a later leader that has the entry, and of a later
+    /// leader that lacks it. An index is empty if the search found no such leader.
     std::optional<std::size_t> leaderWithEntry = {};
     std::optional<std::size_t> leaderWithoutEntry = {};
 };
 
-/// All answers about a situation. An impossible one has only a flaw.
+/// All answers about a situation. For an impossible situation, `flaw` gives the reason, and the
+/// answers about elections and entries are empty.
 struct Verdicts {
     Situation situation;
     Reachability reachability = {};
     Reason flaw = {};
-    /// For two impossible logs: a third server with which they are possible.
+    /// For an impossible situation of two servers, a third server that would make it possible.
     std::optional<Row> enablingThirdServer = {};
-    /// If no term is given: the lowest value that the highest currentTerm can have.
+    /// The least value that the cluster's highest currentTerm can have. Set only if a history was
+    /// found and no row gives its term.
     std::optional<std::uint32_t> lowerBoundOfHighestTerm = {};
     NodeSet electable = {};
-    std::vector<JudgedEntry> entries = {}; ///< by index, then by term
+    std::vector<JudgedEntry> entries = {}; ///< Sorted by index, then by term.
     std::vector<FutureLeader> futureLeaders = {};
-    bool ranOutOfBudget = false; ///< a search has used up its budget, so more budget may say more
+    /// True if a search ran out of budget, so a larger budget may decide more.
+    bool ranOutOfBudget = false;
 
     [[nodiscard]] bool isImpossible() const { return reachability.isPossible == false; }
     /// Returns nullptr if the entry has no verdict.
     [[nodiscard]] const JudgedEntry *find(EntryKey key) const;
 };
 
-/// Answers all questions. Each of its searches gets a copy of the budget. Refused: a situation
-/// without servers, with unknown terms, or beyond the limits.
+/// Decides whether `situation` is possible, who can win the next election, and the fate of each
+/// entry. Each stage, such as the search of the past or of the future, gets its own copy of
+/// `budget`. Returns an error if the situation has no servers, has entries of unknown term, or
+/// exceeds the size limits.
 [[nodiscard]] Result<Verdicts> judge(const Situation &situation,
                                      const SearchBudget &budget = SearchBudget());
-/// Answers only whether the situation is possible, and why not.
+/// Decides only whether `situation` is possible and, if it is impossible, why.
 [[nodiscard]] Result<Verdicts> judgeReachability(const Situation &situation,
                                                  const SearchBudget &budget = SearchBudget());
 
 /// Returns the situation with one more server, under a free name such as S4.
 [[nodiscard]] Situation withExtraServer(Situation situation, const Cells &log = {});
-/// Returns those of the voters whose log is not more up to date than the candidate's (§5.4.1).
+/// Returns those of `voters` whose log is not more up to date than the candidate's (§5.4.1).
 [[nodiscard]] NodeSet possibleVotersFor(const Situation &situation, NodeId candidate,
                                         NodeSet voters);
 
