@@ -747,10 +747,6 @@
 <context>
     <name>BranchFigures</name>
     <message>
-        <source>Without a leader: %1</source>
-        <translation>无领导者：%1</translation>
-    </message>
-    <message>
         <source>Longest wait: %1</source>
         <translation>最长等待：%1</translation>
     </message>
@@ -767,12 +763,16 @@
         <translation>比较 %1 至 %2 秒</translation>
     </message>
     <message>
-        <source>no command</source>
-        <translation>无命令</translation>
-    </message>
-    <message>
         <source>over %1</source>
         <translation>超过 %1</translation>
+    </message>
+    <message>
+        <source>No leader: %1</source>
+        <translation>无领导者：%1</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
     </message>
 </context>
 <context>
@@ -7726,10 +7726,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>没有候选者能够当选。</translation>
     </message>
     <message>
-        <source>The messages are held.</source>
-        <translation>消息被扣留。</translation>
-    </message>
-    <message>
         <source>Learners do not count.</source>
         <translation>学习者不计入。</translation>
     </message>
@@ -7748,6 +7744,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>%1 voters</source>
         <translation>%1 投票者</translation>
+    </message>
+    <message>
+        <source>Requests and votes wait to be delivered.</source>
+        <translation>请求和选票都在等待送达。</translation>
     </message>
 </context>
 <context>

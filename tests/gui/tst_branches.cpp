@@ -110,8 +110,8 @@ private Q_SLOTS:
             return QString::fromStdString(durationWords(end - Instant{}));
         };
         const Instant parentEnd = view().now; // Its leader has just been elected.
-        QTRY_COMPARE(figures(1), QStringList({QStringLiteral("Without a leader: ") + words(parentEnd),
-                                              QStringLiteral("Longest wait: no command")}));
+        QTRY_COMPARE(figures(1), QStringList({QStringLiteral("No leader: ") + words(parentEnd),
+                                              QStringLiteral("Longest wait: none")}));
         runTo(CommandId::RunToCommit);
         const Instant commonEnd = view().now;
         action(CommandId::ToBeginning)->trigger();
@@ -124,9 +124,9 @@ private Q_SLOTS:
             runTo(CommandId::RunToElection);
         QTRY_COMPARE(figures(2),
                      QStringList({QStringLiteral("Compared from 0.000 to %1 s").arg(clockWords(commonEnd)),
-                                  QStringLiteral("Without a leader: %1 (parent: %2)")
+                                  QStringLiteral("No leader: %1 (parent: %2)")
                                       .arg(words(commonEnd), words(parentEnd)),
-                                  QStringLiteral("Longest wait: no command (parent: no command)")}));
+                                  QStringLiteral("Longest wait: none (parent: none)")}));
     }
 
     /// No event is handled between the actions, so the window still shows the first branch.

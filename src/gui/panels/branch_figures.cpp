@@ -20,7 +20,7 @@ public:
         const bool compares = parent != nullptr && parent->end > branch.parting;
         const Instant to = compares ? std::min(branch.end, parent->end) : branch.end;
         const OutageStatistics own = outagesBetween(branch.timeline, branch.parting, to);
-        QStringList lines{tr("Without a leader: %1").arg(lengthWords(own.timeWithoutLeader)),
+        QStringList lines{tr("No leader: %1").arg(lengthWords(own.timeWithoutLeader)),
                           tr("Longest wait: %1").arg(waitWords(own))};
         if (parent == nullptr)
             return lines;
@@ -42,7 +42,7 @@ private:
     static QString waitWords(const OutageStatistics &figures)
     {
         if (!figures.longestClientWait)
-            return tr("no command");
+            return tr("none");
         const QString length = lengthWords(*figures.longestClientWait);
         return figures.isLongestWaitOngoing ? tr("over %1").arg(length) : length;
     }

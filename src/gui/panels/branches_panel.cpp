@@ -13,13 +13,18 @@ namespace {
 
 /// From this width on, in font sizes, the figures of a branch fit into one line.
 constexpr int kWideRow = 60;
+/// Below this height, in font sizes, the figures of all branches would hide too many rows.
+constexpr int kLowPanel = 38;
 
 /// Returns the title of a branch, its state, and its figures. A wide row has the figures in one line.
-Row describeBranch(const QModelIndex &index, bool isWide)
+/// In a panel that is low and narrow, only the current branch has room for them.
+Row describeBranch(const QModelIndex &index, bool isWide, bool isLow)
 {
     using enum RowPart::Ink;
     Row row{{{index.data().toString(), Plain, index.data(BranchesModel::IsCurrentRole).toBool()}},
             {{index.data(BranchesModel::WordsRole).toString(), Quiet}}};
+    if (isLow && !isWide && !index.data(BranchesModel::IsCurrentRole).toBool())
+        return row;
     const QStringList figures = index.data(BranchesModel::FiguresRole).toStringList();
     for (const QString &line : isWide ? QStringList{figures.join(QStringLiteral(" · "))} : figures)
         row.further.push_back({line, Quiet});
@@ -33,7 +38,7 @@ BranchesPanel::BranchesPanel(SessionLink *link, Selection *selection, Commands *
     : Panel(link, selection, commands, parent), m_model(new BranchesModel(this)),
       m_delegate(new RowDelegate(
           RowDelegate::Lines::Two,
-          [this](const QModelIndex &index) { return describeBranch(index, m_isWide); }, this)),
+          [this](const QModelIndex &index) { return describeBranch(index, m_isWide, m_isLow); }, this)),
       m_tree(new QTreeView(this)), m_hint(new QLabel(this)), m_whatIf(new QWidget(this)),
       m_buttons(columnIn(m_whatIf, {}, 6)), m_foot(new QVBoxLayout)
 {
@@ -102,6 +107,7 @@ void BranchesPanel::showSnapshot(const Snapshot &snapshot)
     if (!snapshot.branches)
         return;
     const bool isNew = m_branches != snapshot.branches;
+    const bool hasSwitched = !m_branches || m_branches->current != snapshot.branches->current;
     const int before = markedId();
     m_branches = snapshot.branches;
     m_model->show(snapshot.branches, session().live());
@@ -118,16 +124,29 @@ void BranchesPanel::showSnapshot(const Snapshot &snapshot)
     fitIndentation();
     arrangeFoot();
     updateCommands();
+    if (hasSwitched)
+        showCurrentBranch();
 }
 
 void BranchesPanel::resizeEvent(QResizeEvent *event)
 {
     Panel::resizeEvent(event);
     const bool isWide = width() >= kWideRow * fontInfo().pixelSize();
-    if (std::exchange(m_isWide, isWide) != isWide)
+    const bool isLow = height() < kLowPanel * fontInfo().pixelSize();
+    if (m_isWide != isWide || m_isLow != isLow) {
+        m_isWide = isWide;
+        m_isLow = isLow;
         m_tree->doItemsLayout();
+    }
     fitIndentation();
     arrangeFoot();
+    showCurrentBranch();
+}
+
+void BranchesPanel::showCurrentBranch()
+{
+    if (m_branches)
+        m_tree->scrollTo(m_model->indexOf(m_branches->current));
 }
 
 /// The deepest branch keeps two thirds of the width for its name.

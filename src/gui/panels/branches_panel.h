@@ -31,6 +31,7 @@ protected:
 private:
     void fitIndentation();
     void arrangeFoot();
+    void showCurrentBranch();
     void updateCommands();
     [[nodiscard]] int markedId() const;
 
@@ -44,6 +45,7 @@ private:
     BranchesPtr m_branches;
     bool m_isWhatIf = false;
     bool m_isWide = false; ///< A row has its figures in one line.
+    bool m_isLow = false;  ///< The panel is too low for several lines of figures in each row.
 };
 
 } // namespace flotilla
