@@ -195,12 +195,13 @@ class Witness:
         """Judges the present. mixing/tst_true_majority judges what an outlook says about the future."""
         cluster = self.cluster
         running, may_lack = cluster.running(), cluster.may_lack_majority()
-        is_able = any(map(cluster.has_true_majority, running))
+        able = set(filter(cluster.has_true_majority, running))
 
         def is_state(fact: Json) -> bool:
             lacks = [len(running & set(fact[key])) * 2 <= len(fact[key]) for key in VOTERS if key in fact]
-            shortage = "tooFew" if any(lacks) else "outdated" if is_able else "divided"
-            return fact["state"] in ("uncertain", "restored" if is_able else "", shortage if may_lack else "")
+            voters = {voter for key in VOTERS for voter in fact.get(key, [])}
+            shortage = "tooFew" if any(lacks) else "outdated" if able & voters else "divided"
+            return fact["state"] in ("uncertain", "restored" if able else "", shortage if may_lack else "")
 
         self.allow("outlook", None, state=is_state, running=running)
 

@@ -309,7 +309,7 @@ std::string CaptionWriter::reasonOf(const fact::FailedRetries &failedRetries) co
                     : phrase("News", "In term %1, the votes of %3 for %2 were lost."))
             .arg(term, names(failedRetries.candidates), names(failedRetries.droppedVoters));
     case Cause::MessagesHeld:
-        return phrase("News", "The messages are held.");
+        return phrase("News", "Requests and votes wait to be delivered.");
     case Cause::TooFewRunning:
         if (m_titleFacts.back()->who.isClient())
             return phrase("News", "Too many servers are down. Restart them.");

@@ -41,7 +41,11 @@ std::optional<Moment> idleRoundIn(const Timeline &timeline, std::uint64_t from, 
 {
     std::vector<Moment> timers;
     timeline.forEach(from, to, [&](const Moment &moment) {
-        if (moment.marks.contains(Mark::Timer) && moment.who.isServer() && moment.at >= earliest)
+        // Looking at a moment is slow, so the timers of mere candidates are skipped.
+        const bool isCandidate =
+            moment.marks.contains(Mark::Election) && !moment.marks.contains(Mark::Leader);
+        if (moment.marks.contains(Mark::Timer) && moment.who.isServer() && moment.at >= earliest
+            && !isCandidate)
             timers.push_back(moment);
     });
     if (wantsLast)

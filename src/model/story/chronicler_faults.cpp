@@ -215,7 +215,9 @@ fact::MajorityOutlook Chronicler::noMajorityOutlook() const
     fact::MajorityOutlook outlook{State::TooFewRunning, runningAmong(m_scene.servers),
                                   latestQuorum()};
     if (outlook.quorum.isMetBy(outlook.running))
-        outlook.state = serversWithMajority().empty() ? State::Partitioned : State::LogsOutdated;
+        outlook.state = (serversWithMajority() & outlook.quorum.members().allVoters()).empty()
+                            ? State::Partitioned
+                            : State::LogsOutdated;
     return outlook;
 }
 
