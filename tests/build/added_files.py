@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Reads the C++ files that were added since BASE with clang-format and clang-tidy. Older files are left alone,
-also if they were moved. The analyzer follows paths in those of them that have changed since RELEASE.
+also if they were moved. The analyzer follows paths in those of them whose code has changed since ANALYZED.
 
 Usage: added_files.py BUILD [FILE ..]; with files, only these, and all with the analyzer. BUILD is a folder that has
 been built, for the headers that are made there."""
@@ -13,11 +13,13 @@ import subprocess
 import sys
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 from compile_flags import Source, build_jobs, sources_of
 
 BASE = "38fe43f"
-RELEASE = "75e53602"  # the last one; the analyzer needs a second for each file
+# The analyzer has read the code of this commit. It needs a second for each file, so move this on with each release.
+ANALYZED = "06320a01"
 ANALYZER_BUDGET = ["-Xclang", "-analyzer-config", "-Xclang", "max-nodes=10000"]  # for each function
 # The analyzer does not follow Qt's reference counts, nor the slot objects that Qt's library takes over.
 QT_OWNERSHIP = re.compile(r"\S*/QtCore/q(object|objectdefs|timer|sharedpointer_impl)\.h:.*\[clang-analyzer-cplusplus\.NewDelete")
@@ -25,6 +27,7 @@ COMPLAINT = re.compile(r"^(?=\S.*:\d+:\d+: (?:error|warning): )", re.MULTILINE)
 FORMAT_VERSION = "version 14."  # others break some lines elsewhere
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
 ANY_INCLUDE = re.compile(r'^#include (<[^>]+>|"[^"]+\.h")', re.MULTILINE)
+LINE_COMMENT_OR_STRING = re.compile(r'//(?!.*NOLINT).*|("(?:\\.|[^"\\\n])*")')
 SKIPPED = 77
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 
@@ -63,10 +66,19 @@ def added_files() -> list[str] | None:
     return added and [name for name in added if name.startswith(("src/", "tests/")) and name.endswith((".cpp", ".h"))]
 
 
+def code_of(text: str) -> list[str]:
+    """Returns the words of a C++ text, without its line comments. A NOLINT comment counts as code."""
+    return LINE_COMMENT_OR_STRING.sub(lambda found: found[1] or "", text).split()
+
+
 def unchanged_files() -> set[str]:
-    """Returns the full paths of the files that are as in RELEASE."""
-    released = set((git("ls-tree", "-r", "--name-only", RELEASE) or "").splitlines())
-    return {os.path.join(ROOT, name) for name in released - set((git("diff", "--name-only", RELEASE) or "").splitlines())}
+    """Returns the full paths of the sources that are as in ANALYZED, apart from comments and spacing."""
+    sources = {name for name in (git("ls-tree", "-r", "--name-only", ANALYZED) or "").splitlines() if name.endswith(".cpp")}
+    for name in sources & set((git("diff", "--name-only", "--no-renames", ANALYZED) or "").splitlines()):
+        path = Path(ROOT, name)
+        if not path.exists() or code_of(path.read_text("utf-8")) != code_of(git("show", f"{ANALYZED}:{name}") or ""):
+            sources.remove(name)
+    return {os.path.join(ROOT, name) for name in sources}
 
 
 def format_complaints(files: list[str]) -> str:
