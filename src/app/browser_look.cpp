@@ -33,8 +33,8 @@ void appendVisibleElements(QJsonArray &all, QAccessibleInterface *element)
         appendVisibleElements(all, element->child(i));
 }
 
-/// Returns all visible elements of the window as JSON. The tests of the web page use the list to
-/// find out where to click and what is shown.
+/// Returns the visible accessibility elements of the application's windows as JSON. The tests of
+/// the web page use this list to find out where to click and what is shown.
 std::string visibleElements()
 {
     QJsonArray all;

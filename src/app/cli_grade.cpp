@@ -65,9 +65,9 @@ std::optional<Error> gradeUsageError(const CliVerb &verb, const GradeChoices &ch
     return distinct ? std::nullopt : std::optional(distinct.error());
 }
 
-/// Returns true if writing `table` to `file` would overwrite a file among the hand-ins. A grade
-/// table from an earlier call may be overwritten. It is recognised by having the same first cell as
-/// `table`, and by containing no hand-in.
+/// Returns true if writing `table` to `file` would overwrite a non-empty file in the folder
+/// `handIns`. The exception is a grade table from an earlier run, which may be overwritten. Such a
+/// file starts with the same CSV cell as `table`, and contains no hand-in.
 bool wouldReplaceHandIn(const QString &file, const QByteArray &table, const QString &handIns)
 {
     if (!isFileIn(file, handIns))

@@ -9,8 +9,8 @@ namespace flotilla {
 [[nodiscard]] QCommandLineOption languageOption();
 /// Installs the translation that the option --language names. Fails for an unknown language.
 [[nodiscard]] Result<Done> installChosenTranslation(const CliVerb &verb);
-/// Returns a callback that prints progress, such as "files read: 12 of 200", on standard error once
-/// per second. For a task with many steps, it also prints a line at the start.
+/// Returns a callback that prints progress, such as "files read: 12 of 200", on standard error at
+/// most once per second. For a task with 50 or more steps, it also prints a line at the start.
 [[nodiscard]] practice::ProgressCallback terminalProgressReporter();
 
 } // namespace flotilla

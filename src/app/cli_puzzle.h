@@ -15,8 +15,9 @@ struct SolvedPuzzle {
     bool endsInViolation = false;
 };
 
-/// Finds a shortest solution of a puzzle level. Fails if the search finds no solution, or if the
-/// level states a par (the number of moves in a shortest solution) that is wrong.
+/// Finds a shortest solution of the puzzle `level`. Fails if the level is not a valid puzzle, or if
+/// the search finds no solution. It also fails if the level states a wrong par (the number of moves
+/// in a shortest solution).
 [[nodiscard]] Result<SolvedPuzzle> solvePuzzle(const Script &level);
 
 } // namespace flotilla

@@ -63,7 +63,7 @@ QByteArray joinedGoFiles()
 }
 
 /// Returns `recorder` with its package name changed to match the other Go files in `folder`. Go
-/// requires all files of a folder to be in the same package.
+/// requires the files of a folder, except tests, to be in the same package.
 QByteArray withGoPackageOf(const QDir &folder, QByteArray recorder)
 {
     static const QRegularExpression package(QStringLiteral("^package (\\w+)"),
@@ -77,9 +77,10 @@ QByteArray withGoPackageOf(const QDir &folder, QByteArray recorder)
     return recorder;
 }
 
-/// Returns `recorder` with `int` fields in its Go struct `Seen`, if the recorder that it replaces
-/// has such fields, as early versions do. The user's program may do arithmetic with these fields.
-/// The current field types accept any integer type, but Go allows no arithmetic on them.
+/// Returns the Go source `recorder`, adapted to the existing file, whose content is `replaced`.
+/// Early recorders declare the numbers in the struct `Seen` as `int`, and the user's program may do
+/// arithmetic with them. The current recorder uses `interface{}`, which allows no arithmetic. So if
+/// `replaced` has the `int` fields, the result keeps them.
 QByteArray withLegacyGoTypesOf(const QByteArray &replaced, QByteArray recorder)
 {
     static const QRegularExpression hasInts(QStringLiteral("\\n\\tTerm, Vote +int\\b"));

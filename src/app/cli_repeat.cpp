@@ -48,9 +48,10 @@ QString readOutputTail(const QDir &folder)
     return QString::fromUtf8(file.readAll());
 }
 
-/// Guesses which recordings belong to the tests that made the command fail. Returns the recordings
-/// of the tests that are reported as failed in `output`, or else the most recently written
-/// recording without a result. Returns an empty list if a recording is already marked as failed.
+/// Guesses which recordings belong to the tests that made the command fail. Returns an empty list
+/// if a recording is already marked as failed. Otherwise it considers the readable recordings
+/// without a result, and returns those whose test `output` reports as failed. If `output` reports
+/// none of these tests, it returns the newest of these recordings.
 QStringList failedRecordings(const QList<RecordedTest> &tests, const QString &output)
 {
     QStringList named;
@@ -88,9 +89,9 @@ void appendResult(const QString &recording, bool hasFailed, const QString &outpu
                  + ": the result of the test cannot be added: " + file.errorString().toStdString());
 }
 
-/// Checks the recordings of one run, and returns their tests, the worst first. `hasFailed` is the
-/// result of the command. It is added to recordings that lack a result, where that affects the
-/// diagnosis.
+/// Checks the recordings of one run in `folder`, and returns their tests, the worst first. If the
+/// command failed, the failure is appended to the recordings that failedRecordings() picks. If the
+/// command succeeded, a success is appended to each recording that has findings but no result.
 QList<RecordedTest> checkRun(const QDir &folder, bool hasFailed)
 {
     const QStringList files = recordingFilesIn(folder.path());
@@ -120,12 +121,14 @@ std::string ruleAndSourceLocation(const RecordedFinding &finding)
            + findingKindWords(finding.kind) + ')';
 }
 
-/// Returns a short description of why a run failed. Runs that fail for the same reason get the same
-/// text, so the summary can group them.
+/// Returns a short description of why a run failed, by which the summary groups the runs. It names
+/// the rule of a finding, or else quotes the failure message `printed` with numbers replaced by
+/// "N".
 std::string failureGroupKey(const Diagnosis &worst, const std::string &printed)
 {
-    // If the test's failure message is of a known kind and no finding explains it, the findings do
-    // not count as the cause. The exceptions are "no-leader" and "entry-stuck".
+    // If Flotilla recognises the test's failure message but no finding explains it, the findings
+    // are probably unrelated to the failure. In that case, only a "no-leader" or "entry-stuck"
+    // finding is accepted as the cause.
     const bool areFindingsUnrelated =
         worst.hasUnexplainedFailure()
         && parseComplaint(worst.output).kind != TestComplaint::Kind::Unknown;

@@ -128,8 +128,9 @@ QByteArray jsonOf(const ScenarioSeedResults &played)
         .toJson(QJsonDocument::Compact);
 }
 
-/// Prints a CSV table with one row per run. The cell of a `measure` line is empty if the run did
-/// not reach that line's condition.
+/// Prints a CSV table with one row per run, and a column for each name that a scenario's `measure`
+/// line defines. A cell holds the measured time in milliseconds. It is empty if the run did not
+/// reach the measure's condition, or if its scenario has no such measure.
 void printCsv(const std::vector<ScenarioSeedResults> &all)
 {
     constexpr std::array kOutcomes{"ok", "not reached", "failed", "violated"};

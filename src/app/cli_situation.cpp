@@ -213,7 +213,8 @@ Result<ParsedSituation> situationFromArguments(const CliVerb &verb, const Situat
                 : verb.wrong(QStringLiteral("the link has no table of logs"));
 }
 
-/// Writes the files of --figure and --out.
+/// Writes the files of --figure and --out. If no run is known that leads to the logs, it skips
+/// --out with a warning.
 Result<Done> writeFigureAndScenario(const CliVerb &verb, const SituationChoices &choices,
                                     const ParsedSituation &reading, const Verdicts &verdicts)
 {

@@ -13,8 +13,10 @@ namespace flotilla {
 
 namespace {
 
-/// Removes the facts that were already reported from a step of crashes, restarts or pauses, so that
-/// "S1 crashes" is not followed by "S1 and S2 crash". Returns other steps unchanged.
+/// Returns `step` without its first `reportedFactCount` facts, which were already printed. This
+/// keeps "S1 crashes" from being followed by "S1 and S2 crash". It applies only if the next fact is
+/// a change of health, such as a crash, and is in the same group as the step's title fact.
+/// Otherwise `step` is returned unchanged.
 StoryStep withoutReportedFaults(StoryStep step, std::size_t reportedFactCount)
 {
     if (reportedFactCount < step.facts.size()

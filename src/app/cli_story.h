@@ -11,22 +11,24 @@ namespace flotilla {
 /// the lines.
 using StoryInserts = std::map<std::size_t, PrintedLines>;
 
-/// Prints one line for each step of a run's story, with the step's time and the two sentences of
-/// its caption. With `isJson`, each line is a JSON object that also lists the step's facts.
+/// Prints one line for each step of a run's story, with the step's time and its caption. With
+/// `isJson`, each line is a JSON object that also lists the step's facts.
 void printStory(const Timeline &timeline, bool isJson, Telling captionContext,
                 const StoryInserts &inserts = {});
 
 /// Produces the story of a run line by line, while the run is still playing.
 class LiveStory {
 public:
-    /// Returns the lines of the steps that have ended since the last call. With `includesOpenStep`,
-    /// it also returns a provisional line for the latest step, to which further facts may still be
-    /// added. If they change the step's line, a later call returns another line for the step.
+    /// Returns the lines of the steps that have ended since the last call. The latest step may
+    /// still be open, which means that it can gain more facts. With `includesOpenStep`, that step
+    /// gets a provisional line. A later call returns another line for the step only if its text has
+    /// changed.
     [[nodiscard]] PrintedLines newLines(Backend &backend, bool includesOpenStep);
 
 private:
     std::size_t m_nextStep = 0;
-    /// The line already returned for step `m_nextStep` before that step ended; otherwise empty.
+    /// The provisional line of step `m_nextStep`, which was still open at the last call of
+    /// newLines(). Empty if no provisional line was returned for this step.
     std::string m_provisionalLine;
     /// The number of facts that `m_provisionalLine` covers.
     std::size_t m_provisionalFactCount = 0;

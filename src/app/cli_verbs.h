@@ -4,7 +4,7 @@
 
 namespace flotilla {
 
-// The subcommands of flotilla-cli, which are listed in the table in main_cli.cpp. Each function
+// Most subcommands of flotilla-cli; the table in main_cli.cpp lists them all. Each function
 // takes the arguments that follow the subcommand's name, and returns the exit code.
 int runServe(const QStringList &arguments);
 int runClient(const QStringList &arguments);

@@ -34,7 +34,8 @@ class PlainInput final : public InputSource {
 public:
     void start(BatchHandler handler) override
     {
-        // Otherwise, reading from the terminal as a background job would stop the process.
+        // Ignore SIGTTIN, which would stop the process if it read from the terminal as a background
+        // job.
         std::signal(SIGTTIN, SIG_IGN);
         m_handler = std::move(handler);
         QObject::connect(&m_notifier, &QSocketNotifier::activated, [this] { readBatch(); });

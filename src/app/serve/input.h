@@ -12,9 +12,11 @@ namespace flotilla {
 /// The bytes that arrived from standard input in one piece.
 struct InputBatch {
     std::string bytes;
-    /// True if more input is already buffered, as in the middle of a paste.
+    /// True if the line editor has already buffered more input, as in the middle of a paste. Always
+    /// false without a line editor.
     bool hasMoreInput = false;
-    /// True if the bytes come from a terminal in canonical mode, without a line editor.
+    /// True if the bytes come from a terminal in canonical mode, without a line editor. Always
+    /// false on Windows.
     bool isFromCanonicalTerminal = false;
     bool isEndOfInput = false;
 };
@@ -43,8 +45,8 @@ public:
 [[nodiscard]] std::optional<InputLine> awaitLine(LineDecoder &decoder);
 
 /// Checks a line that was typed at a terminal without a line editor. Returns an error message if
-/// the line contains a cursor key or was truncated, and so differs from what the user saw.
-/// Otherwise returns "".
+/// the line contains an escape character (as from a cursor key), or reaches the terminal's length
+/// limit. Such a line may differ from what the user saw. Otherwise returns "".
 [[nodiscard]] std::string faultOfUnedited(std::string_view line);
 
 } // namespace flotilla

@@ -13,15 +13,15 @@ namespace flotilla {
 /// long paste.
 class KeyReader {
 public:
-    /// Creates a reader. `isKnownSequence` is called for each escape sequence that begins with
-    /// ESC [ or ESC O, and returns false if the sequence should be discarded.
+    /// Creates a reader. `isKnownSequence` is called for complete escape sequences that begin with
+    /// ESC [ or ESC O. If it returns false, the sequence is discarded.
     explicit KeyReader(std::function<bool(const std::wstring &)> isKnownSequence)
         : m_isKnownSequence(std::move(isKnownSequence))
     {
     }
 
-    /// Moves the terminal's pending input into the buffer. If no input is pending, waits for up to
-    /// `millis` milliseconds.
+    /// Moves the terminal's pending input into the buffer, as long as canReadMore() is true. If no
+    /// input is pending, waits for up to `millis` milliseconds.
     void readAhead(int millis = 0);
     /// Returns false after the terminal has hung up, and while the buffer is full.
     [[nodiscard]] bool canReadMore() const;
@@ -30,7 +30,7 @@ public:
     /// Returns the number of complete, non-empty lines in the buffer.
     [[nodiscard]] std::size_t bufferedLineCount() const;
     /// Removes the next key from the buffer, and returns its characters. Returns an empty string
-    /// for an unknown escape sequence, and for the Esc key alone.
+    /// for an escape sequence that is discarded, and for the Esc key alone.
     [[nodiscard]] std::wstring takeKey();
 
     /// Converts a line of characters from takeKey() back to the bytes that were typed, including

@@ -35,8 +35,8 @@ constexpr int kHistoryLines = 1000;
 /// the foreground.
 constexpr int kTerminalPollMillis = 200;
 
-/// Maps keys to libedit commands. KeyReader discards any other sequence that begins with ESC [ or
-/// ESC O, because libedit would insert the end of such a sequence as text.
+/// Maps keys to libedit commands. KeyReader discards sequences that begin with ESC [ or ESC O and
+/// are not listed here, because libedit would insert their last characters as text.
 constexpr std::array<std::pair<const wchar_t *, const wchar_t *>, 25> kLibeditKeyBindings{{
     {L"\033[A", L"ed-prev-history"},
     {L"\033OA", L"ed-prev-history"},
@@ -238,9 +238,9 @@ private:
             if (!self.waitFor(WaitTarget::Key) || self.m_reader.hasEnded())
                 return 0;
             self.m_pendingCharacters = self.m_reader.takeKey();
-            // ESC ends libedit's history search. Send an extra ESC first, or the search would
-            // consume the ESC of a cursor key, and the rest of the sequence would be inserted as
-            // text.
+            // During a history search (Ctrl+R), libedit consumes an ESC to end the search. A cursor
+            // key also begins with ESC, so its remaining characters would be inserted as text. Send
+            // an extra ESC first to prevent that.
             if ((self.m_pendingCharacters.empty() || self.m_pendingCharacters.front() == L'\033')
                 && self.isSearching())
                 self.m_pendingCharacters.insert(0, 1, L'\033');
@@ -314,9 +314,9 @@ private:
         if (!std::exchange(m_isPromptVisible, false))
             return;
         const LineInfoW *const line = el_wline(m_editor);
-        // After a resize, only some terminals rewrap their rows, so use the smaller row count.
-        // Erasing too few rows leaves part of the old prompt, but erasing too many would remove
-        // earlier output.
+        // After a resize, some terminals rewrap the typed text and others do not. So count its rows
+        // at both the old and the new width, and erase the smaller number. Erasing too few rows
+        // only leaves part of the prompt, but erasing too many would remove earlier output.
         const std::wstring_view text(line->buffer, line->cursor);
         const int rows = std::min(cursorRowsBelowPrompt(text, m_columns),
                                   cursorRowsBelowPrompt(text, screenSize().ws_col));
@@ -350,7 +350,7 @@ private:
     std::optional<RawTerminal> m_terminal;
     std::thread m_thread;
 
-    // The members of this group belong to `m_thread` while it runs.
+    // The members from here to `m_isPromptVisible` are used only by `m_thread` while it runs.
     EditLine *m_editor = nullptr;
     KeyReader m_reader{isBound};
     std::wstring m_pendingCharacters; ///< Characters that were read but not yet passed to libedit.

@@ -6,12 +6,12 @@
 namespace flotilla {
 
 /// Reads lines from a terminal, with a prompt, cursor keys and a history. It restores the
-/// terminal's modes when it is destroyed, and when a signal stops or ends the program.
+/// terminal's modes when it is destroyed, and on the usual signals that stop or end a program.
 class LineEditor : public InputSource {
 public:
-    /// Creates an editor. Returns nullptr if the program was built without libedit, or if the
-    /// terminal does not support editing. All output goes to `screen`, which must outlive the
-    /// editor.
+    /// Creates an editor. Returns nullptr if the program was built without libedit, if the terminal
+    /// does not support editing, or if the editor cannot be set up. All output goes to `screen`,
+    /// which must outlive the editor.
     [[nodiscard]] static std::unique_ptr<LineEditor> open(BackgroundPrinter &screen);
 
     /// Prints `line` above the line that the user is typing.

@@ -18,7 +18,8 @@ namespace flotilla {
 
 namespace {
 
-/// The signals for which the terminal's modes are restored before the program ends or stops.
+/// The signals for which the terminal's modes are restored before the program ends or stops. A
+/// signal that is already handled or ignored is left alone.
 constexpr std::array kFatalAndStopSignals{SIGHUP,  SIGQUIT, SIGTSTP, SIGPIPE, SIGALRM,
                                           SIGUSR1, SIGUSR2, SIGXCPU, SIGXFSZ, SIGABRT,
                                           SIGBUS,  SIGFPE,  SIGILL,  SIGSEGV, SIGTRAP};
@@ -64,8 +65,9 @@ void enterRawMode()
     tcsetattr(STDIN_FILENO, TCSANOW, &modes);
 }
 
-/// Restores the terminal's original modes. It does not wait for pending output to drain, because
-/// Ctrl+S may have stopped the output.
+/// Restores the terminal's original modes, if it is in raw mode and this process is in the
+/// foreground. It does not wait for pending output to drain, because Ctrl+S may have stopped the
+/// output.
 void leaveRawMode()
 {
     if (isRaw.exchange(false) && isInForeground())

@@ -2,9 +2,9 @@
 
 namespace flotilla {
 
-/// Keeps the terminal of standard input in raw mode while this object exists: each key is delivered
-/// at once, without echo. Ctrl+C, Ctrl+S and Ctrl+Z keep their meaning. At most one instance may
-/// exist, and the class is available on Unix only.
+/// Puts the terminal of standard input into raw mode: each key is delivered at once, without echo.
+/// Ctrl+C, Ctrl+S and Ctrl+Z keep their meaning. The destructor leaves raw mode. At most one
+/// instance may exist, and the class is available on Unix only.
 class RawTerminal {
 public:
     RawTerminal();
@@ -14,7 +14,8 @@ public:
 
     enum class Ownership {
         Owned,
-        /// Back in raw mode. A shell has used the terminal since the last claim().
+        /// This call of claim() has re-entered raw mode. The process was stopped or in the
+        /// background before, so a shell may have written to the terminal.
         Regained,
         Background, ///< The process is a background job, and must not read from the terminal.
     };

@@ -11,8 +11,8 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the name of the server that `text` addresses, as in `S3 hello`, `to S3 hello` or
-/// `hello at=S3`. Returns "" if `text` addresses no server.
+/// Returns the name of the server that `text` seems to address, as in `S3 hello`, `to S3 hello` or
+/// `hello at=S3`. Returns "" if no such form names an existing server.
 QString addresseeOf(const QString &text, const Names &names)
 {
     static const QRegularExpression form(

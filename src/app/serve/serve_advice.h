@@ -4,8 +4,8 @@
 
 namespace flotilla {
 
-/// Prints hints on standard error about problems that the answers and the exit code of
-/// `flotilla-cli serve` do not reveal.
+/// Prints hints about problems that the answers and the exit code of `flotilla-cli serve` do not
+/// reveal.
 class ServeAdvice {
 public:
     explicit ServeAdvice(ServeStreams &streams) : m_streams(streams) {}
@@ -14,8 +14,9 @@ public:
     void noteTimePassedInWait() { m_hasTimePassedInWait = true; }
     /// Records that the input line with the number `line` was answered with an error.
     void noteFailedLine(int line);
-    /// Suggests --no-wait for a time-dependent input line that has failed, if an earlier line's
-    /// wait has advanced virtual time. The hint is given once, and not in interactive mode.
+    /// Suggests --no-wait after the time-dependent input line with the number `line` has failed.
+    /// The hint is given only if virtual time has passed while an earlier line was waiting. It is
+    /// given at most once, and not in interactive mode.
     void suggestNoWaitOption(int line);
     /// Suggests the `submit` command if the message `text` seems to be addressed to one server, as
     /// in `S3 hello`. The hint is given once.

@@ -11,23 +11,25 @@ namespace flotilla {
 
 namespace {
 
-/// The longest wait in virtual time. It is enough for several elections, and for a client to try
-/// each of seven crashed servers.
+/// The limit, in virtual time, on how long an input line waits for the cluster. With the default
+/// timeouts, it is enough for several elections, and for a client to try seven crashed servers.
 constexpr Duration kLongestVirtualWait = Duration::seconds(5);
-/// The longest wait in real time, so that a script still gets its answer at a very low speed.
+/// The limit, in real time, on how long an input line waits, so that a script still gets its answer
+/// at a very low speed. It does not apply in interactive mode until the next line has arrived.
 constexpr qint64 kLongestRealWaitSeconds = 10;
 constexpr Duration kFastForwardSlice = Duration::millis(5);
 
 /// Returns the threshold that separates pasted lines from typed lines. A line that follows the
 /// previous line within this time counts as part of a paste or script. The threshold is short in
-/// slow motion, because users then watch for the right time to act.
+/// slow motion, where a user may enter two lines in quick succession to act at an exact time.
 qint64 pasteThresholdMillis(double speed)
 {
     return speed < 1 ? 50 : 1000;
 }
 
-/// Returns the first client that is not an external client, and adds a client if there is no such
-/// client. Adding it on demand keeps the name C1 free for users who add their own clients.
+/// Returns the first client that Flotilla runs itself, as opposed to an external program. If there
+/// is none, adds one under the first free name of C1, C2 and so on. The client is not added before
+/// it is needed, so that users can still add a C1 of their own.
 Result<NodeId> findOrAddOwnClient(Session &session)
 {
     const Engine &engine = *session.backend()->engine();
@@ -99,7 +101,8 @@ void ServeDialogue::handleBatchLines(const InputBatch &batch)
         m_hasNextLineArrived || !m_sinceLastLine.hasExpired(pasteThresholdMillis(m_speed));
     std::optional<InputLine> next = m_lineDecoder.next();
     for (; next && !isPasted && isBlankOrCommentLine(*next); next = m_lineDecoder.next())
-        // Count the blank or comment line, but do not let it end the current wait.
+        // textOf() advances the line number. The blank or comment line is otherwise skipped, so
+        // that it does not end the wait of an earlier line.
         (void)m_drive.textOf(*next);
     // The end of the input quits only in interactive mode. Otherwise the cluster keeps running.
     const bool isEnd = batch.isEndOfInput && m_streams.isForPerson();
@@ -215,15 +218,17 @@ void ServeDialogue::executeShow(const ServeLine::Show &what)
         auto lines = showCommandOutput(what, *m_session.backend());
         if (!lines)
             return printAnswer(m_drive.reply(lines.error().message), false);
-        // The output of `status` already includes commitObstacleWords().
+        // Say why the wait was given up. Leave out the text of commitObstacleWords(), which the
+        // output of `status` already includes.
         if (!why.empty() && why != commitObstacleWords(engine()))
             lines->push_back("The cluster is not at rest. " + why);
         printAnswer(m_drive.replyWith(*lines), false);
     };
     if (what == ServeLine::Show::Help || !m_isCurrentLinePasted)
         return print({});
-    // Wait until the earlier lines have taken effect on the leader and the members that it can
-    // reach. The target index never rises, because external clients may keep sending commands.
+    // Wait until the earlier input lines have taken effect: their messages are answered, and the
+    // leader and the members that it can reach have committed up to the index `due`. `due` never
+    // rises, because external clients that keep sending commands would prolong the wait.
     const auto isAtRest = [this, due = std::optional<Index>()]() mutable {
         const ServerView *leader = connectedLeader();
         if (leader == nullptr || !areAllClientsAnswered())
@@ -274,8 +279,8 @@ void ServeDialogue::executeScenarioLines(const ServeLine::ScenarioLines &lines)
 
 void ServeDialogue::quit()
 {
-    // Wait for outstanding answers. Messages that remain unanswered are reported later, after the
-    // servers have stopped.
+    // Wait for the answers to the messages sent so far. If the wait is given up, the unanswered
+    // messages are reported after the servers have stopped.
     startWait([this] { return areAllClientsAnswered(); }, [](const std::string &) {});
     fastForwardWait();
     (void)m_drive.finish();
@@ -283,8 +288,8 @@ void ServeDialogue::quit()
 
 void ServeDialogue::printAnswer(const std::string &json, bool isResultVisible)
 {
-    // Print the story so far, so that it appears before this answer and before the next pasted
-    // line.
+    // Print the story's finished steps before this answer. In interactive mode, add the open step
+    // if another line follows at once, or if the user would not see the result otherwise.
     m_streams.tellStory(*m_session.backend(),
                         m_streams.isForPerson() && (m_hasNextLineArrived || !isResultVisible));
     m_streams.printAnswer(json, isResultVisible);

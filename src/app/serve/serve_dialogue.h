@@ -11,12 +11,12 @@
 
 namespace flotilla {
 
-/// Executes the input lines of `flotilla-cli serve`, and prints an answer to each.
+/// Executes the input lines of `flotilla-cli serve`, and prints their answers.
 ///
 /// A line may have to wait, for example for the cluster's reply to a message or for an election. If
 /// the next line has already arrived, virtual time is fast-forwarded, as in `run until`. Otherwise
-/// time passes at the chosen speed, and the user can end the wait by typing another line. Call the
-/// functions of this class only while the back end is idle.
+/// time usually passes at the chosen speed, and the user can end the wait by typing another line.
+/// Call the functions of this class only while the back end is idle.
 class ServeDialogue final : public TraceSink {
 public:
     ServeDialogue(Session &session, Drive &drive, ServeStreams &streams,
@@ -27,12 +27,15 @@ public:
     void begin(double speed, bool isWaitingEnabled);
     void take(const InputBatch &batch);
     [[nodiscard]] bool isWaiting() const { return m_wait.has_value(); }
-    /// Ends the current wait if its condition is met, cannot be met, or has timed out. Without a
-    /// wait, it prints the pending end-of-input notice, if any. Call it regularly.
+    /// Checks whether the waiting input line can be answered. The wait ends if its condition is
+    /// met, if the cluster cannot commit without the user's help, or on a timeout. If no line is
+    /// waiting and the input has ended without `quit`, it says once that the cluster keeps running.
+    /// Call it regularly.
     void look();
     /// Ends the current wait early, if there is one, so that the waiting line gets its answer.
     void stopWaiting();
-    /// Prints how many input lines have failed. Call it before the program ends.
+    /// Prints how many input lines have failed, except in interactive mode. Call it before the
+    /// program ends.
     void tellFailures() { m_advice.tellFailures(); }
 
     void begin(const TraceHeader &) override {}
@@ -40,7 +43,7 @@ public:
 
 private:
     /// Called when a wait ends. `why` is the reason for giving up. It is "" if the condition was
-    /// met, if the user cut the wait short, or if waiting is disabled.
+    /// met, if new input or an interruption cut the wait short, or if waiting is disabled.
     using WaitEndHandler = std::function<void(const std::string &why)>;
     struct Wait {
         std::function<bool()> isMet;
@@ -50,7 +53,8 @@ private:
     };
     /// The state of a client that the `send` command has used.
     struct SendingClientState {
-        /// The value of ClientStatus::answered once the last message sent has been answered.
+        /// The value that ClientStatus::answered will reach when the client's most recent `send` is
+        /// answered.
         std::uint64_t expectedAnswerCount = 0;
         what::Return lastAnswer = {};
         what::Ledger lastLedgerRow = {};
@@ -84,7 +88,8 @@ private:
     int m_lineNumber = 0;
     double m_speed = 1;
     bool m_isWaitingEnabled = true;
-    /// True if the input has ended without `quit`, and the user has not been notified yet.
+    /// True if the input has ended while the cluster keeps running, and the user has not been told
+    /// yet.
     bool m_mustReportEndOfInput = false;
     std::optional<Wait> m_wait;
     std::map<NodeId, SendingClientState> m_sendingClients;

@@ -107,8 +107,9 @@ ServeLine readAsScenarioLines(const QStringList &texts, const Drive &drive)
         if (act == nullptr || !act->leader || act->leader->term
             || std::holds_alternative<act::Restart>(act->action))
             continue;
-        // `crash leader` waits for a connected leader, because a leader that is cut off is about to
-        // be replaced. Other actions may be aimed at the cut-off leader, so any leader will do.
+        // `crash leader` waits for a leader that is connected to a majority, because a leader that
+        // is cut off is about to be replaced. Other actions on `leader` may be meant for the
+        // cut-off leader, so they accept any leader.
         play.requiredLeader = std::holds_alternative<act::Crash>(act->action)
                                   ? ServeLine::RequiredLeader::ConnectedLeader
                                   : ServeLine::RequiredLeader::AnyLeader;
@@ -161,8 +162,9 @@ ServeLine parseServeLine(const QString &line, const Names &names, const Drive &d
                              + QString::fromStdString(callText(*call)));
     if (!isCommand)
         return unknownCommandError(line, names, drive);
-    // Try to read numbers as server names. Try it for the options alone first, because a number
-    // elsewhere in the line may be an ordinary value.
+    // The line is an invalid scenario command. Try again with numbers read as server names, such as
+    // 2 for S2. First replace numbers only in options such as `at=2`, because a number elsewhere in
+    // the line may be an ordinary value.
     const QString options = normalizeServersInOptions(line, names);
     for (const QString &named : {options, normalizeServerNames(options, names)})
         if (isGood(named))

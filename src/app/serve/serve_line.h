@@ -14,11 +14,12 @@ inline constexpr double kMostServeSpeed = 1000;
 /// One parsed input line of `flotilla-cli serve`.
 struct ServeLine {
     struct Send {
-        /// The client to send through; empty if the line names no client.
+        /// The client to send through, as in `send C1 "hello"`; empty for the default client.
         std::optional<NodeId> client;
         std::string command;
-        /// True if the command was quoted or is a key-value call, so it is not checked for a
-        /// server's name as in `S3 hello`.
+        /// True if the command was quoted, or is a key-value call typed without `send`. Any other
+        /// command may be a mistaken attempt to address one server, as in `S3 hello`, and is
+        /// checked for that.
         bool isQuotedOrKeyValueCall = false;
     };
     enum class Show : std::uint8_t { Status, Commits, Help };
@@ -28,7 +29,8 @@ struct ServeLine {
     struct ScenarioLines {
         QStringList texts;
         RequiredLeader requiredLeader = RequiredLeader::Nothing;
-        /// True for a valid `measure`, `expect`, `at` or `run until` line.
+        /// True if the lines are valid, and the last statement is `measure`, `expect`, `at` or
+        /// `run until`.
         bool dependsOnTime = false;
     };
     struct SetSpeed {

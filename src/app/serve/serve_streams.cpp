@@ -43,7 +43,8 @@ void ServeStreams::printAnswer(const std::string &json, bool isResultVisible)
 void ServeStreams::tellProblem(std::string_view why)
 {
     const std::string line = "flotilla-cli: " + std::string(why);
-    // Both streams go to a terminal, so use standard output to keep the lines in order.
+    // In interactive mode, use standard output if standard error goes to a terminal too, so that
+    // the lines stay in order.
     if (m_interactiveStdoutPrinter && isTerminal(stderr))
         tell({line});
     else if (m_stderrPrinter)

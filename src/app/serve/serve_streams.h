@@ -7,12 +7,14 @@
 
 namespace flotilla {
 
-/// Manages the standard streams of `flotilla-cli serve`. A person (interactive mode) gets sentences
-/// and a prompt, and a program gets JSON.
+/// Manages the standard streams of `flotilla-cli serve`. In interactive mode (`isForPerson`), the
+/// output is in sentences, with a prompt if a line editor is available. Otherwise the answers are
+/// in JSON, for a program to read.
 class ServeStreams {
 public:
-    /// Opens the streams. A person always gets the story. With `printsStory`, a program gets it
-    /// too, on standard error.
+    /// Opens the streams. In interactive mode (`isForPerson`), the run's story is printed on
+    /// standard output. Otherwise it is printed on standard error, and only if `printsStory` is
+    /// true.
     ServeStreams(bool isForPerson, bool printsStory);
 
     [[nodiscard]] bool isForPerson() const { return m_interactiveStdoutPrinter.has_value(); }
@@ -20,11 +22,11 @@ public:
     /// Stops reading input, and restores the terminal's modes.
     void closeInput();
 
-    /// Prints `lines` on standard output, and flushes the stream.
+    /// Prints `lines` on standard output. In interactive mode, they are written in the background.
     void tell(const PrintedLines &lines);
-    /// Prints a JSON answer from Drive, converted to sentences in interactive mode. There, a plain
-    /// success is printed as "ok", unless `isResultVisible` says that the user sees the result
-    /// anyway.
+    /// Prints a JSON answer from Drive. In interactive mode, humanReadableAnswer() converts it
+    /// first. If that gives no lines, "ok" is printed, unless `isResultVisible` says that the user
+    /// sees the result anyway.
     void printAnswer(const std::string &json, bool isResultVisible);
     void tellProblem(std::string_view why);
     /// Prints the story's new steps, if the story is enabled. See LiveStory::newLines() for

@@ -9,14 +9,15 @@ namespace flotilla {
 [[nodiscard]] PrintedLines serveGreeting(const QString &ledgerFile, bool isFolderKept);
 /// Returns the output of the command `status`, `commits` or `help`.
 [[nodiscard]] Result<PrintedLines> showCommandOutput(ServeLine::Show what, Backend &backend);
-/// Explains why the cluster cannot elect a leader or commit without the user's help, and suggests
-/// the commands to type. Returns "" if there is no such obstacle.
+/// Returns a hint if messages are delivered only by hand, or if prospectOf() predicts that the
+/// cluster cannot commit. The cluster then needs the user's help. The hint names the commands that
+/// help, if there are any. Returns "" otherwise.
 [[nodiscard]] std::string commitObstacleWords(const Engine &engine);
 /// Appends the JSON fields that describe the result of a sent message, such as its log index and
 /// term. `row` is the latest ledger row from the same client.
 void appendSendResultFields(std::string &json, const what::Return &answer, const what::Ledger &row);
 /// Converts a JSON answer from Drive to lines for a person. Returns no lines if the answer only
-/// reports success.
+/// reports success. The answers to `query` and `measure` stay in JSON.
 [[nodiscard]] PrintedLines humanReadableAnswer(const std::string &json);
 
 } // namespace flotilla
