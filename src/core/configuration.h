@@ -7,11 +7,12 @@ namespace flotilla {
 /// The members of a cluster (§6).
 struct Configuration {
     NodeSet voters;
-    /// The new voters (C-new) during joint consensus, whose majority must agree too; otherwise
-    /// empty.
+    /// The voters of C-new during joint consensus, when decisions need a majority of both `voters`
+    /// and `next`. Empty at other times.
     NodeSet next = {};
-    /// Servers that receive the log but count in no majority. During joint consensus, this set also
-    /// includes the voters that will become learners.
+    /// Non-voting members, which receive the log but count in no majority. During joint consensus,
+    /// this set also lists the voters that C-new turns into learners; those still count in
+    /// `voters`.
     NodeSet learners = {};
 
     [[nodiscard]] constexpr bool isJoint() const { return !next.empty(); }

@@ -76,8 +76,8 @@ NodeSet Raft::joining() const
     return leader && leader->wanted ? leader->wanted->voters - m_members.voters : NodeSet();
 }
 
-/// Starts a membership change, if this server is the leader and may start one. A request for the
-/// current set of voters cancels a change that is still waiting for its new voters to catch up.
+/// Starts a membership change, if this server is the leader and may start one. While a change is
+/// waiting for its new voters to catch up, a request that names the current voters cancels it.
 void Raft::take(const ChangeMembers &change)
 {
     auto *leader = std::get_if<Leader>(&m_role);
@@ -101,7 +101,7 @@ void Raft::appendMembers(const Configuration &members)
 }
 
 /// Appends the next configuration of a membership change, once the previous configuration is
-/// committed.
+/// committed. New voters must catch up as learners before they are promoted.
 void Raft::continueChange()
 {
     auto *leader = std::get_if<Leader>(&m_role);
@@ -140,7 +140,7 @@ void Raft::continueChange()
 
 /// Cancels the membership change if a server in `awaited` has not replied for `joinTimeout`. An
 /// unavailable new server would otherwise block all other changes (dissertation, 4.2.1). That
-/// server remains a learner.
+/// server remains a learner. Does nothing if `joinTimeout` is 0.
 void Raft::giveUpOnSilence(NodeSet awaited)
 {
     auto &leader = std::get<Leader>(m_role);

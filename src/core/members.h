@@ -4,9 +4,9 @@
 
 namespace flotilla {
 
-/// Returns true if the server may start elections. That holds for a voter. It also holds for a
-/// server whose removal from the voters is not known to be committed, because its log may be needed
-/// until then (dissertation, 4.2.2).
+/// Returns true if the server's log allows it to start elections. That holds for a voter of the
+/// latest configuration. While that configuration is uncommitted, it also holds for a voter of the
+/// previous one, because the cluster may still need that server's log (dissertation, 4.2.2).
 [[nodiscard]] bool mayStartElections(const Identity &identity, const Log &log, Index commitIndex);
 
 } // namespace flotilla

@@ -36,14 +36,16 @@ void Raft::beginRound()
         leader.rounds.push_back({++leader.lastRound, m_now, leader.lease});
         confirmRounds(); // A single voter is a majority without any reply.
     } else if (!leader.rounds.empty()) {
-        // The last round's number is reused, but the messages no longer ask for a lease.
+        // Rounds are no longer counted, so new messages repeat the latest round's number. They ask
+        // for no lease, so a reply with that number must not be taken to grant one.
         leader.rounds.back().lease = {};
     }
 }
 
-/// Records a reply from `peer`. `round` is the heartbeat round that the peer confirms as a follower
-/// in this term, or 0 if it confirms no round. `leaseShortBy` is the part of the requested lease
-/// that the peer did not grant, in microseconds.
+/// Records a reply from `peer`. `round` is the number of the heartbeat round that the reply
+/// confirms, or 0 if it confirms none. A confirmation means that the peer follows this leader in
+/// this term. `leaseShortBy` is the part of the requested lease that the peer refused, in
+/// microseconds.
 void Raft::heardFrom(NodeId peer, std::uint64_t round, std::uint64_t leaseShortBy)
 {
     auto &leader = std::get<Leader>(m_role);
@@ -119,7 +121,8 @@ bool Raft::ignores(const RequestVote &request) const
 {
     if (request.transfer)
         return false;
-    // A granted lease remains binding, even if the options have changed since.
+    // This server has granted a leader a lease, which is a promise not to vote before
+    // `m_noVoteBefore`. The promise holds even if the options have changed since.
     if (m_now < m_noVoteBefore)
         return true;
     if (!request.preVote && !m_options.checkQuorum)

@@ -4,10 +4,11 @@
 
 namespace flotilla {
 
-/// Queues a read that bypasses the log, in place of the client's earlier read. For clients in
-/// `m_keepsRounds`, a retry keeps the original read, since any heartbeat round that began after the
-/// first attempt arrived can confirm it. If each retry waited for a new round, the read would
-/// starve while rounds take longer than the client's timeout.
+/// Queues a read that bypasses the log, and drops the client's earlier read. The read normally
+/// waits for the next heartbeat round; with a lease, it need not. A retry by a client in
+/// `m_keepsRounds` leaves the queued read in place, so it keeps waiting for its original round.
+/// Otherwise such a read would never be answered while rounds take longer than the client's
+/// timeout.
 void Raft::takeRead(NodeId client, std::uint64_t op, std::string key)
 {
     auto &leader = std::get<Leader>(m_role);
@@ -21,9 +22,9 @@ void Raft::takeRead(NodeId client, std::uint64_t op, std::string key)
     leader.reads.push_back({client, op, std::move(key), leader.lastRound + 1, std::nullopt});
 }
 
-/// Grants the leader a lease, during which this server does not vote. The lease is limited to the
-/// time for which this server's own options make it ignore candidates. Returns how many of the
-/// `askedMicros` are not granted.
+/// Grants the leader a lease, which is a promise to ignore RequestVote except in a leadership
+/// transfer. The lease lasts at most the minimum election timeout, and is zero unless this server
+/// has the option `checkQuorum`. Returns how many of the `askedMicros` are not granted.
 std::uint64_t Raft::grantLease(std::uint64_t askedMicros)
 {
     const Duration most = m_options.checkQuorum ? m_options.electionTimeoutMin : Duration{};
@@ -73,8 +74,9 @@ void Raft::answerReads()
     // Reads share heartbeat rounds, so start a new round only once the previous one is confirmed.
     if (leader->reads.empty() || leader->roundForReads > leader->confirmedRound)
         return;
-    // If the option was changed to read=log, rounds may no longer be counted. The clients then
-    // retry, and their reads go through the log.
+    // If the options were changed to read=log while reads were queued, heartbeat rounds may no
+    // longer be numbered, so no new round can confirm these reads. If their clients retry, the
+    // retries go through the log.
     if (!m_options.countsRounds() && leader->confirmedRound == leader->lastRound)
         return;
     sendHeartbeats();

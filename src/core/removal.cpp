@@ -7,9 +7,9 @@
 
 namespace flotilla {
 
-/// Stops replicating to each removed server that has stored its committed removal, or that has not
-/// replied for a long time. Until then, the leader keeps sending to the server, so that the server
-/// learns of its removal.
+/// Stops replicating to removed servers that need no more messages. The leader keeps sending to a
+/// removed server so that it learns of its removal. That ends once the removal is committed and the
+/// server has stored it, or once the server has not replied for a long time (see isSilent()).
 void Raft::dismissDeparting()
 {
     auto &leader = std::get<Leader>(m_role);
@@ -41,9 +41,10 @@ void Raft::keepOwnRemoval()
     resetElectionTimer();
 }
 
-/// Filters messages from a server that has missed its own removal. It ignores that server's replies
-/// with a higher term, and answers its RequestVote with a removal notice. Returns true if the
-/// message needs no further handling.
+/// Filters messages from a server that may have missed its own removal. A replication reply with a
+/// higher term is ignored if the sender is not a member. A RequestVote from a non-voter gets a
+/// removal notice, if the latest configuration is committed and the candidate's log is not newer
+/// than this server's. Returns true if the message needs no further handling.
 bool Raft::turnAwayRemoved(const Message &message)
 {
     if (std::holds_alternative<AppendEntriesReply>(message.body)
@@ -53,7 +54,8 @@ bool Raft::turnAwayRemoved(const Message &message)
     if (request == nullptr || m_membersIndex == Index{} || m_membersIndex > m_status.commitIndex
         || m_members.allVoters().contains(message.from))
         return false;
-    // A newer log may have a configuration in which the candidate votes again.
+    // If the candidate's log is more up-to-date than this server's, it may contain a configuration
+    // that makes the candidate a voter again. So do not tell the candidate that it was removed.
     if (std::pair(request->lastLogTerm, request->lastLogIndex)
         > std::pair(m_log.lastTerm(), m_log.lastIndex()))
         return false;
@@ -61,8 +63,8 @@ bool Raft::turnAwayRemoved(const Message &message)
     return true;
 }
 
-/// Makes this candidate a follower that starts no elections, after a member has replied that this
-/// server was removed.
+/// Makes this candidate a follower, after a member has replied that this server was removed. The
+/// server starts no more elections until it hears from a leader or restarts.
 void Raft::takeRemoval()
 {
     m_isRemoved = true;

@@ -32,9 +32,9 @@ void Raft::dropWaitingMessages()
         m_saving->coveredMessages = 0;
 }
 
-/// Finishes a save during which the state changed again, and sends the messages that this save
-/// covers. When a leader counts replicas, it counts itself only for the entries that this save
-/// wrote.
+/// Finishes a save that is outdated, because the persistent state changed again while it was being
+/// written. Sends the messages that were queued before that change; the others wait for the next
+/// save. A leader counts itself as a replica only for the entries that are now saved.
 void Raft::endOutdatedSave()
 {
     const Saving ended = *std::exchange(m_saving, std::nullopt);

@@ -6,6 +6,7 @@
 namespace flotilla {
 
 /// Compacts the log (§7) once `compactAfter` entries have been applied since the last snapshot.
+/// Does nothing if that option is 0.
 void Raft::compactWhenDue()
 {
     if (m_options.compactAfter > 0
@@ -14,7 +15,8 @@ void Raft::compactWhenDue()
 }
 
 /// "The entire current system state is written to a snapshot on stable storage, then the entire log
-/// up to that point is discarded". Some entries are kept, because slow followers may need them.
+/// up to that point is discarded". Depending on the options, the last entries before that point are
+/// kept, because slow followers may need them.
 void Raft::compact()
 {
     StateMachine state = m_machine;
@@ -40,8 +42,8 @@ void Raft::compact()
         before, firstNeededByFollowers(Index{last.value - std::min(last.value, kept)}.next()));
     if (!m_compaction)
         m_compaction.emplace();
-    // Copy the changed entries that are about to be discarded, because takeLogChange() must still
-    // report them.
+    // takeLogChange() reports the entries that have changed since its last call. Copy those that
+    // compaction is about to discard, so that it can still report them.
     if (m_changedFrom)
         for (Index at = std::max(*m_changedFrom, before); at < first; at = at.next())
             m_compaction->entries.push_back(m_log.at(at));
@@ -53,9 +55,9 @@ void Raft::compact()
     note(NoteCompacted{});
 }
 
-/// Returns the lowest index that a follower needs to catch up after receiving a snapshot, but at
-/// most `most`. If the entries from that index on were discarded, the follower would need another
-/// snapshot, and under load it might never catch up. Returns `most` unless this server is the
+/// Returns the first log index to keep for followers that are catching up from a snapshot, but at
+/// most `most`. Without these entries, such a follower would need another snapshot, and under load
+/// it might never catch up. Silent followers do not count. Returns `most` unless this server is the
 /// leader and the option `snapshotCatchUp` is on.
 Index Raft::firstNeededByFollowers(Index most) const
 {
@@ -89,8 +91,8 @@ void Raft::sendSnapshot(NodeId peer)
     auto &leader = std::get<Leader>(m_role);
     std::optional<Sending> &begun = leader.of(peer).sending;
     Sending &sending = begun ? *begun : *(begun = Sending{m_log.snapshot()});
-    // Start again with the latest snapshot if the entries that follow the snapshot being sent have
-    // been discarded.
+    // The peer will need the log entries after the snapshot that it is receiving. If they have been
+    // discarded meanwhile, the option `snapshotCatchUp` starts again with the latest snapshot.
     if (m_options.snapshotCatchUp && m_log.isForgotten(sending.snapshot->lastIncludedIndex))
         sending = {m_log.snapshot()};
     const LogSnapshot &snapshot = *sending.snapshot;
@@ -178,13 +180,13 @@ Verdict Raft::handle(const Message &message, const InstallSnapshotReply &reply)
     if (!leader || !isOfThisTerm(message) || !m_status.peers.contains(peer)
         || reply.matchIndex > m_log.lastIndex())
         return Verdict::NotExpected;
-    // Ignore the round number of a refusal, because a refusal may answer a message from an earlier
-    // term and echo that term's round.
+    // Pass the heartbeat round only if the peer accepted the chunk. A refusal may answer a message
+    // from an earlier term, and would then carry a round number of that term.
     heardFrom(peer, reply.success ? reply.round : 0, reply.leaseShortBy);
     leader->of(peer).isCatchingUp = true;
     std::optional<Sending> &sending = leader->of(peer).sending;
     if (!sending || sending->offset != reply.offset)
-        return Verdict::NotExpected; // A duplicate reply to an earlier chunk.
+        return Verdict::NotExpected; // The reply is not for the chunk that is being sent.
     if (reply.matchIndex.value > 0) {
         sending.reset();
         isStored(peer, reply.matchIndex);
