@@ -221,8 +221,8 @@ void ClusterWatch::handleStatus(std::size_t memberIndex, const Result<MemberStat
         member.failure =
             QString::fromStdString(phrase("Etcd", "no status: %1").arg(status.error().message));
     }
-    // A learner does not serve the member list. Prefer the leader, and then a member that has
-    // voted, which cannot be a learner.
+    // Choose the member to ask for the member list. A learner does not answer that request. So
+    // prefer the leader, and then a member that has voted, because learners normally do not vote.
     const auto rank = [](const WatchedMember &each) {
         return !each.status                        ? 0
                : each.status->role == Role::Leader ? 3
@@ -303,8 +303,8 @@ bool ClusterWatch::updateReportedState(const QString &subject, const QString &st
     return std::exchange(m_lastReportBySubject[subject], state) != state;
 }
 
-/// Emits the changes since the last report. Waits until all members have replied or failed once,
-/// because each member's description names other members.
+/// Emits the changes since the last report. Does nothing until hasPolledEveryMemberOnce() is true,
+/// because the description of a member needs the names of the other members.
 void ClusterWatch::reportChanges()
 {
     if (!hasPolledEveryMemberOnce())

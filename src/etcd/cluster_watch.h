@@ -29,9 +29,9 @@ namespace flotilla {
 /// gets https:// if `isSecure` is true, and http:// otherwise.
 [[nodiscard]] Result<QList<QUrl>> parseEndpoints(const QString &text, bool isSecure);
 
-/// Watches a running etcd cluster. It requests each member's status once per second, and the member
-/// list from one member every ten seconds. It sends no other requests, and contacts only the
-/// endpoints that it was given.
+/// Watches a running etcd cluster. It normally requests each member's status once per second, and
+/// the member list from one member every ten seconds. It sends no other requests, and contacts only
+/// the endpoints that it was given.
 class ClusterWatch : public QObject {
     Q_OBJECT
 
@@ -62,19 +62,21 @@ public:
     /// True if a watched member is the leader or knows a leader.
     [[nodiscard]] bool knowsLeader() const;
     [[nodiscard]] bool isLearner(std::uint64_t memberId) const;
-    /// Returns a label for a member: its address if it is watched, otherwise its name or its id.
-    /// Returns "none" for the id 0.
+    /// Returns a label for a member. That is its address if it is watched and has replied, and
+    /// otherwise its name or its id. Returns "none" for the id 0.
     [[nodiscard]] QString nameOf(std::uint64_t memberId) const;
 
 Q_SIGNALS:
-    /// Emitted when a member's role, term, vote or leader changes, or when the member falls behind
-    /// or catches up. `words` describes that state and the commit index. Also emitted when a status
-    /// request fails in a new way; `words` then gives the reason.
+    /// Emitted when a watched member is first reported, and when its role, term, vote or leader
+    /// changes. Also emitted when the member has been behind for a second, or has caught up again.
+    /// `words` describes that state and the commit index. If a status request fails in a new way,
+    /// the signal is emitted with the reason in `words`.
     void memberChanged(const QString &member, const QString &words);
-    /// Emitted when the state of an unwatched member changes, or when the member list cannot be
-    /// read.
+    /// Emitted when an unwatched member is discovered, or when its description changes. Also
+    /// emitted when a request for the member list fails, unless the previous request failed too.
     void noticeReported(const QString &subject, const QString &words);
-    /// Emitted after each reply or failed request, once hasPolledEveryMemberOnce() is true.
+    /// Emitted after each reply or failed request, provided that hasPolledEveryMemberOnce() is
+    /// true.
     void updated();
 
 private:
@@ -87,7 +89,8 @@ private:
     /// How far a member's log is behind the commit index, according to the leader.
     struct Lag {
         std::uint64_t entries = 0;
-        /// True if the member lacks entries that were already committed a second ago.
+        /// True if the member lacks entries that were already committed at the leader's previous
+        /// poll, which was normally a second ago.
         bool hasLastedASecond = false;
     };
     using ReplyHandler = std::function<void(const Result<QByteArray> &)>;
@@ -113,8 +116,8 @@ private:
     QTimer m_pollTimer;
     bool m_hasStartedOnce = false;
     bool m_awaitsMemberList = false;
-    /// Says why the last request for the member list failed; "" if it succeeded. Holds no value
-    /// until the first request has finished.
+    /// The notice to show if the last request for the member list failed; "" if it succeeded. Holds
+    /// no value until the first request has finished.
     std::optional<QString> m_memberListFailure;
 };
 

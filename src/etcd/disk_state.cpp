@@ -14,12 +14,14 @@ enum class WalRecordType : std::uint8_t { Entry = 2, HardState = 3, Snapshot = 5
 
 /// The state that is built up while a write-ahead log is read.
 struct WalState : DiskState {
-    /// The last snapshot record read. It takes effect once its index is committed, or when an entry
-    /// follows it after a gap.
+    /// The position of the most recently read snapshot record, until applySnapshot() applies it.
+    /// That happens once the commit index reaches the snapshot, or when a new entry would otherwise
+    /// leave a gap in the log.
     WireIndexAndTerm snapshot;
 
-    /// Applies `snapshot`. A member's own snapshot covers entries that are in its log, and changes
-    /// nothing. A snapshot received from a leader replaces the log.
+    /// Applies `snapshot`. Nothing changes if the log already has the snapshot's last entry, as it
+    /// does when the member took the snapshot itself. Otherwise the snapshot came from a leader,
+    /// and replaces the log.
     void applySnapshot()
     {
         const WireIndexAndTerm last = std::exchange(snapshot, {});

@@ -95,12 +95,12 @@ Entry EntryCatalog::toLogEntry(const WireEntry &entry) const
                                                             : flotilla::toLogEntry(entry);
 }
 
-/// Applies a membership change to the member list at the end of `log`, and returns an entry with
-/// the resulting configuration.
+/// Applies the membership change in `entry` to the member list at the end of `log`, and returns an
+/// entry with the resulting configuration.
 ///
-/// etcd validates a change only when applying it, so an invalid change stays in the log without
-/// effect. Such a change becomes a plain entry here. So do the log's first entries, which add the
-/// initial members.
+/// Returns an entry without a configuration if the change has no effect. The log can contain such
+/// changes, because etcd validates a change only when applying it. The log's first entries have no
+/// effect here either, because they add the initial members, which the list already has.
 Entry EntryCatalog::applyConfChange(const Log &log, const WireEntry &entry,
                                     const NewMemberResolver &resolveServer)
 {

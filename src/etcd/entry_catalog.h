@@ -13,12 +13,11 @@
 
 namespace flotilla {
 
-/// Collects all log entries seen in messages and on disks, and the members that those entries add.
+/// Collects the log entries seen in messages and on disks, and the members that those entries add.
 ///
-/// The catalog keeps one log per term. An etcd entry adds or removes one member, while a Flotilla
-/// entry holds the whole configuration, so the catalog derives the configuration from the earlier
-/// entries in the log of the entry's term. These logs also supply the entries that a snapshot has
-/// replaced.
+/// For each term, the catalog keeps the known part of the leader's log. These logs supply the
+/// entries that a snapshot has replaced. They are also needed to convert membership changes: an
+/// etcd entry adds or removes one member, while a Flotilla entry holds the whole configuration.
 class EntryCatalog {
 public:
     /// A member's identity in etcd. A server that is removed and added again gets a new id.
@@ -38,8 +37,8 @@ public:
     /// entry is not known.
     bool add(WireIndexAndTerm before, const std::vector<WireEntry> &entries,
              const NewMemberResolver &resolveServer);
-    /// Converts an etcd entry to a Flotilla entry. A membership change gets its full configuration
-    /// if the entry was passed to add() before.
+    /// Converts an etcd entry to a Flotilla entry. A valid membership change gets its full
+    /// configuration if add() has stored the entry before.
     [[nodiscard]] Entry toLogEntry(const WireEntry &entry) const;
     /// Returns the whole log up to and including the entry `last`, or nothing if that entry is not
     /// known.

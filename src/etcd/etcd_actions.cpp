@@ -15,8 +15,8 @@ LinkTraits changedTraits(LinkTraits traits, const TraitsChange &change)
     return traits;
 }
 
-/// Returns the configuration that a learner action asks for. Returns nothing if the action promotes
-/// or removes a server that is not a learner.
+/// Returns `members` after adding, promoting or removing the learner that the action names. Returns
+/// nothing if the server to promote or remove is not a learner.
 std::optional<Configuration> membersAfter(Configuration members, const act::Learner &learner)
 {
     if (learner.how != act::Learner::How::Add && !members.learners.contains(learner.server))
@@ -29,8 +29,9 @@ std::optional<Configuration> membersAfter(Configuration members, const act::Lear
     return members;
 }
 
-/// Returns true if the action needs a member's process or proxy, which exist only for members that
-/// Flotilla has started.
+/// Returns true if the action crashes or pauses a member, or changes the links of the members that
+/// it names, except by healing them. Flotilla can do that only for members that it has
+/// started.
 bool needsManagedMember(const Action &action)
 {
     return std::holds_alternative<act::Crash>(action) || std::holds_alternative<act::Pause>(action)
@@ -184,8 +185,9 @@ Result<Done> EtcdCluster::dispatchAction(const Action &action)
         action);
 }
 
-/// Restarts the named servers. If the action names no server, restarts the current members that are
-/// down; a removed server would exit at once.
+/// Restarts the servers that the action names. If it names no server, restarts the members that are
+/// down. Servers that were removed from the cluster are then skipped, because they would exit at
+/// once.
 Result<Done> EtcdCluster::restart(const act::Restart &restarts)
 {
     std::vector<NodeId> down = restarts.servers;
@@ -238,8 +240,8 @@ Result<Done> EtcdCluster::submit(const act::Submit &submit)
     return Done{};
 }
 
-/// Sends the client's next queued command, if any. The command goes to the member that was chosen
-/// for the client, or else to memberToAsk().
+/// Sends the client's next queued command, if any. The receiver is the member that the command
+/// names, or else the member that was last chosen for this client, or else memberToAsk().
 void EtcdCluster::sendNextCommand(NodeId id)
 {
     EtcdClient &client = m_clients[id];
@@ -280,8 +282,8 @@ NodeId EtcdCluster::memberToAsk() const
     return up != servers.end() ? up->id : servers.front().id;
 }
 
-/// Applies new options by restarting all running members, because etcd reads its options only at
-/// startup.
+/// Applies new options by restarting the running members that Flotilla has started, because etcd
+/// reads its options only at startup.
 Result<Done> EtcdCluster::restartWithOptions(const act::Set &set)
 {
     const EtcdOptions options = optionsAfter(m_options, set.change);

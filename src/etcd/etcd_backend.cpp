@@ -14,9 +14,9 @@ struct EtcdMark : BackendCheckpoint {
     QString name;
 };
 
-/// Turns a submitted command such as x=1, which the window suggests, into a put, because etcd
-/// cannot store plain text. Keys in etcd are often paths, so any key is accepted unless it contains
-/// "://", as a URL does.
+/// Rewrites a submitted command for etcd, which stores keys and values instead of plain text. An
+/// assignment such as x=1, which the window suggests, becomes a put. The key may be a path, as is
+/// common in etcd, but must not contain "://" like a URL. Other actions are returned unchanged.
 Action forKeyValueStore(const Action &action)
 {
     const auto *submit = std::get_if<act::Submit>(&action);
@@ -45,8 +45,8 @@ Result<EtcdOptions> etcdOptionsOfSource(const RunSource &source)
     return options;
 }
 
-/// Returns the window's explanation of why etcd cannot be started, or "" if the program is
-/// available. The command line gets its own message from EtcdCluster::make().
+/// Returns a message for the GUI if this platform cannot run etcd, or if `program` is not found.
+/// Returns "" otherwise. The command line gets its own message from EtcdCluster::make().
 QString whyNoEtcd(const QString &program)
 {
     if (!kPlatformCanRunEtcd)

@@ -12,7 +12,7 @@ namespace flotilla {
 ///
 /// It reads "program" (QString) and "story" (bool) from RunSource::settings. Without a script, it
 /// also reads "heartbeat", "electionTimeout" and "delay" (all in microseconds), and "preVote"
-/// (bool). The members' files are kept in ClusterOptions::dataFolder.
+/// (bool). The members' files are kept in ClusterOptions::dataFolder, if that is set.
 class EtcdBackend final : public Backend, private TraceSink {
     Q_OBJECT
 
@@ -46,14 +46,15 @@ private:
 
     EtcdOptions m_options;
     bool m_isInteractive;
-    /// True if the run's story is to be printed, which needs the history even without a window.
+    /// True if the run's story is to be printed. m_history is then recorded even though the run may
+    /// not be interactive.
     bool m_printsStory = false;
     /// The actions that add the clients. They are applied at the start and after each restore().
     std::vector<Action> m_addClientActions;
     std::vector<Action> m_cutLinkActions; ///< The actions that cut links at the first start.
     std::unique_ptr<EtcdCluster> m_cluster;
-    /// The history of the current branch. Empty before the members have started, and if the run is
-    /// neither interactive nor prints its story.
+    /// The history of the current branch. It is recorded only if the run is interactive or prints
+    /// its story. Empty until the members have started.
     std::optional<EtcdHistory> m_history;
     EtcdTerminal m_terminal;
     int m_branchCount = 0;

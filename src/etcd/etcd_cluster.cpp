@@ -18,7 +18,8 @@ using namespace std::chrono_literals;
 constexpr auto kMemberPollInterval = 50ms;
 constexpr auto kStartupCheckInterval = 10ms;
 constexpr qint64 kStartupTimeoutMillis = 60'000;
-/// How long to wait after a member has exited, so that its last messages are read first.
+/// The delay between a member's exit and recording that exit. It gives the proxies time to read the
+/// member's last messages.
 constexpr auto kLastMessagesWait = 30ms;
 
 QString loopbackUrl(quint16 port)
@@ -34,11 +35,11 @@ std::uint64_t founderMemberId(quint16 advertisedPort)
     return readBigEndian(std::string_view(hash.constData(), 8));
 }
 
-/// Returns `count` different free ports of 127.0.0.1. They are below the ephemeral port range,
+/// Returns `count` different free ports of 127.0.0.1. They are below the usual ephemeral ports,
 /// because any new connection could take an ephemeral port while the member is down.
 ///
-/// Each port is even. A listener owned by `owner` occupies the odd port after it, which keeps other
-/// Flotilla processes from choosing the same port.
+/// Each returned port is even. To reserve it, this function listens on the odd port after it for as
+/// long as `owner` exists. Other Flotilla processes skip a port that is reserved in this way.
 Result<std::vector<quint16>> claimFreePorts(std::size_t count, QObject *owner)
 {
     std::vector<quint16> ports;
@@ -124,7 +125,7 @@ EtcdCluster::EtcdCluster(EtcdOptions options, EtcdProgram program,
     connect(&m_startupCheckTimer, &QTimer::timeout, this, &EtcdCluster::checkMembersReady);
 }
 
-/// Stops the timers and kills the members first, so that the shutdown emits no signals.
+/// Stops polling and kills the members first, so that the shutdown emits no signals.
 EtcdCluster::~EtcdCluster()
 {
     m_pollTimer.stop();
@@ -208,7 +209,7 @@ void EtcdCluster::startProcess(NodeId id)
 {
     Member &own = member(id);
     if (m_hasTraceBegun) {
-        if (m_recorder.hasLostData(id)) // The user has deleted the data outside Flotilla.
+        if (m_recorder.hasLostData(id)) // Another program has deleted the member's data.
             m_recorder.recordAction(act::Wipe{id});
         m_startingMembers.insert(id);
     }
@@ -231,9 +232,9 @@ void EtcdCluster::start()
             startProcess(Names::serverId(i));
 }
 
-/// Begins the trace once the members are running and each initial member has saved its first state.
-/// Until then, the intercepted messages are held back. Emits failed() if the members are not ready
-/// within a minute.
+/// Begins the trace once the started members are running, and the initial members among them have
+/// saved their first entries. Until then, the intercepted messages are held back. Emits failed() if
+/// the members are not ready within a minute.
 void EtcdCluster::checkMembersReady()
 {
     std::vector<DiskState> disks;
@@ -312,7 +313,8 @@ void EtcdCluster::beginTrace(const std::vector<DiskState> &disks)
         handleIntercepted(std::move(intercepted));
 }
 
-/// Records manual delivery and cut links at the start of a trace. A restored mark may have both.
+/// Records the link settings with which a trace begins: manual delivery of messages, and cut links.
+/// These settings can be in effect after restoreMark().
 void EtcdCluster::recordInitialLinks()
 {
     const auto &names = state().names();
@@ -346,8 +348,8 @@ void EtcdCluster::handleIntercepted(InterceptedMessage intercepted)
 }
 
 /// Returns true if a cut link blocks the connection that `dialler` has opened to the member
-/// `dialled`. Requests such as a lease's keep-alive do not name their sender, so the sender is then
-/// identified by the process that owns the connection.
+/// `dialled`. Some requests, such as a lease's keep-alive, do not name their sender. In that case,
+/// this function looks up which member's process owns the connection.
 bool EtcdCluster::isLinkCut(NodeId dialled, DiallerIdentity &dialler, bool isStream) const
 {
     const LinkTable &links = m_traffic.links();

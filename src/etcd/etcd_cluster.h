@@ -57,8 +57,8 @@ public:
         return !m_hasTraceBegun || (m_clock.isStopped() && m_suspendAwakeMembersTimer.isActive())
                || !m_membersBeingKilled.empty() || !m_startingMembers.empty();
     }
-    /// Describes the first event that contradicted the earlier events and was left out of the
-    /// trace. Returns nothing if there was no such event.
+    /// Describes the first inferred event that contradicted the trace. Such events are left out of
+    /// the trace. Returns nothing if there was no contradiction.
     [[nodiscard]] const std::optional<std::string> &firstInconsistency() const
     {
         return m_recorder.firstInconsistency();
@@ -79,8 +79,8 @@ public:
     [[nodiscard]] QString versionAndOptionsWords() const;
     /// Returns a command line that connects a client to the cluster: `etcdctl --endpoints ..`.
     [[nodiscard]] QString clientCommand() const;
-    /// Returns the member to send requests to: the leader, or else a voter that is up. Falls back
-    /// to the first server.
+    /// Returns the member to send requests to. Among the voters that are up and have a known client
+    /// port, it prefers the leader. Returns the first server if there is no such voter.
     [[nodiscard]] NodeId memberToAsk() const;
     [[nodiscard]] RaftOptions raftOptions() const;
     [[nodiscard]] const QString &dataFolder() const { return m_dataFolder->path(); }
@@ -94,7 +94,7 @@ public:
     /// Returns `options` with `change` applied. whyUnsupported() must have accepted the change.
     [[nodiscard]] static EtcdOptions optionsAfter(EtcdOptions options, const OptionsChange &change);
     /// Starts an action, or returns an error if the action is not possible now. The action may
-    /// finish later; see isBusy().
+    /// finish later; see isBusy() and isChangingMembers().
     Result<Done> apply(const Action &action);
     /// Holds back the queued message `id`. The second overload holds or releases all messages of a
     /// link.
@@ -104,31 +104,34 @@ public:
     /// Sets the members' speed relative to the wall clock: 0 stops them, and 1 or more is real
     /// time.
     void setSpeed(double speed);
-    /// Stops all members, forwards the next due message, and lets its receiver run for a few
-    /// milliseconds. If no message is due before the next tick, gives all members a tick instead.
+    /// Stops all members, and forwards the next due message. Its receiver then runs for a few
+    /// milliseconds, unless it is paused. Due heartbeats and heartbeat replies for that receiver
+    /// are forwarded too. If no message is due before the next Raft tick, gives the unpaused
+    /// members a tick instead.
     void step();
 
     /// Saves a mark: a named copy of the members' data folders, the link settings and the options.
     /// restoreMark() returns to that state.
     Result<Done> saveMark(const QString &name);
     /// Restarts the members from the mark `name`; messages in flight are lost. Later emits
-    /// started(), and a new trace begins.
+    /// failed() or started(). With started(), a new trace begins.
     Result<Done> restoreMark(const QString &name);
 
 Q_SIGNALS:
     void started();
-    /// Emitted after each event of the trace, except between a client's result and that client's
-    /// next queued command. Slots must not change the cluster.
+    /// Emitted after each event of the trace, except while isClientBetweenCommands() is true. Slots
+    /// must not change the cluster.
     void eventRecorded();
-    /// Emitted if the members fail to start. `text` says why, and what to do.
+    /// Emitted if the members fail to start. `text` says why, or where to find the members' output.
     void failed(const QString &text);
-    /// Emitted when a member exits although it was neither killed nor removed. `reason` is normally
-    /// taken from the member's log output.
+    /// Emitted when a member that Flotilla runs exits after started(), unless Flotilla has killed
+    /// it or it was removed from the cluster. `reason` normally comes from its log output.
     void memberEndedUnexpectedly(const QString &member, const QString &reason);
-    /// Emitted when an action fails after apply() has accepted it. `text` includes the reason,
-    /// which usually comes from etcd.
+    /// Emitted when a leadership transfer or a membership change fails after apply() has accepted
+    /// it. `text` includes the reason, which usually comes from etcd.
     void actionFailedLater(const QString &text);
-    /// Emitted for each line of a member's log output.
+    /// Emitted for each non-empty line that is read from a member's log output after the trace has
+    /// begun.
     void outputLineRead(const flotilla::OutputLine &line);
     /// Emitted when a proxy could not decode some bytes, and has forwarded them unchanged.
     void decodeFailed(const QString &text);
@@ -151,8 +154,8 @@ private:
         Instant at;
         EntryCatalog catalog;
         std::vector<Member::Identity> identities;
-        /// The servers that are not started on a restore, because they were not members or had
-        /// never run.
+        /// The servers that restoreMark() does not start. When the mark was saved, they were not in
+        /// the configuration, or their logs were empty.
         NodeSet unstarted;
     };
     /// A membership change in progress. It is split into steps, because etcd accepts one change
@@ -165,7 +168,7 @@ private:
         };
 
         std::deque<Step> steps;
-        bool isSent = false; ///< True if the request for steps.front() has been sent.
+        bool isSent = false; ///< True if the request for steps.front() was sent and not refused.
         /// When etcd first refused the current step for a temporary reason; empty if it has not.
         std::optional<Instant> temporarilyRefusedSince;
         Instant notBefore;
@@ -215,8 +218,8 @@ private:
     Result<Done> transfer(const act::Transfer &transfer);
     Result<Done> restartWithOptions(const act::Set &set);
     void sendNextCommand(NodeId client);
-    /// True if a client has received a result and has more commands queued. Observers must not
-    /// mistake that client for idle.
+    /// True if a client has received a result, and has not yet sent its next queued command.
+    /// eventRecorded() is not emitted then, because the client would wrongly look idle.
     [[nodiscard]] bool isClientBetweenCommands() const;
     template <typename Do>
     Result<Done> forMatchingMessages(const Action &action, const Match &match, Do act);
@@ -248,12 +251,14 @@ private:
     /// The members that were killed in order to restart them with new options.
     std::set<NodeId> m_toRestartAfterKill;
     unsigned m_pollCount = 0;
-    /// The number of restores. Callbacks compare it to ignore replies from before a restore.
+    /// The number of times that a mark was restored. A callback remembers this number, and ignores
+    /// its reply if the number has changed since the request.
     unsigned m_restoreCount = 0;
     bool m_hasTraceBegun = false;
     Instant m_traceStartTime; ///< The time of the restored mark; zero before the first restore.
     // The following fields are used for pausing, stepping and slow motion.
-    /// The members that may run at the moment, although the speed is below real time.
+    /// The members that are briefly allowed to run for a tick or a step. The other members are
+    /// stopped while the speed is below real time.
     NodeSet m_awakeMembers;
     Instant m_nextTick;
     QTimer m_tickTimer;

@@ -12,8 +12,8 @@ namespace flotilla {
 
 namespace {
 
-/// A shell script that deletes a folder when standard input is closed. It retries, because the
-/// servers may write files until they have exited.
+/// A shell script that deletes a folder when standard input is closed. It tries up to ten times,
+/// because etcd servers that have not exited yet may still create files in the folder.
 constexpr const char *kFolderCleanupScript = R"(trap "" INT HUP TERM
 read -r _
 for try in 1 2 3 4 5 6 7 8 9 10; do

@@ -53,8 +53,9 @@ void EtcdHistory::take(const Event &event, const Names &names)
         m_timelineSink.setOptions(m_cluster.raftOptions());
 }
 
-/// Returns when a message will arrive, or nothing if it is held. For a message that was already
-/// forwarded, returns the current time, so it is drawn at its receiver until the receiver answers.
+/// Returns when the message `id` will arrive, or nothing if it is held. Returns the current time if
+/// the message was already forwarded. Such a message is drawn at its receiver until the receiver
+/// answers.
 std::optional<Instant> EtcdHistory::arrivalTimeOf(std::uint32_t id) const
 {
     const auto &queued = m_cluster.traffic().queued();

@@ -12,14 +12,14 @@ namespace flotilla {
 
 namespace {
 
-/// How long to retry a membership request that etcd refuses for a temporary reason. etcd accepts a
-/// membership change only after the members have been connected for 5 s, and promotes a learner
-/// only after it has caught up.
+/// How long to retry a membership request that etcd refuses for a temporary reason. etcd can refuse
+/// a change until the members have been connected for 5 s, and promotes a learner only after it has
+/// caught up.
 constexpr Duration kChangeRetryTimeout = Duration::seconds(12);
 constexpr Duration kChangeRetryInterval = Duration::millis(300);
 
-/// Returns true if etcd refused a request without any effect, and a later retry may succeed without
-/// the user's help.
+/// Returns true if `reason` is one of etcd's temporary refusals. The refused request has had no
+/// effect, and a later retry may succeed without the user's help.
 bool isTemporaryRefusal(const QString &reason)
 {
     return reason.contains(u"unhealthy cluster") || reason.contains(u"in sync with leader")
@@ -37,8 +37,8 @@ Configuration EtcdCluster::configuration() const
 }
 
 /// Returns the server for a member that a log entry adds. An unknown peer URL means that another
-/// program has added the member, so a new server is created. Returns nothing if that is not
-/// possible.
+/// program has added the member, so a new server is created. Returns nothing if a new server is
+/// needed but cannot be created.
 std::optional<NodeId> EtcdCluster::serverForNewMember(const EntryCatalog::Identity &identity)
 {
     const QString url = QString::fromStdString(identity.peerUrl);
@@ -79,9 +79,9 @@ Result<Done> EtcdCluster::createServer(const act::CreateServer &create)
     return Done{};
 }
 
-/// Plans the steps that lead to the configuration `wanted`. Learners and members that are down are
-/// removed first; etcd's manual advises this for members that are down. Running voters are removed
-/// last, so that a majority remains.
+/// Plans the steps that lead to the configuration `wanted`. The first steps remove unwanted members
+/// that are down, as etcd's manual advises, and unwanted learners. Promotions and additions follow.
+/// Running voters are removed last, so that a majority remains.
 Result<Done> EtcdCluster::changeMembers(const Action &action, const Configuration &wanted)
 {
     using enum MembershipChange::Kind;
@@ -183,7 +183,7 @@ void EtcdCluster::continueMembershipChange()
     const MembershipChange::Step step = m_membershipChange.steps.front();
     Result<Done> done = Done{};
     if (step.kind == MembershipChange::Kind::WipeData && member(step.server).process.isRunning()) {
-        killProcess(step.server); // The member has not learned of its removal.
+        killProcess(step.server); // The member still runs, although it was removed.
     } else if (step.kind == MembershipChange::Kind::WipeData) {
         done = wipe(step.server);
     } else if (step.kind == MembershipChange::Kind::Start) {

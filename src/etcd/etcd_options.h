@@ -16,15 +16,17 @@ struct EtcdOptions {
     QString program = QStringLiteral("etcd");
     std::vector<std::string> names; ///< The names of the 1, 3, 5 or 7 initial members.
     Duration heartbeat = Duration::millis(100);
-    /// The shortest election timeout. Members choose a random timeout of up to twice this value.
+    /// The shortest election timeout, which etcd rounds down to whole heartbeat intervals. Members
+    /// choose a random timeout of up to twice that value.
     Duration electionTimeout = Duration::millis(1000);
     bool preVote = false;
     /// etcd's --snapshot-count; empty for etcd's default.
     std::optional<std::uint32_t> snapshotCount;
-    /// The number of log entries kept behind a snapshot; empty for etcd's default.
+    /// The number of log entries that a member keeps although its snapshot covers them; empty for
+    /// etcd's default.
     std::optional<std::uint32_t> entriesKeptBehindSnapshot;
     std::uint64_t seed = 1; ///< The seed for random message delays and losses.
-    Duration delay;         ///< The delay of each message between members.
+    Duration delay;         ///< The initial delay of messages between members.
     /// The folder for the members' data. It must be new or empty, and is kept after the run. If
     /// this string is empty, a temporary folder is used.
     QString dataFolder;

@@ -23,9 +23,9 @@ void EtcdCluster::setSpeed(double speed)
     stopOrResumeMembers();
 }
 
-/// Wakes all members briefly, which gives each one Raft tick. etcd ticks once per heartbeat
-/// interval, and a member that was stopped for longer still gets a single tick. Each wake-up
-/// therefore counts as one interval.
+/// Wakes the members briefly, so that each one gets a Raft tick; paused members stay stopped. etcd
+/// ticks once per heartbeat interval, and does not make up for the ticks that it missed while
+/// stopped. Each wake-up therefore counts as one interval.
 void EtcdCluster::tickMembers()
 {
     wakeMembers(NodeSet::first(m_members.size()));
@@ -67,8 +67,9 @@ void EtcdCluster::step()
         return tickMembers();
     }
     m_clock.set(std::max(later, next->second.due));
-    // A leader sends heartbeats whenever it is woken, so the replies would pile up if each step
-    // forwarded just one. Also forward the receiver's due heartbeats and heartbeat replies.
+    // Also forward the heartbeats and heartbeat replies that are due for the same receiver. A
+    // leader usually sends heartbeats when it is woken, so they and their replies would pile up if
+    // each step forwarded just one message.
     const NodeId to = next->second.to;
     std::vector<std::uint32_t> ids{next->first};
     for (const auto &[id, other] : queued) {

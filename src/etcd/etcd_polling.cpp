@@ -6,8 +6,9 @@
 
 namespace flotilla {
 
-/// Reads the members' log output and requests their status, because some state changes appear in no
-/// message. Also expires pending messages and continues a membership change.
+/// Reads the members' log output, and on some calls requests their status, because some state
+/// changes appear in no message. Also resolves messages that have been unanswered for too long, and
+/// continues a membership change.
 void EtcdCluster::poll()
 {
     constexpr unsigned kPollsPerStatus = 4;
@@ -57,7 +58,8 @@ void EtcdCluster::requestStatus(NodeId id)
 }
 
 /// Looks up the client port of a member that Flotilla has not started. That member publishes its
-/// client address in the cluster's member list.
+/// client address in the cluster's member list. The address is used only if it is an http address
+/// on localhost.
 void EtcdCluster::requestClientPort(NodeId id)
 {
     const auto take = [this, id, run = m_restoreCount](const MemberReply &reply) {

@@ -16,7 +16,8 @@ bool isOneOf(const Action &action)
 constexpr const char *kTcpOrderReason =
     "members talk over TCP, which neither copies nor reorders messages";
 
-/// A visitor that returns why real members do not support an action, or nothing if they do.
+/// A visitor that returns why real members do not support an action, or nothing if they do. It
+/// handles the actions that EtcdCluster::whyUnsupported() does not decide by their type.
 struct UnsupportedReason {
     using Reason = std::optional<std::string>;
 
@@ -105,8 +106,8 @@ std::optional<std::string> EtcdCluster::whyUnsupported(const Action &action)
     return std::visit(UnsupportedReason{}, static_cast<const AnyAct &>(action));
 }
 
-/// Checks each option in `change`. An option that etcd cannot set is still accepted if its value
-/// matches what etcd does anyway.
+/// Returns the reason for the first unsupported option in `change`. Many options that etcd cannot
+/// set are still accepted if their value matches what etcd does anyway.
 std::optional<std::string> EtcdCluster::whyUnsupported(const OptionsChange &change)
 {
     const auto &timeout = change.electionTimeout;

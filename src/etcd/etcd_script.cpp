@@ -100,8 +100,8 @@ Result<EtcdOptions> etcdOptionsOf(const Script &script)
     for (const Statement &statement : script.statements)
         if (const auto why = whyUnsupported(statement))
             return statementError(script, statement, *why);
-    // The Raft paper's timers are too short for etcd, so a scenario that sets no timers gets etcd's
-    // defaults.
+    // Start from etcd's default timers, and apply only the options that the scenario sets. A
+    // scenario's usual defaults come from the Raft paper, and are too short for etcd.
     EtcdOptions options;
     options.names = setup.names().servers;
     options.seed = setup.seed;

@@ -6,8 +6,9 @@
 
 namespace flotilla {
 
-/// Returns the options for starting a scenario's cluster on etcd. If real members do not support
-/// something in the scenario, returns an error with the line and the reason.
+/// Returns the options for starting a scenario's cluster on etcd. Returns an error with the line
+/// and the reason if it finds a statement that real members do not support. The timers and the
+/// number of members are checked later, by EtcdCluster::make().
 [[nodiscard]] Result<EtcdOptions> etcdOptionsOf(const Script &script);
 
 } // namespace flotilla

@@ -31,7 +31,7 @@ public:
         std::string raw;              ///< The bytes as they were received.
         std::optional<HttpHead> head; ///< Set if this piece is the head of a request or response.
         std::string body; ///< A part of the body, without the framing of chunked encoding.
-        bool isLastOfMessage = false; ///< True for the last piece of a request or response.
+        bool isLastOfMessage = false; ///< True if a request or response is known to end here.
     };
 
     explicit HttpReader(bool readsResponses) : m_readsResponses(readsResponses) {}
@@ -52,8 +52,8 @@ private:
     bool m_readsResponses;
     std::string m_buffer;
     State m_state = State::Head;
-    std::uint64_t m_bodyOrChunkBytesLeft =
-        0; ///< The bytes still missing from the current body or chunk.
+    /// The number of bytes still missing from the current body or chunk.
+    std::uint64_t m_bodyOrChunkBytesLeft = 0;
 };
 
 } // namespace flotilla

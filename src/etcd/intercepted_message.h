@@ -10,11 +10,12 @@ namespace flotilla {
 /// A Raft message between two members that a proxy has received and not yet forwarded.
 struct InterceptedMessage {
     WireMessage message;
-    /// Forwards the message to its receiver. Returns false if its connection has been closed.
+    /// Forwards the message to its receiver. A result of false means that the message is lost,
+    /// because its connection or stream has been closed.
     std::function<bool()> forward;
-    /// Discards the message, and gives the sender the HTTP response that it is waiting for, if any.
-    /// If `isLinkCut` is true or the message is a snapshot, a waiting sender sees a broken
-    /// connection instead.
+    /// Discards the message. If the sender is waiting for an HTTP response, it normally gets one
+    /// that reports success. If `isLinkCut` is true or the message is a snapshot, the waiting
+    /// sender sees a broken connection instead.
     std::function<void(bool isLinkCut)> discard;
 };
 
@@ -24,8 +25,8 @@ struct DiallerIdentity {
     std::uint16_t toPort = 0;
     /// The etcd member id in the dialler's HTTP request; 0 if the request does not name one.
     std::uint64_t memberId = 0;
-    /// The server that has opened the connection; empty until it has been looked up. Holds an id
-    /// for which isServer() is false if the dialler is not a member.
+    /// The server that has opened the connection; empty until it has been looked up. If the lookup
+    /// finds no member, this holds a default NodeId, whose isServer() is false.
     std::optional<NodeId> server;
 };
 
@@ -35,8 +36,9 @@ struct ProxyCallbacks {
     /// Called when bytes cannot be decoded, with a text that says where and why. The proxy forwards
     /// those bytes unchanged.
     std::function<void(const std::string &)> onDecodeError;
-    /// Returns true if a cut link blocks the connection's data other than Raft messages. If
-    /// `isStream` is true, the data flows only to the dialler, so only that direction counts.
+    /// Returns true if a cut link blocks the dialler's connection. The proxy asks this before it
+    /// forwards a stream heartbeat, or a request without a Raft message. If `isStream` is true,
+    /// only the link towards the dialler counts, because a stream's data flows in that direction.
     std::function<bool(DiallerIdentity &, bool isStream)> isLinkCut;
 };
 

@@ -30,7 +30,8 @@ struct Member {
     std::string name;
     QString folder;
     Identity identity;
-    /// The peer URL that the other members use. It points to the proxy, if there is a proxy.
+    /// The peer URL at which the other members reach this member. It points to `proxy`, unless
+    /// `proxy` is null.
     QString peerUrl;
     quint16 clientPort = 0; ///< 0 if the port is not known.
     quint16 peerPort = 0;

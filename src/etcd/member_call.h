@@ -32,8 +32,8 @@ struct MemberReply {
 /// One HTTP request to a port of 127.0.0.1, on its own connection. The object deletes itself after
 /// finished().
 ///
-/// QNetworkAccessManager is not used, because it resends a request when the connection closes, and
-/// queues requests behind each other.
+/// This class uses a plain socket, so that the request is sent at once, and at most once.
+/// QNetworkAccessManager would queue requests, and resend a request when the connection closes.
 class MemberCall : public QObject {
     Q_OBJECT
 

@@ -14,9 +14,9 @@ namespace flotilla {
 struct MemberOutputLine {
     OutputLine::Level level = OutputLine::Level::Info;
     QDateTime time; ///< Invalid if the line has no timestamp.
-    QString text;   ///< The log message, followed by its fields as key=value.
+    QString text;   ///< The log message and most of its fields as key=value; cut if very long.
     QString raw;
-    QString exitReason; ///< The error message if this line reports a fatal error; otherwise empty.
+    QString exitReason; ///< The error message if this line says why the member exits, or else "".
 
     /// Parses a JSON log line. Any other line, such as part of a Go panic, is kept as plain text.
     [[nodiscard]] static MemberOutputLine parse(const QByteArray &bytes);
@@ -28,7 +28,7 @@ public:
     explicit MemberOutput(QString file) : m_file(std::move(file)) {}
 
     [[nodiscard]] const QString &file() const { return m_file; }
-    /// Returns the whole lines that were written since the last call.
+    /// Returns the complete, non-empty lines that were written since the last call or skipToEnd().
     [[nodiscard]] std::vector<MemberOutputLine> readNewLines();
     /// Skips the output written so far, and clears the exit reason. Call this before each start of
     /// the member.
@@ -40,7 +40,7 @@ private:
     QString m_file;
     qint64 m_readOffset = 0;
     QString m_exitReason;       ///< The first exit reason found in the output.
-    QString m_firstNonJsonLine; ///< The first line that is not JSON.
+    QString m_firstNonJsonLine; ///< The first line that is neither JSON nor the exit status.
     QString m_exitStatusLine;   ///< For example "exit status 1".
 };
 

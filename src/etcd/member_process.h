@@ -27,9 +27,9 @@ public:
     ~MemberProcess() override;
 
     /// Starts the server in the folder of `logFile`, and appends its output to that file. Later
-    /// emits started(), or ended() if the start fails.
+    /// emits started(), or ended() if the wrapper shell cannot be started.
     void start(const QString &program, const QStringList &arguments, const QString &logFile);
-    /// Kills the server and waits until it has exited. Does not emit ended().
+    /// Kills the server and waits up to 5 s for it to exit. Does not emit ended().
     void killAndWait();
     /// Returns the server's process id, or 0 if the server is not running.
     [[nodiscard]] qint64 pid() const { return m_pid; }

@@ -10,8 +10,8 @@ namespace flotilla {
 namespace {
 
 constexpr std::chrono::seconds kMemberGetTimeout{5};
-/// The timeout for POST requests. It is longer than a member's own timeouts, so that the member
-/// answers first. If Flotilla gave up first, the outcome of the request would be unknown.
+/// The timeout for POST requests. It is longer than a member's own timeouts, so that a running
+/// member answers first. If Flotilla gave up first, the outcome of the request would be unknown.
 constexpr std::chrono::seconds kMemberPostTimeout{120};
 
 std::uint64_t memberIdFromJson(const QJsonValue &hex)
@@ -119,9 +119,9 @@ void MemberRequests::requestStatus(quint16 port, const ReplyHandler &done)
     get(port, "/debug/vars", done);
 }
 
-/// Reads the index from the maintenance status, because "applied" in /debug/vars also counts
-/// entries that were merely handed to the store. If that request is refused, falls back to
-/// /metrics, which is larger but needs no login.
+/// Reads the applied index from etcd's maintenance/status request. The value "applied" in
+/// /debug/vars is not used, because it counts an entry before the store has applied it. If the
+/// member answers with an error, falls back to /metrics, which is larger but needs no login.
 void MemberRequests::requestAppliedIndex(quint16 port,
                                          const std::function<void(std::uint64_t)> &done)
 {

@@ -25,9 +25,9 @@ namespace flotilla {
 struct CallResult {
     /// Fail is used only if the call has certainly had no effect.
     Outcome outcome = Outcome::Unknown;
-    /// On success, the value that a get has read, or "ok" for a write, or "no" for a
-    /// compare-and-swap that did not match, as in Flotilla's own key-value store. On failure, the
-    /// reason.
+    /// The result, in the same form as in Flotilla's own key-value store. A get gives the value
+    /// that it has read, and a write gives "ok". A compare-and-swap that did not match gives "no".
+    /// If `outcome` is not Ok, this holds the reason instead.
     std::string value;
     bool isAnswered = false; ///< True if the member replied, even with an error.
     bool wasSent = false;

@@ -123,8 +123,8 @@ void PeerConnection::forwardHeldRequest()
         write(m_targetSocket, std::exchange(m_heldRequestBytes, {}));
 }
 
-/// Hands a message to the callback ProxyCallbacks::onMessage, to be forwarded or discarded later.
-/// The message is lost if the dialler has disconnected by then.
+/// Hands `message` to the callback ProxyCallbacks::onMessage, which arranges for it to be forwarded
+/// or discarded. The message is lost if the dialler disconnects before that happens.
 void PeerConnection::handMessageToCallback(WireMessage message, std::function<bool()> forward,
                                            std::function<void(bool)> discard)
 {
@@ -196,8 +196,8 @@ void PeerConnection::interceptSnapshot()
         return;
     }
     m_isSnapshotHandedOver = true;
-    // Stop reading until the message is forwarded or discarded. The upload then continues, or the
-    // sender sees a broken connection.
+    // Stop reading from the dialler until the MsgSnap is forwarded or discarded. Forwarding lets
+    // the upload of the database continue. Discarding closes the connection.
     disconnect(m_diallerSocket, &QTcpSocket::readyRead, this, &PeerConnection::readRequests);
     m_diallerSocket->setReadBufferSize(HttpReader::kMostHeadBytes);
     const auto goOn = [this, forward] {
@@ -263,9 +263,9 @@ void PeerConnection::readStream(const std::string &bytes)
     writeHttpChunkToDialler(m_streamReader->takeUndecodedBytes());
 }
 
-/// Forwards a stream's own heartbeat, unless the link is cut. Three heartbeats span etcd's read
-/// timeout of 5 s, so the connection is closed when three in a row are dropped. Some versions of
-/// etcd would keep a silent stream open.
+/// Forwards a stream's keep-alive heartbeat, or drops it if the link is cut. Closes the connection
+/// after three drops in a row, which take as long as etcd's read timeout of 5 s. The proxy does
+/// this itself, because some versions of etcd would keep the silent stream open.
 void PeerConnection::forwardStreamHeartbeat(const std::string &bytes)
 {
     m_droppedStreamHeartbeats =

@@ -59,17 +59,17 @@ private:
     /// The bytes of a request without a Raft message, held back while the link is cut.
     std::string m_heldRequestBytes;
     QTimer m_heldRequestRetryTimer;
-    int m_droppedStreamHeartbeats =
-        0; ///< The number of stream heartbeats dropped since the link was cut.
+    /// The number of stream heartbeats that were dropped in a row because the link was cut.
+    int m_droppedStreamHeartbeats = 0;
     RequestKind m_requestKind = RequestKind::Other;
-    /// The received bytes of a request that carries a Raft message and is not yet forwarded.
+    /// Collects the received bytes of a request that carries a Raft message.
     std::string m_rawRequest;
-    std::string m_requestBody; ///< The body of the request in m_rawRequest.
+    std::string m_requestBody; ///< Collects a request's body until its Raft message is decoded.
     /// True while the rest of a snapshot request is forwarded as it arrives.
     bool m_isForwardingSnapshot = false;
     /// True once the MsgSnap of the current request has been passed to handMessageToCallback().
     bool m_isSnapshotHandedOver = false;
-    /// The number of messages passed to handMessageToCallback() that are not yet forwarded or discarded.
+    /// The number of intercepted messages that are not yet forwarded or discarded.
     int m_undecidedMessageCount = 0;
     unsigned m_streamCount = 0; ///< The number of streams that have been opened on this connection.
     /// Parses the response of a stream request; empty while no stream is open.

@@ -16,7 +16,8 @@ class PeerProxy : public QObject {
     Q_OBJECT
 
 public:
-    /// Stores `callbacks`. Everything that they use must exist before the first connection arrives.
+    /// Stores `callbacks`. They are not called until a connection arrives, so the objects that they
+    /// use need not exist before then.
     explicit PeerProxy(ProxyCallbacks callbacks) : m_callbacks(std::move(callbacks)) {}
 
     /// Listens on `port` of 127.0.0.1 (0 chooses a free port), and forwards each connection to

@@ -13,7 +13,7 @@ namespace flotilla {
 /// The two kinds of long-lived HTTP stream that each member opens to every other member.
 enum class PeerStreamKind {
     Append, ///< The "msgapp" stream: carries MsgApp, in a short form where possible.
-    Message ///< The "message" stream: carries the other message types, except MsgSnap.
+    Message ///< The "message" stream: carries mainly the other message types, but no MsgSnap.
 };
 
 /// One frame of a stream: a Raft message, or a heartbeat that keeps the stream alive.

@@ -20,8 +20,9 @@ what::Remark noteOf(const std::string &text)
     return note;
 }
 
-/// Returns the conflict hint for a log that has rejected the entries after `previous`. etcd's own
-/// hint does not contain this information.
+/// Computes the conflict hint with which a follower rejects an AppendEntries. `log` is the
+/// follower's log, and `previous` is the request's prevLogIndex. etcd's rejection carries a
+/// different kind of hint, which cannot be used here.
 Conflict conflictAt(const Log &log, Index previous)
 {
     return log.has(previous) ? Conflict{log.firstIndexOfTermAt(previous), log.termAt(previous)}
@@ -137,8 +138,8 @@ std::optional<Message> Recorder::toTraceMessage(const WireMessage &wire, NodeId 
             append.entries.push_back(m_catalog.toLogEntry(entry));
         return with(std::move(append));
     }
-    // A heartbeat names no log entry. Use its commit index as the previous index, because the
-    // receiver is known to have that entry.
+    // An etcd heartbeat has no prevLogIndex. Use its commit index instead, because the receiver is
+    // known to have the entry at that index.
     case WireType::Heartbeat: {
         const Index commit = toIndex(wire.commit);
         return with(AppendEntries{commit, server(from).log.termAt(commit), {}, commit});
@@ -146,7 +147,8 @@ std::optional<Message> Recorder::toTraceMessage(const WireMessage &wire, NodeId 
     case WireType::AppResp:
         if (wire.reject)
             return with(AppendEntriesReply{false, {}, conflictAt(server(from).log, index)});
-        // etcd answers with index 0 to inform a leader that its term is over.
+        // Index 0 counts as a failure. etcd sends such an answer to tell an old leader that its
+        // term is over.
         return with(AppendEntriesReply{index.value != 0, index, {}});
     case WireType::HeartbeatResp:
         return with(AppendEntriesReply{true, server(from).status.commitIndex, {}});
@@ -214,14 +216,14 @@ void Recorder::inferSenderState(NodeId from, const WireMessage &wire)
         return; // A later message has overtaken this one on another connection.
     if (wire.type == WireType::Vote || wire.type == WireType::PreVote) {
         const Status &known = server(from).status;
-        // A trace may begin with a member that has saved its vote for itself, but is not yet
-        // recorded as a candidate.
+        // A saved vote for itself does not prove that the member's election is recorded. A trace
+        // may begin with a follower that has such a vote and knows no leader.
         const bool hasStood =
             known.votedFor == from && (known.role != Role::Follower || server(from).leader);
         const bool isKnown =
             wire.term == known.currentTerm.value && (hasStood || wire.type == WireType::PreVote);
-        // The election is already known from a request to another member, or from the sender's
-        // status.
+        // Do not record the same election twice. An earlier vote request or the sender's polled
+        // status may already have revealed it.
         if (isKnown)
             return;
         inferCandidateLog(from, wire);
@@ -283,9 +285,10 @@ bool Recorder::beginsPreVoteRound(NodeId from, const WireMessage &preVote)
     return isNew;
 }
 
-/// Records that `leader` has won the election for `term`, unless that is already recorded.
-/// `knownCommit` is the commit index in the message that revealed the leader, or 0 without such a
-/// message. The recorded event raises the leader's commit index to it, within the known log.
+/// Records that `leader` has won the election for `term`, unless that is already recorded. The
+/// event also raises the leader's commit index to `knownCommit`, but not beyond the end of its
+/// known log. `knownCommit` comes from the message that revealed the leader; it is 0 if there was
+/// no such message.
 void Recorder::inferLeader(NodeId leader, std::uint64_t term, Index knownCommit)
 {
     Status status = server(leader).status;
@@ -326,9 +329,9 @@ void Recorder::inferSentEntries(NodeId leader, const WireMessage &wire)
             recordProposal(leader, m_catalog.toLogEntry(entry));
 }
 
-/// Advances the leader's commit index to `upTo`, if that entry is from the leader's current term
-/// and inferExternalMembersEntries() succeeds. Entries of earlier terms are committed only together with such an
-/// entry (§5.4.2).
+/// Advances the leader's commit index to `upTo`, but not beyond the end of its known log. Does
+/// nothing if the entry there is from an earlier term (§5.4.2). Also does nothing if
+/// inferExternalMembersEntries() cannot tell which majority has the entry.
 void Recorder::commit(NodeId leader, Index upTo)
 {
     Status status = server(leader).status;

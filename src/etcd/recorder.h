@@ -24,7 +24,7 @@ namespace flotilla {
 ///
 /// Members do not report their steps, so the recorder infers the steps from their messages. An
 /// answer shows that a request was handled, and how. An AppendEntries shows the leader's log and
-/// commit index. A request therefore stays in flight in the trace until it is answered.
+/// commit index. A request therefore usually stays in flight in the trace until it is answered.
 class Recorder {
 public:
     /// The first id for messages that are left out of the trace.
@@ -55,8 +55,8 @@ public:
     /// Returns the server that has or had this etcd member id, or nothing if the id is unknown.
     [[nodiscard]] std::optional<NodeId> serverOfMemberId(std::uint64_t memberId) const;
     [[nodiscard]] std::uint32_t sentCount() const { return m_traceState->lastId(); }
-    /// Describes the first event that contradicted the earlier events and was left out of the
-    /// trace. Returns nothing if there was no such event.
+    /// Describes the first inferred event that contradicted the trace. Such events are left out of
+    /// the trace. Returns nothing if there was no contradiction.
     [[nodiscard]] const std::optional<std::string> &firstInconsistency() const
     {
         return m_firstInconsistency;
@@ -74,13 +74,13 @@ public:
     /// another server.
     std::optional<NodeId> recordCreated(const std::string &name);
     /// Records that the member is down, with the state that is on its disk. If the disk cannot be
-    /// read, the member keeps its last known state.
+    /// read or has been emptied, the member keeps its last known state.
     void recordCrash(NodeId member);
-    /// True if the disk of a member that is down lacks committed entries or the term that the
-    /// member had.
+    /// True if the member's disk lacks entries that the member had committed, or has a lower term
+    /// than the trace shows. False if the disk cannot be read. Call this while the member is down.
     [[nodiscard]] bool hasLostData(NodeId member) const;
-    /// Records that a member is running although Flotilla has not started it. The recorder sees
-    /// neither the disk of such an external member nor the messages that it sends.
+    /// Records that a member is running although Flotilla has not started it. Such a member is
+    /// called external. The recorder cannot read its disk, and the trace omits its messages.
     void recordExternalStart(NodeId member);
     [[nodiscard]] bool isExternal(NodeId member) const
     {
@@ -98,11 +98,11 @@ public:
     /// committed.
     void recordApplied(NodeId member, Index upTo);
     /// Examines a line of the member's log output. If the line says that the member ignored a vote
-    /// request, records that request as received.
+    /// request, records the matching unanswered request as received, if there is one.
     void recordOutputLine(NodeId member, const QString &line);
-    /// Resolves forwarded messages that have been unanswered for too long. A message counts as
-    /// handled if it explains new entries on the receiver's disk, and otherwise as dropped. Call
-    /// this several times per second.
+    /// Resolves forwarded messages that have been unanswered for too long. A message is recorded as
+    /// dropped, unless the receiver's disk shows that its new entries were stored. Messages to a
+    /// paused member keep waiting. Call this several times per second.
     void expireUnconfirmedDeliveries();
 
     /// Returns the id of the client `name`, and adds the client if it is new. If there are too many
@@ -132,7 +132,7 @@ private:
     };
 
     /// One round of pre-vote requests, in which a pre-candidate sends one request to each other
-    /// member.
+    /// voter.
     struct PreVoteRound {
         std::uint64_t term = 0;
         Instant since;
@@ -155,9 +155,9 @@ private:
 
     // These functions infer the sender's state from a message.
     void inferSenderState(NodeId from, const WireMessage &wire);
-    /// Adds a pre-vote request to the sender's round, and returns true if the request begins a new
-    /// round. Rounds are tracked because a request may be intercepted after its round has ended,
-    /// and must not count as a new timeout then.
+    /// Adds `preVote` to the sender's current PreVoteRound, or begins a new round with it. Returns
+    /// true if it begins a new round. Only such a request shows a new election timeout; the other
+    /// requests may be intercepted after their round has ended.
     bool beginsPreVoteRound(NodeId from, const WireMessage &preVote);
     void inferLeader(NodeId leader, std::uint64_t term, Index knownCommit);
     void recordElectionStart(NodeId member, Status &status, std::uint64_t term);
@@ -166,8 +166,8 @@ private:
     void updateLeaderPeers(NodeId leader, Status &status) const;
 
     // recorder_answers.cpp: infers from an answer how the request was handled.
-    /// Records the pending requests from `requester` that `answer` shows `member` to have handled.
-    /// Returns true if `answer` is the response to a snapshot.
+    /// Uses `answer`, which `member` has sent to `requester`, to record which unconfirmed requests
+    /// `member` has handled. Returns true if `answer` is the response to a snapshot.
     bool inferHandledRequests(NodeId member, NodeId requester, const WireMessage &answer);
     [[nodiscard]] UnconfirmedDeliveries::iterator
     findAnsweredRequest(NodeId member, NodeId requester, const WireMessage &answer);
@@ -176,8 +176,9 @@ private:
     void recordEntriesStored(NodeId member, const UnconfirmedDelivery &request, Status status);
     void recordSnapshotInstalled(NodeId member, const UnconfirmedDelivery &request, Status status);
     void recordHandledWithoutAnswer(NodeId member, const UnconfirmedDelivery &message);
-    /// Records `message` as handled if it explains new entries in `saved`, the log on the member's
-    /// disk. Returns true if the message was recorded.
+    /// Records `message` as handled if its entries or its snapshot are in `saved`, the log on the
+    /// member's disk, but not yet in the trace. A message from an earlier term than the member's
+    /// does not count. Returns true if the message was recorded.
     bool recordHandledIfOnDisk(NodeId member, const UnconfirmedDelivery &message, const Log &saved);
     [[nodiscard]] bool bringsNewTerm(NodeId member, const WireMessage &wire) const;
     void inferHandledUpToTerm(NodeId member, std::uint64_t term);
@@ -193,7 +194,8 @@ private:
     void inferEntriesFromDisk(NodeId member, const Log &saved);
     void injectMissingEntries(NodeId member, Index upTo, const Log &source, NodeId from, Term term);
     /// Infers which external members must have the entries of `log` up to the index `committed`.
-    /// Returns false if it remains unknown which majority has these entries.
+    /// Returns false if the commit depends on external members, and the trace cannot show which of
+    /// them have these entries.
     bool inferExternalMembersEntries(const Log &log, Index committed, Term term);
 
     // recorder_status.cpp: infers changes from a polled status.
@@ -204,8 +206,8 @@ private:
                                const MemberStatus &earlier);
 
     // recorder_clients.cpp
-    /// Records that `member` has received a client's open request for the command `words`, if there
-    /// is such a request. Called when the member acts on that command.
+    /// Looks for a client's request with the command `words` that is in flight to `member`, and
+    /// records it as received. Called when the member acts on that command.
     void inferRequestReceived(NodeId member, std::string_view words);
     void inferWriteApplied(const OpenClientRequest &request);
 
@@ -219,11 +221,11 @@ private:
     std::map<Term, NodeId> m_leaderByTerm;
     NodeSet m_founders;
     NodeSet m_externalMembers;
-    std::map<NodeId, OpenClientRequest>
-        m_openRequestByClient; ///< The unanswered request of each client.
+    /// The unanswered request of each client that has one.
+    std::map<NodeId, OpenClientRequest> m_openRequestByClient;
     /// Each member's last polled status since its latest start.
     std::array<MemberStatus, kMaxServers> m_lastPolledStatus;
-    /// The messages that were sent but not yet forwarded, by id.
+    /// The traced messages between members that were sent but not yet forwarded, by id.
     std::map<std::uint32_t, WireMessage> m_notYetForwarded;
     std::vector<UnconfirmedDeliveries> m_unconfirmedByReceiver;
     std::vector<Instant> m_lastEventTimeByMember;

@@ -11,10 +11,11 @@ namespace {
 
 /// A member is expected to save the entries that it receives within this time.
 constexpr Duration kDiskSaveTimeout = Duration::millis(200);
-/// How long to wait for the answer to a vote request. A member answers such a request at once or
-/// not at all.
+/// How long to wait for the answer to a vote request, on top of three heartbeat intervals. A member
+/// answers such a request at once or not at all.
 constexpr Duration kVoteAnswerTimeout = Duration::seconds(2);
-/// If a running member has not answered within this time, its connection has lost the message.
+/// How long to wait for the answer to a request other than a vote request, on top of three
+/// heartbeat intervals. After this time, the connection is assumed to have lost the request.
 constexpr Duration kMemberAnswerTimeout = Duration::seconds(10);
 
 Index lastAppendedIndex(const WireMessage &append)
@@ -38,16 +39,18 @@ bool asksForVote(WireType type)
 
 } // namespace
 
-/// Returns true if the message would raise the member's term. The recorder waits for evidence of
-/// the new term, because the member may have ignored the message or never received it.
+/// Returns true if `wire` has a higher term than the member, and is not a granted pre-vote. Such a
+/// message is not recorded as handled until there is evidence of the new term. The member may have
+/// ignored the message, or never received it.
 bool Recorder::bringsNewTerm(NodeId member, const WireMessage &wire) const
 {
     const bool isPromise = wire.type == WireType::PreVoteResp && !wire.reject;
     return wire.term > server(member).status.currentTerm.value && !isPromise;
 }
 
-/// Uses evidence that the member has reached `term`. Pending messages that expect no answer are
-/// recorded as handled, unless they would raise the member's term beyond `term`.
+/// Called when the member is known to have reached `term`. Records its unconfirmed messages as
+/// handled, with two exceptions: messages that expect an answer, and messages that would raise the
+/// member's term beyond `term`. Does nothing while the member is paused.
 void Recorder::inferHandledUpToTerm(NodeId member, std::uint64_t term)
 {
     if (server(member).paused)
@@ -156,8 +159,8 @@ void Recorder::recordHandledWithoutAnswer(NodeId member, const UnconfirmedDelive
     const bool isOfTerm = wire.term == status.currentTerm.value;
     const bool isVote = wire.type == WireType::VoteResp && !wire.reject && isOfTerm
                         && status.role == Role::Candidate;
-    // Stop counting at a majority. The deciding vote ends the election, even though the evidence
-    // for that comes later.
+    // Do not count votes beyond a majority. The member ends its election at the deciding vote,
+    // although the recorder learns of that only later.
     if ((isVote || (isPromise && status.role == Role::PreCandidate))
         && !isMajorityOf(server(member).members, status.votesGranted))
         status.votesGranted.insert(message.from);
@@ -171,9 +174,9 @@ void Recorder::recordHandledWithoutAnswer(NodeId member, const UnconfirmedDelive
     recordReceive(member, message.id, status);
 }
 
-/// Finds the request that `answer` responds to, and records it as handled. A stream delivers its
-/// messages in order, so the answer also resolves the earlier pending requests of that stream.
-/// Those requests were either handled or lost.
+/// Finds the request that `answer` responds to, and records it as handled. Except for vote
+/// requests, also resolves earlier unconfirmed requests of the same type from `requester`. A stream
+/// delivers its messages in order, so those requests were either handled or lost.
 bool Recorder::inferHandledRequests(NodeId member, NodeId requester, const WireMessage &answer)
 {
     UnconfirmedDeliveries &pending = m_unconfirmedByReceiver[member.value];
@@ -188,8 +191,9 @@ bool Recorder::inferHandledRequests(NodeId member, NodeId requester, const WireM
     if (found != pending.end()) {
         const auto isOther = [&, id = found->id,
                               type = found->wire.type](const UnconfirmedDelivery &other) {
-            // etcd sends one answer for several AppendEntries that it handles together, so an
-            // AppendEntries without new entries may get no answer.
+            // The answer to a heartbeat also resolves an earlier AppendEntries without new entries.
+            // That request may never get its own answer, because etcd sends one answer for several
+            // AppendEntries that it handles together.
             const Log &log = server(member).log;
             const bool isNoNews =
                 type == WireType::Heartbeat && other.wire.type == WireType::App
@@ -250,8 +254,8 @@ Recorder::findAnsweredRequest(NodeId member, NodeId requester, const WireMessage
                    && (answer.reject ? request.wire.index : lastAppendedIndex(request.wire).value)
                           == answer.index;
         });
-        // An AppendEntries that begins before the member's commit index is answered with that
-        // index.
+        // If the prevLogIndex of an AppendEntries is below the member's commit index, etcd answers
+        // with the commit index.
         consider(WireType::App, [&](const UnconfirmedDelivery &request) {
             return ofTerm(request) && !answer.reject && request.wire.index < answer.index
                    && toIndex(answer.index) == server(member).status.commitIndex;
@@ -262,8 +266,9 @@ Recorder::findAnsweredRequest(NodeId member, NodeId requester, const WireMessage
     return found;
 }
 
-/// Records how `member` handled `request`. `answer` shows the member's term and whether the member
-/// agreed, but it may be the answer to a later request.
+/// Records how `member` handled `request`, or records `request` as dropped if it seems to have been
+/// lost. `answer` shows the member's term and whether the member agreed. It may be the answer to a
+/// later request.
 void Recorder::recordAnsweredRequest(NodeId member, const UnconfirmedDelivery &request,
                                      const WireMessage &answer)
 {

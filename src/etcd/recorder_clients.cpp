@@ -35,9 +35,11 @@ void Recorder::inferRequestReceived(NodeId member, std::string_view words)
         recordReceive(member, found->second.id, status);
 }
 
-/// Records the commit and the application of a successful write, because a member answers a write
-/// only after applying it. The write's entry is taken to be the first matching entry that was
-/// uncommitted when the request was sent. The real entry may be a later one.
+/// Records that a successful write was committed and applied, as far as the trace allows. This is
+/// safe, because a member answers a write only after applying it.
+///
+/// The write's log index is not known. This function takes the first entry with the same command
+/// after `request.commitIndexAtSend`, although the real entry may be a later one.
 void Recorder::inferWriteApplied(const OpenClientRequest &request)
 {
     const ServerView &member = server(request.member);
@@ -49,7 +51,8 @@ void Recorder::inferWriteApplied(const OpenClientRequest &request)
         at = at.next();
     if (!member.log.has(at))
         return;
-    // The answer may come before the message that shows the commit.
+    // A leader's answer to the client may arrive before any Raft message shows the commit. Record
+    // the commit now if a majority is known to have the entry.
     const NodeSet holders = member.members.voters.where(
         [&](NodeId id) { return id == member.id || member.status.matchIndex.at(id.value) >= at; });
     if (leads && isMajorityOf(member.members, holders))
@@ -58,8 +61,9 @@ void Recorder::inferWriteApplied(const OpenClientRequest &request)
         recordApplied(member.id, at);
 }
 
-/// Records the result of the client's open request. If the request's arrival has not been recorded
-/// yet, it is recorded together with the answer.
+/// Records the result of the client's open request. If the member has answered and is still up,
+/// also records the answer, and the request's arrival if the trace lacks it. Otherwise, a request
+/// that is still in flight is recorded as dropped.
 void Recorder::recordClientResult(NodeId client, const CallResult &result)
 {
     const auto step = sameTimestampScope();

@@ -55,8 +55,8 @@ void Recorder::inferLeaderEntries(NodeId leader, Index upTo)
         recordProposal(leader, saved->at(next));
 }
 
-/// Uses evidence that the member's log matches the log of `leader`, the leader of `term`, up to
-/// `upTo`. Records the entries that the member lacks in the trace.
+/// Records missing entries of the member's log, up to the index `upTo`. Called when that part of
+/// the log is known to match the log of `leader`, the leader of `term`.
 void Recorder::inferLogFromLeader(NodeId member, Index upTo, NodeId leader, Term term)
 {
     const ServerView &known = server(member);
@@ -69,8 +69,8 @@ void Recorder::inferLogFromLeader(NodeId member, Index upTo, NodeId leader, Term
         injectMissingEntries(member, upTo, *saved, leader, term);
 }
 
-/// Reads a candidate's log from its disk if the trace lacks the last entry that its vote request
-/// names.
+/// Completes a candidate's log in the trace. The vote request `request` names the candidate's last
+/// entry. If the trace lacks that entry, the missing entries are read from the candidate's disk.
 void Recorder::inferCandidateLog(NodeId member, const WireMessage &request)
 {
     const Index last = toIndex(request.index);
@@ -79,8 +79,9 @@ void Recorder::inferCandidateLog(NodeId member, const WireMessage &request)
             inferEntriesFromDisk(member, saved->prefix(last));
 }
 
-/// Records the entries on a member's disk that no message has shown. A leader has appended them
-/// itself; any other member has received them from the leader of their term.
+/// Records the entries on a member's disk that no message has shown. A leader is taken to have
+/// appended them itself, unless the disk has entries of a later term. Otherwise the member is taken
+/// to have received them from a leader.
 void Recorder::inferEntriesFromDisk(NodeId member, const Log &saved)
 {
     const ServerView &known = server(member);
@@ -89,8 +90,9 @@ void Recorder::inferEntriesFromDisk(NodeId member, const Log &saved)
             recordProposal(member, saved.at(next));
         return;
     }
-    // Start with an arbitrary sender, in case no leader is known. That happens, for example, if an
-    // initial member has recreated its first entries.
+    // Choose the sender of the injected entries: a known leader if possible, or else an arbitrary
+    // server. No leader is known if, for example, an initial member has itself recreated the first
+    // entries of its log.
     NodeId from = Names::serverId((member.value + 1U) % m_traceState->servers().size());
     const Term term = std::max(saved.lastTerm(), known.status.currentTerm);
     for (const auto &[ofTerm, leader] : m_leaderByTerm)
@@ -129,9 +131,9 @@ void Recorder::injectMissingEntries(NodeId member, Index upTo, const Log &source
         recordReceive(member, id, status);
 }
 
-/// Infers the entries of external members (those that Flotilla has not started), whose answers the
-/// recorder does not see. If the commit of an entry needs all of them for a majority, then they all
-/// have that entry.
+/// Infers the entries of external members, which are those that Flotilla has not started. The
+/// recorder does not see their answers. But a majority of the voters has the committed entry. If
+/// that majority is impossible without every external voter, then they all have the entry.
 bool Recorder::inferExternalMembersEntries(const Log &log, Index committed, Term term)
 {
     if (m_externalMembers.empty())
@@ -162,8 +164,8 @@ void Recorder::recordCrash(NodeId member)
 {
     const ServerView &known = server(member);
     const auto disk = m_callbacks.disk(member);
-    // If the data folder was deleted while the member was running, the disk does not show what the
-    // member had saved.
+    // Ignore an empty log on the disk if the trace shows that the member has entries. Its data
+    // folder was then deleted while the member was running.
     const bool isThere = disk && (disk->lastIndex() > 0 || known.log.lastIndex() == Index{});
     const auto saved = isThere && !isExternal(member) ? logOf(*disk) : std::nullopt;
     for (const UnconfirmedDelivery &message :

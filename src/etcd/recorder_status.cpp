@@ -4,9 +4,10 @@
 
 namespace flotilla {
 
-/// A status may be ahead of messages that are still to be read, and those messages give more
-/// detail. Most changes are therefore recorded only if the previous status agrees. The exceptions
-/// are a new role other than leader, and the leader of a single-member cluster.
+/// Records most changes only after two polls in a row have shown them. A status can be newer than
+/// the intercepted messages, and waiting lets those messages record the change in more detail. One
+/// poll is enough in some cases, such as a change to a role other than leader, or the progress of
+/// the leader of a single-member cluster.
 void Recorder::recordStatus(NodeId member, const MemberStatus &status, Instant requestedAt)
 {
     const ServerView &known = server(member);
@@ -96,8 +97,9 @@ void Recorder::inferLeaderProgress(NodeId leader, const MemberStatus &status,
     commit(leader, toIndex(earlier.commit));
 }
 
-/// Records a member's vote, entries and commit index from its status. This is needed because the
-/// recorder sees neither the messages of an external leader nor answers to a leader that is down.
+/// Records a member's vote, entries and commit index from its status. Messages do not always show
+/// these: the recorder sees no messages from a leader that Flotilla has not started, and no answers
+/// to a leader that is down.
 void Recorder::inferFollowerProgress(NodeId member, const MemberStatus &status,
                                      const MemberStatus &earlier)
 {

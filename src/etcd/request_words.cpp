@@ -75,15 +75,16 @@ std::string putWords(std::string_view bytes)
     return callText({Call::Kind::Put, fieldBytesCopy(put, 1), fieldBytesCopy(put, 2), {}});
 }
 
-/// Describes an etcd v2 request, such as "PUT /0/version". Members still use v2 requests to publish
-/// information about themselves.
+/// Describes an etcd v2 request, such as "PUT /0/version". Members of some etcd versions still use
+/// v2 requests to publish information about themselves.
 std::string v2RequestWords(const std::map<std::uint64_t, WireField> &request)
 {
     return fieldBytesCopy(request, 2) + ' ' + fieldBytesCopy(request, 3);
 }
 
-/// Describes a transaction. One equality comparison plus one put of the same key is shown as a
-/// `cas` command, and anything else as "txn".
+/// Describes an encoded etcd transaction. Returns a `cas` command if the transaction is just a
+/// compare-and-swap: it checks that a key has a given value or does not exist, and then puts that
+/// key. Returns "txn" for other transactions.
 std::string txnWords(std::string_view bytes)
 {
     constexpr std::uint64_t kValue = 3; // The comparison target VALUE in etcd's protocol.

@@ -44,8 +44,8 @@ public:
     /// ids.
     void enqueue(std::uint32_t id, NodeId from, NodeId to, InterceptedMessage intercepted);
 
-    /// Returns the link settings: cuts, delays and loss rates. After setManual(true), all new
-    /// messages are held.
+    /// Returns the link settings: cuts, delays and loss rates. After setManual(true), new messages
+    /// are held unless they are dropped.
     [[nodiscard]] LinkTable &links() { return m_links; }
     [[nodiscard]] const LinkTable &links() const { return m_links; }
     /// Drops the queued messages whose links are cut. Call this after a change to links().
@@ -53,8 +53,9 @@ public:
     /// Holds the queued and future messages of `link`, or releases them if `held` is false.
     void hold(Link link, bool held);
     [[nodiscard]] const std::set<Link> &heldLinks() const { return m_heldLinks; }
-    /// Sets the timer for the next due message. Call this when the clock's speed has changed. While
-    /// the clock is stopped, messages are forwarded only by release() and releaseAll().
+    /// Sets the timer for the next due message, or stops the timer if the clock is stopped. Call
+    /// this when the clock's speed has changed. release() and releaseAll() work even while the
+    /// clock is stopped.
     void updateTimer();
 
     /// Returns the messages that are neither forwarded nor dropped yet, by id.
@@ -77,7 +78,7 @@ private:
     Listener m_listener;
     LinkTable m_links;
     std::map<std::uint32_t, QueuedMessage> m_queued;
-    std::map<Link, Instant> m_lastDueByLink; ///< The due time of each link's latest message.
+    std::map<Link, Instant> m_lastDueByLink; ///< The latest due time that enqueue() set, per link.
     std::set<Link> m_heldLinks;
     QTimer m_timer;
     std::mt19937_64 m_random;

@@ -62,7 +62,8 @@ private:
     Names m_names;
     ClusterView m_view;
     std::vector<RaftOptions> m_options;
-    /// Empty until all members have replied or failed, and at least one has replied.
+    /// Records the timeline. Empty until the first poll of all members has finished, and at least
+    /// one member has replied.
     std::optional<TimelineRecorder> m_recorder;
     std::optional<Chronicler> m_chronicler; ///< Created together with m_recorder.
     std::deque<FeedLine> m_feed;

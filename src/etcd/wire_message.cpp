@@ -83,7 +83,7 @@ std::variant<WireIndexAndTerm, DecodeError> readSnapshotMetadata(const WireField
     CheckedFieldReader part(from.bytes, from.payloadOffset);
     while (part.next())
         switch (part.field().number) {
-        case 1: // conf_state is skipped, because the log has the same information.
+        case 1: // Skip conf_state, the member list, because the log has the same information.
             break;
         case 2:
             part.readValue(snapshot.index);
