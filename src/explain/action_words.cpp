@@ -290,8 +290,8 @@ std::string settingValueWords(const std::string &name, const std::string &value)
 {
     if (name != "loss" && name != "dup" && name != "reorder")
         return readableDurations(value);
-    // Multiply by 100 by moving the decimal point in the text, because the C library would parse a
-    // fraction according to the user's locale.
+    // Turn the fraction into a percentage by moving the decimal point in the text. Parsing it with
+    // the C library would depend on the user's locale.
     const std::size_t point = std::min(value.find('.'), value.size());
     std::string digits = value.substr(std::min(point + 1, value.size()));
     digits.resize(std::max<std::size_t>(digits.size(), 2), '0');

@@ -20,15 +20,16 @@ struct ActionLine;
 /// "Undo:". For `link S1 S2 down`, it returns "cut the link between S1 and S2".
 ///
 /// `line` is the action as actionText() writes it into traces and stored branches. Text that is not
-/// a known action is returned as it is.
+/// a known action is only passed through plainText().
 [[nodiscard]] std::string actionWords(std::string_view line);
 
 /// Describes an action like actionWords(), but replaces a list of settings that is too long for a
 /// caption with their number, as in "change 4 settings".
 [[nodiscard]] std::string briefActionWords(std::string_view line);
 
-/// Extracts from the error `message` the reason why the action `line` was refused. Removes the
-/// scenario commands and the advice that are meant for the author of a scenario.
+/// Returns the reason why the action `line` was refused, taken from the error `message`. Such a
+/// message is written for the author of a scenario. So this function tries to remove the command at
+/// its start, and advice that suggests other scenario commands.
 [[nodiscard]] std::string refusalReason(std::string_view line, std::string message);
 
 } // namespace flotilla

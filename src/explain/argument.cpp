@@ -49,16 +49,16 @@ Argument::Group voteTallyGroup(const Majority &votes)
     return groupWithTally(votes, phrase("Argument", "%1 votes"));
 }
 
-/// Appends the group's term to its label. A group that the user asked about may belong to another
-/// term than the one in the headline.
+/// Appends the group's term to its label. The user may have asked about an old decision, whose term
+/// differs from the term that the headline names.
 Argument::Group withTermInLabel(Argument::Group group)
 {
     group.label = phrase("Argument", "%1 in term %2").arg(group.label, numeral(group.term));
     return group;
 }
 
-/// True if the fact is a failure, a recovery or a client's request that has the same timestamp as
-/// `view` but is not reflected in `view` yet.
+/// True if the fact `one` has the same timestamp as `view`, but `view` does not show its effect
+/// yet. This is checked only for a server's failure or recovery, and for a client's request.
 bool isActionAfterView(const StoryFact &one, const ClusterView &view)
 {
     if (one.at != view.now)
@@ -74,8 +74,8 @@ bool logReachesIndex(const ClusterView &view, NodeId server, Index at)
     return view.server(server) != nullptr && view.server(server)->log.lastIndex() >= at;
 }
 
-/// Returns the group for a commit that has just happened. If the leader's log has later entries,
-/// the label names the entry that was committed.
+/// Returns the group for a commit that has just happened. The label says so if the commit was
+/// decided by a no-op. Otherwise it gives the entry's index if the leader's log has later entries.
 Argument::Group recentCommitGroup(const Majority &copies, const fact::Committed &commit,
                                   const ServerView &leader)
 {
@@ -89,8 +89,9 @@ Argument::Group recentCommitGroup(const Majority &copies, const fact::Committed 
             .arg(talliesWords(talliesOf(copies.members, copies.servers)), numeral(commit.index))};
 }
 
-/// Returns one group for the majority of the most recent election or commit. Returns no group once
-/// kStepStaysOpenFor has passed, or once a step has begun that does not follow from that decision.
+/// Returns at most one group: the majority of the most recent election or commit. The group is left
+/// out when that decision is at least kStepStaysOpenFor old. It is also left out once the story has
+/// moved on to a step that is not a consequence of the decision.
 std::vector<Argument::Group> recentMajorityGroups(const ClusterView &view, const Timeline &timeline)
 {
     std::vector<Argument::Group> groups;
@@ -99,14 +100,16 @@ std::vector<Argument::Group> recentMajorityGroups(const ClusterView &view, const
         if (view.now - one.at >= kStepStaysOpenFor)
             return false;
         const auto *appended = one.as<fact::Appended>();
-        // Detect the next command even if it shares a step with the answer to the previous command.
+        // A newer command hides the majority of an earlier commit. Look for it in every fact,
+        // because it may share a story step with the answer to the previous command.
         const bool isNextCommand =
             appended ? appended->entry.type == fact::EntrySummary::Type::Command
                            && logReachesIndex(view, one.who, appended->entry.index)
                      : one.as<fact::SentCommand>() && !isActionAfterView(one, view);
         hasNextCommand = hasNextCommand || isNextCommand;
-        // These facts follow from the decision. That includes appending an entry that is not a
-        // command, because committing a membership change starts the change's next phase.
+        // These facts are consequences of the election or commit, so they do not end the search for
+        // it. Appending an entry that is not a command is among them, because the commit of a
+        // membership change starts the change's next phase.
         const bool follows =
             one.as<fact::Answered>() || one.as<fact::Violated>()
             || (appended && appended->entry.type != fact::EntrySummary::Type::Command);
@@ -116,8 +119,8 @@ std::vector<Argument::Group> recentMajorityGroups(const ClusterView &view, const
         const auto majority = majorityOfDecision(one);
         const auto *commit = one.as<fact::Committed>();
         const ServerView *leader = view.server(one.who);
-        // The view may show an earlier event with the same timestamp, before this decision was
-        // made.
+        // Several events can share a timestamp, so `view` may show the state before this election
+        // or commit. In that case, go on to older facts.
         if (!majority || leader == nullptr || leader->status.currentTerm != majority->term
             || (commit ? leader->status.commitIndex < commit->index : !leader->leads()))
             return !commit || majority;
@@ -144,8 +147,8 @@ void addVoterNotes(Argument &argument, const Timeline &timeline, const ClusterVi
     });
 }
 
-/// True until `leader` has committed an entry of its own term. If its log has no such entry, true
-/// until all peers that it can reach have begun to follow it.
+/// True if `leader` has not yet committed an entry of its own term. A leader without any entry of
+/// its term counts as new only while a reachable, active peer is still about to follow it.
 bool isNewLeader(const ClusterView &view, const ServerView &leader, ServerOptions options)
 {
     const Term term = leader.status.currentTerm;
@@ -175,8 +178,9 @@ void addCurrentVoteNotes(Argument &argument, const ClusterView &view, ServerOpti
     }
 }
 
-/// Adds a group each for the old and the new voters. The labels count how many of them have voted
-/// for the current candidate, or else have confirmed the leader's next entry to commit.
+/// Adds one group for the old voters and one for the new voters. During an election, the labels
+/// count the votes for a candidate. Otherwise they count the servers that have confirmed the
+/// leader's first uncommitted entry, or its last entry if all are committed.
 void addJointConsensusGroups(Argument &argument, const ClusterView &view)
 {
     const ServerView *leader = view.leader();
@@ -197,8 +201,8 @@ void addJointConsensusGroups(Argument &argument, const ClusterView &view)
     argument.groups.back().isHypothetical = true;
 }
 
-/// Returns a majority of `voters` that overlaps `stored` as little as possible. Within the overlap,
-/// the server `avoided` is chosen last.
+/// Returns a majority of `voters` that shares as few servers with `stored` as possible. If servers
+/// of `stored` are needed, the server `avoided` is the last choice among them.
 NodeSet leastOverlappingMajority(NodeSet voters, NodeSet stored, NodeId avoided)
 {
     NodeSet chosen = voters - stored;
@@ -277,7 +281,7 @@ void addMissingEntryEvidence(Argument &argument, const Timeline &timeline, std::
 }
 
 /// Returns the call of `violation` that was answered last, or nullptr if no call was answered. Its
-/// answer is the one that breaks linearizability; the earlier answers were consistent.
+/// answer is taken as the one that breaks linearizability.
 const CalledSpan *lastAnsweredCallOf(const Violation &violation)
 {
     const CalledSpan *last = nullptr;
@@ -312,7 +316,8 @@ Argument argumentOfLeader(const Timeline &timeline, std::uint64_t moment, NodeId
     if (const auto votes =
             electionMajorityOf(timeline, moment, leader, server->status.currentTerm)) {
         argument.groups = {withTermInLabel(voteTallyGroup(*votes))};
-        // This includes the voters whose vote arrived too late to be counted.
+        // Add a note for each server whose current vote is for the leader, even if that vote
+        // arrived too late to be counted.
         for (const ServerView &voter : view.servers)
             if (voter.id != leader && voter.status.currentTerm == votes->term
                 && voter.status.votedFor == leader)

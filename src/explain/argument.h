@@ -16,11 +16,11 @@ struct Argument {
     /// A set of servers that is drawn as one labelled group, usually a majority.
     struct Group {
         NodeSet servers;
-        /// The term that gives the group its colour; 0 for a neutral colour.
+        /// The term whose colour is used if the group is tinted; 0 for a neutral colour.
         Term term;
         std::string label;
-        /// True if the group has not decided anything yet, such as the voters of a future election
-        /// or the holders of an uncommitted entry.
+        /// True to mark the group as standing for a decision that has not been made. Examples are
+        /// the voters of a future election, and the holders of an uncommitted entry.
         bool isHypothetical = false;
 
         bool operator==(const Group &) const = default;
@@ -33,7 +33,8 @@ struct Argument {
 
         bool operator==(const Note &) const = default;
     };
-    /// A log entry to frame. If `server` is NodeId{}, the entry is in the row of leader_logs.db.
+    /// A log entry to frame in the drawing. If `server` is NodeId{}, the frame goes into the row
+    /// that shows the ledger (leader_logs.db), or the committed entries if there is no ledger.
     struct Cell {
         NodeId server;
         Index index;
@@ -58,9 +59,9 @@ struct Argument {
     bool operator==(const Argument &) const = default;
 };
 
-/// Returns the default annotations of a cluster state: the votes of a current election, and either
-/// the two voter sets of joint consensus or the majority of a recent election or commit. `timeline`
-/// may be null; recent elections and commits are then left out.
+/// Returns the default annotations of a cluster state. Notes show the votes of a current election.
+/// During joint consensus, two groups show the old and the new voters. Otherwise one group may show
+/// the majority of a recent election or commit. That group is left out if `timeline` is null.
 [[nodiscard]] Argument argumentOfState(const ClusterView &view, const Timeline *timeline,
                                        std::span<const RaftOptions> options = {});
 /// Returns annotations that show the majority that elected `leader`. They are empty if that server
@@ -68,13 +69,16 @@ struct Argument {
 [[nodiscard]] Argument argumentOfLeader(const Timeline &timeline, std::uint64_t moment,
                                         NodeId leader);
 /// Returns annotations that show which servers hold the entry at index `at` of the log of `server`.
-/// For a committed entry, they show the majority that committed it.
+/// For a committed entry, they show the majority that committed it, if that majority is known. They
+/// are empty if the log of `server` has no such entry.
 [[nodiscard]] Argument argumentOfEntry(const Timeline &timeline, std::uint64_t moment,
                                        NodeId server, Index at);
 /// Returns annotations that show why the committed entry at index `at` is safe: the majority that
 /// stored it, the majority of a later election (real or hypothetical), and the servers in both.
-/// They are empty if the commit is unknown, a rule is off, a server saves only to its cache, the
-/// members have changed, or a violation has occurred.
+///
+/// They are empty if the commit is unknown, or if this reasoning may not hold. It may not hold when
+/// a Raft rule is turned off or a server saves only to its cache. The same goes if the voters have
+/// changed since the commit, and after a violation.
 [[nodiscard]] Argument argumentOfSafety(const Timeline &timeline, std::uint64_t moment, Index at);
 /// Returns annotations that show the votes, majorities or entries that contradict each other in
 /// `violation`, as far as `timeline` still has them.

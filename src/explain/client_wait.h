@@ -8,15 +8,17 @@
 
 namespace flotilla {
 
-/// A headline that explains why a client's command has not reached a leader yet. Both texts are in
-/// the user's language.
+/// A headline that explains why a client has no answer to its command yet. Both texts are in the
+/// user's language.
 struct ClientWait {
     std::string title;
     std::string detail;
 };
 
-/// Explains the wait of the first client that is waiting for its retry timer, being redirected, or
-/// resending its command. Returns nothing if there is no such client.
+/// Explains the wait of the first client that is being redirected, is resending its command, or has
+/// to wait for its retry timer. Waiting for the answer of a reachable, active leader does not
+/// count, and a client whose timer is not running is skipped. Returns nothing if there is no such
+/// client.
 [[nodiscard]] std::optional<ClientWait> firstClientWaitOf(const ClusterView &view,
                                                           ServerOptions options);
 

@@ -9,7 +9,7 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the value to which `leader` initialised nextIndex when it was elected.
+/// Works out from the log of `leader` which value nextIndex had right after its election.
 Index initialNextIndexOf(const ServerView &leader)
 {
     const Log &log = leader.log;
@@ -25,8 +25,9 @@ bool hasMessageBetween(const ClusterView &view, NodeId one, NodeId other)
     });
 }
 
-/// True if the log comparison decides whether `voter` votes for `candidate`, from the sending of
-/// the RequestVote until the election ends. False if the term or an earlier vote decides instead.
+/// True if the vote of `voter` for `candidate` depends on comparing their logs, and not on the term
+/// or on an earlier vote. While the RequestVote is in flight, the answer is predicted. Afterwards,
+/// it is inferred from the voter's state, as long as the election lasts.
 bool isVoteDecidedByLogs(const ClusterView &view, const ServerView &candidate,
                          const ServerView &voter)
 {
@@ -87,7 +88,7 @@ std::vector<Argument::Cell> entriesDecidingVotes(const ClusterView &view)
             }
     }
     std::vector<Argument::Cell> cells;
-    compared.forEach([&](NodeId id) { // For an empty log, the first cell is framed.
+    compared.forEach([&](NodeId id) { // For an empty log, frame the empty cell at index 1.
         cells.push_back({id, std::max(view.server(id)->log.lastIndex(), Index{1})});
     });
     return cells;

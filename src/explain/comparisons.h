@@ -21,8 +21,10 @@ struct LogProbe {
     bool operator==(const LogProbe &) const = default;
 };
 
-/// Returns a probe for each follower whose log `leader` is currently repairing. A follower that
-/// only lacks the newest entries needs no repair.
+/// Returns a probe for each reachable follower for which `leader` is still searching the point
+/// where their logs match. Followers that need a snapshot or have a higher term are skipped. The
+/// first attempt is included only if the logs disagree there, and a message between the two servers
+/// is in flight.
 [[nodiscard]] std::vector<LogProbe> logProbesOf(const ClusterView &view, const ServerView &leader);
 
 /// Returns the entries that decide a vote in a current election (§5.4.1): the last log entry of the

@@ -19,8 +19,8 @@ Index firstLostIndexOf(const Log &before, const Log &after)
     return kept.next();
 }
 
-/// Returns, for each running server, the entries that the last change of its log has removed, if
-/// that change is recent.
+/// Returns the entries that servers have recently deleted from their logs. Servers that are down
+/// are skipped, and only the latest change of each log is examined.
 std::vector<LostEntries> overwrittenEntriesOf(const ClusterView &view, const Timeline &timeline)
 {
     constexpr std::int64_t kRecentMicros = 100'000;
@@ -29,8 +29,9 @@ std::vector<LostEntries> overwrittenEntriesOf(const ClusterView &view, const Tim
     const std::uint64_t begin =
         std::max(timeline.lastUpTo(Instant{view.now.micros - kRecentMicros}),
                  end - std::min(end, kMostMomentsSearched));
-    // This function runs for every frame, so rule out servers cheaply first. A log whose last entry
-    // already had the server's current term can only have grown.
+    // This function runs for every frame, so first skip the servers that should not have deleted
+    // anything. If a log already ended with an entry of the server's current term, correct Raft has
+    // overwritten none of its entries since.
     std::vector<ServerView> before = timeline.at(begin).servers;
     std::erase_if(before, [&](const ServerView &was) {
         const ServerView *is = view.server(was.id);

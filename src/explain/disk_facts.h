@@ -34,9 +34,9 @@ struct LostEntries {
     bool operator==(const LostEntries &) const = default;
 };
 
-/// Returns the entries lost by servers that are down and have a DiskView, and the entries that were
-/// recently overwritten on running servers. The search for overwritten entries goes back 100 ms of
-/// run time, but at most 256 moments.
+/// Returns two kinds of lost entries. The first were lost by servers that are now down; this needs
+/// ServerView::disk to be set. The second were recently overwritten on servers that are up. The
+/// search for overwritten entries goes back 100 ms of run time, but at most 256 moments.
 [[nodiscard]] std::vector<LostEntries> lostEntriesOf(const ClusterView &view,
                                                      const Timeline &timeline);
 
@@ -44,7 +44,8 @@ struct LostEntries {
 
 /// Returns "entry 3" or "entries 3 to 5".
 [[nodiscard]] std::string diskEntriesWords(Index first, Index last);
-/// Lists the state that `now` holds and `old` lacks, such as "term 2, its vote and entry 7".
+/// Lists what is new in `now` compared with `old`, such as "term 2, its vote and entry 7". Returns
+/// "its state" if it finds nothing to name.
 [[nodiscard]] std::string newContentWords(const DiskContent &old, const DiskContent &now);
 /// Describes the damage to a server's file in a clause such as "its file is gone".
 [[nodiscard]] std::string fileDamageWords(const FileDamage &damage);

@@ -90,7 +90,8 @@ private:
                           && isQuorumFor(server, reachableFrom(server));
                });
     }
-    /// Returns "2 of 5 servers", or "2 of 3 voters" if not all servers are counted.
+    /// Returns a count such as "2 of 5 servers". It says "voters" instead during joint consensus,
+    /// or if some servers are not voters.
     [[nodiscard]] std::string serverCountWords(const std::vector<Tally> &tallies) const
     {
         const bool areAll = tallies.front().set == Tally::Set::All
@@ -121,9 +122,10 @@ private:
         return std::nullopt;
     }
 
-    /// Returns the running candidates that can reach a majority and have a higher term than the
-    /// leader. If their terms differ, only those of the newest term are returned. If there is no
-    /// leader and no voter can reach a majority, all links are assumed to be up.
+    /// Returns the running candidates that can reach a majority. If there is a leader, their term
+    /// must be higher than the leader's. If their terms differ, only those of the highest term are
+    /// returned. Broken links are ignored when there is no leader and no voter can reach a
+    /// majority.
     [[nodiscard]] NodeSet newestCandidates() const
     {
         NodeSet candidates;
@@ -163,9 +165,9 @@ private:
                 rivalCandidatesDetail(candidates)};
     }
 
-    /// Describes the votes of a single candidate and any obstacle to its election. In joint
-    /// consensus an obstacle replaces the votes, because the line has room for only one pair of
-    /// counts.
+    /// Describes the votes of a single candidate, and an obstacle to its election, such as broken
+    /// links. During joint consensus, the vote counts are left out if there is an obstacle, because
+    /// both texts would not fit into the line.
     [[nodiscard]] std::string singleCandidateDetail(const ServerView &candidate) const
     {
         std::string obstacle =
@@ -196,8 +198,9 @@ private:
                    : phrase("Headline", "A candidate leads once it has the votes of a majority.");
     }
 
-    /// True if `voter` has reached the candidate's term, and `candidate` cannot get its vote.
-    /// Returns false while any rule is off.
+    /// True if `voter` will not vote for `candidate`, because it has voted for another server or
+    /// has a newer log. The voter must be up, and must have reached the candidate's term. Returns
+    /// false if the vote was already granted, or if a Raft rule is turned off on any server.
     [[nodiscard]] bool refusesVote(const ServerView &voter, const ServerView &candidate) const
     {
         const Term term = candidate.status.currentTerm;
@@ -235,7 +238,7 @@ private:
     [[nodiscard]] std::string voteCountWords(const ServerView &candidate) const
     {
         const std::vector<Tally> votes = talliesFor(candidate, candidate.status.votesGranted);
-        // A recorded program may not report its votes.
+        // A recording of another Raft program may not say which votes a candidate has.
         if (candidate.status.votesGranted.empty())
             return phrase("Headline", "It needs the votes of a majority.");
         if (isRefusedByTooMany(candidate))
@@ -352,10 +355,11 @@ private:
                        : log.lastIndex();
         if (log.has(open))
             return progressOfEntry(open);
-        // Do not mention entries: the first lesson has not introduced logs yet.
+        // The log is empty, so do not mention entries. The first lesson shows this headline before
+        // it has introduced logs.
         if (log.lastIndex() == Index{})
             return {allCommittedWords(), {}, true};
-        // This can happen only if a rule is off.
+        // Here the leader's snapshot includes uncommitted entries, which correct Raft never allows.
         if (lastCommitted(m_view) < log.lastIndex())
             return {phrase("Headline", "Its snapshot goes beyond its commitIndex."), {}};
         return {phrase("Headline", "All its entries are committed."), allCommittedWords(), true};
@@ -369,8 +373,8 @@ private:
             talliesFor(leader, serversWhere([&](const ServerView &server) {
                            return server.log.mayHold(at, leader.log.hashAt(at));
                        }));
-        // Do not name a scenario's filler command, such as x10 in entry 10. It means nothing to the
-        // user, and the entry's cell may not show it.
+        // Scenarios fill logs with placeholder commands, such as x10 in entry 10. Do not name such
+        // a command: it means nothing to the user, and the drawing may not show it.
         const bool isFiller = entry.command && !entry.fromClient() && !entry.value().empty()
                               && entry.value().substr(1) == std::to_string(at.value);
         const std::string fact =
@@ -458,8 +462,8 @@ private:
         if (!behind.empty())
             return phrase("Headline", "%1 servers do not have them all yet.")
                 .arg(numeral(behind.size()));
-        // Mention heartbeats only if they are certain to restart every follower's timer. The timers
-        // and links of other Raft programs are unknown.
+        // Mention heartbeats only if they can be expected to restart every follower's election
+        // timer. This excludes other Raft programs, whose timers and links are unknown.
         const NodeSet following = serversWhere([&](const ServerView &other) {
             return other.status.currentTerm <= leader.status.currentTerm && canAct(other, m_options)
                    && m_view.links.traits(leader.id, other.id).loss == 0 && !m_view.links.isManual()
@@ -471,8 +475,9 @@ private:
         return {};
     }
 
-    /// True if the timers of `servers` will start the next election. False if the script may act
-    /// before they expire, or if the timeline shows that something else happens first.
+    /// True if the election timers of `servers` can be expected to start the next election. Returns
+    /// false if the script may act before they expire. Also returns false if the timeline shows
+    /// that these timers are restarted, or that another election comes first.
     [[nodiscard]] bool timersStartNextElection(NodeSet servers) const
     {
         const Instant due = firstServerOf(servers).timer.due;
@@ -492,7 +497,7 @@ private:
         });
     }
 
-    /// Returns the headline for a cluster that has neither a leader nor a candidate that could win.
+    /// Returns the headline for a cluster without a leader, when newestCandidates() is empty.
     [[nodiscard]] Headline noLeaderHeadline() const
     {
         const std::string title = phrase("Headline", "There is no leader.");
@@ -561,8 +566,8 @@ private:
     NodeSet m_leaders;        ///< The servers that are up and in the leader role.
 };
 
-/// Describes the entries that servers have lost by going down. Returns "" unless a loss is recent
-/// or the cluster has no leader.
+/// Describes the entries that servers have lost by going down. While the cluster has a leader,
+/// returns "" unless one of these servers went down recently.
 std::string entryLossWords(const ClusterView &view, std::vector<LostEntries> losses)
 {
     std::erase_if(losses, [&](const LostEntries &lost) { return view.server(lost.server)->up; });
@@ -618,7 +623,8 @@ Headline headlineOf(const ClusterView &view, const std::vector<RaftOptions> &opt
     const std::string fact = asSentence(violationWords(*fresh));
     Argument argument = timeline != nullptr ? argumentOfViolation(*timeline, *fresh) : Argument{};
     std::string detail = fact;
-    // If both additions fit, `argument.sentence` wins, because it describes what is drawn.
+    // Append one more text to the detail if it fits: the story's summary or `argument.sentence`.
+    // The latter is preferred, because it describes what is drawn.
     for (const std::string &more :
          {timeline != nullptr ? storyOf(*timeline, *fresh).summary : std::string(),
           argument.sentence})

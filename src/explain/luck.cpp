@@ -12,8 +12,9 @@ namespace flotilla {
 namespace {
 
 constexpr std::size_t kFewestOtherRuns = 100;
-/// A wait counts as lucky or unlucky if it is among the most extreme 1/N of the runs, and differs
-/// from the median by more than 1/N of the median. This constant is N.
+/// With N as this constant, a wait is lucky if it is among the fastest 1/N of the runs, and unlucky
+/// if it is among the slowest 1/N. In both cases it must also differ from the median by more than
+/// 1/N of the median.
 constexpr int kLuckThresholdDivisor = 10;
 
 void forEachFactDuring(const Timeline &timeline, const Wait &wait,
@@ -128,7 +129,8 @@ std::string waitLengthExplanationWords(const Timeline &timeline, const Wait &wai
 
 std::string luckVerdictWords(const Wait &wait, const Distribution &otherRuns, Duration timeLimit)
 {
-    // If the user's wait exceeds the time limit, an abandoned run may have been faster or slower.
+    // Give no verdict if there are too few runs. Also give none if the user's wait exceeds the time
+    // limit and some runs were abandoned at that limit: they may have been faster or slower.
     if (otherRuns.runs() < kFewestOtherRuns
         || (wait.length > timeLimit && otherRuns.notReached() > 0))
         return {};

@@ -7,9 +7,10 @@
 
 namespace flotilla {
 
-/// Returns a sentence that calls `wait` usual, lucky or unlucky, compared with `otherRuns`. Those
-/// runs were replayed from the same cause, and abandoned if they took longer than `timeLimit`.
-/// Returns "" if there are too few other runs, or if the time limit prevents a comparison.
+/// Returns a sentence that judges whether the length of `wait` was luck, compared with `otherRuns`.
+/// Those runs were replayed from the event that started the wait, and abandoned if they took longer
+/// than `timeLimit`. Returns "" if there are too few other runs, or if the time limit prevents a
+/// comparison.
 [[nodiscard]] std::string luckVerdictWords(const Wait &wait, const Distribution &otherRuns,
                                            Duration timeLimit);
 /// Returns a sentence about what determined the length of `wait`, such as a split vote. Returns ""

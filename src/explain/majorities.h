@@ -26,12 +26,12 @@ struct Majority {
 /// the recent history lacks that election, as for a leader that a scenario has preset.
 [[nodiscard]] std::optional<Majority>
 electionMajorityOf(const Timeline &timeline, std::uint64_t moment, NodeId leader, Term term);
-/// Returns the servers of `votes` that really voted for its leader according to the story,
-/// including the leader itself. A faulty leader may have counted others, for example from a reply
-/// of an older term.
+/// Returns the servers of `votes` whose vote for its leader is found in the recent story. The
+/// leader's own vote needs no such proof. A faulty leader may have counted other servers too, for
+/// example because of a reply from an older term.
 [[nodiscard]] NodeSet verifiedVotersOf(const Timeline &timeline, const Majority &votes);
-/// Returns the servers that voted for more than one leader of `term`, and were counted by these
-/// leaders, at or before `moment`.
+/// Returns the servers whose votes helped to elect two or more leaders of `term`. Only recent
+/// elections at or before `moment` are considered.
 [[nodiscard]] NodeSet doubleVotersOf(const Timeline &timeline, std::uint64_t moment, Term term);
 /// Returns the majority with which index `at` was first committed. Returns nothing if that commit
 /// is unknown or comes after `moment`.

@@ -94,7 +94,8 @@ private:
     [[nodiscard]] StepSelection relevantSteps() const
     {
         StepSelection selected;
-        // The servers whose failure is selected, and whose recovery has not been seen yet.
+        // The servers whose failure is among the selected steps. Their next recovery is selected
+        // too, and removes them from this set.
         NodeSet losers;
         const StoryStep *election = nullptr;
         for (const StoryStep &storyStep : m_storySteps) {
@@ -161,8 +162,9 @@ private:
         return !storyStep.find<fact::Stored>() && !storyStep.find<fact::CaughtUp>();
     }
 
-    /// True if the step changes a culprit's log or commitIndex at the moment of a violation that
-    /// concerns log entries.
+    /// True if a server in m_culprits stores entries, takes or installs a snapshot, or raises its
+    /// commitIndex to an index that was committed before. The step must happen at the very moment
+    /// of the violation. Always false if the violation does not concern log entries.
     [[nodiscard]] bool isCulpritsFinalLogChange(const StoryStep &storyStep) const
     {
         return storyStep.first().moment == m_violationMoment && isCulprit(storyStep.first().who)
@@ -172,9 +174,9 @@ private:
                    || storyStep.find<fact::Stored>() || storyStep.find<fact::CaughtUp>());
     }
 
-    /// Adds the last breach of each rule to `selected`, unless `selected` already has a breach of
-    /// that rule. Rules that only ensure progress are skipped if the violation concerns a server,
-    /// an entry or client calls.
+    /// For each Raft rule that is broken in m_storySteps, adds the step that broke it last to
+    /// `selected`. A rule is skipped if a selected step already breaks it. Rules that only ensure
+    /// progress are also skipped if the violation concerns a server, an entry or client calls.
     void addLastBreaches(StepSelection &selected) const
     {
         RuleSet shown;
@@ -210,8 +212,9 @@ private:
         }
     }
 
-    /// Returns a step for each of the first few rules that are off at the violation. Each step is
-    /// placed at the moment at which its rule was turned off.
+    /// Returns a step "The rule … is off" for each Raft rule that is turned off at the time of the
+    /// violation, but for three rules at most. Each step is placed at a moment at which its rule
+    /// was turned off, or at the start of the timeline.
     [[nodiscard]] std::vector<WhyStep> disabledRuleSteps() const
     {
         constexpr std::size_t kMostRules = 3;
@@ -244,8 +247,8 @@ private:
     std::uint64_t m_violationMoment;
     ViolationFocus m_focus;
     std::vector<StoryStep> m_storySteps;
-    /// The servers to blame: for two leaders of one term, those that voted for both; otherwise the
-    /// server that the violation names, if any.
+    /// The servers to blame. If a term has two leaders, these are the servers that voted for both.
+    /// For other violations, it is `m_focus.server`, if that is a server.
     NodeSet m_culprits;
 };
 
@@ -264,8 +267,8 @@ std::vector<WhyStep> lossStoryOf(const Timeline &timeline, std::uint64_t moment,
             holders.insert(server.id);
     if (view.isMajority(holders) && (!view.leader() || holders.contains(view.leader()->id)))
         return {};
-    // Check that the server really held this entry, since a deletion at the same index may remove
-    // another entry.
+    // True if a server loses the ledger's entry in `storyStep`. The server's log before the step is
+    // checked, because it may have held a different entry at the same index.
     const auto losesIt = [&](const StoryStep &storyStep) {
         if (!concernsEntry(storyStep, at) || storyStep.first().moment == timeline.first()
             || !(storyStep.find<fact::LostState>() || storyStep.find<fact::DeletedEntries>()))

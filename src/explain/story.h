@@ -13,17 +13,20 @@ namespace flotilla {
 struct ViolationStory {
     static constexpr std::size_t kMostSteps = 12;
 
-    /// The caption of the step that is to blame: the last breach of a rule, or else the last loss
-    /// of a server's state. It is "" if there is neither.
+    /// The caption of the step that is to blame. Among the steps that are relevant to the
+    /// violation, this is the last one that breaks a Raft rule, or else the last one in which a
+    /// server loses state. It is "" if there is neither.
     std::string summary;
-    /// The steps, oldest first, ending with the violation itself. Empty if the timeline does not
-    /// contain the violation.
+    /// The steps, oldest first, ending with the violation itself. Empty if the timeline is empty or
+    /// begins after the violation.
     std::vector<WhyStep> steps;
 };
 
 [[nodiscard]] ViolationStory storyOf(const Timeline &timeline, const Violation &violation);
 /// Returns the steps, oldest first, in which the entry at index `at` of leader_logs.db was
-/// committed and then lost. Returns no steps while a majority and the leader still have the entry.
+/// committed and then lost, and the first election after the loss. Returns at most
+/// ViolationStory::kMostSteps steps. Returns none if the story shows no loss, or if a majority and
+/// the leader still have the entry at `moment`.
 [[nodiscard]] std::vector<WhyStep> lossStoryOf(const Timeline &timeline, std::uint64_t moment,
                                                Index at);
 

@@ -12,8 +12,8 @@ namespace flotilla {
 
 namespace {
 
-/// Returns a sentence with the details that a caption's title leaves to the drawing, such as the
-/// servers that were counted. Returns "" if there are no such details.
+/// Returns a sentence with details that the caption's title omits because the drawing shows them.
+/// An example is the list of servers that formed a majority. Returns "" if there are none.
 std::string detailsOmittedByTitle(const StoryFact &storyFact, const Names &names)
 {
     if (const auto majority = majorityOfDecision(storyFact))

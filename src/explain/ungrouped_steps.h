@@ -9,14 +9,17 @@
 
 namespace flotilla {
 
-/// Returns the story's facts up to the moment `last` as one step per fact, including facts that get
-/// no caption. Violations are left out, and so are companion facts (see StoryFact::isSupporting()).
-/// The exceptions are companions about a breached rule or lost state, which join the step of the
-/// fact that they accompany. Only the last 20,000 moments are read.
+/// Returns the story's facts up to the moment `last`, each as a step of its own. This includes
+/// facts that get no caption. At most the 20,000 moments before `last` are read.
+///
+/// Violations are left out, and so are most supporting facts (see StoryFact::isSupporting()).
+/// Supporting facts about a broken Raft rule or lost state are kept. They normally join the step of
+/// the fact that they support.
 [[nodiscard]] std::vector<StoryStep> ungroupedStepsUpTo(const Timeline &timeline,
                                                         std::uint64_t last);
 
-/// True if `step` appends, stores, commits, deletes or loses the entry at index `at`.
+/// True if the ungrouped `step` appends, stores, commits, deletes or loses the entry at index `at`.
+/// Learning of a commit, or committing the entry again, does not count.
 [[nodiscard]] bool concernsEntry(const StoryStep &step, Index at);
 
 /// True if, in `step`, a server votes for a candidate whose log is less up to date than its own.

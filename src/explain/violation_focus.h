@@ -10,7 +10,7 @@ namespace flotilla {
 /// The server, term and log indexes that a violation concerns, taken from its arguments.
 struct ViolationFocus {
     NodeId server = {};
-    /// The term of the election concerned; 0 if no election is concerned.
+    /// The term to focus on, such as that of a vote or a leader; 0 for many kinds of violation.
     Term term = {};
     std::vector<Index> indexes = {};
 };

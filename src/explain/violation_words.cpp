@@ -24,7 +24,7 @@ struct ViolationSentences {
     /// The English sentence for traces. Its placeholders must appear in ascending order, so that
     /// matchPlaceholders() can recover the arguments.
     const char *inTrace = nullptr;
-    /// The translated sentence for the window; empty if the window shows the trace's sentence.
+    /// The translated template for the window; empty if this kind of violation has none.
     std::optional<Phrase> inWindow = {};
 };
 
@@ -172,8 +172,8 @@ std::string tracedCallsText(const Violation &violation)
     return arguments[0] + " was " + tracedCommand(arguments[1]) + " before; " + text;
 }
 
-/// Describes a violation of linearizability by the call that was answered last. If that call is a
-/// read, also names the earlier call that it contradicts, if there is one.
+/// Describes a violation of linearizability by naming the call that was answered last. If that call
+/// is a read, the text also names an earlier call that may conflict with the read, if one is found.
 std::string contradictionWords(const std::vector<CalledSpan> &calls)
 {
     const auto lastAnswered = [&calls](const auto &fits) {

@@ -16,12 +16,13 @@ namespace flotilla {
 /// Returns the translated name that the window shows for one of kSafetyProperties. Returns "" for
 /// any other property.
 [[nodiscard]] std::string propertyTitle(const std::string &property);
-/// Returns propertyTitle() for use as the subject of a sentence. The title is put in quotes, unless
-/// it is a property of Figure 3 or Linearizability.
+/// Returns propertyTitle() for use as the subject of a sentence. A non-empty title is put in
+/// quotes, except for Linearizability and the five properties of the paper's Figure 3.
 [[nodiscard]] std::string propertySubject(const std::string &property);
-/// Returns a clause that names the violated property, such as "Election Safety is violated", or
-/// "the rule “…” is violated" for a property without a title. For a rule that a recorded program
-/// breaks, it names the consequence instead, as in "This costs progress".
+/// Returns a clause that names the violated property, such as "Election Safety is violated". A
+/// property without a propertyTitle() gives "the rule “…” is violated". For a finding in a
+/// recording of another Raft program, the clause names the consequence instead, as in "This costs
+/// progress".
 [[nodiscard]] std::string violatedWords(const Violation &violation);
 /// Formats a client's call with its result, such as `get x = "3"`.
 [[nodiscard]] std::string calledWords(const CalledSpan &call);
@@ -31,8 +32,9 @@ namespace flotilla {
 void writeUnchecked(JsonWriter &json, const std::vector<Unchecked> &gaps);
 
 /// Reconstructs a violation from a trace line, which stores only the property and the English
-/// sentence. The kind and arguments are recovered if the window has its own wording for that
-/// sentence; otherwise the kind is Other.
+/// sentence. The kind and the arguments are parsed from the sentence, so that the window can
+/// translate it. This is done only for kinds that have a translated template. Otherwise the kind is
+/// ViolationKind::Other, and the sentence is the only argument.
 [[nodiscard]] Violation violationInTrace(const std::string &property, const std::string &sentence);
 
 } // namespace flotilla

@@ -102,8 +102,9 @@ void WhyTeller::causeOfHeld(At at, NodeId server, const HeldMessages &held, std:
 void WhyTeller::silenceOfDisks(At at, const ServerView &waiting, std::size_t leadsTo)
 {
     const TimerView &timer = waiting.timer;
-    // Also look at the middle of the timeout, because a blocking save that has ended by now may
-    // have used up most of it.
+    // Look for slow saves at two times: at `at`, and halfway through the election timeout of
+    // `waiting`. A blocking save may have used up most of the timeout, and still have ended before
+    // `at`.
     const At halfway =
         timer.due.isNever()
             ? at

@@ -6,9 +6,10 @@
 
 namespace flotilla {
 
-/// Explains why a server ignored a RequestVote; returns false if it did not ignore the request. "If
-/// a server receives a RequestVote RPC within the minimum election timeout of hearing from a
-/// current leader, it does not update its term or grant its vote" (§6).
+/// Explains that a server ignored a RequestVote because of the following rule. Returns false and
+/// adds nothing if the rule did not apply. "If a server receives a RequestVote RPC within the
+/// minimum election timeout of hearing from a current leader, it does not update its term or grant
+/// its vote" (§6).
 bool WhyTeller::ignored(At at, const Passage &passage, std::size_t leadsTo)
 {
     const Message &message = *passage.message;

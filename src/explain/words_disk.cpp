@@ -91,8 +91,8 @@ Words::Line Words::say(const what::Flush &)
                                            .arg(newContentWords(before->flushed, before->saved))};
 }
 
-/// Returns a line only if the number of messages that wait for a save has grown. Other changes of
-/// the disk are described by the events that cause them.
+/// Returns a line for the event list only if more messages now wait for a save than before. Other
+/// changes of the disk get no line here, because the events that cause them have their own lines.
 Words::Line Words::say(const what::DiskChange &change)
 {
     if (heldMessageCount(change.disk) <= heldMessageCount(m_known[m_node.value].disk))

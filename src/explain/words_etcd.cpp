@@ -45,7 +45,7 @@ bool Words::sayOfEtcd(const Event &event, Line &said)
                             .arg(name(message.from), reply->value));
         const auto *vote = std::get_if<RequestVoteReply>(&message.body);
         if (vote != nullptr && vote->voteGranted && !m_now->votesGranted.contains(message.from))
-            return true; // A vote that arrives after the election is won gets no line.
+            return true; // A vote that was not counted, such as a late one, gets no line.
         const auto *append = std::get_if<AppendEntries>(&message.body);
         const bool fits =
             receive.verdict == Verdict::Appended || receive.verdict == Verdict::Replaced;
@@ -75,9 +75,11 @@ bool Words::sayOfEtcd(const Event &event, Line &said)
         m_before = &m_known[m_node.value].status;
         return tell(FeedKind::Fault, remark.text.substr(blank + 1));
     };
-    // A `create` action gets no line: it starts no process, and the Create event has its own line.
+    // A `create` action gets no line in the event list. The action starts no etcd process, and the
+    // what::Create event that it causes has its own line.
     const auto ofAct = [](const what::Act &act) { return act.text.starts_with("create "); };
-    // Leave out the vote count if fewer votes than a majority were observed.
+    // If fewer votes than a majority were observed, announce the new leader without a vote count.
+    // Otherwise return false, so that the usual line with the count is used.
     const auto ofLeader = [&](const what::BecomeLeader &) {
         return m_known[m_node.value].votesGranted.size() < majorityOf(m_voters.size())
                && tell(

@@ -43,8 +43,9 @@ std::string settingSentence(const ActionLine &line, const ActionLine::Option &op
         phrase("News", "%1 is now %2.").arg(settingNoun(name), settingValueWords(name, value)));
 }
 
-/// Returns the caption of an action that changes settings. The title describes the last option. The
-/// detail names the affected servers or link, or else says that further settings change.
+/// Returns the caption of an action that changes settings. The title describes the last option in
+/// `line`. The detail names the affected servers or link. If `line` names neither, the detail says
+/// whether other settings change too, or is empty.
 News settingNews(const ActionLine &line)
 {
     News news{settingSentence(line, line.options.back())};
@@ -99,7 +100,8 @@ News scriptedActionNews(const ActionLine &line)
     return settingNews(line);
 }
 
-/// Returns a sentence on the effect of an action that no other fact shows, or "".
+/// Returns the caption's detail for the few actions whose effect no other fact describes, such as a
+/// forged message. Returns "" for other actions.
 std::string actionEffectWords(const fact::GenericAction &acted, const ActionLine &line)
 {
     if (acted.kind == fact::GenericAction::Kind::Forgery)

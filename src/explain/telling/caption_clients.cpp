@@ -6,8 +6,9 @@ namespace flotilla {
 
 namespace {
 
-/// Returns advice if a command that was stored as plain text looks like a mistyped key-value call;
-/// otherwise "". `shown` is the result of shownCommand().
+/// Returns spelling advice if a plain-text command looks like a mistyped key-value call. Returns ""
+/// otherwise, or if the command was shortened. `shown` is the result of shownCommand(), which puts
+/// plain text in quotes.
 std::string spellingAdviceFor(const std::string &shown)
 {
     return shown.size() > 2 && shown.starts_with('"') && shown.ends_with('"')
@@ -100,8 +101,8 @@ std::string CaptionWriter::queuedCommandsWords(const fact::Answered &answered) c
         .arg(durationWords(answered.latency), durationWords(queued));
 }
 
-/// Returns the caption of an answer. Any advice comes last, because it ends with a line for the
-/// user to type.
+/// Returns the caption of an answer. Spelling advice for a mistyped command comes at the end of the
+/// detail, because it ends with a line for the user to type.
 News CaptionWriter::captionFor(const fact::Answered &answered) const
 {
     News news = resultCaptionOf(answered);

@@ -136,8 +136,9 @@ std::string CaptionWriter::voteRefusalWords(const StoryFact &refusal) const
     return {};
 }
 
-/// Returns the most instructive refusal that `candidate` got in this step, or nullptr. As in
-/// "Why?", that is the first refusal because of an outdated log; failing that, the last refusal.
+/// Returns the most instructive refusal that `candidate` got in this step, or nullptr. It prefers
+/// the first refusal that is due to an outdated log, and otherwise takes the last refusal. The
+/// "Why?" explanation (step_checks.cpp) chooses among refusals in a similar way.
 const StoryFact *CaptionWriter::refusalOf(NodeId candidate) const
 {
     using Answer = fact::Voted::Answer;
@@ -318,8 +319,9 @@ News CaptionWriter::captionFor(const fact::Yielded &yielded) const
     return news;
 }
 
-/// Extends the caption of a step-down by what the former leader then did with the message that
-/// deposed it, such as voting or storing entries.
+/// Returns the caption `steppingDown`, extended by what the former leader did with the message that
+/// deposed it, such as voting or storing entries. Returns it unchanged if the step has no such
+/// fact.
 News CaptionWriter::withActionAfterStepDown(News steppingDown) const
 {
     const auto caption = [&](const Phrase &title, const std::string &object,
@@ -344,8 +346,8 @@ News CaptionWriter::withActionAfterStepDown(News steppingDown) const
                 followedBy(reason.empty() ? steppingDown.detail : reason,
                            matchesLeaderLog ? phrase("News", "%1 has caught up.").arg(actorName())
                                             : std::string());
-            // If a copy of the command is committed, the detail may name neither the leader nor its
-            // term, so the title does.
+            // If the deleted command is committed at another index, the detail may mention only
+            // that copy. So the title names the new leader and its term.
             if (deleted->committedCopyIndex != Index{})
                 return {phrase("News", "%1 steps down for %2 of term %3, and deletes %4.")
                             .arg(actorName(), name(deleted->leader),

@@ -10,8 +10,8 @@ namespace {
 /// Names the most important state that a server has lost: its entries, or else its vote or term.
 std::string lostStateNoun(const fact::LostState &lostState)
 {
-    // The log need not have become shorter, because the saved log may have older entries in place
-    // of the lost ones. In that case, name only the last lost entry.
+    // Name the lost range of entries. If the log has not become shorter, name only its former last
+    // entry. That happens when the saved log has older entries in place of the lost ones.
     if (lostState.lostUpToIndex != Index{})
         return diskEntriesWords(std::min(lostState.lastIndex.next(), lostState.lostUpToIndex),
                                 lostState.lostUpToIndex);
@@ -252,8 +252,8 @@ std::string CaptionWriter::noLeaderWords(const fact::FailedRetries &failedRetrie
         .arg(name(failedRetries.serverLackingReplies));
 }
 
-/// Returns the title of a summary step. The wording stays true even if the try that has just begun
-/// succeeds.
+/// Returns the title of a summary step, which stands for repeated failed elections or requests. The
+/// latest try has only just begun, so the wording must stay true even if that try succeeds.
 std::string CaptionWriter::titleOf(const fact::FailedRetries &failedRetries) const
 {
     using Cause = fact::FailedRetries::Cause;

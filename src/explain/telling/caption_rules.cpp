@@ -63,8 +63,9 @@ Phrase breachClause(const fact::RuleBreach &breach)
 
 } // namespace
 
-/// Returns the sentence "A rule is off: …". It names the server that breaks the rule, unless the
-/// title already makes that clear, or the breach applies to all servers of the step.
+/// Returns the sentence "A rule is off: …". The sentence names the server that breaks the rule only
+/// if the title leaves that unclear. For breaches that apply to all servers of the step, such as
+/// timeouts that are not random, it never names that server.
 std::string CaptionWriter::ruleBreachWords(const fact::RuleBreach &breach) const
 {
     NodeId last;
@@ -102,8 +103,8 @@ News CaptionWriter::captionFor(const fact::Violated &violated)
     if (violation.kind == ViolationKind::LeaderLacksEntries && !violation.arguments.empty())
         return {title, phrase("News", "%1 was elected without all committed entries.")
                            .arg(violation.arguments[0])};
-    // Do not say how many servers have the entry, because the same action may destroy further
-    // copies after the check has counted them.
+    // Do not say how many servers have the entry. The safety check has counted the copies, but the
+    // action that caused the violation may have destroyed more of them afterwards.
     if (violation.kind == ViolationKind::CommittedOnMinority && violation.arguments.size() > 1)
         return {title, phrase("News", "Entry %1 counts as committed, but no majority has it.")
                            .arg(violation.arguments[1])};

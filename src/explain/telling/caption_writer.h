@@ -22,16 +22,16 @@ namespace flotilla {
 /// there is one count for each set of voters.
 [[nodiscard]] std::string countWords(const fact::Quorum &quorum, NodeSet some);
 
-/// Returns a sentence about the conflict hint in the reply of `follower`, or "" if the leader has
-/// not used a hint.
+/// Returns a sentence about the conflict hint in the reply of `follower`. Returns "" if the leader
+/// has used no hint, or if the hint does not explain its new nextIndex.
 [[nodiscard]] std::string conflictHintWords(const fact::LoweredNextIndex &lowered,
                                             const std::string &follower);
 
 /// Returns the server with the lowest id in `some`, which must not be empty.
 [[nodiscard]] NodeId firstServerOf(NodeSet some);
 
-/// Writes the caption of a step: a title that says what happened, and a detail with at most one
-/// reason. It reads no cluster state, so the step may lie beyond the end of the timeline.
+/// Writes the caption of a step: a title that says what happened, and a detail that usually gives
+/// the reason. It reads no cluster state, so the step may lie beyond the end of the timeline.
 class CaptionWriter {
 public:
     CaptionWriter(const StoryStep &step, const Timeline &timeline, Telling captionOptions);
@@ -62,8 +62,9 @@ private:
     {
         return hasOneActor() ? one : several;
     }
-    /// True if the caption should state a general rule of Raft. It does so in the first step of its
-    /// kind, provided that the general rules hold in this run.
+    /// True if the caption may state a general rule of Raft, such as "A server has one vote per
+    /// term." To avoid repetition, this is normally true only for the first step of each kind. It
+    /// is false if a rule is disabled, or if the servers are not the built-in ones.
     [[nodiscard]] bool statesGeneralRule() const
     {
         return m_titleFacts.front()->captionDepth == StoryFact::CaptionDepth::WithGeneralRule;
@@ -85,8 +86,8 @@ private:
     [[nodiscard]] std::string reasonOf(const fact::Elected &elected) const;
     [[nodiscard]] std::string reasonOf(const fact::Yielded &yielded) const;
     [[nodiscard]] News withActionAfterStepDown(News steppingDown) const;
-    /// True if the caption should say that an action has forced the timeout. Lessons force timeouts
-    /// only to set up their scene, so their captions omit this.
+    /// True if the caption should say that an action has forced the timeout of a built-in server.
+    /// Lessons force timeouts only to set up their scene, so their captions omit this.
     [[nodiscard]] bool mentionsForcedTimeout(const fact::StartedElection &candidacy) const
     {
         return candidacy.cause == fact::StartedElection::Cause::Action && m_hasBuiltInServers
@@ -165,7 +166,8 @@ private:
     const Timeline &m_timeline;
     const Names &m_names;
     std::size_t m_serverCount; ///< The number of servers when the step began.
-    bool m_hasBuiltInServers;  ///< True for Flotilla's own servers, whose reasons are known.
+    /// True for Flotilla's own servers, for which the run shows the reason of each change.
+    bool m_hasBuiltInServers;
     Telling m_captionOptions;
     /// The step's captioned facts of the same kind as its title fact, in order.
     std::vector<const StoryFact *> m_titleFacts;

@@ -124,8 +124,8 @@ News newsOfUndo(const std::string &action, std::size_t furtherCommands)
     return news;
 }
 
-/// Uses the usual rate of subtitles, 17 characters per second. A Chinese character takes about
-/// twice as long.
+/// Assumes the usual reading rate for subtitles, 17 characters per second. A Chinese character
+/// takes about twice as long to read as a Latin one.
 double readingSeconds(const std::string &title, const std::string &detail,
                       const std::vector<std::string> &knownTexts)
 {

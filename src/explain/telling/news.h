@@ -20,8 +20,8 @@ struct News {
     std::size_t steps = 0;   ///< The number of story steps whose captions have been shown so far.
     /// True if this is the caption of step number `steps` - 1, and not a notice.
     bool isStep = false;
-    /// True if a violation at the same moment has a later step, so that the headline must not show
-    /// the violation yet.
+    /// True if this step shares its moment with a violation, and further steps of that moment
+    /// follow. The headline must then not show the violation yet.
     bool precedesViolation = false;
     /// True if this caption replaces several steps that a lesson skips through.
     bool isFastForward = false;
@@ -35,11 +35,12 @@ struct Telling {
     /// True if leader_logs.db may lack rows, for example because it is locked or cannot be written.
     /// Captions then do not claim that a commit is in that file.
     bool isLedgerBehind = false;
-    /// True if the reader has written the script, so that a caption may say "You drop …".
+    /// True if the user counts as the author of the script. A caption then says "You drop …"
+    /// instead of "The network drops …".
     bool isScriptYours = false;
     /// True in a lesson, that is, a script with pages. Captions then omit that a timeout was
-    /// forced, and leave it to the lesson to explain why a new leader cannot commit an entry of an
-    /// older term.
+    /// forced. The caption of an election also omits why the new leader cannot commit an older
+    /// term's entry, because the lesson explains that.
     bool isLesson = false;
 
     bool operator==(const Telling &) const = default;
@@ -55,8 +56,9 @@ struct Telling {
 /// step that happen later.
 [[nodiscard]] News newsSoFar(News news, const Timeline &timeline, std::uint64_t moment,
                              Telling captionOptions = {});
-/// Returns a caption for an event that belongs to no step, such as the sending, arrival or loss of
-/// a heartbeat. Returns an empty caption for other moments.
+/// Returns a caption for a message that is sent, delivered or lost at `moment` without being part
+/// of a step, such as a heartbeat. Sending counts only if a timer has caused it. Returns an empty
+/// caption for other moments.
 [[nodiscard]] News newsOfRoutine(const Timeline &timeline, std::uint64_t moment);
 /// Returns the first caption of a new cluster, which says what Raft is for.
 [[nodiscard]] News introductoryNews();
@@ -73,14 +75,14 @@ struct Telling {
 [[nodiscard]] News newsOfUndo(const std::string &action, std::size_t furtherCommands = 0);
 
 /// Returns the seconds that it takes to read a caption while watching the stage. `knownTexts` are
-/// the commands and values in the caption. Only their beginnings count, since readers recognise
-/// them from those.
+/// the commands and values in the caption. Only the beginning of each counts, because readers
+/// recognise a command without reading all of it.
 [[nodiscard]] double readingSeconds(const std::string &title, const std::string &detail,
                                     const std::vector<std::string> &knownTexts = {});
 /// Returns the commands and values in the facts of `step`, shortened as in its caption.
 [[nodiscard]] std::vector<std::string> commandTextsOf(const StoryStep &step);
 
-/// Returns `headline` with its texts replaced by those of `news`, unless `news` is empty. The
+/// Returns `headline` with its texts replaced by those of `news`, unless `news` has no title. The
 /// headline of a violation is kept, unless News::precedesViolation is set.
 [[nodiscard]] Headline withNews(Headline headline, const News &news);
 

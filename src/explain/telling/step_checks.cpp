@@ -356,9 +356,9 @@ private:
     RuleSet m_disabledRules;
 };
 
-/// Rates how well a fact serves as the example of its step; higher is better. Votes that the
-/// comparison of logs has decided rank highest. Other granted votes come next, since the title is
-/// about them.
+/// Rates how suitable a fact is as the one that "Why?" explains for its step; higher is better. The
+/// best is a vote refused for an outdated log, then a vote granted to a candidate with a shorter
+/// log. Other granted votes come next, since the step's title is about them. All other facts get 0.
 int exampleScore(const StoryFact &one)
 {
     using Answer = fact::Voted::Answer;
@@ -370,9 +370,9 @@ int exampleScore(const StoryFact &one)
     return vote->lastLogIndex > vote->candidateLogIndex ? 2 : 1;
 }
 
-/// Returns the fact of `step` that "Why?" explains. Among equally good examples it normally picks
-/// the first, so that the choice stays the same while more servers join the step. Among commits it
-/// picks the last.
+/// Returns the fact of `step` that "Why?" explains. If several facts have the best exampleScore(),
+/// it normally picks the first, so that the choice stays the same while more servers join the step.
+/// If the step has several commits, it picks the last one.
 const StoryFact &exampleFactOf(const StoryStep &step)
 {
     const StoryFact &titleFact = step.titleFact();
@@ -383,8 +383,8 @@ const StoryFact &exampleFactOf(const StoryStep &step)
         if (first == nullptr || exampleScore(one) > exampleScore(*first))
             first = &one;
     }
-    // If all votes are refused, and none because of the candidate's log, the caption is about the
-    // last refusal.
+    // If the step has only refused votes, and no refusal is due to the candidate's log, use the
+    // title fact. That is the last refusal, which the caption usually describes too.
     return first == nullptr || (titleFact.as<fact::Voted>() && exampleScore(*first) == 0)
                ? titleFact
                : *first;
@@ -411,8 +411,8 @@ StepChecks checksOf(const StoryStep &step, const Timeline &timeline)
     const StoryFact &example = exampleFactOf(step);
     StepChecks checks{{}, {}, example.moment, example.who};
     const auto *breach = step.find<fact::RuleBreach>();
-    // The conditions apply only to the built-in servers, and not to forged messages or broken
-    // rules.
+    // List the conditions that the server has checked only if it is a built-in server. Omit them
+    // for a forged message, and if a disabled rule has affected the step.
     if (timeline.traits() == ServerTraits{}
         && example.captionDepth != StoryFact::CaptionDepth::TitleOnly && breach == nullptr) {
         std::visit(CheckLister(example, timeline, checks), example.body);

@@ -18,7 +18,7 @@ struct StepChecks {
 
         Kind kind = Kind::Note;
         std::string text;
-        /// The compared values, such as "term 1, currentTerm 1"; may be empty.
+        /// Values such as "term 1, currentTerm 1", or the name of a rule; may be empty.
         std::string values = {};
         std::string section = {}; ///< The section of the Raft paper, such as "§5.2"; may be empty.
     };
@@ -26,7 +26,7 @@ struct StepChecks {
     std::string title;
     std::vector<Line> lines;
     std::uint64_t moment = 0; ///< The moment of the event that is explained.
-    /// The server or client of that event; NodeId{} if it is about the whole cluster.
+    /// The server or client of that event; may be NodeId{}.
     NodeId who = {};
 };
 

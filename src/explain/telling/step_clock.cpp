@@ -12,8 +12,8 @@ namespace {
 
 constexpr std::size_t kViolationDetailCharacters = 140;
 
-/// The share of its caption's reading time during which a fast-forward moves. For the rest, its
-/// result is visible under the same caption.
+/// A fast-forward moves through the run for this share of its caption's reading time. For the
+/// remaining time, the resulting state stays visible under the same caption.
 constexpr double kFastForwardMotionShare = 0.7;
 constexpr double kShortestFastForwardSeconds = 1;
 
@@ -28,8 +28,9 @@ double secondsOf(Duration length)
     return static_cast<double>(length.micros) / 1e6;
 }
 
-/// Returns the seconds in which to play `distance` of run time. A message delay of 10 ms takes 1.2
-/// s, a heartbeat interval of 50 ms takes 2.7 s, and a long wait at most 5 s.
+/// Returns the wall-clock seconds in which to play `distance` of run time. For example, a message
+/// delay of 10 ms takes 1.2 s, and a heartbeat interval of 50 ms takes 2.7 s. No wait takes more
+/// than 5 s.
 double motionSeconds(Duration distance)
 {
     constexpr double kLongestFlight = 3.2;
@@ -38,9 +39,9 @@ double motionSeconds(Duration distance)
     return std::clamp(secondsOf(distance) / kNormalSpeed / 2, flight, kLongestWait);
 }
 
-/// Returns the seconds in which to play the `distance` between two moments of a recording. The
-/// range is narrow, because a real program's messages take 0.1 ms while its heartbeats are 100 ms
-/// apart.
+/// Returns the wall-clock seconds in which to play the `distance` between two moments of a real
+/// program's recording. A nonzero distance takes 0.25 to 0.8 s. The limits are this close because
+/// the distances vary widely: a message takes 0.1 ms, while heartbeats are 100 ms apart.
 double momentSeconds(Duration distance)
 {
     return distance == Duration{} ? 0 : std::clamp(secondsOf(distance) / kNormalSpeed, 0.25, 0.8);
@@ -103,8 +104,9 @@ void StepClock::forgetAim()
     m_isShownStepFinal = false;
 }
 
-/// Updates the shown caption from the timeline `ahead`, once after each forgetAim(). A caption that
-/// was made without looking ahead may lack servers that join its step later.
+/// Rebuilds the shown caption from `ahead`, a timeline that extends beyond the playback position.
+/// The caption may have been made before further servers joined its step. The update is done at
+/// most once after each forgetAim().
 void StepClock::updateShownStep(const Timeline &ahead)
 {
     if (std::exchange(m_isShownStepFinal, true) || !m_shownHeadline.step
@@ -129,7 +131,8 @@ std::optional<StepClock::HeadlineText> StepClock::headlineTextAt(const Timeline 
     const std::uint64_t moment = end.place.moment;
     const ClusterView view = ahead.at(moment);
     const Headline state = headlineOf(view, ahead.options(moment), {}, &ahead);
-    std::vector<std::string> known; // The headline may name an uncommitted command.
+    // Collect the commands that the headline may name, since they take less time to read.
+    std::vector<std::string> known;
     if (const ServerView *leader = view.leader())
         for (const Index at : {leader->status.commitIndex.next(), leader->log.lastIndex()})
             if (leader->log.has(at))
@@ -233,7 +236,8 @@ void StepClock::read(double seconds)
 
 bool StepClock::hurries() const
 {
-    // The wait for an ordinary election timeout stays below this speed.
+    // This threshold is high enough that the wait for an ordinary election timeout does not count
+    // as hurrying.
     constexpr double kHurried = 4 * kNormalSpeed;
     return m_moveTarget && !m_moveTarget->fastForward && !m_showsEachMoment
            && secondsOf(m_moveTarget->place.at - m_moveStartRunTime) > kHurried * m_moveSeconds;

@@ -8,11 +8,12 @@
 
 namespace flotilla {
 
-/// The speed setting at which steps play at their normal pace. Speeds are run time per wall-clock
-/// time. Below real time, doubling the speed plays each step twice as fast.
+/// The speed setting at which steps play at their normal pace. A speed is run time per wall-clock
+/// time. For settings below 1, doubling the speed plays each step twice as fast.
 inline constexpr double kNormalSpeed = 1.0 / 50;
-/// The highest constant speed at which captions are shown. Above it, steps are too short to read,
-/// and the headline describes the cluster state.
+/// The highest speed at which captions are shown when the run plays at a constant speed, not step
+/// by step. Above it, captions would change too quickly to read, so the headline describes the
+/// cluster state.
 inline constexpr double kFastestTold = 1.0 / 20;
 
 /// The parts of a lesson that affect playback: its fast-forwards, and the page at which to stop.
@@ -22,10 +23,10 @@ struct LessonPacing {
     std::optional<BranchPoint> page = {};
 };
 
-/// Paces playback step by step. It advances the run's time to one StepEnd after another, each at a
-/// constant speed, and holds the caption to show meanwhile. In Play, a caption stays long enough to
-/// be read. The live run, the history and exported animations all use this class. Its seconds are
-/// wall-clock seconds at the normal pace.
+/// Paces playback step by step, for the live run, the history and exported animations. It advances
+/// the run's time to one StepEnd after another, each at a constant speed, and holds the caption to
+/// show meanwhile. In Play, a caption normally stays long enough to be read. All values in seconds
+/// are wall-clock seconds at the normal pace.
 class StepClock {
 public:
     /// Discards the planned movement, and shows the caption that belongs to `place`. `page` is the
@@ -41,18 +42,22 @@ public:
     /// aim() may then correct the caption.
     void forgetAim();
 
-    /// Returns `end` if it comes before the next fast-forward. Otherwise returns the start of that
-    /// fast-forward, or its end if playback is ready to enter it.
+    /// Returns `end` if it comes before the next fast-forward, or if Step is going through that
+    /// fast-forward's steps one by one. Otherwise Play first gets the start of the fast-forward,
+    /// where it waits until the current caption is read. After that, and for Step, the result is
+    /// the fast-forward's end.
     [[nodiscard]] StepEnd
     endAdjustedForFastForwards(const Timeline &ahead, StoryPlace from, StepEnd end, Gait gait,
                                std::span<const FastForward> fastForwards) const;
     /// Plans the movement from the time `from` to `end`. The timeline `ahead` must reach at least
-    /// to `end`. `maxSpeed` limits the run time per second; 0 means no limit.
+    /// to `end`. `maxSpeed` limits the run time per second, except in a fast-forward; 0 means no
+    /// limit.
     void aim(const Timeline &ahead, Instant from, const StepEnd &end, Gait gait,
              double maxSpeed = 0);
-    /// Plans the movement to the next StepEnd in a recorded run, or to `until` if that comes first.
-    /// In Play, the movement to `until` lasts until the caption has been read. If `pacing` has a
-    /// page, that page is the limit instead of `until`.
+    /// Plans the movement to the next StepEnd in a recorded run, with the time `until` as a limit.
+    /// Step may pass the limit to finish a step that has begun. In Play, a movement to `until`
+    /// lasts until the caption has been read. If `pacing` has a page, that page is the limit
+    /// instead.
     void aimWithin(const Timeline &timeline, std::uint64_t moment, Instant from, Instant until,
                    Gait gait, double maxSpeed = 0, const LessonPacing &pacing = {});
     /// Sets whether Play moves through a recorded run moment by moment, slowly enough to follow
@@ -74,8 +79,9 @@ public:
         return m_moveTarget && m_elapsedMoveSeconds >= m_moveSeconds;
     }
     [[nodiscard]] bool isUnderWay() const { return m_moveTarget && !hasArrived(); }
-    /// True if the current movement skips through a long wait much faster than the normal pace, and
-    /// no fast-forward caption says so.
+    /// True if the current movement skips through a long wait much faster than the normal pace.
+    /// False during a fast-forward, whose caption already says so, and after
+    /// setShowsEachMoment(true).
     [[nodiscard]] bool hurries() const;
     [[nodiscard]] double readingLeft() const { return m_readingSecondsLeft; }
 
@@ -107,8 +113,7 @@ private:
     std::optional<HeadlineText> m_nextHeadline;
     /// The position of a lesson's next page. Captions leave out the facts after it.
     std::optional<BranchPoint> m_nextLessonPagePoint;
-    /// True if the shown caption has been compared with the complete step since the last
-    /// forgetAim().
+    /// True if updateShownStep() has run since the last forgetAim().
     bool m_isShownStepFinal = false;
     bool m_showsEachMoment = false;
     double m_readingSecondsLeft = 0;

@@ -9,10 +9,14 @@ namespace flotilla {
 
 namespace {
 
-/// In Play, a caption stays until the next step, unless that step begins at least this much later.
+/// In Play, a caption normally stays until the next step if that step begins within this time.
+/// After a longer gap, the headline may describe the cluster state in between.
 constexpr Duration kLongestCaptionGap = Duration::seconds(1);
 
-/// True if a leader sends heartbeats at `moment`, while no client, commit or election is pending.
+/// True if a leader sends heartbeats at `moment`, and the cluster is idle. No client may be
+/// waiting. If there is a working leader, it must be the sender, and have no uncommitted entry of
+/// its term. Otherwise the heartbeats must reach all running peers, so that they prevent an
+/// election.
 bool beginsIdleRound(const Timeline &timeline, const Moment &moment)
 {
     const ClusterView view = timeline.at(moment.number);
@@ -41,7 +45,8 @@ std::optional<Moment> idleRoundIn(const Timeline &timeline, std::uint64_t from, 
 {
     std::vector<Moment> timers;
     timeline.forEach(from, to, [&](const Moment &moment) {
-        // Looking at a moment is slow, so the timers of mere candidates are skipped.
+        // Skip the election timeouts of candidates here, because beginsIdleRound() has to rebuild
+        // the cluster state at each moment, which is slow.
         const bool isCandidate =
             moment.marks.contains(Mark::Election) && !moment.marks.contains(Mark::Leader);
         if (moment.marks.contains(Mark::Timer) && moment.who.isServer() && moment.at >= earliest
@@ -55,7 +60,7 @@ std::optional<Moment> idleRoundIn(const Timeline &timeline, std::uint64_t from, 
     return found == timers.end() ? std::nullopt : std::optional(*found);
 }
 
-/// True if `step` summarises failed retries. Its caption stays for as long as the retries continue.
+/// True if `step` summarises failed retries. Its caption normally stays until the next step begins.
 bool isSummaryStep(const std::optional<StoryStep> &step)
 {
     return step && step->first().as<fact::FailedRetries>();
@@ -72,8 +77,9 @@ std::optional<StoryStep> lastStepOf(const Timeline &timeline, StoryPlace place)
     return place.steps > 0 ? stepNumbered(timeline, place.steps - 1) : std::nullopt;
 }
 
-/// Returns the end of the movement that shows `step`. In Play, the movement ends after the facts
-/// with the step's first timestamp, so that the next step's result is not shown early.
+/// Returns the end of the movement that shows `step`. Step moves to the step's last fact. Play
+/// stops after the facts that share the time of its first fact, so that the result of the next step
+/// does not appear early.
 StepEnd endForStep(const Timeline &timeline, const StoryStep &step, StoryPlace from, Gait gait)
 {
     const StoryFact *last = &step.first();
@@ -129,7 +135,9 @@ std::optional<StoryStep> stepShownAt(const Timeline &timeline, StoryPlace place)
     auto step = lastStepOf(timeline, place);
     if (!step || isSummaryStep(step))
         return step;
-    // An action may advance the time, so that its moment has a later timestamp than its facts.
+    // Keep the caption while `place` is still at the moment of the step's last fact. The time alone
+    // does not show that: an action can advance the time, so that its moment is later than its
+    // facts.
     const bool isRightAfter =
         step->last().moment == place.moment && timeline.moment(place.moment).at >= place.at;
     if (place.at - step->last().at >= kStepStaysOpenFor && !isRightAfter)

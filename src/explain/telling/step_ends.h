@@ -17,8 +17,8 @@ namespace flotilla {
     return one.moment != other.moment ? one.moment < other.moment : one.at < other.at;
 }
 
-/// Works like operator<, but ignores a difference of one microsecond, because a live run may pause
-/// that long after the end of a step.
+/// True if `one` comes before `other`, ignoring a difference of one microsecond within a moment.
+/// The tolerance is needed because a live run may pause one microsecond after the end of a step.
 [[nodiscard]] inline bool isClearlyBefore(const BranchPoint &one, const BranchPoint &other)
 {
     return BranchPoint{one.moment, one.at + Duration{1}} < other;
@@ -49,22 +49,24 @@ struct FastForward {
 /// The point at which one constant-speed movement of playback ends, and what the headline shows on
 /// the way.
 struct StepEnd {
-    /// How the headline changes during the movement. It either keeps its text, or switches to a
-    /// step's caption, the cluster state, a fast-forward's caption, or the state at a lesson's
-    /// page.
+    /// How the headline changes during the movement. With Stays and StaysUntilRead it keeps its
+    /// text; the latter also makes Play wait until the text has been read. The other values switch
+    /// it to a step's caption, the cluster state, a fast-forward's caption, or the cluster state at
+    /// a lesson's page.
     enum class Text { Stays, StaysUntilRead, TellsStep, TellsState, TellsFastForward, TellsPage };
 
     StoryPlace place;
     Text text = Text::Stays;
     Instant headlineChangesAt = {}; ///< The run time at which the headline changes.
-    bool isFinal = true;            ///< True if a longer timeline would give the same end.
+    /// True if this end cannot change when more of the run is recorded.
+    bool isFinal = true;
     std::optional<FastForward> fastForward = {};
 };
 
 /// The playback mode. Play moves from the first fact of one step to the first fact of the next.
 /// Step moves from the end of one step to the end of the next.
 enum class Gait { Play, Step };
-/// Whether playback stops at each heartbeat round of an idle leader, or passes all such rounds in
+/// Whether playback stops at each heartbeat round of an idle leader, or passes many such rounds in
 /// one movement.
 enum class IdleHeartbeatPacing { StopAtEach, PassAsOne };
 
@@ -76,11 +78,11 @@ inline constexpr std::uint64_t kMostIdleMomentsSearched = 2000;
 /// Returns the position right after `moment`, with all steps that have begun by then counted as
 /// shown.
 [[nodiscard]] StoryPlace placeAfter(const Timeline &timeline, std::uint64_t moment, Instant at);
-/// Returns the position at which a step is complete. `number` must be less than
-/// RunStory::stepCount().
+/// Returns the position at which the step `number` is complete, or the start of the timeline if the
+/// step ended before it. `number` must be less than RunStory::stepCount().
 [[nodiscard]] StoryPlace endOfStep(const Timeline &timeline, std::size_t number);
-/// Returns `step` as it is known at `moment`: without later facts, and without its retry count
-/// unless the next step has begun by then. The first fact is always kept.
+/// Returns `step` without the facts after `moment`; its first fact is always kept. Also clears
+/// StoryStep::failedTries if the next step has not begun by `moment`.
 [[nodiscard]] StoryStep stepAsKnownAt(const Timeline &timeline, StoryStep step,
                                       std::uint64_t moment);
 /// Returns the step whose caption is shown at `place`. Returns nullopt if there is no step yet, or
@@ -95,25 +97,26 @@ inline constexpr std::uint64_t kMostIdleMomentsSearched = 2000;
 /// Returns a StepEnd at the time `at`. The caller must know that no step begins between `from` and
 /// `at`.
 [[nodiscard]] StepEnd endWithoutStep(const Timeline &timeline, StoryPlace from, Instant at);
-/// Returns the end at a lesson's page. There the headline describes the cluster state, because the
-/// page's text refers to it.
+/// Returns the StepEnd at which playback stops for the lesson page at `page`. There the headline
+/// describes the cluster state, because the page's text refers to that state.
 [[nodiscard]] StepEnd stepEndAtLessonPage(const Timeline &timeline, const BranchPoint &page);
 /// Returns the number of steps whose captions are shown before a lesson's page. A violation at the
 /// time of the page is not counted, because the page itself describes it.
 [[nodiscard]] std::size_t stepsBeforePage(const Timeline &timeline, const BranchPoint &page);
-/// Returns `end` if it comes before `limit`, and otherwise nullopt. If `end` belongs to a step that
-/// has begun by `limit`, it is returned too, but cut off at `limit`.
+/// Returns `end`, cut off at `limit`, or nullopt if `end` is too late. An end that shows a step's
+/// caption is too late if that step has not begun by `limit`. Any other end is too late unless its
+/// time is before `limit`.
 [[nodiscard]] std::optional<StepEnd> endBefore(const Timeline &timeline, StoryPlace from,
                                                StepEnd end, const BranchPoint &limit);
-/// Returns an end at `stop` if that comes before `end`; otherwise returns `end`. A fast-forward is
-/// never cut short.
+/// Returns `end`, shortened so that playback halts at `stop`. Returns `end` unchanged if it belongs
+/// to a fast-forward, or if `stop` is not clearly before it (see isClearlyBefore()).
 [[nodiscard]] StepEnd endByStop(const Timeline &timeline, StoryPlace from, const StepEnd &end,
                                 const BranchPoint &stop);
-/// Returns where Play has to stop for the first violation after the first `steps` steps, or nullopt
-/// if there is no such violation.
+/// Returns the position of the next violation, at which Play has to stop. The search skips the
+/// first `steps` steps of the story. Returns nullopt if it finds no violation.
 [[nodiscard]] std::optional<StoryPlace> violationAfter(const Timeline &timeline, std::size_t steps);
-/// Returns the last end of a step before `from`, or the first moment of the timeline if no step
-/// ends earlier.
+/// Returns the most recent position before `from` at which a step was complete, or the first moment
+/// of the timeline if no step ends earlier.
 [[nodiscard]] StoryPlace previousStepEnd(const Timeline &timeline, StoryPlace from);
 
 } // namespace flotilla
