@@ -1,6 +1,7 @@
 #pragma once
 
-// This file has no .cpp, so that flotilla_picture can use it without linking flotilla_run.
+// This file is header-only, so that the library flotilla_picture can use it without linking the
+// library flotilla_run.
 
 #include "core/result.h"
 
@@ -27,7 +28,7 @@
 namespace flotilla {
 
 /// How long to wait for a file that a virus scanner, an indexer or OneDrive has locked. These
-/// programs open every newly written file, and Windows cannot replace, rename or delete a file
+/// programs often open a newly written file, and Windows cannot replace, rename or delete a file
 /// while it is open.
 #ifdef Q_OS_WIN
 inline constexpr std::chrono::milliseconds kFileLockTimeout{1500};
@@ -61,9 +62,9 @@ inline bool retryWhileLocked(const std::function<bool()> &attempt,
     return {why.toStdString(), Fault::BadInput};
 }
 
-/// Flushes a file, or the entries of a folder, to disk (fsync). Call this for a new copy before
-/// deleting the only old copy. Does nothing on Windows, which cannot sync a folder but keeps such
-/// changes in order.
+/// Flushes a file, or the entries of a folder, to disk (fsync), and ignores errors. Call this for a
+/// new copy of a file before deleting the only old copy. Does nothing except on Unix. Windows
+/// cannot sync a folder, but it writes changes to folders in order.
 inline void syncPath([[maybe_unused]] const QString &path)
 {
 #ifdef Q_OS_UNIX
@@ -88,8 +89,7 @@ inline void syncPath([[maybe_unused]] const QString &path)
 
 /// Writes the file `name` atomically: after a failure, the old file is unchanged. `write` produces
 /// the content and returns false if it fails. `write` may be called several times if another
-/// program has locked the file. The error message is just the system's reason, without the file
-/// name.
+/// program has locked the file. The error message is just the reason, without the file name.
 [[nodiscard]] inline Result<Done> saveFile(const QString &name,
                                            const std::function<bool(QSaveFile &)> &write)
 {
@@ -98,7 +98,7 @@ inline void syncPath([[maybe_unused]] const QString &path)
         QSaveFile file(name);
         // Before Qt 6.8.2, commit() ignores a failed flush (QTBUG-132332).
         const bool isWritten = file.open(QIODevice::WriteOnly) && write(file) && file.flush();
-#ifdef Q_OS_UNIX // commit() also ignores a failed fsync, by which network shares report "full".
+#ifdef Q_OS_UNIX // commit() ignores a failed fsync, which is how a network share says it is full.
         if (isWritten && ::fsync(file.handle()) != 0
             && (errno == ENOSPC || errno == EDQUOT || errno == EIO)) {
             saved = fileError(qt_error_string(errno));
@@ -116,9 +116,9 @@ inline void syncPath([[maybe_unused]] const QString &path)
     return saveFile(name, [&](QSaveFile &file) { return file.write(content) == content.size(); });
 }
 
-/// Returns the file descriptor that a name such as "-", /dev/stdout or /dev/fd/3 refers to, or -1
-/// for other names. The shell may have redirected the descriptor to a file, which must then be
-/// written in place and not replaced.
+/// Returns the file descriptor that `name` refers to, or -1 if there is none. "-" means standard
+/// output. On Unix, names such as /dev/stdout and /dev/fd/3 are recognized too. The shell may have
+/// redirected the descriptor to a file, so callers must write to it in place, and not replace it.
 [[nodiscard]] inline int fileDescriptorForName(const QString &name)
 {
     if (name == u"-")
@@ -136,7 +136,7 @@ inline void syncPath([[maybe_unused]] const QString &path)
     return -1;
 }
 
-/// Returns the path of the Windows device or pipe that a name such as NUL refers to. Returns "" for
+/// Returns the Windows device path for `name` if it is NUL, CON or a named pipe. Returns "" for
 /// other names, and on other systems.
 [[nodiscard]] inline QString windowsDevicePathFor([[maybe_unused]] const QString &name)
 {
@@ -173,8 +173,8 @@ inline void syncPath([[maybe_unused]] const QString &path)
                           : file.open(descriptor, QIODevice::WriteOnly);
 }
 
-/// Writes to an output that the user has named. A regular file is saved with saveFile(); a stream
-/// (see isStream()) is written directly.
+/// Calls `write` to fill the output `name`, which the user has chosen. A stream (see isStream()) is
+/// written directly. Anything else is saved atomically with saveFile().
 [[nodiscard]] inline Result<Done> saveOrStream(const QString &name,
                                                const std::function<bool(QFileDevice &)> &write)
 {
@@ -197,7 +197,8 @@ inline void syncPath([[maybe_unused]] const QString &path)
     return QString::fromStdString(saved.error().message);
 }
 
-/// Copies a file and its permissions, atomically like saveFile(). QFile::copy() is not used because
+/// Copies the file `from` to `to`, atomically like saveFile(). If possible, the copy gets the
+/// original's permissions, plus write permission for its owner. QFile::copy() is not used because
 /// it ignores a failed flush.
 [[nodiscard]] inline Result<Done> saveCopy(const QString &from, const QString &to)
 {
@@ -244,8 +245,8 @@ inline void syncPath([[maybe_unused]] const QString &path)
         return attempt.status() != QSettings::AccessError;
     });
     const QByteArray content = bytesOfFile(draft);
-    // Before Qt 6.8.2, QSettings reports success even if a full disk has truncated the file.
-    // Counting the values that were written detects this.
+    // Before Qt 6.8.2, QSettings reports success even if a full disk has truncated the file. To
+    // detect this, compare the number of complete key=value lines with the number of keys.
     qsizetype values = 0;
     for (const QByteArray &line : content.left(content.lastIndexOf('\n') + 1).split('\n'))
         values += line.contains('=') ? 1 : 0;

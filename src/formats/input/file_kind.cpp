@@ -97,7 +97,8 @@ KnownFile classifyTextFile(const QString &text)
     if (containsPattern(text, "\\A[^\\n,;\\t]+([,;\\t])[^\\n]*\\n[^\\n,;\\t]+\\1"))
         return {FileType::Foreign,
                 translatedFileKind(QT_TRANSLATE_NOOP("FileKind", "a table (CSV)"))};
-    return {FileType::Scenario, {}}; // The scenario parser will report what is wrong.
+    // Unrecognized text counts as a scenario, so that the scenario parser reports what is wrong.
+    return {FileType::Scenario, {}};
 }
 
 } // namespace

@@ -6,7 +6,8 @@
 namespace flotilla {
 
 /// The type of a file, as detected from its first bytes. A HandIn holds a student's answers to an
-/// assignment; Foreign is any format that is not Flotilla's.
+/// assignment. Foreign stands for other formats, such as pictures. Unrecognized text counts as a
+/// Scenario.
 enum class FileType { Empty, Scenario, Trace, Assignment, HandIn, Foreign };
 
 /// The result of detecting a file's type.
@@ -17,7 +18,7 @@ struct KnownFile {
     QString name;
 };
 
-/// The number of bytes at the start of a file that are needed to detect its type.
+/// How many bytes at the start of a file are examined to detect its type.
 inline constexpr qint64 kSniffedBytes = 4096;
 
 /// Detects the type of a file from its first kSniffedBytes bytes (the whole file if it is shorter).
@@ -28,10 +29,10 @@ inline constexpr qint64 kSniffedBytes = 4096;
 [[nodiscard]] KnownFile kindOfFile(const QString &fileName);
 
 /// Returns the error message for a file that was opened as a scenario but has another type. Returns
-/// "" if the file may be a scenario.
+/// "" if `file` was detected as a scenario or as empty.
 [[nodiscard]] QString whyNotScenario(const QString &fileName, const KnownFile &file);
 /// Returns the error message for a file that was opened as a trace but has another type. Returns ""
-/// if the file may be a trace.
+/// if `file` was detected as a trace or as empty.
 [[nodiscard]] QString whyNotTrace(const QString &fileName, const KnownFile &file);
 /// Returns an error message if `name` is a folder, for callers that expect a scenario or trace
 /// file. Returns "" otherwise.

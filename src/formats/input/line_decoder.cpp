@@ -11,8 +11,8 @@ namespace {
 
 constexpr QByteArrayView kUtf8ByteOrderMark("\xef\xbb\xbf", 3);
 
-/// Detects the encoding of a stream from its first bytes. Returns std::nullopt while more input
-/// could still change the answer.
+/// Detects the encoding of a stream from its first bytes. Returns std::nullopt if more bytes are
+/// needed to decide. `isWholeStream` says that no more bytes will come.
 std::optional<QStringConverter::Encoding> encodingOfStream(QByteArrayView firstBytes,
                                                            bool isWholeStream)
 {
@@ -23,17 +23,18 @@ std::optional<QStringConverter::Encoding> encodingOfStream(QByteArrayView firstB
             isPlain && firstBytes.size() >= 2 && !kUtf8ByteOrderMark.startsWith(firstBytes);
         return isWholeStream || isKnown ? std::optional(guess) : std::nullopt;
     }
-    // UTF-8 input may contain a NUL, so UTF-16 without a byte-order mark is accepted only if both
-    // of the first two characters look like UTF-16. A leading # is enough, because a comment may
-    // continue with non-Latin characters.
+    // Without a byte-order mark, one NUL does not prove UTF-16, because UTF-8 input may contain a
+    // NUL too. So the second character must also look like UTF-16. This is not required if the text
+    // begins with #, because a comment may continue with non-Latin characters.
     const bool isSure = QStringConverter::encodingForData(firstBytes)
                         || firstBytes.first(2).contains('#')
                         || encodingOf(firstBytes.sliced(2)) == guess;
     return isSure ? guess : QStringConverter::Utf8;
 }
 
-/// True if a line of a UTF-8 stream looks like UTF-16, which PowerShell's >> appends to any file. A
-/// single NUL is not enough evidence, since it may be part of the user's text.
+/// True if `line`, from a UTF-8 stream, looks like UTF-16. PowerShell's >> operator causes this,
+/// because it appends UTF-16 even to a UTF-8 file. A NUL in the middle of a line is not enough
+/// evidence, since it may be part of the user's text.
 bool looksLikeUtf16(QByteArrayView line)
 {
     return line.startsWith("\xff\xfe") || line.startsWith("\xfe\xff")
@@ -96,8 +97,8 @@ std::optional<InputLine> LineDecoder::next()
     }
     if (m_hasEnded && m_lineStart < m_buffer.size())
         return takeLineUpTo(m_buffer.size());
-    // Each code unit becomes at least one byte of UTF-8, so the line is known to be too long before
-    // it is decoded. A byte-order mark and a CR do not count towards the limit.
+    // Detect a line that is too long without decoding it: each code unit becomes at least one byte
+    // of UTF-8. Leave room for a byte-order mark and a CR, which do not count towards the limit.
     m_isSkippingLongLine = (m_searchPosition - m_lineStart) / m_encodedLineEnding.size()
                            > kMaxInputLine + kUtf8ByteOrderMark.size() + 1;
     return m_isSkippingLongLine ? std::optional(InputLine{{}, InputLine::Flaw::TooLong})
@@ -116,7 +117,8 @@ bool LineDecoder::detectEncoding()
 
 bool LineDecoder::advanceSearchTo(QByteArrayView encodedChar)
 {
-    // Skip unaligned matches: in UTF-16, they are the halves of two other characters.
+    // Skip matches that do not begin at a character boundary. In UTF-16, such a match consists of
+    // the second byte of one character and the first byte of the next.
     qsizetype at = m_buffer.indexOf(encodedChar, m_searchPosition);
     while (at >= 0 && at % encodedChar.size() != 0)
         at = m_buffer.indexOf(encodedChar, at + 1);
@@ -139,7 +141,8 @@ InputLine LineDecoder::takeLineUpTo(qsizetype end)
             return {{}, InputLine::Flaw::BrokenCharacter};
         text = wide.toUtf8();
     } else {
-        // A UTF-16LE line feed has two bytes. Its second byte, a NUL, ends up in the next line.
+        // A UTF-16LE line feed is the bytes LF and NUL. If the previous line was UTF-16, it was cut
+        // at the LF, so the NUL begins this line and must be removed.
         const bool continues = m_lastLineHadMixedEncodings && text.startsWith('\0');
         if (continues)
             text.remove(0, 1);

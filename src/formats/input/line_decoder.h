@@ -9,7 +9,7 @@
 
 namespace flotilla {
 
-/// The maximum length of a line on standard input, in bytes of UTF-8.
+/// The maximum length of a line that LineDecoder accepts, in bytes of UTF-8.
 inline constexpr qsizetype kMaxInputLine = qsizetype{4} << 20;
 
 /// One line of a stream.
@@ -17,7 +17,7 @@ struct InputLine {
     enum class Flaw : std::uint8_t {
         None,
         TooLong,
-        BrokenCharacter, ///< The line has an incomplete UTF-16 or UTF-32 character.
+        BrokenCharacter, ///< The line has an incomplete or invalid UTF-16 or UTF-32 character.
         MixedEncodings,  ///< The line is UTF-16, but the stream began as UTF-8.
     };
 
@@ -26,15 +26,15 @@ struct InputLine {
     QByteArray text;
     Flaw flaw = Flaw::None;
 
-    /// Returns an error message that describes `flaw` and how to fix it, or "" for Flaw::None.
+    /// Returns an error message that describes `flaw`, or "" for Flaw::None.
     [[nodiscard]] QString flawWords() const;
 };
 
 /// Splits a byte stream into lines, in any encoding that TextInput reads. The input may arrive in
 /// chunks of any size.
 ///
-/// A line ends at LF, and one CR before the LF is removed. Any other CR is data, except in a stream
-/// that ends without containing any LF: there, CR ends the lines.
+/// A line ends at LF, and one CR before the LF is removed. Any other CR is normally data. But if
+/// the stream has ended and contained no LF at all, its lines are split at CR.
 class LineDecoder {
 public:
     /// Appends a chunk of input. Afterwards, call next() until it returns std::nullopt, so that the
@@ -43,7 +43,8 @@ public:
     /// Marks the end of the stream, so that next() also returns a last line without a line ending.
     void end() { m_hasEnded = true; }
     [[nodiscard]] bool hasEnded() const { return m_hasEnded; }
-    /// Returns the next line, or std::nullopt until that line is complete or known to be too long.
+    /// Returns the next line, or std::nullopt if no complete line is buffered. A line that is too
+    /// long may be returned before it is complete, with Flaw::TooLong.
     [[nodiscard]] std::optional<InputLine> next();
 
 private:
@@ -55,7 +56,7 @@ private:
 
     QByteArray m_buffer;
     qsizetype m_lineStart = 0; ///< The offset of the current line in m_buffer.
-    /// The offset in m_buffer up to which the current line is known to have no line ending.
+    /// The offset in m_buffer at which the search for the end of the current line continues.
     qsizetype m_searchPosition = 0;
     QStringConverter::Encoding m_encoding = QStringConverter::Utf8;
     /// The line-ending character in m_encoding; empty until the encoding is known.

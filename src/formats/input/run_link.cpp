@@ -21,8 +21,8 @@ const QString kRunQueryKey = QStringLiteral("run");
 const QString kLogsQueryKey = QStringLiteral("logs");
 const QString kTimeQueryKey = QStringLiteral("at");
 
-/// The longest link that parseLink() accepts. Links that users assemble themselves may exceed
-/// kMostLinkLength, but the data to decompress must still be bounded.
+/// The longest link that parseLink() accepts, in characters. It is above kMostLinkLength, because
+/// users may assemble longer links by hand. The limit bounds the data to decompress.
 constexpr qsizetype kMostParsedLinkLength = 8 * kMostLinkLength;
 constexpr qint64 kMicrosPerSecond = 1'000'000;
 constexpr auto kLinkBase64Options = QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals;

@@ -19,13 +19,13 @@ struct LinkedLesson {
 /// A link to a built-in scenario, which is played up to the time `at`.
 struct LinkedBuiltInScenario {
     QString name;
-    std::optional<Instant> at; ///< If empty, the scenario opens at its start.
+    std::optional<Instant> at; ///< Empty if the link names no time.
     bool operator==(const LinkedBuiltInScenario &) const = default;
 };
 /// A link that contains a saved run, written in the scenario language.
 struct LinkedRun {
     QString scenario;
-    std::optional<Instant> at; ///< The time to show; if empty, the end of the run.
+    std::optional<Instant> at; ///< The time to show; empty if the link names none.
     bool operator==(const LinkedRun &) const = default;
 };
 /// A link that contains a table of logs, as text.
@@ -38,8 +38,8 @@ using LinkTarget = std::variant<LinkedLesson, LinkedBuiltInScenario, LinkedRun, 
 /// The maximum length of a generated link, in characters. Some programs truncate longer links.
 inline constexpr qsizetype kMostLinkLength = 8000;
 
-/// True if `text` is a web address or a flotilla:// address, or contains the fragment of a Flotilla
-/// link, such as "#lesson=".
+/// True if `text` begins with http://, https:// or flotilla://, or contains the fragment of a
+/// Flotilla link, such as "#lesson=".
 [[nodiscard]] bool isLink(const QString &text);
 /// Returns a link that opens `target`. `pageUrl` is the address of the web page that hosts
 /// Flotilla; if it is empty, the result is a flotilla:// link for the desktop program. Fails if the

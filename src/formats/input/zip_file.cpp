@@ -2,8 +2,8 @@
 
 #include "formats/files/held_files.h"
 
-// The compile checks for other platforms use this platform's flags but not its headers, so
-// FLOTILLA_LIBZIP may be defined although zip.h is missing.
+// FLOTILLA_LIBZIP may be defined although zip.h is missing. This happens when the code is compiled
+// as a check for another platform, with the host's build flags but without the host's headers.
 #if defined(FLOTILLA_LIBZIP) && __has_include(<zip.h>)
 #define FLOTILLA_READS_ZIP
 #include <zip.h>
@@ -27,7 +27,8 @@ bool isZip(QByteArrayView firstBytes)
 namespace {
 
 constexpr zip_uint64_t kMegabyte = 1'000'000;
-/// Allows for a course platform's zip, a student's zip in it, and an office document in that zip.
+/// The maximum nesting depth of zips. Three levels allow for a download from a course platform that
+/// contains a student's zip, which contains an office document (also a zip).
 constexpr int kMostZipDepth = 3;
 
 /// The unpacked size of a zip, including its nested zips.
@@ -68,8 +69,8 @@ struct OpenZip {
         return inputError(QStringLiteral("it is a damaged zip (%1); get the file again").arg(why));
     }
 
-    /// Reads up to `mostBytes` bytes of the member at `index`. The size that the zip declares is
-    /// not used here, because it can be wrong.
+    /// Reads up to `mostBytes` bytes of the member at `index`. This function does not rely on the
+    /// member's declared size, which can be wrong.
     [[nodiscard]] Result<QByteArray> read(zip_uint64_t index, zip_uint64_t mostBytes) const
     {
         const std::unique_ptr<zip_file_t, decltype(&zip_fclose)> member(
@@ -134,7 +135,8 @@ Result<ZipListing> listZip(const std::shared_ptr<OpenZip> &open, int depth)
             continue;
         if (const auto firstBytes = open->read(entry.index, kSignatureBytes);
             !firstBytes || !isZip(*firstBytes)) {
-            // Ask for one extra byte, so that libzip reaches the end and verifies the checksum.
+            // Allow reading one byte more than the declared size, so that libzip reaches the end of
+            // the member and verifies its checksum.
             listing.members.push_back(
                 {path, {}, [open, index = entry.index, size = entry.size + 1](qint64 mostBytes) {
                      return open->read(index, std::min(size, static_cast<zip_uint64_t>(mostBytes)));

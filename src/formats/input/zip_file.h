@@ -24,8 +24,9 @@ struct ZipMember {
 [[nodiscard]] bool isZip(QByteArrayView firstBytes);
 
 /// Lists the files in the zip `fileName` and its nested zips, without writing to disk. A nested zip
-/// that is too large or too deep becomes one member whose read() fails. Error messages give the
-/// reason without the file name.
+/// that is damaged, too large or nested too deeply is listed as one member whose read() fails. The
+/// whole call fails if the total unpacked size is too large, or if Flotilla was built without
+/// libzip. Error messages give the reason without the file name.
 [[nodiscard]] Result<std::vector<ZipMember>> membersOfZip(const QString &fileName);
 
 } // namespace flotilla

@@ -21,7 +21,8 @@ QString firstWordOfLine(const QString &line)
 
 QString submitAdvice(TypedLine typed, const Names &names)
 {
-    // External clients (X1, X2, ...) do not take commands from a scenario.
+    // Do not suggest an external client (X1, X2, ...) by default, because it takes no commands from
+    // a scenario.
     static const QRegularExpression external(QStringLiteral("^X\\d+$"));
     QString client = typed.isKeyValueCommand() ? QString() : typed.takeClient(names);
     for (const std::string &name : names.clients)
@@ -44,7 +45,8 @@ std::optional<QString> textInQuotes(const QString &line)
     return words->front().values[0].text;
 }
 
-/// Returns the servers that a line such as `kill -9 node 1, 2` names.
+/// Returns the servers that a line such as `kill -9 node 1, 2` names. Other words, such as `leader`
+/// or an unknown name, are returned too.
 QStringList targetServersOf(const TypedLine &typed, const Names &names)
 {
     static const QRegularExpression between(QStringLiteral(R"([\s,]+)"));
@@ -227,7 +229,7 @@ QString adviceForGuess(const QString &line, const Names &names, const LineValida
     const QString unknown = QStringLiteral("\"%1\" is not a command. ").arg(firstWordOfLine(line));
     if (typed.verb == u"send" || typed.isKeyValueCommand())
         return unknown + submitAdvice(typed, names);
-    // These are real commands, for which the parser's own error message is more precise.
+    // `crash` and `restart` are real commands, so the parser's own error message is more precise.
     if (typed.isVerbOneOf("crash restart"))
         return {};
     if (const QString advice = adviceForAdminCommand(typed, names); !advice.isEmpty())

@@ -30,25 +30,26 @@ struct TypedLine {
     QString rest;
 };
 
-/// A predicate that is true if the parser would accept a line at its current position in the
-/// script.
+/// A callback that returns true if the parser would accept the given line as the script's next
+/// line.
 using LineValidator = std::function<bool(const QString &)>;
 
 /// Returns the server that `word` means: `S2` for `2`, `s2` or `node2`. A known server or client
 /// name is returned unchanged. Returns "" if nothing matches.
 [[nodiscard]] QString serverMeantBy(const QString &word, const Names &names);
-/// Applies serverMeantBy() to the options of `line` that take servers: `at=2` becomes `at=S2`.
+/// Applies serverMeantBy() to the values of options such as at=, to= and voters= in `line`: `at=2`
+/// becomes `at=S2`. Values that match no server stay unchanged.
 [[nodiscard]] QString normalizeServersInOptions(const QString &line, const Names &names);
 /// Applies serverMeantBy() to the arguments of `line`: `crash 2` becomes `crash S2`. Options, and
 /// everything from the first quote on, stay unchanged.
 [[nodiscard]] QString normalizeServerNames(const QString &line, const Names &names);
 /// Translates a command that users often guess into scenario lines: `kill 1 2` gives `crash S1` and
-/// `crash S2`. Unknown server names are kept as typed. Returns an empty list if `typed` is not a
-/// known guess.
+/// `crash S2`. Unknown server names are kept as typed. Returns an empty list if the verb is not a
+/// known guess, or if its arguments cannot be translated.
 [[nodiscard]] QStringList scenarioLinesMeantBy(const TypedLine &typed, const Names &names,
                                                const LineValidator &isValidLine);
-/// Returns advice on the correct syntax for a guessed membership or snapshot command, such as
-/// `add node`, `remove S2` or `snapshot`. Returns "" for other lines.
+/// Returns advice on the correct syntax if `typed` is a guess at a membership or snapshot command,
+/// such as `add node`, `remove S2` or `snapshot`. Returns "" if there is no advice for the line.
 [[nodiscard]] QString adviceForAdminCommand(const TypedLine &typed, const Names &names);
 /// Returns an error message that suggests the correct command, if the rejected `line` is a common
 /// guess such as `kill S1`. Returns "" for other lines.

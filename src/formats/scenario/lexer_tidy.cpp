@@ -10,8 +10,8 @@ namespace flotilla {
 
 namespace {
 
-/// An opening quotation mark and the marks that close it. `fallbackClosers` are tried if the line
-/// has no mark from `closers`.
+/// An opening quotation mark and the marks that close it. `fallbackClosers` are tried if no mark
+/// from `closers` closes the string.
 struct QuoteStyle {
     char16_t opener;
     std::u16string_view closers;
@@ -76,8 +76,8 @@ QString plainEquivalentOf(QChar c)
     }
 }
 
-/// A copy of a line, without its comment, in which typographic characters are replaced by plain
-/// ones. It remembers the original column of each character, for error messages.
+/// A copy of a line in which typographic characters are replaced by plain ones, and the trailing
+/// comment is removed. It remembers the original column of each character, for error messages.
 class NormalizedLine {
 public:
     explicit NormalizedLine(const QString &line) : m_line(line)
@@ -138,8 +138,9 @@ private:
         return QStringView(u" ,#{}").contains(after.front());
     }
 
-    /// Returns the position of the first of `marks` that closes the string at m_position, or -1.
-    /// Unless `anywhere` is set, the mark must be at the end of a word.
+    /// Returns the position of the mark that closes the string that opens at m_position, or -1.
+    /// This is the first unescaped character that is in `marks`. Unless `anywhere` is set, the mark
+    /// must also be at the end of a word.
     [[nodiscard]] qsizetype findClosingQuote(std::u16string_view marks, bool anywhere) const
     {
         for (qsizetype at = m_position + 1; at < m_line.size(); ++at)
@@ -151,7 +152,9 @@ private:
         return -1;
     }
 
-    /// Copies the quoted string at m_position to the output, enclosed in straight double quotes.
+    /// Copies the quoted string at m_position to the output, enclosed in straight double quotes. If
+    /// the string is never closed, its opening mark is treated as an ordinary character, unless it
+    /// is a straight double quote.
     void copyQuotedText(const QuoteStyle &quotes)
     {
         qsizetype end = findClosingQuote(quotes.closers, quotes.opener == u'"');
@@ -209,7 +212,8 @@ bool isTimeUnitWord(const QString &text)
     return matches(text, unit);
 }
 
-/// True if the author meant two adjacent words as one, as in `2 s` or `seed = 7`.
+/// True if the adjacent words `left` and `right` were probably meant as one word, as in `2 s` or
+/// `seed = 7`.
 bool belongTogether(const Word &left, const Word &right)
 {
     static const QRegularExpression sign(QStringLiteral("^(\\.\\.+|-|[<>=]=?|=[<>])$"));
@@ -224,7 +228,7 @@ bool belongTogether(const Word &left, const Word &right)
         return true; // A list with spaces, as in `voters=S1, S2`.
     if (right.isText())
         return left.option && left.raw.endsWith(u'=');
-    // In `messages <= 10`, the space after `messages` is part of the syntax.
+    // Do not join `messages` to a comparison sign: in `messages <= 10`, that space is required.
     const bool isCount = left.is(u"messages");
     return (endsInNumber(left.raw) && isTimeUnitWord(right.raw))
            || (!isCount && (matches(right.raw, sign) || matches(right.raw, beginsWithSign)))
@@ -248,8 +252,9 @@ std::vector<Word> splitPieceAt(const QString &piece, int column)
     return std::move(*words);
 }
 
-/// Splits a word that was meant as several words. `S1,` and `S1,S2` are lists of names, and
-/// `leaders=1` means `leaders 1`. A number with a decimal comma, such as `1,5s`, stays whole.
+/// Splits `word` if it was meant as several words: `S1,S2` becomes `S1 S2`, and `leaders=1` becomes
+/// `leaders 1`. The trailing comma of `S1,` is dropped. A number with a decimal comma, such as
+/// `1,5s`, stays whole.
 std::vector<Word> splitCompoundWord(const Word &word)
 {
     static const QRegularExpression count(

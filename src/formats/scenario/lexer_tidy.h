@@ -9,11 +9,11 @@
 
 namespace flotilla {
 
-/// Splits a line into words leniently, for lines that the parser rejects as written. It accepts the
-/// quotes, spaces, dashes and full-width characters of word processors, web pages and input
-/// methods, and extra spaces and commas (`2 s`, `seed = 7`, `S1, S2`).
+/// Splits `line` into words leniently. The parser uses this to retry a line that it has rejected.
+/// Typographic quotes, spaces and dashes, and full-width characters, count as their plain forms.
+/// Extra spaces and commas are tolerated, as in `2 s`, `seed = 7` and `S1, S2`.
 ///
-/// The content of quoted strings stays unchanged. Column numbers refer to the line as typed.
+/// Characters inside quoted strings are not replaced. Column numbers refer to the line as typed.
 [[nodiscard]] std::variant<std::vector<Word>, Complaint> splitAsMeant(const QString &line);
 
 } // namespace flotilla

@@ -7,8 +7,8 @@ namespace flotilla {
 
 namespace {
 
-/// With at most this many answers, each answer can have a digit as its shortcut key, and all
-/// answers fit on one page.
+/// The maximum number of answers in a multiple-choice question. With nine, each answer can have a
+/// digit as its shortcut key, and all answers fit on one page.
 constexpr std::size_t kMostAnswerOptions = 9;
 
 } // namespace

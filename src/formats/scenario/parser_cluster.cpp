@@ -9,8 +9,8 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the value of a number word from "two" to "fifteen". "one" is left out, because
-/// `cluster one` gives one server whether the word is a name or a number.
+/// Returns the value of a number word from "two" to "fifteen", or std::nullopt for other text.
+/// "one" is not needed: `cluster one` is read as one server called "one", so the count is right.
 std::optional<qsizetype> spelledOutNumber(const QString &text)
 {
     static const QStringList words =
@@ -116,7 +116,8 @@ Parser::Option Parser::seedOption(std::optional<std::uint64_t> &seed)
 }
 
 /// Expands a count or a range, such as `3`, `S1-S5` or `2..4`, into server names ("S1", "S2", ...).
-/// Returns std::nullopt if `word` is an ordinary name.
+/// Stops after kMaxServers + 1 names. Returns std::nullopt if `word` is neither a count nor a valid
+/// range.
 std::optional<QStringList> Parser::countedServers(const Value &word)
 {
     static const QRegularExpression range(
@@ -142,9 +143,10 @@ std::optional<QStringList> Parser::countedServers(const Value &word)
     return names;
 }
 
-/// Handles words in a `cluster` line that are probably not meant as server names. A count or range
-/// (`cluster 3`) is replaced in `given` by the servers that it means. Other such words cause an
-/// error that shows the correct syntax. With Naming::AsWritten, the words are only recorded.
+/// Checks `given`, the server names in a `cluster` line, for words that are probably not meant as
+/// names. A count or range that stands alone, as in `cluster 3`, is replaced by the servers that it
+/// means. A lone number word, a filler such as "and", or an option without a value is an error.
+/// With Naming::AsWritten, such words stay names, and are just added to m_doubtfulNames.
 void Parser::readAsMeant(std::vector<Value> &given, const std::vector<Option> &options)
 {
     const auto isDoubtful = [&](const Value &word) {
@@ -197,8 +199,8 @@ bool Parser::readClusterNames(const std::vector<Option> &options)
     std::vector<Value> given;
     for (; !atEnd() && !here().option; ++m_at)
         given.push_back(valueOf(here()));
-    // A line with at least this many options is assumed to come from a recorded run, whose server
-    // names are literal.
+    // Flotilla writes many options when it saves a run. A line with at least this many is assumed
+    // to be from such a file, so its server names are taken literally.
     constexpr std::size_t kOptionsOfRecording = 9;
     if (m_words.size() - m_at < kOptionsOfRecording)
         readAsMeant(given, options);

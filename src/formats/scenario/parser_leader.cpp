@@ -31,8 +31,9 @@ std::span<Condition> conditionsOfLine(LineBody &body)
         body);
 }
 
-/// Merges `bodies`, the parse results of one line for each possible leader, into one statement that
-/// looks up the leader when it is played. `joined` is a copy of one of these results.
+/// Builds the statement for a line that uses the word `leader`. `bodies` has one parse result per
+/// server, each assuming that this server is the leader. The returned statement chooses among them
+/// when it is played. `joined` is a copy of a successful result, and serves as the starting point.
 LineBody mergeLeaderVariants(LineBody joined, std::vector<Result<LineBody>> &bodies, LeaderRef who)
 {
     if (auto *query = std::get_if<line::Query>(&joined))
@@ -43,7 +44,8 @@ LineBody mergeLeaderVariants(LineBody joined, std::vector<Result<LineBody>> &bod
             act->byLeader.push_back(body ? Result<Action>(actionOfLine(*body)->action)
                                          : body.error());
     }
-    // The variants of a condition differ only in the server that they name.
+    // Replace each condition by an OfLeader that holds its variant for each possible leader. The
+    // variants differ only in the server that they name.
     const std::span<Condition> conditions = conditionsOfLine(joined);
     for (std::size_t i = 0; i < conditions.size(); ++i) {
         auto all = std::make_shared<std::vector<Condition>>();
@@ -90,8 +92,9 @@ Parser::Reading Parser::readWords(const std::vector<Word> &words)
     return m_complaint ? std::nullopt : Reading(mergeLeaderVariants(**good, bodies, who));
 }
 
-/// Parses `leader` or `leader@TERM`, and returns the server that the current pass of readWords()
-/// assumes to be the leader.
+/// Parses `leader` or `leader@TERM`. readWords() parses such a line once per server, assuming each
+/// time that this server is the leader. Returns the currently assumed server (m_leads), or
+/// std::nullopt after an error.
 std::optional<NodeId> Parser::leader(const Value &value)
 {
     static const QStringList setUp{QStringLiteral("cluster"), QStringLiteral("preset"),

@@ -12,13 +12,14 @@ const QStringList kReservedNames{QStringLiteral("leader"), QStringLiteral("all")
                                  QStringLiteral("none"), QStringLiteral("not")};
 constexpr qsizetype kMaxNameLength = 32;
 
-/// Normalizes `name` (Unicode NFKC), so that names that look the same compare equal.
+/// Normalizes `name` (Unicode NFKC), so that variants such as full-width letters compare equal.
 QString canonicalName(const QString &name)
 {
     return name.normalized(QString::NormalizationForm_KC);
 }
 
-/// True if `name` has 1 to kMaxNameLength characters: letters and digits of any script, - and _.
+/// True if `name` has 1 to kMaxNameLength characters: letters, digits and combining marks of any
+/// script, - and _.
 bool isValidEndpointName(const QString &name)
 {
     const auto characters = name.toUcs4();
@@ -79,8 +80,9 @@ bool Parser::isEndpointName(const Value &value) const
            || (!value.quoted && m_names.find(canonicalName(value.text).toStdString()).has_value());
 }
 
-/// Adds `server` to `servers`. A duplicate is an error, unless the line uses the word `leader`,
-/// which may stand for a server that is also listed by name.
+/// Adds `server` to `servers` unless it is already there. Returns false if the line has an error. A
+/// duplicate is an error, except once the word `leader` has appeared in the line, because the
+/// leader may be a server that is also listed by name.
 bool Parser::addOnce(std::vector<NodeId> &servers, NodeId server, const Value &value)
 {
     if (std::find(servers.begin(), servers.end(), server) == servers.end())

@@ -28,8 +28,9 @@ std::optional<Configuration> Parser::members(const Value &value)
     return isRead ? std::optional(read) : std::nullopt;
 }
 
-/// Parses a list such as `sessions=-,C1.3,S1+S2`. Each value is a client and its command number,
-/// the members of a configuration entry, or a dash for an entry that has neither.
+/// Parses a list such as `sessions=-,C1.3,S1+S2`, with one value per log entry. `C1.3` means
+/// command 3 of client C1. `S1+S2` means a configuration entry with these members. A dash means an
+/// entry that has neither a client nor a configuration.
 bool Parser::readSessions(const Word &word, Sessions &sessions)
 {
     for (const Value &value : word.values) {
@@ -67,8 +68,8 @@ bool Parser::readSessions(const Word &word, Sessions &sessions)
 
 std::vector<Parser::Option> Parser::snapshotOptions(SnapshotWords &words)
 {
-    // In `holds=`, the key and the value can each be as long as a command, and escaping can double
-    // their length.
+    // The size limit of one text in `holds=`, such as "put KEY VALUE". The key and the value can
+    // each have kMaxCommandBytes bytes, and escaping can double both.
     constexpr std::size_t kMostHoldsTextBytes = 5 * kMaxCommandBytes;
     const auto part = [&words](const char *name, auto read) {
         return Option{QString::fromLatin1(name), [&words, read](const Word &option) {
@@ -116,7 +117,8 @@ std::optional<SnapshotPtr> Parser::snapshotOf(const SnapshotWords &words)
     for (std::size_t i = 0; i < words.answered.size(); ++i)
         state.sessions[words.answered[i].first] = {words.answered[i].second, words.answers[i]};
     const auto [term, index] = *words.last;
-    // A recorded run uses this form for a snapshot that `inject` created without any data.
+    // logHash=0 without any state or members means a snapshot without data. The `inject` command
+    // can create such a snapshot, and a recorded run writes it this way.
     if (words.logHash == 0U && state.values.all().empty() && state.sessions.empty()
         && words.members.voters.empty())
         return readSnapshot(index, term, {});

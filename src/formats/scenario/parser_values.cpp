@@ -61,8 +61,8 @@ const Value *Parser::single(const Word &option)
 {
     if (option.values.size() == 1)
         return &option.values[0];
-    // The lexer splits `1,5` into two values. In a leniently split line, the comma is a decimal
-    // comma, so the values are joined again.
+    // The lexer splits `1,5` into two values. When a rejected line is retried leniently
+    // (m_isTidied), such a comma counts as a decimal comma, so the values are joined again.
     const bool isNumber = std::ranges::all_of(option.values, [](const Value &v) {
         return !v.quoted && !v.text.isEmpty() && v.text.front() >= u'0' && v.text.front() <= u'9';
     });
@@ -176,8 +176,8 @@ std::optional<Duration> Parser::duration(const Value &value)
 
 std::optional<std::pair<Duration, Duration>> Parser::range(const Value &value)
 {
-    // In `150-300ms` and `150...300ms`, the unit applies to both ends. In `150..300ms`, each end
-    // has its own unit.
+    // In `150-300ms` and `150...300ms`, the unit applies to both ends of the range. With exactly
+    // two dots, each end is parsed on its own, so `1..2s` means 1 ms to 2 s.
     static const QRegularExpression dashed(
         QStringLiteral("^([\\d.,]*\\d)([^\\d.,-]*)(?:-|~|\\.{3,})(\\d[\\d.,]*)(\\D*)$"));
     QString low = value.text;

@@ -12,13 +12,16 @@ namespace flotilla {
 
 /// A bookmark: a captioned point in a run that the user can return to.
 struct RunBookmark {
-    /// Identifies the bookmark's exact position among the events at its time, and the branches that
-    /// contain this position. If the run records no actions, the three fields hold 0, the moment's
-    /// number and the branch's id instead.
+    /// The bookmark's exact position among the events at its time. It also identifies the branches
+    /// that contain this position.
+    ///
+    /// Some back ends do not record actions. For their runs, `actions` is 0, `turnsFirst` holds the
+    /// moment's number, and `branch` holds the branch's id.
     struct Anchor {
         std::size_t actions = 0; ///< The number of actions before the bookmark (see RunPlace).
-        /// The number of events (turns) at the same virtual time that precede the bookmark, counted
-        /// from the last action at that time.
+        /// The number of events before the bookmark that have the same virtual time as the
+        /// bookmark. If an action precedes it at that time, only the events after the latest such
+        /// action count.
         std::uint64_t turnsFirst = 0;
         std::uint64_t branch = 0; ///< The hash of the preceding actions, from ActionDigests.
 
@@ -27,8 +30,8 @@ struct RunBookmark {
 
     Instant at;
     QString caption;
-    /// If empty, the bookmark has just a time. It then belongs to every branch, and comes after all
-    /// events at that time.
+    /// The bookmark's exact position. If empty, the bookmark is placed by its time alone: its flag
+    /// is then shown in every branch, and it usually comes after all events at that time.
     std::optional<Anchor> anchor = {};
     /// If true, the bookmark is just a flag on the timeline: it has no caption on the stage and no
     /// list row, and playback does not stop at it.
@@ -39,9 +42,9 @@ struct RunBookmark {
     bool operator==(const RunBookmark &) const = default;
 };
 
-/// Identifies a branch by a hash of its actions up to a given position. Since the actions determine
-/// a run, the hash also matches branches that fork later, and it matches again after Undo and Redo.
-/// These hashes are stored in files.
+/// Computes hashes of a branch's first n actions, which identify the branch up to that point. The
+/// actions determine a run, so a hash is also valid in branches that fork off later. It is valid
+/// again after Undo and Redo, too. These hashes are stored in files.
 class ActionDigests {
 public:
     /// Keeps references to `actions` and `names`, which must outlive this object.
@@ -49,7 +52,8 @@ public:
 
     /// Returns the anchor for `place`, which the branch must already have reached.
     [[nodiscard]] RunBookmark::Anchor anchorAt(const RunPlace &place);
-    /// True if the branch, whose current position is `end`, has passed the anchor of `bookmark`.
+    /// True if the branch contains the anchored position of `bookmark`, and has already reached it.
+    /// `end` is the branch's current position. `bookmark` must have an anchor.
     [[nodiscard]] bool hasPassed(const RunBookmark &bookmark, const RunPlace &end);
 
 private:

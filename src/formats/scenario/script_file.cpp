@@ -13,15 +13,15 @@ namespace flotilla {
 
 namespace {
 
-/// True if `comment` has the marker "# here" (kBookmarkHere). The spacing may differ, and another
-/// comment may follow the marker.
+/// True if `comment` has the marker "# here" (kBookmarkHere), which pins a bookmark to its position
+/// in the script. The spacing may differ, and another comment may follow the marker.
 bool hasHereMarker(const QString &comment)
 {
     return comment.section(u'#', 1, 1).trimmed() == u"here" || comment.endsWith(kBookmarkHere);
 }
 
-/// True if `line` has a comment by the user, that is, one that Flotilla does not write when it
-/// saves a run.
+/// True if `line` has a comment that the user wrote. The two comments that Flotilla writes into a
+/// saved run do not count: kRecordHeading, and kBookmarkHere after a bookmark.
 bool hasUserComment(const QString &line, const std::optional<Statement> &statement)
 {
     if (!statement)
@@ -30,8 +30,9 @@ bool hasUserComment(const QString &line, const std::optional<Statement> &stateme
     return line.count(u'#') > statement->text.count(u'#') + (marksPlace ? 1 : 0);
 }
 
-/// True if `script` was written by `flotilla-cli explore --shortest`. Every version of that command
-/// writes a title, all options, and a numbered comment for each move.
+/// True if `script` looks like the output of `flotilla-cli explore --shortest`. In every version,
+/// that output has a title, then a line that lists the options (including splitTerms), and a
+/// numbered comment for each move.
 bool isOutputOfShortest(const Script &script, const QByteArray &text)
 {
     const std::vector<Statement> &lines = script.statements;
@@ -39,17 +40,19 @@ bool isOutputOfShortest(const Script &script, const QByteArray &text)
            && lines[1].text.contains(u" splitTerms=") && text.contains("\n# 1. ");
 }
 
-/// Pins bookmarks to their position in the script (sets `isHere`) if they follow a `run until` and
-/// share their time with an action. Lessons are left unchanged.
+/// Sets `isHere` on each bookmark that follows a `run until` and stands beside an action, with no
+/// `at`, `run` or `step` line between them. This pins the bookmark to its position among the
+/// script's lines. An `at` line ends the effect of the `run until`. Does nothing if the script has
+/// `say` or `try` lines.
 ///
-/// An unpinned bookmark comes after all actions at its time, and scripts that give the time with
-/// `at` rely on this. After a `run until` no time is given, so the order of the lines decides.
+/// An unpinned bookmark usually comes after all actions at its time. Scripts that give the time
+/// with `at` rely on this. `run until` gives no time, so there the order of the lines decides.
 void anchorBookmarksNearActions(std::vector<Statement> &lines)
 {
     if (std::ranges::any_of(lines, &Statement::is<line::Say, line::Try>))
         return;
     bool isTimeNamed = true;
-    bool hasAction = false; // True if an action was seen since time last advanced.
+    bool hasAction = false; // True if an action was seen since the last `at`, `run` or `step` line.
     std::vector<line::Bookmark *> ofInstant;
     for (Statement &statement : lines) {
         if (statement.is<line::At, line::RunUntil>())
@@ -139,8 +142,8 @@ Result<Script> parseScript(const QString &fileName, const QByteArray &bytes,
     auto script = parseScriptLines(fileName, *text, limits, parser);
     if (script || !parser.hasDoubtfulName())
         return script;
-    // `cluster 3` normally means three servers. Since that failed, try again with literal names, in
-    // case the file refers to a server called "3".
+    // Parsing has failed, and the `cluster` line has a word that was not taken as a name, such as
+    // the 3 in `cluster 3`. Try again with literal names, in case the file has a server called "3".
     Parser literal(fileName, Naming::AsWritten);
     auto asWritten = parseScriptLines(fileName, *text, limits, literal);
     return asWritten && literal.usesDoubtfulName() ? std::move(asWritten) : std::move(script);

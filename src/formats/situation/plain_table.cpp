@@ -17,12 +17,12 @@ bool setPlainNumber(std::optional<std::uint32_t> &number, const QString &digits)
     return isFirst && isNumber;
 }
 
-/// Adds `word` to `row`, as a log entry or as a value such as term=2. Returns false if the word is
-/// neither.
+/// Adds `word` to `row`, as a log entry, a value such as term=2, or a state such as "leader".
+/// Returns false if the word is none of these, is invalid, or gives the term or commitIndex again.
 bool addPlainWord(Row &row, const QString &word, const Names &names)
 {
-    // Ambiguous entries are rejected: "112" could be three one-digit terms, and "1:t2" could be an
-    // index and a term.
+    // The pattern excludes ambiguous entries. A term has at most two digits, because "112" could be
+    // three terms. "1:t2" is excluded because it could be an index and a term.
     static const QRegularExpression entry(uR"(^([1-9]\d?)(?::(?![tT]\d+$)([A-Za-z][\w=]*))?$)"_s);
     const QString key = word.section(u'=', 0, 0);
     const QString value = word.section(u'=', 1);

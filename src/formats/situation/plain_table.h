@@ -11,8 +11,8 @@ namespace flotilla::situation {
 /// Parses a table of logs in the strict notation, with lines such as
 /// "S1: 1 2:x term=2 leader # a comment". Returns std::nullopt for any other text.
 ///
-/// The ids of assignments are computed from the result. This parser therefore guesses nothing, uses
-/// none of the parsing code of readSituation(), and must not change its behaviour.
+/// The id of an assignment is computed from the result, so this parser's behaviour must not change.
+/// For that reason it guesses nothing, and is independent of the lenient parser in readSituation().
 [[nodiscard]] std::optional<Situation> readStrictLogTable(const QString &text);
 
 } // namespace flotilla::situation

@@ -25,15 +25,17 @@ constexpr qsizetype kLongestTableLine = 10'000;
 bool isTooLong(const QString &text)
 {
     const QList<QStringView> lines = QStringView(text).split(u'\n');
-    // A scenario is exempt from the line count, since only `cluster` and `preset` lines are read.
+    // A scenario with presets is exempt from the line count, since only its `cluster` and `preset`
+    // lines are read.
     const bool isScenario = text.contains(u"preset ");
     return text.size() > kMostTableTextLength || (lines.size() > kMostTableLines && !isScenario)
            || std::ranges::any_of(lines,
                                   [](QStringView line) { return line.size() > kLongestTableLine; });
 }
 
-/// True if the numbers may be indexes instead of terms, as in a table with the logs "1 2 3" and "1
-/// 2 4". The numbers must rise strictly in every log, and in steps of 1 in a longest log.
+/// True if the numbers that were read as terms may really be indexes, as in the two logs "1 2 3"
+/// and "1 2 4". The numbers must rise strictly in every log. In at least one of the longest logs,
+/// they must rise in steps of 1.
 bool termsLookLikeIndexes(const Situation &logs)
 {
     const auto repeatsOrFalls = [](const Row &row) {
@@ -127,8 +129,8 @@ public:
 private:
     static constexpr qsizetype kMostLinesNamed = 8;
 
-    /// True if the numbers are clearly terms: the text also gives indexes, or labels the numbers as
-    /// terms.
+    /// True if the text shows that its numbers are terms. It does so if it also gives indexes, in
+    /// the entries or in a heading, or if a number has a label such as "term" or "t".
     [[nodiscard]] bool identifiesTerms(const QList<ClassifiedWord> &words) const
     {
         static const auto label =
@@ -162,9 +164,10 @@ private:
             reading.doubts << tr("The numbers fall in most logs, so they may not all be terms.");
     }
 
-    /// Adds a message to `reading` for skipped lines, and another for ignored remarks. Each message
-    /// goes to ParsedSituation::doubts, or to ParsedSituation::notes in the harmless cases: title
-    /// lines above the table, and remarks without a number or a state such as "leader".
+    /// Adds one message to `reading` if lines were skipped, and one if remarks were ignored. A
+    /// message normally goes to ParsedSituation::doubts. The first is just a note if the skipped
+    /// lines are titles above the table. The second is just a note if no remark has a digit or a
+    /// state such as "leader".
     void reportUnreadLines(ParsedSituation &reading) const
     {
         static const auto word = caselessPattern(QStringLiteral(R"(\p{L}+|\d)"));
@@ -194,8 +197,8 @@ private:
                 << tr("Remarks are not read: line %1.").arg(lineNumbersText(remarks));
     }
 
-    /// Returns an error if the text may have rows that were not recognized, or a second table.
-    /// Carrying on would give a verdict on only a part of the table.
+    /// Returns an error if the text may have an unrecognized row or a second table. Without this
+    /// error, the user would get a verdict on only a part of the table.
     [[nodiscard]] std::optional<TableError> incompleteTableError() const
     {
         if (m_table.suspectedRow)

@@ -20,21 +20,22 @@ struct ParsedSituation {
     /// A second interpretation that also fits the text.
     struct Alternative {
         Situation situation;
-        QString chosenNotation; ///< A short description of the notation that the parser chose.
-        /// A short description of the notation that gives this alternative.
+        /// A short description of the notation that the parser chose; may be empty.
+        QString chosenNotation;
+        /// A short description of the notation that gives this alternative; may be empty.
         QString alternativeNotation;
     };
 
     Situation situation;
     QStringList doubts = {}; ///< Warnings that `situation` may differ from what the author meant.
     QStringList notes = {};  ///< Harmless messages about text that was skipped or left out.
-    /// The first doubt or note about a skipped line or about added, dropped or renumbered entries;
-    /// empty if the table was taken as written.
+    /// The first message passed to addAlterationMessage(); empty if there was none. Such a message
+    /// says that the parser skipped a line with digits, or added, dropped or renumbered entries.
     QString firstAlterationMessage = {};
     std::optional<Alternative> alternative = {};
 
-    /// Adds `text` to `doubts` or `notes`, and stores it in `firstAlterationMessage` if that is still
-    /// empty.
+    /// Adds `text` to `doubts` if `isDoubt` is true, otherwise to `notes`. The first such text is
+    /// also stored in `firstAlterationMessage`.
     void addAlterationMessage(const QString &text, bool isDoubt);
 };
 
@@ -52,17 +53,17 @@ struct ClassifiedWord {
 /// receives the recognized words, or the offending word if the error has one.
 [[nodiscard]] Result<ParsedSituation> readSituation(const QString &text,
                                                     QList<ClassifiedWord> *words = nullptr);
-/// True if `text` looks like a table of logs, even if readSituation() would reject it.
+/// True if `text` looks like a table of logs. readSituation() may still reject it.
 [[nodiscard]] bool isTable(const QString &text);
-/// True if `text` is a table of logs that cannot be mistaken for a list of client commands. This is
-/// stricter than isTable().
+/// True if `text` looks like a table of logs and is unlikely to be a list of client commands. This
+/// is stricter than isTable().
 [[nodiscard]] bool isSurelyLogTable(const QString &text);
 /// Reads and decodes the text file `fileName`, or standard input for "-". Fails if the input is
 /// unreadable, binary, or too large for a table of logs.
 [[nodiscard]] Result<QString> loadText(const QString &fileName);
 
-// These two functions format a situation as plain text and as a Markdown table. readSituation() can
-// parse both formats.
+// textOf() formats a situation as plain text, and markdownOf() as a Markdown table. readSituation()
+// can parse both formats.
 [[nodiscard]] QString textOf(const Situation &situation);
 [[nodiscard]] QString markdownOf(const Situation &situation);
 

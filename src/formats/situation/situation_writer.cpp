@@ -67,8 +67,9 @@ QString textOf(const Situation &situation)
         QString line = (QString::fromStdString(row.name) + u':').leftJustified(nameWidth);
         for (const Cell &cell : row.log)
             line += u' ' + cellText(cell);
-        // Avoid ambiguous output. An empty log gets a dash, since "alice:" alone could be a title.
-        // A single large term gets brackets, since "112" could be three terms.
+        // Write the row so that it is parsed back correctly. A row with just an unusual name gets a
+        // dash, since "alice:" alone could be a title. If no log has more than one entry, a bare
+        // term above 99 gets brackets, since "112" could be read as three terms.
         if (row == Row{row.name} && !isTypicalServerName(QString::fromStdString(row.name)))
             line += QStringLiteral(" -");
         if (situation.longestLogLength() == 1 && row.termAt(1) > 99

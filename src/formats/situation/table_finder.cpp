@@ -10,7 +10,7 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-/// Returns `text` with Unicode variants normalized, and with Markdown, HTML and LaTeX markup
+/// Returns `text` with Unicode variants normalized, and with common Markdown, HTML and LaTeX markup
 /// blanked out. All characters keep their offsets.
 Span plainTextWithoutMarkup(QString text)
 {
@@ -24,8 +24,8 @@ Span plainTextWithoutMarkup(QString text)
         if (text[i].unicode() < 0x80)
             continue;
         const QString plain = QString(text[i]).normalized(QString::NormalizationForm_KC);
-        // The subscript in S₁ is part of the name, but the superscript in 1² is not part of the
-        // term.
+        // Do not turn a superscript or subscript after a digit into a plain digit, or the term 1²
+        // would become 12. After a letter it is converted, so that S₁ becomes S1.
         const bool isRaised =
             text[i].category() == QChar::Number_Other && i > 0 && text[i - 1].isDigit();
         if (plain.size() == 1 && !isRaised)
@@ -41,8 +41,8 @@ Span plainTextWithoutMarkup(QString text)
     return all;
 }
 
-/// Replaces the spaces in bracketed commands by underscores, so that "[1:put a]" is one entry. This
-/// applies to the whole text if any line has two such entries, as in "[1:put a] [1:get b]".
+/// Replaces the spaces in bracketed commands by underscores, so that "[1:put a]" is one entry. Does
+/// nothing unless `text` has two such entries side by side, as in "[1:put a] [1:get b]".
 void joinCommandWords(QString &text)
 {
     static const auto entry = caselessPattern(
@@ -56,8 +56,8 @@ void joinCommandWords(QString &text)
                      match.captured(1).replace(u' ', u'_'));
 }
 
-/// Blanks out the leading dashes if every log begins with one, because they are then list bullets.
-/// Otherwise, a dash before a number marks a missing entry.
+/// Blanks out the dashes that begin lines such as "- 1 1 2", if they seem to be list bullets. If
+/// any line begins with a digit, the dashes stay, because they may then mark missing entries.
 void eraseDashBullets(Span &text)
 {
     static const auto dash = caselessPattern(uR"((?m)^\h*+-(?=\h++\d))"_s);
@@ -110,7 +110,8 @@ QList<TableLine> presetRows(const Span &text)
 }
 
 /// Splits a line that has several servers, such as "Given S1: 1 2; S2: 1", before each server's
-/// name. Any other line is returned whole.
+/// name. A line with one server is split only if a title precedes the name, as in
+/// "The logs: S1: 1 2". Other lines are returned whole.
 QList<Span> splitLineByServer(const Span &line)
 {
     static const auto start = caselessPattern(
@@ -144,8 +145,9 @@ bool listsNonLogNumbers(const TableLine &line)
     return !isServer && line.source.text.left(line.head.end() - line.source.at).contains(other);
 }
 
-/// True if `line` has a well-formed log and a name that a server could have, but that name may keep
-/// the line from being recognized as a row: "data-a: 1 1".
+/// True if `line` has a well-formed log, and a label that could be a server's name or something
+/// else. The label either has a word such as "data" or "value", or is hyphenated, as in
+/// "data-a: 1 1". Labels that clearly name no server, such as "nextIndex", do not count.
 bool isLogWithSuspectName(const TableLine &line)
 {
     static const auto noServer =
@@ -167,7 +169,8 @@ RowConfidence rowConfidenceOf(const TableLine &line)
         || (!line.hasNameOrRole() && !indexRemarkOf(line.source).text.isEmpty())
         || (line.hasMultiWordHead && !(isUsual && line.hasColon)))
         return RowConfidence::NotARow;
-    // A line with an unreadable word can still count as a row, so that the error names that word.
+    // A line with an unreadable word can still count as a row. Parsing the row then fails with an
+    // error that points at the word, instead of the line being skipped.
     if (line.firstStrayWord()) {
         const bool isMeant = line.items.front().isEntry()
                                  ? isUsual || (line.hasColon && line.hasNameOrRole())
@@ -205,7 +208,8 @@ bool mayBeLog(const TableLine &line)
     static const auto run = caselessPattern(
         uR"((?<![\w.§/:-])(?<entry>t?\d+(?:[/:.-]\w+)?+)(?<next>[\s,;|\[\](){}"]++(?&entry)))"
         uR"((?:(?&next)|\s*[\])}]|[\s.,;|"]*$)|\[\d+\]\s*$|^\W*\d+\s+(?:\S\s|\S$))"
-        // This matches an unrecognized heading, whose currentTerm column would be read as entries.
+        // The next alternative matches a heading such as "1, 2, currentTerm" that was not
+        // recognized. Skipping it would make the currentTerm column look like log entries.
         uR"(|\d\s*[,;|\t]\s*(?:current[ _]?)?(?:term|voted|commit)\w*\s*(?:[,;|\t]|$))"_s);
     Span text = line.source;
     text.blankOut(listed);
@@ -215,8 +219,9 @@ bool mayBeLog(const TableLine &line)
                }));
 }
 
-/// Returns a remark of `row` that has one number per entry, and so may be the real log:
-/// "1:a 2:b (terms 1, 1)". Returns std::nullopt if there is no such remark.
+/// Returns a remark of `row` that lists as many numbers as the row has entries, as in
+/// "1:a 2:b (terms 1, 1)". Such a remark may be the real log. Returns std::nullopt if there is
+/// none, or if the row has fewer than two entries.
 std::optional<Span> logInRemarks(const TableLine &row)
 {
     static const auto run = caselessPattern(uR"(\b(?<entry>t?\d+\b)(?:[\s,;\[\]]+(?&entry))+)"_s);
@@ -257,7 +262,9 @@ public:
             if (m_table.rows.isEmpty() && !m_table.suspectedRow && !line.parsed.hasMultiWordHead
                 && !line.parsed.items.isEmpty()
                 && line.parsed.items.front().mayBeTermJoinedToCommand())
-                m_table.rows << line.parsed; // Treat it as a row, so that the error names the word.
+                // No row was found, but this line begins with a word such as "2p". Treat it as a
+                // row, so that the user gets an error about that word.
+                m_table.rows << line.parsed;
         return std::move(m_table);
     }
 
@@ -287,16 +294,16 @@ private:
         static const auto rule =
             caselessPattern(uR"(^(?=.*\S.*\S)[\s|+:=_\x{2500}-\x{257F}-]{3,}$)"_s);
         static const auto markdownRule = caselessPattern(uR"(^[\s|:]*-+[\s:]*\|[\s|:-]*$)"_s);
-        // If any line looks like "term: 1 1 2", then "term" labels a log throughout the text, and
-        // is blanked out.
+        // If any line looks like "term: 1 1 2", then this text uses "term" as a label for logs, and
+        // not for currentTerm. Blank out that label at the start of the lines.
         static const auto termLabel = caselessPattern(
             uR"((?m)^[^\p{L}\d\n]*(?:(?:\p{L}|\p{L}+\h?\d+)\h+(?=term:))?\K\b(?:term|任期)\b(?!\h*=))"_s);
         static const auto termsAfterLabel =
             caselessPattern(termLabel.pattern() + uR"(\h*:?[\h\[|,]*t?\d+[\h,|\[\]]+t?\d)"_s);
         if (text.text.contains(termsAfterLabel))
             text.blankOut(termLabel);
-        // If any line looks like "1,1 1,2", then a comma between two numbers forms a pair
-        // throughout the text.
+        // If any line looks like "1,1 1,2", then this text writes entries as pairs with a comma.
+        // Rewrite the pairs with a slash, as in "1/1 1/2".
         static const auto pair = caselessPattern(uR"((?<![\d,])(\d+),(\d+)(?!,?\d))"_s);
         static const auto pairs = caselessPattern(pair.pattern() + uR"(\h+)"_s + pair.pattern());
         if (text.text.contains(pairs))
@@ -324,8 +331,10 @@ private:
         }
     }
 
-    /// Decides which of the possible headings are real. A line such as "1 2 3" could also be a log,
-    /// so it counts as a heading of indexes only directly above or below rows that have names.
+    /// Decides which of the possible headings are real. A line such as "1 2 3" could also be a log.
+    /// Unless Heading::isCertain is set, it can be a heading only directly above the first named
+    /// row or directly below the last one. A heading below the table is usually stored in m_heading
+    /// at once, so that it applies to the rows above it.
     void findHeadings()
     {
         const auto first = std::ranges::find_if(m_lines, isNamedRow);
@@ -350,8 +359,8 @@ private:
         }
     }
 
-    /// Removes the comment lines from m_lines, except for headings. Does nothing if the table
-    /// itself is inside the comments.
+    /// Removes the comment lines from m_lines, except for headings. Does nothing if too few rows
+    /// are outside the comments, because the table itself may then be written inside a comment.
     void dropComments()
     {
         const auto rows = [this](bool isComment) {
@@ -371,8 +380,12 @@ private:
         });
     }
 
-    /// True if `line` is prose that follows a space-aligned table after a blank line. Parsing stops
-    /// there, because the question and answers of an exercise may contain numbers too.
+    /// True if parsing should stop at `line`, because it is prose after the table. The question and
+    /// answers of an exercise may contain numbers, which would be read as values.
+    ///
+    /// This applies only below a space-aligned heading that has a value column, such as
+    /// commitIndex. `line` must follow a blank line, must not be the first candidate, and must look
+    /// like neither a row nor a log.
     [[nodiscard]] bool endsTable(const Line &line) const
     {
         return m_heading && m_heading->separator == u' ' && line.followsBlankLine
@@ -388,8 +401,9 @@ private:
             m_table.headingCells << column.cell;
     }
 
-    /// Reads a table that has one column per server, if line `first` is its heading. Returns the
-    /// number of lines that were read below the heading, or 0 if there is no such table.
+    /// Reads a table that has one column per server, if m_lines[first] is its heading and no other
+    /// heading is in use. Returns the number of lines read below the heading, or 0 if none was
+    /// read.
     qsizetype readServerColumns(qsizetype first)
     {
         if (!m_lines[first].heading || m_heading)
@@ -406,8 +420,9 @@ private:
         return last - first;
     }
 
-    /// Appends `line` to the last row if it has no name and continues that row. Returns true if the
-    /// line was appended.
+    /// Appends `line` to the last row in m_candidates if it seems to continue that row. A line with
+    /// a name, a leading role or an unreadable word is never appended. Returns true if it was
+    /// appended.
     bool tryAppendToLastRow(const TableLine &line)
     {
         static const auto opening = caselessPattern(uR"([\[{])"_s);
@@ -420,8 +435,9 @@ private:
         const auto indexOf = [](const LogToken &item) {
             return item.kind == LogToken::Kind::Record ? item.fields.value(1).text.toUInt() : 0;
         };
-        // A line continues a row that has an unclosed bracket, unless the line has bracketed lists
-        // of its own. Those may be the logs of other servers.
+        // If a row with a name such as S1 has an unclosed bracket, the next line continues it. A
+        // line with bracketed items of its own is an exception, because it may be another server's
+        // log.
         const bool isOpen = m_openBrackets > 0 && isTypicalServerName(row.name)
                             && std::ranges::none_of(line.items, [](const LogToken &item) {
                                    return item.openingBracketOffset >= 0;
@@ -462,8 +478,9 @@ private:
     /// Summarizes the style of the candidate rows that have entries.
     struct RowStatistics {
         int named = 0;
-        /// The number of named rows with RowConfidence::Strong. Neither this count nor `named`
-        /// includes a row called "leader", which may be the only named row in a table.
+        /// How many of the rows counted in `named` have RowConfidence::Strong. Both counts leave
+        /// out rows whose name contains "leader", because a table may name the leader and no other
+        /// row.
         int strong = 0;
         int unnamed = 0;
         bool haveColons = false;
@@ -490,7 +507,8 @@ private:
         return all;
     }
 
-    /// True if the weak candidate at index `at` has the same style as the other rows.
+    /// True if m_candidates[at], which has RowConfidence::Weak, is written enough like the other
+    /// rows to count as a row.
     [[nodiscard]] bool matchesOtherRows(qsizetype at, const RowStatistics &statistics) const
     {
         const TableLine &line = m_candidates[at].parsed;
@@ -537,7 +555,9 @@ private:
                       }));
     }
 
-    /// Sorts the candidates into m_table: as rows, suspected rows, skipped lines or adjacent lines.
+    /// Copies the candidates that are rows to m_table.rows, and stops once there are more than
+    /// kMostRows. The others may be recorded in m_table as the suspected row, as skipped lines, or
+    /// as lines next to a row.
     void classifyCandidates()
     {
         static const auto digit = caselessPattern(uR"(\d)"_s);
@@ -579,7 +599,8 @@ private:
         }
     }
 
-    /// True if `line` names a server that has no row, and ends with a number: "and S4 has only 1".
+    /// True if `line` seems to give the log of a server that has no row, as in "and S4 has only 1".
+    /// The line must end with a number shortly after the name, and have no value such as term=2.
     [[nodiscard]] bool namesNewServer(const TableLine &line) const
     {
         static const auto named =
@@ -593,7 +614,8 @@ private:
 
     static constexpr qsizetype kMostRows = 60;
 
-    QList<Line> m_lines; ///< The lines of the text, except blank lines and horizontal rules.
+    /// The lines of the text, except blank lines, horizontal rules and dropped comments.
+    QList<Line> m_lines;
     /// The possible rows, after applying headings and joining continuation lines.
     QList<Line> m_candidates;
     std::optional<Heading> m_heading;

@@ -9,15 +9,19 @@ namespace flotilla::situation {
 /// The rows of the table that findTable() found in a text, and the lines that it did not use.
 struct FoundTable {
     QList<TableLine> rows;
-    QList<Span> headingCells = {};           ///< The cells of the table's headings.
-    QList<Span> skippedLinesWithDigits = {}; ///< Lines that are not rows but contain digits.
-    /// Lines next to a row that have a name and a colon, but are not rows.
+    /// The cells of the table's headings. A heading with one column per server is not included.
+    QList<Span> headingCells = {};
+    /// Skipped lines that contain digits. Some are not listed, such as lines that may be logs, and
+    /// titles above the table's heading.
+    QList<Span> skippedLinesWithDigits = {};
+    /// Lines next to a row that have a label, a colon and more text, but were not read as rows.
     QList<Span> adjacentNamedNonRows = {};
-    /// Comment lines that would be rows without their comment sign.
+    /// Skipped comment lines that look like rows once their comment sign is removed.
     QList<Span> commentedOutRows = {};
     /// The first line or remark that was not read as a row, but may be meant as a log.
     std::optional<Span> suspectedRow = {};
-    /// The first line of a second table, if the text seems to have one and its rows have no names.
+    /// The first line of what seems to be a second table. This is detected only for rows without
+    /// names.
     std::optional<Span> secondTableStart = {};
 };
 

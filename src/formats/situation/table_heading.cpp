@@ -12,7 +12,8 @@ using ColumnKind = Heading::Kind;
 /// A pseudo-separator that stands for two or more consecutive spaces.
 constexpr QChar kWideSpaceSeparator = u'\f';
 
-/// Returns the cells of a line, without their quotes and the space around them.
+/// Returns the cells of a line, without the space around them. Their quotes are removed too, unless
+/// the cells are separated by spaces.
 QList<Span> cellsOf(const Span &line, QChar separator)
 {
     static const auto word = caselessPattern(uR"(\d+: [^\s\d]\S*|[^\s|]+)"_s);
@@ -123,8 +124,8 @@ std::optional<Heading> headingWithSeparator(const Span &line, QChar separator)
     heading.firstIndex = indexes.value(0, 1);
     if (hasValues && !indexes.isEmpty() && !isAligned && first->kind == ColumnKind::Other)
         first->kind = ColumnKind::Name;
-    // Reject the heading if an unrecognized column precedes the first index, as the "?" does in
-    // "server, ?, 2, 3". That column may hold entries.
+    // Reject a heading such as "server, ?, 2, 3", whose indexes begin above 1 after an unexplained
+    // column. That column may hold the first entries of the logs.
     const auto index =
         std::ranges::find(heading.columns, ColumnKind::Index, &Heading::Column::kind);
     if (heading.firstIndex > 1 && index - first > 1 && (index - 1)->kind != ColumnKind::Value
@@ -172,9 +173,10 @@ void addValues(TableLine &row, RowValueKind value, const Span &cell)
     }
 }
 
-/// Returns a column for each of `cells`, which come from a space-aligned row. Positions are
-/// unreliable, since the font may be proportional, so columns are matched by order. The log gets
-/// the cells that the other columns leave over.
+/// Returns the columns for `cells`, the cells of a space-aligned row, in order. Cells are matched
+/// by their order and not by their position, because the text may have been aligned in a
+/// proportional font. The name, each value column and each unrecognized column take one cell, and
+/// the remaining cells are log entries.
 QList<Heading::Column> columnsOfAlignedRow(const QList<Span> &cells, const Heading &heading)
 {
     QList<Heading::Column> before{{{}, ColumnKind::Name}};
@@ -193,8 +195,8 @@ QList<Heading::Column> columnsOfAlignedRow(const QList<Span> &cells, const Headi
     return before + QList<Heading::Column>(entries, {{}, ColumnKind::Index}) + after;
 }
 
-/// Returns the index of the heading's column that is above `piece`, a part of `line`. Returns -1 if
-/// no column is above it.
+/// Returns the index of the first column of `heading` whose title overlaps `piece` horizontally, or
+/// -1 if there is none. `piece` is a part of `line`.
 qsizetype columnAbove(const Span &piece, const Span &line, const Heading &heading)
 {
     const auto found = std::ranges::find_if(heading.columns, [&](const Heading::Column &column) {
@@ -204,8 +206,9 @@ qsizetype columnAbove(const Span &piece, const Span &line, const Heading &headin
     return found == heading.columns.end() ? -1 : found - heading.columns.begin();
 }
 
-/// Inserts a Gap item into a space-aligned `row` for each column that it leaves empty. Does nothing
-/// unless every entry lines up with a column of `heading`.
+/// Inserts a Gap item into the space-aligned `row` for each column that it skips before an entry.
+/// Does nothing unless every item lines up with a column of `heading`, and each gap is at least
+/// three spaces wide.
 void addGaps(TableLine &row, const Heading &heading)
 {
     QList<LogToken> items;

@@ -22,8 +22,9 @@ struct Heading {
     bool isCertain = false; ///< If false, the line could also be a log such as "1 2 3".
 
     [[nodiscard]] qsizetype count(Kind kind) const;
-    /// True if the table has columns besides the log that may hold numbers, such as commitIndex. A
-    /// row must then be split by column to tell those numbers from terms.
+    /// True if the table has a column besides the log that may hold numbers, such as commitIndex or
+    /// an unrecognized column. Rows must then be split by column, so that those numbers are not
+    /// taken for terms.
     [[nodiscard]] bool hasNonLogColumns() const;
     /// True if the table has one column per server, and thus one line per log index.
     [[nodiscard]] bool hasServerColumns() const { return count(Kind::Server) > 0; }
@@ -31,12 +32,14 @@ struct Heading {
 
 /// Parses `line` as a heading. Returns std::nullopt if it cannot be a heading.
 [[nodiscard]] std::optional<Heading> headingOf(Span line);
-/// Parses a server's row according to the columns of `heading`.
+/// Parses a server's row according to the columns of `heading`. If the row lacks the heading's
+/// separator, it may be parsed like a row without a heading.
 [[nodiscard]] TableLine splitRow(const Span &line, const Heading &heading);
 /// Returns one row without entries for each server column of `heading`.
 [[nodiscard]] QList<TableLine> emptyServerRows(const Heading &heading);
-/// Adds the cells of `line` to `rows`, which come from emptyServerRows(). Returns false if the line
-/// does not continue the table.
+/// Reads one `line` of a table that has a column per server, and appends each server's cell to its
+/// row in `rows`. `rows` comes from emptyServerRows(). Returns false if the line does not continue
+/// the table.
 [[nodiscard]] bool addLineToServerRows(const Span &line, const Heading &heading,
                                        QList<TableLine> &rows);
 

@@ -29,8 +29,8 @@ const QRegularExpression &valuePattern()
     return value;
 }
 
-/// Splits a line into the parts of a TableLine. Each take function extracts one kind of part and
-/// blanks it out in m_rest, so that later steps do not see it.
+/// Splits a line into the parts of a TableLine. Each take function extracts one kind of part from
+/// m_rest. All but takeItems(), which runs last, blank their part out to hide it from later steps.
 class LineSplitter {
 public:
     explicit LineSplitter(const Span &line) : m_rest(line), m_line{line} {}
@@ -85,8 +85,8 @@ private:
         }
     }
 
-    /// Moves `remark` out of m_rest. A remark that has only values, such as "<- leader", is parsed
-    /// as values; any other is added to the line's remarks.
+    /// Blanks out `remark` in m_rest. If the remark consists of values, as in "<- leader", they are
+    /// added to the line's values. Otherwise it is added to the line's remarks.
     void takeRemark(const Span &remark)
     {
         static const auto filler =
@@ -229,7 +229,8 @@ private:
 
 } // namespace
 
-/// Uses form feeds as white space, so that blanked-out words can be told from an empty cell.
+/// Overwrites `piece` with form feeds. They count as white space, but differ from real spaces, so
+/// that a cell whose words were blanked out is not mistaken for an empty cell.
 void Span::blankOut(const Span &piece)
 {
     std::fill_n(text.begin() + (piece.at - at), piece.text.size(), u'\f');
@@ -332,7 +333,7 @@ Span trailingRemarkOf(const Span &line)
 {
     static const auto remark = caselessPattern(
         uR"([^\s|]\s*\K(?:(?<=\s)(?://|/\*|\*/|#(?!\d)|<[-=]|[←✓✔✗✘]|(?:--|[-=]+>|→)\s*(?=\p{L}{2})|)"
-        // An emoji may also be a command, as in `1: 🍕`.
+        // An emoji after ": " begins no remark, because it may be a command, as in `1: 🍕`.
         uR"((?<!:\s)(?:[✅❌⚠]|[\x{2600}-\x{27BF}⭐\x{1F300}-\x{1FAFF}])"
         uR"([\x{FE0F}\x{200D}\x{2600}-\x{27BF}\x{1F300}-\x{1FAFF}]*\s*(?=\p{L}{2}))))"
         uR"((?![^(\[{]*[)\]}])|(?<=[\d\])])\.\s+(?=(?:\(\w\) )?\p{L}{2})).*$)"_s);

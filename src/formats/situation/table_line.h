@@ -28,7 +28,7 @@ struct Span {
 enum class RowValueKind { None, Term, VotedFor, CommitIndex, State };
 
 /// One token in the log part of a row. Which of its fields is the term, the index or the command is
-/// decided later, for the table as a whole.
+/// usually decided later, for the table as a whole.
 struct LogToken {
     enum class Kind {
         Term,    ///< A single number, such as 3.
@@ -58,16 +58,18 @@ struct TableLine {
     Span head = {};    ///< The words before the log, usually the server's name.
     QString name = {}; ///< The server's name; empty if the line has no name.
     bool hasColon = false;
-    bool hasMultiWordHead = false; ///< `head` has other words besides a name.
+    /// `head` has several words, not counting fillers such as "server" and "log".
+    bool hasMultiWordHead = false;
     QList<LogToken> items = {};
     QList<std::pair<RowValueKind, Span>> values = {};
-    /// The spans of the values that are written with a name, such as "term=3".
+    /// The spans of the recognized values that are written with a name, such as "term=3".
     QList<Span> labelledValueSpans = {};
     QList<Span> remarks = {};
     uint firstIndex = 1; ///< The log index of the first item, as given by a heading of indexes.
 
     [[nodiscard]] qsizetype entryCount() const;
-    /// Returns the first word in `items` that cannot be part of an entry, or nullptr.
+    /// Returns the first item of Kind::Word that does not share a pair of brackets with an entry,
+    /// or nullptr. Such a word cannot be part of an entry.
     [[nodiscard]] const LogToken *firstStrayWord() const;
     /// True if the line begins with a server's name, or with a state such as "leader".
     [[nodiscard]] bool hasNameOrRole() const;
@@ -77,11 +79,12 @@ struct TableLine {
 [[nodiscard]] QRegularExpression caselessPattern(const QString &pattern);
 /// Returns the kind of value that a word such as "currentTerm" names, or RowValueKind::None.
 [[nodiscard]] RowValueKind valueKindNamed(const QString &word);
-/// True for "leader", "crashed", "follower" and their synonyms.
+/// True for "leader", "crashed", "follower", "candidate" and their synonyms.
 [[nodiscard]] bool isServerStateWord(const QString &word);
 [[nodiscard]] bool meansLeader(const QString &word);
 [[nodiscard]] bool meansCrashed(const QString &word);
-/// Normalizes `words` to a server name for the scenario language: "Server 2" and "2" become "S2".
+/// Normalizes `words` to a server name: "Server 2" and "2" become "S2". The result is not checked,
+/// and may be empty or contain spaces.
 [[nodiscard]] QString serverNameOf(const QString &words);
 /// True for names such as "S1", "node-2" and "a".
 [[nodiscard]] bool isTypicalServerName(const QString &name);
@@ -91,8 +94,8 @@ struct TableLine {
 /// Returns the remark at the end of `line`, including its marker: "<- stale", "// slow". The span
 /// is empty if the line has no remark.
 [[nodiscard]] Span trailingRemarkOf(const Span &line);
-/// Returns the remark at the end of `line` if it labels the line's numbers as indexes: "<- index",
-/// "(indexes)". Otherwise the span is empty.
+/// Returns the remark at the end of `line` if it says that the line's numbers are indexes, such as
+/// "<- index" or "(indexes)". Otherwise returns an empty span.
 [[nodiscard]] Span indexRemarkOf(const Span &line);
 [[nodiscard]] TableLine splitTableLine(const Span &line);
 

@@ -13,7 +13,8 @@ namespace {
 using namespace Qt::StringLiterals;
 using Rows = QList<TableLine>;
 
-/// The table's rows under one assumption about how their items are grouped or split into entries.
+/// The table's rows, rewritten for one guess about their notation. An example of such a guess is
+/// that each digit is a separate term.
 struct RowsVariant {
     Rows rows;
     QString description; ///< Describes the assumption to the user.
@@ -54,17 +55,18 @@ private:
         TableParseAttempt attempt;
         QString description;
         int cost = 0;
-        /// A log's terms decrease, or exceed the server's current term.
+        /// True if the terms in some log decrease, or exceed that server's current term.
         bool hasImpossibleTerms = false;
     };
 
-    // Costs that rank the readings; the lowest total wins. A field that counts up from 1, like an
-    // index, is the best evidence for a notation.
+    // Costs that rank the readings; the lowest total wins. The strongest evidence for a reading is
+    // that its index field really counts up from 1.
     static constexpr int kCostIndexFromOne = -10;
     static constexpr int kCostIndexFromLater = -5;
     static constexpr int kCostLikelier = -2;
     static constexpr int kCostLessLikely = 4;
-    /// A second reading is offered if its cost exceeds the best cost by at most this much.
+    /// A second reading may be offered as the alternative if it costs at most this much more than
+    /// the best one. The margin does not apply if the best reading has impossible terms.
     static constexpr int kAlternativeCostMargin = 10;
     static constexpr int kCostUnlikely = 30;
     static constexpr qsizetype kMostFields = 4;
@@ -146,7 +148,8 @@ private:
                               true);
     }
 
-    /// Tries three ways to form entries: one per item, one per pair of brackets, and one per digit.
+    /// Tries up to three ways to form log entries from `variant`: one entry per item, one per pair
+    /// of brackets, and one per digit. Digits are not tried if the table has a heading.
     void tryEntryGroupings(const RowsVariant &variant, bool hasHeading)
     {
         static const auto nested = caselessPattern(uR"([\[{]\s*[\[({].*[\])}]\s*[\]}])"_s);
@@ -172,7 +175,9 @@ private:
         const bool areTuples = !sizes.isEmpty() && !sizes.contains(1);
         const qsizetype before = m_fits.size();
         tryAllFieldOrders(variant);
-        // Several bracket pairs suggest tuples, but [1 1] [2 2] may also be one flat log.
+        // A row such as [1 1] [2 2] may be four terms, but is likelier to be two entries of two
+        // fields each. So the reading that was just added, with one entry per item, may be
+        // penalized or dropped.
         if (hasSeveral && m_fits.size() > before) {
             m_fits.back().cost += isUniform ? kCostLessLikely : 0;
             if (m_fits.back().hasImpossibleTerms && (isUniform || variant.rows.size() == 1))
@@ -187,7 +192,9 @@ private:
             tryDigitsAsTerms(variant);
     }
 
-    /// Joins the items within each pair of brackets into one Tuple item.
+    /// Joins the items within each pair of brackets into one Tuple item. Returns `items` unchanged
+    /// if that would join a Pair or a Command to another item, as in [1:x 2:y], which is a whole
+    /// log.
     static QList<LogToken> tuplesOf(const QList<LogToken> &items)
     {
         QList<LogToken> joined;
@@ -265,8 +272,8 @@ private:
         m_fits << fit;
     }
 
-    /// Returns the cost of reading entries like `example` in the field order `order`. Returns
-    /// std::nullopt if people do not write logs that way.
+    /// Returns the cost of the field order `order` for entries like `example`; `fit` is the reading
+    /// that results. Returns std::nullopt if the reading is too implausible to consider.
     static std::optional<int> costOf(const FittingReading &fit, const LogToken &example,
                                      const EntryFieldOrder &order)
     {
@@ -278,7 +285,8 @@ private:
                 highest = std::max(highest, cell.term);
                 hasHoles = hasHoles || cell.isHole;
             }
-        // Programs print an entry in braces, with its command and mostly without its index.
+        // A tuple in braces, such as {2 40}, is probably a struct that a program has printed. Such
+        // a struct usually has a term and a command, but no index.
         const bool hasCommand = example.bracket == u'{' && example.kind == Kind::Tuple;
         const uint first = fit.attempt.firstIndex;
         const auto shown =
@@ -295,8 +303,8 @@ private:
         if ((example.kind == Kind::Command && order.term > 0)
             || (example.kind == Kind::Tuple && example.bracket == u'[' && logs.rows.size() == 1))
             return std::nullopt;
-        // Of two numbers, the term is likelier to be the one that never decreases, or else the one
-        // with fewer digits.
+        // No field is an index here. Prefer the reading in which the terms are small, come first in
+        // the entry, and (for tuples) do not decrease.
         return (fit.hasImpossibleTerms && example.kind == Kind::Tuple ? kCostLessLikely : 0)
                + (order.term > 0 ? 1 : 0)
                + (highest > 99                                 ? kCostUnlikely

@@ -4,9 +4,11 @@
 
 namespace flotilla::situation {
 
-/// Tries every notation on `rows`, and returns the likeliest reading that fits all rows. If a
-/// second reading is likely too, it is included as the alternative. If no notation fits, the result
-/// has the error of the simplest notation, or an error about ambiguous brackets.
+/// Tries the known notations on `rows`, and returns the likeliest reading that fits all rows. If a
+/// reading with different terms is plausible too, it becomes ParsedSituation::alternative.
+///
+/// If no notation fits, the result has an error. This is the error from reading each entry's first
+/// number as its term, or else an error about ambiguous brackets.
 [[nodiscard]] TableParseAttempt bestReadingOf(const QList<TableLine> &rows, bool hasHeading);
 
 } // namespace flotilla::situation

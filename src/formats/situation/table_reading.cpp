@@ -127,8 +127,8 @@ private:
         return std::nullopt;
     }
 
-    /// Returns a more helpful error for an unreadable `item` that may be part of a command,
-    /// otherwise std::nullopt.
+    /// Returns an error that explains how to write commands, if the unreadable `item` of `row` may
+    /// be part of a command. Otherwise returns std::nullopt.
     static std::optional<TableError> commandErrorFor(const TableLine &row, const LogToken &item)
     {
         static const auto commandWord = caselessPattern(uR"(^(?:\w+|=|←)$)"_s);
@@ -143,12 +143,14 @@ private:
         return std::nullopt;
     }
 
-    /// Parses `item` into `cell`, and returns an error if that fails. Overwrites `index` only if
-    /// the item gives an index.
+    /// Parses `item` into `cell`, and returns an error if that fails. Overwrites `index` if the
+    /// notation or the item has an index.
     std::optional<TableError> readEntry(const LogToken &item, Cell &cell, uint &index)
     {
         if (item.kind == Kind::Term && m_order.index && item.fields.front().text == u"0") {
-            index = 0; // A lone 0 before entries with indexes is a placeholder at index 0.
+            // If the entries have indexes, a bare 0 is read as the dummy entry that some
+            // implementations keep at index 0.
+            index = 0;
             classifyWord(item.fields.front(), Role::Term);
             return std::nullopt;
         }
@@ -225,7 +227,8 @@ private:
     }
 
     /// Fills in the missing entries if the table begins at an index above 1. They get the term of
-    /// the first entries shown; it is an error if that term is unknown or differs between the logs.
+    /// the first entry shown. Returns an error if that term is unknown, or is not the same in all
+    /// logs.
     std::optional<TableError> addEarlierEntries()
     {
         m_result.firstIndex = m_firstIndex.value_or(1);

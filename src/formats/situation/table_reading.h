@@ -22,7 +22,8 @@ struct TableError {
     QString why;
 };
 
-/// The result of reading the rows with one EntryFieldOrder. `reading` is incomplete if `error` is set.
+/// The result of parsing a table's rows with one EntryFieldOrder. If `error` is set, `reading` is
+/// incomplete.
 struct TableParseAttempt {
     ParsedSituation reading;
     QList<ClassifiedWord> words = {};

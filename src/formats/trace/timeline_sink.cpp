@@ -69,8 +69,9 @@ std::optional<TimelineSink::MomentCause> TimelineSink::causeOfNewMoment(const Ev
 void TimelineSink::take(const Event &event, const Names &names)
 {
     ensureStarted();
-    // A client's retry timer has no event of its own, and may expire at the same time as an action.
-    // The retry then begins a new moment, instead of counting as part of the action.
+    // Detect a client that resends its command at the same time as an unrelated action. The trace
+    // has no event for the retry timer, so the Send would be taken for an effect of the action. It
+    // must begin a new moment instead.
     const bool isRetry = m_momentCause == MomentCause::Act && event.node.isClient()
                          && std::holds_alternative<what::Send>(event.body) && m_lastEvent
                          && m_lastEvent->node != event.node;
@@ -104,9 +105,9 @@ void TimelineSink::take(const Event &event, const Names &names)
     }
 }
 
-/// Returns a synthetic event if `event` shows its server in a new role as leader, candidate or
-/// pre-candidate. Traces from other programs may show a role before, or without, the event that
-/// announces it.
+/// Returns a synthetic event that announces a role change, if the status in `event` shows that its
+/// server has become leader, candidate or pre-candidate. Returns std::nullopt if `event` is itself
+/// such an announcement. In traces of other programs, the announcement may be late or missing.
 std::optional<Event> TimelineSink::impliedRoleEvent(const Event &event) const
 {
     if (!event.status || !event.node.isServer() || event.node.value >= m_traceFold.servers().size()
@@ -210,8 +211,8 @@ RunFacts TimelineSink::facts()
     return facts;
 }
 
-/// Records the current moment in the timeline, and resets the per-moment members. m_state must be
-/// the state at the end of that moment.
+/// Records the current moment in the timeline, and resets the per-moment members. m_traceFold must
+/// hold the state at the end of that moment.
 void TimelineSink::finishMoment()
 {
     if (!m_momentCause)

@@ -13,25 +13,27 @@ namespace flotilla {
 
 class Chronicler;
 
-/// Groups the events of a trace into moments, and records them as a Timeline. Each event must be
-/// passed to take() before it is applied to the TraceFold, because an event may end the previous
-/// moment, which is recorded with the state at that point.
+/// Groups the events of a trace into moments, and records them as a Timeline.
+///
+/// Pass each event to take() before applying it to the TraceFold. The event may end the previous
+/// moment, and that moment must be recorded with the state from before the event.
 class TimelineSink final : public TraceSink {
 public:
-    /// Returns the arrival time of the message `id`, or std::nullopt if the message is held until
-    /// somebody delivers it.
+    /// Returns the known or estimated arrival time of the message `id`, or std::nullopt if the
+    /// message is held until somebody delivers it.
     using ArrivalTimeLookup = std::function<std::optional<Instant>(std::uint32_t id, Instant sent)>;
 
     /// Creates a sink whose first moment is at `startTime`. It forwards every event to `nextSink`.
-    /// If a server becomes leader, candidate or pre-candidate without an event that announces this,
-    /// the sink adds that event.
+    /// If a server's status shows a new role as leader, candidate or pre-candidate before any event
+    /// has announced it, the sink also forwards a synthetic event for that change.
     TimelineSink(const TraceFold &state, const LinkTable &links, ArrivalTimeLookup arrival,
                  TraceSink &nextSink, Instant startTime = {});
     ~TimelineSink() override;
 
     void begin(const TraceHeader &header) override;
     void take(const Event &event, const Names &names) override;
-    /// Replaces the Raft options in header(). The timeline takes its options from the TraceFold.
+    /// Replaces the Raft options that header() returns. This does not affect the timeline, which
+    /// takes its options from the TraceFold.
     void setOptions(const RaftOptions &options) { m_header.options = options; }
 
     /// Ends the current moment, and returns the timeline so far. More events may follow.
@@ -72,7 +74,8 @@ private:
     std::vector<Violation> m_violationsInTrace;
     std::optional<TimelineRecorder> m_recorder;
     std::unique_ptr<Chronicler> m_chronicler;
-    /// The previous event. It is passed to m_chronicler only after it has been applied to m_state.
+    /// The most recent event, until it has been passed to m_chronicler. That has to wait until the
+    /// event has been applied to m_traceFold.
     std::optional<Event> m_lastEvent;
     Status m_lastStatus;
 
@@ -86,8 +89,8 @@ private:
     /// The last event was the receipt of a pre-vote or TimeoutNow message, which may start an
     /// election at once.
     bool m_mayStartElection = false;
-    bool m_lastEventWasInject =
-        false; ///< The last event injected a message, which is received next.
+    /// True if the last event injected a message. The receipt of that message is the next event.
+    bool m_lastEventWasInject = false;
     std::vector<SentMessage> m_messagesSentInMoment;
     std::vector<std::pair<NodeId, NoteBody>> m_momentNotes;
     struct PendingLedgerRow {

@@ -10,7 +10,7 @@ namespace flotilla {
 namespace {
 
 /// Returns the first index at which the log `now` differs from `before`, or std::nullopt if the two
-/// logs are equal.
+/// logs are equal. After a mere compaction, the result is the index after the last entry.
 std::optional<Index> firstChangedLogIndex(const Log &before, const Log &now)
 {
     const auto agreeAt = [&](std::uint32_t at) { return before.hashAt({at}) == now.hashAt({at}); };
@@ -68,8 +68,9 @@ void TraceChecker::take(const Event &event, const Names &names)
     }
 }
 
-/// Reports a violation that the trace itself states, if this checker cannot find it. A trace lacks
-/// the data to verify the ledger, or to compare the content of snapshots.
+/// Reports `violation`, which the trace itself states, if it concerns the ledger or differing
+/// snapshots. A trace lacks the data for this checker to verify those in general. A snapshot
+/// violation is skipped if one was already reported at the same time.
 void TraceChecker::adoptTracedViolation(const Violation &violation)
 {
     if (violation.property == "Ledger"
@@ -117,7 +118,7 @@ void TraceChecker::look()
     const bool goesDown = !server.up && !std::holds_alternative<what::Create>(m_lastEvent.body);
     if (goesDown || std::holds_alternative<what::Restart>(m_lastEvent.body)) {
         m_lastVoteByServer[id.value] = {};
-        // The state machine starts again after a crash.
+        // After a crash, the server applies entries again, so reset the expected position.
         m_lastApplied[id.value] = server.status.lastApplied;
     } else {
         checkVote(server);
@@ -144,8 +145,8 @@ void TraceChecker::look()
         m_checkGaps.add({Unchecked::Cause::Snapshots, "State Machine Safety", {server.name}});
 }
 
-/// Checks that a server does not change or clear its votedFor within a term (§5.2). This uses the
-/// server's reported status; SafetyMonitor checks the votes that it sends.
+/// Checks that `server` does not change or clear its votedFor within a term (§5.2). This check uses
+/// the status that the server reports. SafetyMonitor separately checks the vote messages.
 void TraceChecker::checkVote(const ServerView &server)
 {
     Vote &before = m_lastVoteByServer[server.id.value];

@@ -29,7 +29,8 @@ public:
     /// Checks the state after the event that was last passed to take(). Call this once that event
     /// has been applied to the TraceFold.
     void look();
-    /// Returns the number of client commands that were answered. It stays 0 with Clients::Some.
+    /// Returns the number of client commands that have returned, whatever their outcome. It stays 0
+    /// with Clients::Some.
     [[nodiscard]] std::uint64_t operations() const { return m_answeredCommandCount; }
     /// Returns the checks that had to be skipped so far, with their causes.
     [[nodiscard]] std::vector<Unchecked> unchecked() const;
@@ -57,7 +58,8 @@ private:
     std::optional<SafetyMonitor> m_safetyMonitor; ///< Empty until begin() is called.
     Linearizability m_linearizability;
     CheckGaps m_checkGaps;
-    /// The time of the last SnapshotDiffers violation, used to avoid reporting it twice.
+    /// The time of the last SnapshotDiffers violation that was reported. If the trace states such a
+    /// violation at the same time, it is not reported again.
     std::optional<Instant> m_lastSnapshotMismatchAt;
     Event m_lastEvent;
     Log m_logBeforeEvent;          ///< The log of m_lastEvent's server before that event.

@@ -53,8 +53,8 @@ act::CreateServer parseCreateAction(const ActionLine &line, const Names &names)
     return create;
 }
 
-/// Returns a default-constructed action for a command whose arguments a trace reader does not need,
-/// or std::nullopt if `verb` is not such a command.
+/// Returns a default-constructed action of the type that `verb` names. The commands listed here are
+/// those whose type is needed, but not their arguments. Returns std::nullopt for other verbs.
 std::optional<Action> emptyActionForVerb(std::string_view verb)
 {
     const std::initializer_list<std::pair<std::string_view, Action>> kinds{
