@@ -10,7 +10,8 @@ namespace flotilla {
 
 namespace {
 
-// SAYS marks a text for lupdate, which files it under this translation context.
+// The macro SAYS only marks a text for translation. Qt's lupdate tool collects the marked texts
+// under this translation context.
 constexpr const char *kCommandTranslationContext = "flotilla";
 #define SAYS(text) text
 

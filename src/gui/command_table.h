@@ -24,7 +24,9 @@ enum class Menu {
 inline constexpr std::size_t kMenuTopicCount = static_cast<std::size_t>(Menu::Help) + 1;
 
 struct MenuSpec {
-    Menu within; ///< The top-level menu that shows this topic's commands, if isInMenuBar() is true.
+    /// The top-level menu for this topic. It shows those commands of the topic for which
+    /// isInMenuBar() is true.
+    Menu within;
     const char *name;
     const char *title;
 };
@@ -36,8 +38,8 @@ struct CommandSpec {
     Menu menu;
     /// Menus draw a separator between adjacent commands whose groups differ.
     int group;
-    /// The default shortcuts on Linux, separated by "; ", or "" if there are none. The first one is
-    /// shown to the user.
+    /// The default shortcuts on Linux, separated by "; ", or "" if there are none. The main
+    /// shortcut comes first.
     const char *keys;
     bool checkable;
     const char *text;

@@ -24,8 +24,9 @@ private:
     /// Returns the longest election timeout of all servers.
     [[nodiscard]] Duration longestElectionTimeout() const;
     [[nodiscard]] const ServerView *selectedServer() const;
-    /// Returns the index of the selected entry if the server's file contains it, or else the index
-    /// of the file's last entry. Returns 0 if the file has no entries after its snapshot.
+    /// Returns the index of the entry to damage in the selected server's file. That is the selected
+    /// entry if the file contains it, and otherwise the file's last entry. Returns 0 if the file
+    /// has no entries after its snapshot.
     [[nodiscard]] Index entryToDamage() const;
 
     SessionLink *m_session;

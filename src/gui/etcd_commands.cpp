@@ -12,8 +12,8 @@ EtcdCommands::EtcdCommands(SessionLink *session, Commands *commands, Selection *
     : QObject(window), m_session(session), m_commands(commands), m_selection(selection)
 {
     const auto open = [opener](const RunSource &source) {
-        // The plain setup is not used for etcd. It is the starting point if the user later chooses
-        // "New cluster" or changes the number of servers.
+        // An etcd run does not use the five-server setup that is passed here. The setup is a
+        // placeholder, because every LoadedRun needs one.
         opener->open(LoadedRun{source, plainSetup(5, RunOpener::kUsualSeed),
                                LoadedRun::Storage::AsGiven, QStringLiteral("etcd")});
     };

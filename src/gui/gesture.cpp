@@ -11,7 +11,7 @@ namespace {
 
 constexpr int kNotchAngle = QWheelEvent::DefaultDeltasPerStep;
 constexpr qreal kNotchesPerZoomDoubling = 4;
-/// Wheel events that are less than this far apart belong to the same trackpad swipe.
+/// A wheel event that follows a trackpad event by less than this belongs to the same swipe.
 constexpr quint64 kSwipeGapMillis = 200;
 
 } // namespace
@@ -50,9 +50,9 @@ std::optional<Gesture> GestureReader::read(const QEvent &event)
     return gesture;
 }
 
-/// True if the event comes from a trackpad: it has a scroll phase, or is not a whole number of
-/// notches. A swipe can produce a whole notch by chance, so an event that closely follows a
-/// trackpad event counts too.
+/// True if the event appears to come from a trackpad: it has a scroll phase, or its vertical angle
+/// is not a whole number of notches. A swipe can produce a whole notch by chance, so an event that
+/// closely follows a trackpad event counts too.
 bool GestureReader::isFromTrackpad(const QWheelEvent &wheel)
 {
     const bool continues =

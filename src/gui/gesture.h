@@ -36,7 +36,7 @@ struct Gesture {
 /// | Windows, browsers | wheel events in fractions of a notch | wheel events with Ctrl |
 class GestureReader {
 public:
-    /// Returns the gesture for a wheel or pinch event; empty for any other event.
+    /// Returns the gesture for a wheel event or a native pinch event; empty for any other event.
     [[nodiscard]] std::optional<Gesture> read(const QEvent &event);
 
 private:

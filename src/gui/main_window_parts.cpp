@@ -275,7 +275,8 @@ void MainWindow::makePractice()
     m_commands->when(CommandId::EditLogs, this,
                      [this] { m_practice->openEditorWithShownLogs(shown().view.get()); });
     const auto showProblem = [this](MessageBar::Tone tone) {
-        // Leave the practice room, because it hides the notices.
+        // The practice room hides the window's notices, so leave the room to let the user see a
+        // problem.
         if (tone == MessageBar::Tone::Problem)
             m_practice->leave();
     };

@@ -96,7 +96,7 @@ void MemberCommands::addToCluster(NodeId id)
         m_session->addVoter(name, act::Restart{{id}});
     else if (!m_session->shown().past)
         m_session->addVoter(name, std::nullopt);
-    else // In the history, the change has to start a branch, and only an action can do that.
+    else // A past time is shown, so a branch must start there. Only an Action can do that.
         requestChangeAtLeader(MemberChange::adding(id));
 }
 

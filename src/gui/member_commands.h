@@ -19,12 +19,13 @@ class MemberCommands : public QObject {
 public:
     MemberCommands(SessionLink *session, Commands *commands, Selection *selection, QObject *parent);
 
-    /// Makes a server of the shown run a voter, and restarts it first if it is down.
+    /// Requests that the server `id` of the shown run becomes a voter. If the server is down, it is
+    /// restarted first.
     void addToCluster(NodeId id);
 
 Q_SIGNALS:
-    /// Emitted instead of a membership change if the run has not begun yet. Requests a new run with
-    /// `serverCountChange` more servers (1 or -1).
+    /// Emitted by the commands that add or remove a server, if the run has not begun yet. Requests
+    /// a new run with `serverCountChange` more servers (1 or -1).
     void resizeRequested(int serverCountChange);
 
 private:
@@ -37,9 +38,9 @@ private:
     [[nodiscard]] const ClusterView *view() const { return m_session->shown().view.get(); }
     [[nodiscard]] bool hasRunBegun() const;
     [[nodiscard]] const ServerView *selectedServer() const { return m_selection->serverIn(view()); }
-    /// Returns the server that should become leader: the selected server, or nullptr without one.
-    /// If the leader itself is selected, returns the other running voter with the longest log, or
-    /// the leader if there is no such voter.
+    /// Returns the server that should become leader. Normally that is the selected server, or
+    /// nullptr if none is selected. If the leader itself is selected, it is the running voter with
+    /// the longest log among the others. If there is no such voter, the leader is returned.
     [[nodiscard]] const ServerView *leadershipTransferTarget() const;
     /// Returns the selected member, or else the last voter that is not the leader. Returns nullptr
     /// if there is no such server or no leader.
@@ -50,7 +51,8 @@ private:
     SessionLink *m_session;
     Commands *m_commands;
     Selection *m_selection;
-    /// The names of the servers that were requested for this run. The view may not have them yet.
+    /// The names of the new servers that addServer() has requested in this run. A name is kept here
+    /// so that it is not used twice before its server appears in the view.
     std::set<std::string> m_requestedServerNames;
 };
 

@@ -6,8 +6,9 @@ class Commands;
 class Selection;
 class SidePanel;
 
-/// Adds the options in the panels, such as pre-vote, and the rules of Raft to the command search.
-/// Choosing such a result shows its panel, and focuses the option or highlights the rule.
+/// Adds the options of the panels "Timing" and "Network", such as pre-vote, to the command search.
+/// Also adds the rules of Raft that the user can turn off. Choosing such a result shows its panel,
+/// and focuses the option or highlights the rule.
 void offerPanelOptions(SidePanel *side, Commands *commands, Selection *selection);
 
 } // namespace flotilla

@@ -16,8 +16,9 @@ namespace flotilla {
 
 namespace {
 
-/// The font size of a presentation, in per cent. It is reduced if the screen would otherwise fit
-/// fewer letters than the two limits below, but never below the user's own size.
+/// The font size of a presentation, in per cent. On a small screen it is reduced, so that
+/// kMinLettersAcross and kMinLettersDown letters fit. It is never smaller than the font size that
+/// the user has set.
 constexpr int kPresentationFontPercent = 175;
 constexpr int kMinLettersAcross = 56;
 constexpr int kMinLettersDown = 42;

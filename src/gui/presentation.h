@@ -16,8 +16,9 @@ class SidePanel;
 /// The presentation mode, for showing the cluster to an audience: large fonts, full screen, no menu
 /// bar, and support for a presenter remote.
 ///
-/// Page Down advances by one step or lesson page, and Page Up goes back. When the presentation
-/// ends, the previous font size, side panel and window state are restored.
+/// Page Down advances through the steps of the run or through the open lesson, and Page Up goes
+/// back. When the presentation ends, the previous font size, side panel and window state are
+/// restored.
 class Presentation : public QObject {
     Q_OBJECT
 
@@ -39,7 +40,8 @@ private:
     Appearance *m_appearance;
     QMainWindow *m_window;
     SidePanel *m_sidePanel;
-    /// The panel that was chosen before the presentation; empty if the side panel was hidden.
+    /// The panel that was chosen before the presentation; empty if the user had chosen to hide the
+    /// side panel.
     std::optional<CommandId> m_previousPanel;
     bool m_wasFullScreen = false;
     bool m_isActive = false;

@@ -46,7 +46,8 @@ RunNotices::RunNotices(SessionLink *session, Acts *acts, MessageBar *bar)
         });
     });
     connect(session, &SessionLink::printed, this, [this](const QString &measured) {
-        // Other back ends show their output in the "Terminal" panel.
+        // Only runs on the built-in servers show printed output as a notice. An etcd run shows it
+        // in the "Terminal" panel.
         if (m_session->live().can.repeats)
             m_bar->tell(MessageBar::Tone::Note, measured);
     });
@@ -78,14 +79,14 @@ void RunNotices::recordUserAction()
     ++m_userActionCount;
     m_openingNotices.reset();
     m_sinceUserAction.start();
-    // Explain why the action is delayed while the run's files are locked.
+    // Locked files delay the user's action, so show the reason for the delay.
     if (m_session->live().real.files == RealParts::Files::Locked)
         showFilesProblem();
 }
 
-/// Warns if an action takes effect later than the shown time. With a back end that cannot predict
-/// its next events, Step lets the servers run ahead of the picture, and an action cannot be applied
-/// in the past.
+/// Warns if the user's action takes effect later than the shown time. This can happen with a back
+/// end that cannot predict its next events, such as etcd. There, Step lets the servers run ahead of
+/// the picture, and the action is applied at the time that the servers have reached.
 void RunNotices::warnIfActionIsLate()
 {
     const Snapshot &shown = m_session->shown();
@@ -101,10 +102,11 @@ void RunNotices::warnIfActionIsLate()
 void RunNotices::showSpellingAdvice(const Action &action)
 {
     const auto *submit = std::get_if<act::Submit>(&action);
-    const QString advice =
-        submit != nullptr && m_session->live().can.repeats // etcd refuses plain text anyway.
-            ? QString::fromStdString(spellingAdvice(submit->text))
-            : QString();
+    // The built-in servers accept any text as a command, so a typo could go unnoticed there. An
+    // etcd run needs no advice, because it refuses text that is not a known command.
+    const QString advice = submit != nullptr && m_session->live().can.repeats
+                               ? QString::fromStdString(spellingAdvice(submit->text))
+                               : QString();
     if (advice.isEmpty() || m_session->live().real.files == RealParts::Files::Locked)
         return;
     m_bar->tell(MessageBar::Tone::Note, advice);
@@ -117,8 +119,8 @@ void RunNotices::showFilesProblem()
     m_bar->endWhen([this] { return m_session->live().filesProblem.isEmpty(); });
 }
 
-/// Returns `message` with the notices from the run's opening in front, one per line. The bar shows
-/// one text at a time, but opening a data folder can produce several notices.
+/// Returns `message`. While the bar is shown, any m_openingNotices are put in front, one per line.
+/// The bar shows one text at a time, but opening a data folder can produce several notices.
 QString RunNotices::prependOpeningNotices(const QString &message) const
 {
     QStringList all = m_bar->isHidden() ? QStringList() : m_openingNotices.value_or(QStringList());
@@ -130,14 +132,16 @@ QString RunNotices::prependOpeningNotices(const QString &message) const
 void RunNotices::showRefusal(const QString &message)
 {
     m_bar->tell(MessageBar::Tone::Problem, prependOpeningNotices(message));
-    // In a trace, the refusal asks the user to go back in time, so it ends when the user does.
+    // When a trace file is shown at its end, a refusal usually asks the user to go back in time. So
+    // remove the notice once the user has gone back.
     if (!m_session->live().traceFile.isEmpty() && !m_session->shown().past)
         m_bar->endWhen([this] { return m_session->shown().past.has_value(); });
     if (m_openingNotices) {
         *m_openingNotices << message;
         return;
     }
-    // A refusal of a user action ends with the next user action. Other problems stay visible.
+    // If the refusal closely follows a user action, remove the notice at the user's next action.
+    // A later refusal is taken to have another cause, so actions do not remove its notice.
     if (m_sinceUserAction.isValid() && !m_sinceUserAction.hasExpired(kRefusalWindowMillis))
         m_bar->endWhen([this, clicks = m_userActionCount] { return m_userActionCount != clicks; });
 }
@@ -201,8 +205,9 @@ void RunNotices::handleLiveChanged(const Snapshot &live, const Snapshot &before)
 {
     if (live.turns != before.turns)
         m_openingNotices.reset();
-    // Report each new reason why a property is not checked. Skip checks and rules that the user has
-    // turned off, since the user knows about those.
+    // Tell the user when a safety property is no longer checked for a new reason. Say nothing if
+    // the reason is that the user has turned off the checks or one of Raft's rules, because the
+    // user already knows that.
     for (const Unchecked &gap : live.unchecked)
         if (gap.cause != Unchecked::Cause::ChecksOff && gap.cause != Unchecked::Cause::RuleOff
             && std::ranges::count(before.unchecked, gap.cause, &Unchecked::cause) == 0)

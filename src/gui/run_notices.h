@@ -15,9 +15,8 @@ class Acts;
 class MessageBar;
 struct RunNotice;
 
-/// Shows notices about the run in the message bar, and removes them when they no longer apply.
-/// Examples are refused actions, misspelt commands, servers that cannot restart, lost membership
-/// changes, and the port for external clients.
+/// Shows notices about the run in the message bar. Examples are refused actions, misspelt commands,
+/// servers that cannot restart, lost membership changes, and the port for external clients.
 class RunNotices : public QObject {
     Q_OBJECT
 
@@ -45,12 +44,12 @@ private:
     Acts *m_acts;
     MessageBar *m_bar;
     QElapsedTimer m_sinceUserAction;
-    /// Counts the user's actions, Undos, and switches or deletions of branches.
+    /// Counts the user's requests: actions, Undos, switches to a branch, and deletions of a branch.
     int m_userActionCount = 0;
-    int m_runOrBranchSwitchCount =
-        0; ///< Counts the switches to another run or branch, including Undos.
-    /// The notices that have been shown since the run was opened. Reset to nullopt by the run's
-    /// next event, by a user action, or when input is refused.
+    /// Counts the switches to another run or branch, including Undos.
+    int m_runOrBranchSwitchCount = 0;
+    /// The notice that was visible when the run opened, followed by the refusals reported since
+    /// then. It becomes nullopt with the run's next event, a user action, or refused input.
     std::optional<QStringList> m_openingNotices;
 };
 

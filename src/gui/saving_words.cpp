@@ -81,7 +81,9 @@ QList<DiskFact> diskFactsOf(const ClusterView &view, const ServerView &server)
 
 QString diskSummaryOf(const ClusterView &view, const ServerView &server)
 {
-    QStringList parts; // The newest data comes first, because the line may be truncated.
+    // The facts are listed in reverse, so that the most recent writes come first. The end of the
+    // line may be cut off on screen.
+    QStringList parts;
     for (const DiskFact &fact : diskFactsOf(view, server))
         if (!fact.isDiskSetting)
             parts.prepend(SavingWords::tr("%1: %2").arg(fact.field, fact.value));

@@ -13,12 +13,12 @@ struct DiskFact {
     QString value;
     /// True if the detail should be shown as a warning, as for damage or a write cache.
     bool isBroken = false;
-    bool isDiskSetting =
-        false; ///< True if the detail is a setting of the disk rather than its content.
+    /// True if the detail is a setting of the disk rather than its content.
+    bool isDiskSetting = false;
 };
 
-/// Returns the settings, damage and pending writes of the server's disk. Returns an empty list for
-/// an ideal disk, which is undamaged and saves instantly.
+/// Returns the settings, content, damage and pending writes of the server's disk. Returns an empty
+/// list for an ideal disk, which is undamaged and saves instantly.
 [[nodiscard]] QList<DiskFact> diskFactsOf(const ClusterView &view, const ServerView &server);
 /// Returns the result of diskFactsOf() as one line, without the disk's settings.
 [[nodiscard]] QString diskSummaryOf(const ClusterView &view, const ServerView &server);

@@ -13,9 +13,10 @@ namespace flotilla {
 [[nodiscard]] const ClientView *sendingClient(const Snapshot &shown,
                                               std::optional<NodeId> preferred = {});
 
-/// True if the user can send client commands in this run. A run without a client, such as one from
-/// `flotilla-cli drive` or `serve`, gets a client with the first command. A lesson never gets an
-/// extra client in this way.
+/// True if the user can send client commands in this run. The back end must support them, and there
+/// must be a client to send them, or one must be addable. A run without a client, such as one from
+/// `flotilla-cli drive` or `serve`, gets a client with the first command. That is possible only on
+/// the built-in servers, below the limit of kMaxClients, and not in a lesson.
 [[nodiscard]] bool takesCommands(const Snapshot &shown);
 
 /// Returns the actions that submit `command`, and that add a client first if the run needs one. If

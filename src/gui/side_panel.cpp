@@ -45,8 +45,8 @@ QToolButton *addTabButton(QWidget *row, const QString &text)
     return tab;
 }
 
-/// Creates a row of buttons for the faults that no panel offers as a setting: crashing the leader
-/// and partitioning the cluster.
+/// Creates a row with two buttons, which crash the leader and partition the cluster. No panel has a
+/// setting for these two faults.
 QWidget *makeFaultButtonRow(const Commands &commands, QWidget *parent)
 {
     QWidget *row = makeTabRow("faultButtons", parent);
@@ -196,8 +196,9 @@ QList<CommandId> SidePanel::faultPanels() const
     return some;
 }
 
-/// Adapts the tabs to a newly opened run. Returns to the user's chosen panel if the current panel
-/// does not apply to that run. Shows the terminal if the run has one and is not a lesson.
+/// Adapts the tabs to a newly opened run. If the current panel does not apply to that run, it
+/// returns to the user's chosen panel. If the run has a terminal and is not a lesson, it then shows
+/// the terminal, unless the user is typing in a panel.
 void SidePanel::handleRunOpened(const Snapshot &live)
 {
     const QList<CommandId> faults = faultPanels();
@@ -244,7 +245,7 @@ void SidePanel::showPanel(std::optional<CommandId> name)
         m_lastFaultPanel = *name;
     m_faultSubTabs->setVisible(placement == Placement::Faults && faultPanels().size() > 1);
     m_faultButtons->setVisible(placement == Placement::Faults
-                               && !lessons()->isOpen() // A lesson's task needs the space.
+                               && !lessons()->isOpen() // Leaves room for a lesson's task.
                                && (*m_commands)[CommandId::CrashLeader]->isVisible());
     m_moreTab->setChecked(placement == Placement::More);
     m_panelTitle->setVisible(placement == Placement::More);
@@ -253,8 +254,8 @@ void SidePanel::showPanel(std::optional<CommandId> name)
     updateGeometry();
 }
 
-/// Returns the minimum size for the current panel only. QStackedWidget would also count the hidden
-/// panels.
+/// Returns a minimum size whose height depends on the current panel. QStackedWidget would also
+/// count the hidden panels.
 QSize SidePanel::minimumSizeHint() const
 {
     const QLayout *page = m_stack->currentWidget()->layout();

@@ -37,10 +37,12 @@ public:
     [[nodiscard]] WhyPanel *whyPanel() const { return m_whyPanel; }
     [[nodiscard]] FeedPanel *eventsPanel() const { return m_eventsPanel; }
     [[nodiscard]] BranchesPanel *branchesPanel() const { return m_branchesPanel; }
-    /// Returns the panel that the user chose last; empty if the user chose to hide the side panel.
+    /// Returns the panel that was last passed to choose(), or at first the event list. Empty if the
+    /// choice was to hide the side panel.
     [[nodiscard]] std::optional<CommandId> chosenPanel() const { return m_chosenPanel; }
-    /// Shows the panel `name`, and remembers it as the user's choice. An empty `name` hides the
-    /// side panel, or shows the lesson if one is open.
+    /// Shows the panel `name`, and remembers it as the user's choice. If this run does not offer
+    /// that panel, the event list is shown instead. An empty `name` hides the side panel, or shows
+    /// the lesson if one is open.
     void choose(std::optional<CommandId> name);
     /// Shows a panel or hides the side panel like choose(), but does not remember that as the
     /// user's choice.
@@ -92,7 +94,7 @@ private:
     QList<PanelEntry> m_panelEntries;
     std::optional<CommandId> m_chosenPanel = CommandId::ShowFeed;
     std::optional<CommandId> m_shownPanel;
-    /// The panel that a click on the "Faults" tab shows.
+    /// The panel that a click on the "Faults" tab shows, if this run offers it.
     CommandId m_lastFaultPanel = CommandId::ShowNetwork;
 };
 

@@ -40,7 +40,9 @@ private:
     /// touch as a click.
     void cancelPress();
 
-    QTimer m_longPressTimer; ///< Runs while a finger is down and has not moved.
+    /// Measures a long press. It starts when a finger goes down, and stops when the finger is
+    /// dragged or lifted.
+    QTimer m_longPressTimer;
     QPointer<QWidget> m_pressedWidget;
     /// Where the finger went down or last scrolled to, in screen coordinates.
     QPointF m_fingerPosition;

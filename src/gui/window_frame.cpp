@@ -23,8 +23,8 @@ constexpr int kMinPortraitEms = 66;
 constexpr int kMinLandscapeEms = 38;
 
 constexpr int kGripPixels = 4;
-/// The share of the window's height for the tabs and everything under them, if the side panel is
-/// below the stage.
+/// The usual share of the window's height for the tabs and everything under them, if the side panel
+/// is open below the stage.
 constexpr int kSideBelowHeightPercent = 30;
 
 /// Removes a row of `height` pixels from the top or bottom of `room`, and returns the row. A
@@ -107,7 +107,8 @@ bool WindowFrame::eventFilter(QObject *watched, QEvent *event)
         m_noticeArea->ensureWidgetVisible(static_cast<QWidget *>(watched), 0, 0);
     } else if (type == QEvent::Hide && !event->spontaneous()
                && static_cast<QWidget *>(watched)->isAncestorOf(window()->focusWidget())) {
-        // Otherwise Qt would focus the next button, and Space would press that button.
+        // A notice with the focus is being hidden, so move the focus to the stage. Otherwise Qt
+        // would focus the next button, and Space would press that button.
         m_parts.stage->setFocus(Qt::OtherFocusReason);
     }
     return (watched == m_sidePanelResizeGrip && type == QEvent::MouseButtonPress)
@@ -116,7 +117,8 @@ bool WindowFrame::eventFilter(QObject *watched, QEvent *event)
 
 int WindowFrame::sideWidth() const
 {
-    // Use the top bar's font, whose size is capped so that the stage keeps enough space.
+    // Measure in the top bar's font. Its size has an upper limit, so a large font setting cannot
+    // make the side panel take too much of the stage's space.
     const int em = m_parts.topBar->fontInfo().pixelSize();
     const int usual = std::clamp(width() * 23 / 100, std::min(em * kDefaultSideEms, width() / 3),
                                  em * kWidestDefaultSideEms);
@@ -141,7 +143,8 @@ void WindowFrame::layOutParts()
     int timeline = m_parts.timeline->sizeHint().height();
     if (isBelow) {
         int below = height() * kSideBelowHeightPercent / 100;
-        // A lesson needs the timeline's row, and has its own button for going back.
+        // While the lesson buttons are shown, give the timeline's height to the area below the
+        // stage. The lesson needs the space, and it has its own button for going back.
         if (!m_parts.lessonButtons->isHidden())
             below += std::exchange(timeline, 0);
         const int tabsHeight = m_parts.tabs->sizeHint().height();
@@ -170,9 +173,9 @@ void WindowFrame::layOutParts()
         Q_EMIT sideMoved(isBelow);
 }
 
-/// Divides `column` among the side panel, the notices and the lesson buttons. The notices may take
-/// one third of the height above the buttons, and up to two thirds if the panel keeps its minimum
-/// height.
+/// Divides `column` among the side panel, the notices and the lesson buttons. The notices can
+/// always take one third of the height above the buttons. They can take up to two thirds, as long
+/// as the panel keeps its minimum height.
 void WindowFrame::placeSideColumn(QRect column)
 {
     m_parts.lessonButtons->setGeometry(

@@ -8,8 +8,8 @@ namespace flotilla {
 
 class FittedArea;
 
-/// Lays out the parts of the main window. The size of the stage depends only on the window, the
-/// font size and the side panel, so notices never move or cover the stage.
+/// Lays out the parts of the main window. The size of the stage does not depend on the notices, so
+/// they never move or cover the stage.
 ///
 ///     Wide window:                    Narrow window, as on a phone:
 ///     top bar  | tabs                 top bar
@@ -46,8 +46,8 @@ public:
 
 Q_SIGNALS:
     void sideWidthChosen();
-    /// Emitted when the side panel moves below the stage or back beside it. Below the stage, the
-    /// panel and the notices share only a few lines.
+    /// Emitted when the side panel moves below the stage or back beside it, while the frame is
+    /// visible. Below the stage, the panel and the notices share only a few lines.
     void sideMoved(bool isBelow);
 
 protected:

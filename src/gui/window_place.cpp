@@ -95,8 +95,9 @@ void WindowPlace::show()
         m_window->show();
 }
 
-/// Saves the geometry once it has stopped changing. The first change is not saved, because it comes
-/// from the window system placing the new window, not from the user.
+/// Saves the geometry once it has stopped changing. The first call only records the geometry for
+/// later comparison. That first geometry comes from the window system placing the new window, not
+/// from the user.
 void WindowPlace::handleGeometrySettled()
 {
     if (std::exchange(m_isInitialPlacementDone, true))

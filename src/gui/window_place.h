@@ -27,7 +27,8 @@ public:
     /// Shows the window with its saved geometry. At the first start on a small screen, the window
     /// is maximized.
     void show();
-    /// Saves the geometry now if it has changed. Call this when the window closes.
+    /// Saves the geometry now if it has changed, unless setHeld() has suspended saving. Call this
+    /// when the window closes.
     void save();
     /// Suspends the saving of the geometry and of the chosen panel while `isHeld` is true. Use it
     /// while the program changes them itself, as in a presentation.
@@ -44,8 +45,8 @@ private:
     QByteArray m_baselineGeometry;
     /// Restarted by each change of the geometry, so that saving waits until the changes stop.
     QTimer m_settleTimer;
-    bool m_isInitialPlacementDone =
-        false; ///< True once the window system has finished placing the new window.
+    /// True once the window system has finished placing the new window.
+    bool m_isInitialPlacementDone = false;
     bool m_isSavingSuspended = false;
 };
 

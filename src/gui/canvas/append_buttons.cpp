@@ -29,8 +29,8 @@ public:
     [[nodiscard]] QSize sizeHint() const override { return size(); }
 
 protected:
-    /// Sends a Leave event to the canvas, so that it stops offering a click on the log row under
-    /// the button.
+    /// Sends a Leave event to the canvas when the mouse enters the button. The canvas then stops
+    /// treating the log row under the button as hovered.
     void enterEvent(QEnterEvent *event) override
     {
         QEvent leave(QEvent::Leave);

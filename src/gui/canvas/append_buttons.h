@@ -12,8 +12,9 @@ namespace flotilla {
 
 class ClusterCanvas;
 
-/// Shows a "+" button at the end of the log of each leader that is neither paused nor blocked by
-/// its disk. The button gives that leader a command directly, without a client.
+/// Shows a "+" button in the free cell at the end of a leader's log. The button gives that leader a
+/// command directly, without a client. The button is not always shown. For example, it is hidden
+/// while the leader is paused or blocked by its disk.
 class AppendButtons : public QObject {
     Q_OBJECT
 
@@ -35,9 +36,9 @@ private:
     std::map<NodeId, QToolButton *> m_buttons;
 };
 
-/// Returns a hint that points the user to the "+" button, if a client's commands are queued while
-/// no majority of servers is running and connected. Returns "" otherwise, and if the leader has no
-/// such button.
+/// Returns a hint that points the user to the leader's "+" button. The hint applies when commands
+/// are queued at a client and no majority of the voters is running and connected. Returns "" in
+/// other cases, and also if the newest leader has no such button.
 [[nodiscard]] QString appendButtonHint(const ClusterCanvas &canvas);
 
 } // namespace flotilla

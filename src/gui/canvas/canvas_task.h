@@ -10,17 +10,22 @@
 
 namespace flotilla {
 
-/// Configures the canvas for answering an exercise. While a task is set, a click only emits
-/// ClusterCanvas::activated(). The descriptions of servers and entries can be limited to what the
-/// picture shows, so that they do not reveal the answer.
+/// Configures the canvas for answering an exercise. While a task is set, a click selects an item.
+/// If `pressWords` has a text for that item, the click also emits ClusterCanvas::activated().
+///
+/// With `hidesCommits` or `hidesReach`, the texts that describe servers and entries are shorter
+/// too, because their details could reveal the answer.
 struct CanvasTask {
     /// Returns a description of what a click on the given item does, such as "choose S2". Returns
     /// "" if the click does nothing.
     std::function<QString(const Hit &)> pressWords;
-    QString prompt; ///< Shown in the footer, unless `pressWords` has a text for the current item.
+    /// The instruction in the canvas's footer. While `pressWords` returns a text for the hovered or
+    /// selected item, the footer shows that text instead.
+    QString prompt;
     std::vector<Hit> picked; ///< The items that the user has picked as the answer. Each gets a dot.
     Hit asked;               ///< The entry or server that the question is about.
-    /// Draws committed and uncommitted entries alike, and omits leader_logs.db and the values.
+    /// If true, committed and uncommitted entries look alike. The stage also omits the row for
+    /// leader_logs.db and the values of the state machines.
     bool hidesCommits = false;
     /// Omits the signs that show which servers can reach a majority.
     bool hidesReach = false;

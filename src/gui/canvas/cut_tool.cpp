@@ -100,13 +100,14 @@ void CutTool::proposeLine(int first)
     const std::vector<QPointF> centres = serverCentres();
     const int count = static_cast<int>(centres.size());
     if (count < 2)
-        return hide(); // Another run has been opened in the meantime.
+        return hide(); // A run with fewer servers was opened while the tool was open.
     m_firstCutOffServer = (first % count + count) % count;
     const auto centreOf = [&](int place) {
         return centres[static_cast<std::size_t>((m_firstCutOffServer + place) % count)];
     };
-    // Cut off close to half of the servers, but never more. A line near the edge of a crowded ring
-    // would leave no room to draw the partition's wall and label.
+    // The line cuts off `some` servers: about half of them, but never more than half. With a
+    // smaller group, the line could lie near the edge of a crowded ring. There would be no room
+    // there to draw the partition and its label.
     const int some = std::max(std::min(2, count / 2), (count - 1) / 2);
     const QLineF across((centreOf(0) + centreOf(some - 1)) / 2,
                         (centreOf(some) + centreOf(count - 1)) / 2);

@@ -60,7 +60,7 @@ private:
     ClusterCanvas *m_canvas;
     QToolButton *m_cutButton;
     QToolButton *m_cancelButton;
-    /// Where the mouse button went down; empty while it is up.
+    /// Where the left mouse button was pressed; empty while the button is up.
     std::optional<QPointF> m_pressPosition;
     Theme m_theme;
     QLineF m_cutLine;

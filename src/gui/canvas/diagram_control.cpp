@@ -40,8 +40,8 @@ DiagramControl::DiagramControl(SessionLink *session, Selection *selection, Clust
         m_diagramSource = {};
         refresh();
     });
-    // Return to the stage if the run cannot show the diagram, and when a lesson opens, because its
-    // first pages refer to the stage.
+    // Switch from the diagram back to the stage if the new run does not support the diagram. Do the
+    // same when a lesson opens, because the first pages of a lesson refer to the stage.
     connect(session, &SessionLink::switched, show, [show](const Snapshot &live, bool isOtherRun) {
         if (!show->isVisible() || (isOtherRun && live.isLesson()))
             show->setChecked(false);
@@ -70,8 +70,9 @@ Result<QString> DiagramControl::toMermaid()
     return mermaidOf(m_diagramSource.timeline, first, last, m_diagramSource.wishes.hidesIdle);
 }
 
-/// Updates the diagram for a new frame. A diagram that the user has scrolled jumps back to the
-/// shown time when the user moves through the history, but not when the live run advances.
+/// Updates the diagram for a new frame. The user may have scrolled away from the shown time. In
+/// that case, a move through the history scrolls back to the shown time, but the progress of the
+/// live run does not.
 void DiagramControl::showFrame(const Snapshot &snapshot)
 {
     if (!snapshot.view || snapshot.timeline.isEmpty())
@@ -106,8 +107,8 @@ Diagram DiagramControl::layOutDiagram()
     return diagram;
 }
 
-/// Scrolls the diagram horizontally. Scrolling to the end of the live run makes the diagram follow
-/// the run again.
+/// Scrolls the diagram horizontally by `pixels`. If the live run is shown and its end comes into
+/// view, the diagram follows the run again.
 void DiagramControl::scrollBy(qreal pixels)
 {
     DiagramWishes &wishes = m_diagramSource.wishes;
@@ -197,7 +198,8 @@ void DiagramControl::handleClick(QPointF point)
     const TimeAxis &axis = m_canvas->diagram()->axis;
     const TimeAxis::Point there = axis.pointAt(point.x());
     m_selection->choose({});
-    // Several moments can have the same time, so prefer the exact moment to the time.
+    // Several moments can have the same time. So if the click hits a moment, go to that moment by
+    // its number. Otherwise go to the clicked time.
     if (there.moment < axis.points().back().moment
         && m_diagramSource.timeline.moment(there.moment).at == there.at)
         Q_EMIT goToMomentRequested(there.moment);
@@ -219,7 +221,7 @@ void DiagramControl::selectMessageOfArrow(const Diagram::Arrow &arrow)
 bool DiagramControl::handleKeyPress(const QKeyEvent &event)
 {
     const int key = event.key();
-    if (event.modifiers().testFlag(Qt::AltModifier)) // Alt+arrow keys belong to the lesson.
+    if (event.modifiers().testFlag(Qt::AltModifier)) // Alt+Left/Right turn a lesson's pages.
         return false;
     if (key == Qt::Key_Left || key == Qt::Key_Right)
         goToAdjacentEvent(key == Qt::Key_Right);
@@ -231,7 +233,7 @@ bool DiagramControl::handleKeyPress(const QKeyEvent &event)
 }
 
 /// Goes to the next or previous moment that the diagram draws, and announces its events to screen
-/// readers.
+/// readers. After the last moment, it goes to the latest time of the run, without an announcement.
 void DiagramControl::goToAdjacentEvent(bool isForward)
 {
     m_diagramSource.wishes.followsCurrentTime = true;

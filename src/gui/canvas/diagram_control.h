@@ -32,7 +32,8 @@ public:
     /// Returns the data that the diagram is drawn from; empty while the stage is shown instead.
     [[nodiscard]] std::optional<DiagramSource> shown() const;
     /// Returns the visible part of the diagram in Mermaid syntax. While the stage is shown, it
-    /// returns the part that the diagram would show.
+    /// returns the part that the diagram would show. Fails if there is no run, or if that part is
+    /// too large for Mermaid.
     [[nodiscard]] Result<QString> toMermaid();
 
 Q_SIGNALS:
@@ -59,13 +60,15 @@ private:
     bool handleMouseEvent(const QMouseEvent &event);
     bool handleKeyPress(const QKeyEvent &event);
     void handleClick(QPointF point);
-    /// Selects the arrow's message. If the message is not in flight at the shown time, the window
-    /// first goes to the moment at which the message was sent.
+    /// Selects the arrow's message, or its sender if the message was dropped at once. If the
+    /// message is not in flight at the shown time, the window first goes to the moment at which it
+    /// was sent.
     void selectMessageOfArrow(const Diagram::Arrow &arrow);
     void goToAdjacentEvent(bool isForward);
     void selectAdjacentLane(bool isNext);
-    /// Describes the message arrow or the folded time range at `point`. Returns "" elsewhere, and
-    /// for a message in flight, which the canvas describes itself.
+    /// Describes what is at `point`: a message's arrow, or a waiting period that the diagram has
+    /// folded into a narrow band. Returns "" elsewhere. Also returns "" for a message in flight,
+    /// because the canvas describes such a message itself.
     [[nodiscard]] QString hoverWordsAt(QPointF point) const;
     [[nodiscard]] QString arrowWords(const Passage &passage) const;
 

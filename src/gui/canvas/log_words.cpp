@@ -13,7 +13,7 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the leader of `term` according to the running servers that are still in that term. Empty
+/// Returns the leader of `term` according to the servers that are up and still in that term. Empty
 /// if none of them knows a leader, or if they name different leaders.
 std::optional<NodeId> knownLeaderOfTerm(const ClusterView &view, Term term)
 {
@@ -57,11 +57,11 @@ QString entryCommitStateWords(const ClusterView &view, const ServerView &server,
                      : Phrases::tr("committed");
 }
 
-/// Describes the snapshot that replaced the start of the server's log: its last index and term, its
-/// values and its client sessions. Returns "" if there is no snapshot.
+/// Describes the snapshot that replaced the start of the server's log: its last index and term, up
+/// to eight key-value pairs, and its client sessions. Returns "" if there is no snapshot.
 QString snapshotWords(const ServerView &server)
 {
-    constexpr int kMost = 8; // The number of key-value pairs that are listed.
+    constexpr int kMost = 8; // The maximum number of key-value pairs that are listed.
     const SnapshotPtr &snapshot = server.log.snapshot();
     if (!snapshot)
         return {};

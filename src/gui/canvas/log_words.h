@@ -10,16 +10,17 @@ namespace flotilla {
 
 /// Returns the name of an entry, such as "S1, entry 3", or of a whole log if the index is 0.
 [[nodiscard]] QString logName(const ClusterView &view, EntryHit hit);
-/// Returns a full one-line description of an entry, or of a whole log if the index is 0.
+/// Returns a full one-line description of an entry, or of a whole log if the index is 0. If `hit`
+/// names no server, it refers to the row of committed entries.
 [[nodiscard]] QString logWords(const ClusterView &view, EntryHit hit, AppliedValues &values);
-/// Describes a server, a log or an entry with only the details that a practice question shows, such
-/// as role, term and vote. `timeouts` holds the election timeouts that the question states, indexed
-/// by server id. Returns "" for any other kind of `hit`.
+/// Describes a server, its log or one of its entries briefly for a practice question, with details
+/// such as role, term and vote. `timeouts` holds the election timeouts that the question states,
+/// indexed by server id. Returns "" for any other kind of `hit`.
 [[nodiscard]] QString bareWords(const ClusterView &view, const Hit &hit,
                                 const QStringList &timeouts);
 /// Describes an entry for an exercise: its name, its term and, if `withCommits` is set, whether it
-/// is committed. The command is included if the term alone does not identify the entry (see
-/// isIdentifiedByTerm()). Returns "" if the server does not have the entry.
+/// is committed. The entry's content is included if isIdentifiedByTerm() is false. Returns "" if
+/// the server's log does not contain the entry.
 [[nodiscard]] QString termWords(const ClusterView &view, EntryHit hit, bool withCommits);
 
 } // namespace flotilla

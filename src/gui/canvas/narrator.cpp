@@ -14,7 +14,8 @@ namespace flotilla {
 
 namespace {
 
-/// True if the lesson has a page between the last violation and the shown moment.
+/// True if the lesson has a page at or after the run's latest violation, and before the shown
+/// moment.
 bool hasPageAfterViolation(const Snapshot &snapshot)
 {
     return snapshot.lesson && !snapshot.violations.empty()
@@ -25,8 +26,9 @@ bool hasPageAfterViolation(const Snapshot &snapshot)
               });
 }
 
-/// True if the live run has not advanced since the last action. False while the user follows a
-/// lesson, because its page says how to continue.
+/// True if the live run is shown and still stands at the time of its latest action. Always false
+/// during a Step and for a trace file. Also false while the user follows a lesson, because the
+/// lesson's page says how to continue.
 bool isPausedAfterAction(const Snapshot &snapshot)
 {
     const Timeline &run = snapshot.timeline;
@@ -42,16 +44,16 @@ bool isPausedAfterAction(const Snapshot &snapshot)
     return snapshot.traceFile.isEmpty() && action && run.moment(*action).at == snapshot.view->now;
 }
 
-/// True if messages are held for manual delivery and no script is left to deliver them, so that the
-/// user has to.
+/// True if the live run is shown and has messages that wait for the user to deliver them. This
+/// requires manual delivery, and that no script lines are left to play. False for a trace file.
 bool holdsAllMessages(const Snapshot &snapshot)
 {
     return snapshot.view && snapshot.view->links.isManual() && !snapshot.view->inFlight.empty()
            && !snapshot.past && !snapshot.hasUnplayedScript && snapshot.traceFile.isEmpty();
 }
 
-/// Returns a note that explains a pause, held messages or fast-forwarding where the user would not
-/// expect them. Returns "" if no note is needed.
+/// Returns a short note on why the run stands still or moves unusually fast, such as "All messages
+/// are held." Returns "" if no note is needed.
 QString paceNoteOf(const Snapshot &snapshot)
 {
     if (!snapshot.playing)
@@ -64,8 +66,9 @@ QString paceNoteOf(const Snapshot &snapshot)
     return snapshot.hurries ? Narrator::tr("Fast forward") : QString();
 }
 
-/// Returns the captions of the bookmarks at which the run is paused, or which playback has just
-/// passed within the current step. Returns "" if there is no such bookmark.
+/// Returns the captions of the bookmarks to show now, or "" if there are none. In a pause, these
+/// are the bookmarks at the shown position. While the run plays in steps, they are the bookmarks
+/// that it has just passed in the current step.
 QString bookmarkNoteOf(const Snapshot &snapshot)
 {
     QStringList captions;
@@ -99,7 +102,8 @@ void Narrator::showSnapshot(const Snapshot &snapshot,
     if (!snapshot.violations.empty() && whyUnreachable)
         m_baseHeadline.detail = situation::unreachableBlame() + ' ' + *whyUnreachable;
     const bool isScripted = isDemonstration(snapshot);
-    // Do not name the timer that is due next, because the demonstration decides which one expires.
+    // While the cluster waits for a timer, the detail line may name the timer that is due next.
+    // Omit that line in a demonstration, because its script decides which timer expires.
     if (isScripted && m_baseHeadline.isWaitingForTimer)
         m_baseHeadline.detail.clear();
     const ServerView *leader = m_view ? m_view->leader() : nullptr;
@@ -116,12 +120,13 @@ void Narrator::showSnapshot(const Snapshot &snapshot,
         && std::ranges::count(snapshot.lesson->pages, snapshot.moment(), &LessonState::Page::moment)
                > 0;
     News news = snapshot.news;
-    // Once the lesson has moved past a violation, the news may replace the violation's headline.
+    // Normally the headline keeps reporting a violation. Once a lesson has moved on from a page
+    // after the violation, let the news take over the headline again.
     news.precedesViolation = news.precedesViolation || hasPageAfterViolation(snapshot);
     if (!isPausedAtPage)
         m_baseHeadline = withNews(std::move(m_baseHeadline), news);
-    // Keep the question until the first caption arrives. Otherwise the headline of the state would
-    // flash up in between.
+    // When the lesson plays on after a question, keep the question in the headline until the first
+    // caption arrives. Otherwise the description of the cluster state would flash up in between.
     m_isQuestionPinned = !m_predictionQuestion.isEmpty() && snapshot.lesson && snapshot.playing
                          && snapshot.news.title.empty();
     QString pace = paceNoteOf(snapshot);
@@ -140,8 +145,9 @@ void Narrator::showSnapshot(const Snapshot &snapshot,
     }
     m_canvas->setPace(pace);
     m_canvas->setHint(snapshot.lesson || snapshot.past ? QString() : appendButtonHint(*m_canvas));
-    const bool waitsForChoice =
-        snapshot.playing && snapshot.isStill(); // The step is announced once it is complete.
+    // While time waits for the user to choose, for example in a menu, the step may be incomplete.
+    // Announce it to screen readers later.
+    const bool waitsForChoice = snapshot.playing && snapshot.isStill();
     if (!isPausedAtPage && m_predictionQuestion.isEmpty() && !waitsForChoice)
         m_canvas->announcer()->tellHeadline(m_baseHeadline,
                                             !snapshot.news.title.empty() || !snapshot.playing);
@@ -149,8 +155,8 @@ void Narrator::showSnapshot(const Snapshot &snapshot,
     updateHeadline();
 }
 
-/// Announces to screen readers that playback has paused, or that the run waits after an action. A
-/// pause at a lesson's page is skipped, because the page has its own announcement.
+/// Tells screen readers that playback has paused, or that the run waits after an action. It does
+/// not announce "Paused." at a lesson's page, because the page has its own announcement.
 void Narrator::announcePause(const Snapshot &snapshot, bool isPausedAtPage)
 {
     const bool played = std::exchange(m_wasPlaying, snapshot.playing && !snapshot.isStepping);
@@ -178,7 +184,8 @@ void Narrator::updateHeadline()
         headline.isBroken = false;
         headline.flag = Headline::Flag::None;
     }
-    // An explanation may refer to a time at which the run had more servers than the shown view has.
+    // The selection's annotations may be about a time at which the run had more servers. Use them
+    // only if all servers in their groups exist in the shown view.
     const Argument &explained = m_selection->lit().argument;
     const auto isThere = [this](const Argument::Group &group) {
         return m_view && group.servers.bits() >> m_view->servers.size() == 0;

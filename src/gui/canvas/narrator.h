@@ -14,8 +14,8 @@ namespace flotilla {
 class ClusterCanvas;
 
 /// Sets the headline of the stage: the latest news, the state of the run, or a lesson's question.
-/// It also sets the Argument: the annotations that the stage draws, such as a majority. The
-/// selection can change the Argument, but neither the selection nor a hint changes the headline's
+/// It also sets the headline's Argument, that is, the annotations drawn on the stage, such as a
+/// majority. The selection can replace these annotations, but it does not change the headline's
 /// text.
 class Narrator : public QObject {
     Q_OBJECT
@@ -24,13 +24,15 @@ public:
     /// `canvas` becomes the parent.
     Narrator(Selection *selection, ClusterCanvas *canvas);
 
-    /// Updates the headline for a new frame. `whyUnreachable` is set if correct Raft could never
-    /// reach the run's initial state, and gives the reason. The headline then blames a violation on
-    /// that state.
+    /// Updates the headline for a new frame. `whyUnreachable` explains why correct Raft could never
+    /// reach the run's initial state; it is empty if no such reason is known. If it is set and the
+    /// run has a violation, the headline's detail blames the initial state, unless another text
+    /// replaces it.
     void showSnapshot(const Snapshot &snapshot,
                       const std::optional<std::string> &whyUnreachable = {});
-    /// Shows a lesson's prediction question in place of the headline, which could reveal the
-    /// answer. Pass "" to restore the headline.
+    /// Shows a lesson's prediction question in place of the headline, because the headline could
+    /// reveal the answer. Pass "" to restore the headline. While the lesson plays on without a
+    /// caption, the previous question stays.
     void setQuestion(const QString &question);
 
 private:
@@ -42,8 +44,9 @@ private:
     std::shared_ptr<const ClusterView> m_view;
     Headline m_baseHeadline; ///< The headline before a question or the selection is applied to it.
     News m_lastNews;
-    /// The bookmark caption that was shown when the news of an Undo arrived; "" for other news.
-    /// This caption does not replace the Undo's title, whereas a bookmark that is set later does.
+    /// The caption of the bookmark at which an Undo has left the run. "" if there is no bookmark
+    /// there, or if the latest news is not an Undo. Normally a bookmark's caption becomes the
+    /// headline's title. This caption does not, so that the title can report the Undo.
     QString m_bookmarkCaptionAtUndo;
     QString m_predictionQuestion;
     /// True while the lesson plays on after a question but has no caption yet. The question stays

@@ -146,10 +146,13 @@ void RepairButtons::placeInCorner(QToolButton *button, bool isNeeded)
                                corners.bottomLeft()});
 }
 
-/// Shows `button` at the best of the candidate `centres`. It must not cover a server, a client, the
-/// log table or another button. Among the remaining positions, it avoids partition walls first, and
-/// then links. If no position is free, the button is hidden; a click on the server or the context
-/// menu can be used instead.
+/// Shows `button` at the best of the candidate `centres`. A position is ruled out if the button
+/// would leave the picture, or cover a server, a client, the log table or another button. A visible
+/// button stays where it is while that position is allowed. Otherwise a position off the lines
+/// that mark a partition is preferred, and then the position that crosses the fewest links.
+///
+/// If every position is ruled out, the button is hidden. The user can still click the server or use
+/// the context menu.
 void RepairButtons::placeAtBestCentre(QToolButton *button, std::initializer_list<QPointF> centres)
 {
     const ClusterView &view = *m_canvas->view();

@@ -21,9 +21,9 @@ public:
     /// `canvas` becomes the parent.
     explicit RepairButtons(ClusterCanvas *canvas);
 
-    /// Hides the buttons that would disturb a lesson. `isLesson` hides the short Heal button, to
-    /// leave room for the lesson's labels. `deliversMessages` hides "Release all" while the lesson
-    /// delivers the held messages itself.
+    /// Hides the buttons that would disturb a lesson. If `isLesson` is true, the short "Heal"
+    /// button is hidden to leave room for the lesson's labels. If `deliversMessages` is true, the
+    /// lesson delivers the held messages itself, so "Release all" is hidden.
     void setLessonState(bool isLesson, bool deliversMessages)
     {
         m_isLesson = isLesson;
@@ -46,7 +46,7 @@ private:
     ClusterCanvas *m_canvas;
     std::map<NodeId, QToolButton *> m_restartButtons;
     QToolButton *m_healButton;
-    /// Has a shorter label, and is shown if m_healButton does not fit.
+    /// Replaces m_healButton if that button does not fit, except in a lesson. Its label is shorter.
     QToolButton *m_shortHealButton;
     QToolButton *m_releaseMessagesButton;
     QToolButton *m_zoomResetButton;

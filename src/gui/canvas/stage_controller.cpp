@@ -19,8 +19,9 @@ constexpr std::uint32_t kDemoTermColumns = 6;
 /// The interval between frames while the canvas is hidden, as it is in the practice room.
 constexpr int kHiddenFrameMillis = 16;
 
-/// Returns the description of the next scheduled event. Returns "" during playback, in a lesson,
-/// and if the history or the script has an action or another event before that one.
+/// Returns the description of the next scheduled event, or "" during playback and in a lesson. Also
+/// returns "" if something else will happen first: an action of the script, or an action or event
+/// that is already in the history.
 QString nextEventWords(const Snapshot &snapshot)
 {
     if (snapshot.playing || snapshot.isLesson())
@@ -36,8 +37,8 @@ QString nextEventWords(const Snapshot &snapshot)
     return isPreceded ? QString() : snapshot.nextEvent;
 }
 
-/// True while a lesson controls the run. The user takes over by deviating from the lesson, or by
-/// playing past its last page.
+/// True while a lesson controls the run. That ends when the run deviates from the lesson, or when
+/// the script is finished and time has passed the last page.
 bool isLedByLesson(const Snapshot &snapshot)
 {
     return snapshot.isLesson() && !snapshot.lesson->strayedAt
@@ -94,7 +95,8 @@ void StageController::showFrame(const Snapshot &snapshot)
                                             : std::vector<Index>());
     m_canvas->setTermColumns(
         isDemonstration(snapshot) || m_lessonPanel->showsTerms() ? kDemoTermColumns : 0);
-    // A hidden canvas never emits viewPainted(), so acknowledge the frame with a timer instead.
+    // The session usually waits for snapshotShown() before it sends another frame. That signal
+    // follows the canvas's painting. A hidden canvas is not painted, so use a timer instead.
     if (!m_canvas->isVisibleTo(m_canvas->window()))
         QTimer::singleShot(kHiddenFrameMillis, m_session, &SessionLink::snapshotShown);
 }

@@ -13,14 +13,14 @@ class RunOpener;
 class Selection;
 class WhyButton;
 
-/// Passes each frame of the run to the canvas. It also creates the Narrator for the headline, and
-/// the view switch, "Why?" and repair buttons.
+/// Passes each frame of the run to the canvas. It also creates the canvas's Narrator, ViewSwitch,
+/// WhyButton and RepairButtons.
 class StageController : public QObject {
     Q_OBJECT
 
 public:
-    /// `canvas` becomes the parent. Create this object after `lesson`, so that the lesson panel has
-    /// already handled each frame when its current page is applied to the canvas.
+    /// `canvas` becomes the parent. Create this object after `lesson`. The lesson panel then
+    /// handles each frame first, so its page is up to date when this object reads it.
     StageController(SessionLink *session, Selection *selection, const RunOpener *opener,
                     LessonPanel *lesson, ClusterCanvas *canvas);
 

@@ -69,8 +69,8 @@ StartCard::StartCard(const SessionLink *session, const Commands *commands, QWidg
     hide();
 }
 
-/// Switches to a compact form, without labels and with flatter buttons, if the side panel is below
-/// the stage, where it has little height.
+/// Uses a compact form while the side panel is below the stage, because there is little height
+/// there. The compact form has no labels, and flatter buttons.
 void StartCard::resizeEvent(QResizeEvent *event)
 {
     const bool isBelowStage = width() > window()->width() / 2;

@@ -10,8 +10,9 @@ namespace flotilla {
 class Commands;
 class SessionLink;
 
-/// The welcome card above the event list, shown until time starts to run. It offers to start the
-/// run, to open the first lesson, or to ask a question.
+/// The welcome card above the event list. It offers to start the run, to open the first lesson, or
+/// to ask a question. It appears for a new run on the built-in servers, except for a lesson, and
+/// disappears when time starts to run.
 class StartCard : public QFrame {
     Q_OBJECT
 

@@ -38,8 +38,8 @@ QToolButton *ViewSwitch::addButton(const QString &text, bool showsMessages)
     return button;
 }
 
-/// Reserves space again on a LayoutRequest, which the canvas receives when the font or style of a
-/// button has changed.
+/// Reserves space for the buttons again when the canvas is shown or receives a LayoutRequest. Qt
+/// sends that event when the font or style of a button has changed.
 bool ViewSwitch::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Show)

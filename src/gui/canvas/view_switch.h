@@ -10,7 +10,8 @@ namespace flotilla {
 class ClusterCanvas;
 
 /// Shows the buttons "Stage" and "Messages" beside the headline, which switch between the stage and
-/// the space-time diagram. A narrow canvas shows only the button for the other view, in its footer.
+/// the space-time diagram. A narrow canvas shows only the button for the other view, in its footer,
+/// if it fits. There are no buttons if the run does not support the diagram.
 class ViewSwitch : public QObject {
     Q_OBJECT
 

@@ -17,8 +17,9 @@ namespace {
 
 constexpr std::chrono::milliseconds kQuestionHoverDelay{250};
 
-/// Encodes the parts of the subject's state that the wording of its question depends on, so that a
-/// change can be detected. Returns "" for a subject without such state.
+/// Encodes some of the subject's state, such as a server's role and term, so that the question can
+/// be reworded when that state changes. Returns "" unless the subject is a server, a client or an
+/// entry in a server's log.
 QString subjectStateKey(const ClusterView &view, const WhyHit &subject)
 {
     const auto *id = std::get_if<NodeId>(&subject);
@@ -75,7 +76,7 @@ void WhyButton::showQuestionForSelection()
     const WhyHit subject = m_selection->asks();
     if (!std::holds_alternative<std::monostate>(subject) && !underMouse()
         && m_session->shown().view)
-        showQuestionAbout(subject); // Otherwise the previous question stays.
+        showQuestionAbout(subject); // Without a new subject, the previous question stays.
 }
 
 void WhyButton::refresh()
@@ -84,7 +85,8 @@ void WhyButton::refresh()
     if (!isVisible() || !view)
         return;
     // The question stays after the mouse has left its subject, so that the user can reach the
-    // button. It expires with the next action, or when the run moves by more than one step.
+    // button. Such a leftover question expires with the next action, or when the run moves by more
+    // than one step.
     const Snapshot &shown = m_session->shown();
     const auto *message = std::get_if<MessageHit>(&m_subject);
     const bool isGone = message != nullptr && view->message(message->id) == nullptr;
@@ -94,7 +96,8 @@ void WhyButton::refresh()
     const bool isOutdated = shown.acts != m_actionCountWhenSelected
                             || shown.news.steps > m_stepCountWhenSelected + 1
                             || shown.news.steps + 1 < m_stepCountWhenSelected;
-    // A different term means that the entry has been removed or overwritten.
+    // If the subject is a log entry and its term differs now, the entry has been removed or
+    // overwritten.
     if (isOutdated || termOfEntry(*view, m_subject) != m_entryTermWhenWorded)
         clearQuestion();
     else if (subjectStateKey(*view, m_subject) != m_subjectStateWhenWorded)

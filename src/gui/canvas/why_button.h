@@ -28,8 +28,9 @@ protected:
 
 private:
     void clearQuestion();
-    /// Rewords the question if the state of its subject has changed, or clears it if it is
-    /// outdated.
+    /// Rewords the question if the state of its subject has changed. Clears the question if the run
+    /// has moved by an action or by several steps since the subject was hovered or selected. Also
+    /// clears it if the subject is an entry that has been removed or overwritten.
     void refresh();
     void showQuestionForSelection();
     void recordActionAndStepCounts();
@@ -42,12 +43,13 @@ private:
     ClusterCanvas *m_canvas;
     WhyHit m_subject;
     QString m_question; ///< The full question. The button's label may be shorter.
-    QString
-        m_subjectStateWhenWorded; ///< The result of subjectStateKey() when the question was worded.
-    Term m_entryTermWhenWorded;   ///< The result of termOfEntry() when the question was worded.
+    /// The subject's state when the question was worded, as encoded by subjectStateKey().
+    QString m_subjectStateWhenWorded;
+    /// If the subject is a log entry, its term when the question was worded.
+    Term m_entryTermWhenWorded;
     /// The run's number of actions when the subject was last hovered or selected.
     std::uint64_t m_actionCountWhenSelected = 0;
-    /// The story's number of steps when the subject was last hovered or selected.
+    /// The number of steps that had been shown when the subject was last hovered or selected.
     std::size_t m_stepCountWhenSelected = 0;
     /// Delays a change of subject, because the mouse crosses other items on its way to the button.
     QTimer m_subjectChangeDelayTimer;

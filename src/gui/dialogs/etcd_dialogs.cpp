@@ -93,7 +93,7 @@ public:
         return edit;
     }
 
-    /// Returns true if `source` can be opened. Otherwise shows the error in the dialog.
+    /// Returns true if checkSource() accepts `source`. Otherwise shows the error in the dialog.
     bool validateSource(const RunSource &source)
     {
         const auto checked = checkSource(source);

@@ -42,8 +42,9 @@ bool isCodeBlock(const QTextBlock &block)
     return block.blockFormat().hasProperty(QTextFormat::BlockCodeLanguage);
 }
 
-/// True if `block` continues the code example in the previous block. A command and its output count
-/// as separate examples, because they have different languages.
+/// True if the code line `block` has the same language as the previous block, and so belongs to the
+/// same example. A command and its output have different languages, so they count as separate
+/// examples.
 bool continuesCodeBlock(const QTextBlock &block)
 {
     const QTextBlock before = block.previous();
@@ -142,8 +143,8 @@ protected:
     {
         if (source().resolved(name).path() != source().path())
             m_originalImages.clear();
-        // Disable the layout, because Qt would lay the page out again for every table cell.
-        // Manual::handlePageLoaded() enables it again.
+        // Disable the layout while the page loads. Otherwise Qt would lay out the page again for
+        // every table cell. Manual::handlePageLoaded() enables the layout again.
         document()->setLayoutEnabled(false);
         QTextBrowser::doSetSource(name, type);
     }
@@ -160,8 +161,8 @@ protected:
     }
 
 private:
-    /// Returns `picture`, scaled down to the width of the text if it is wider. QTextDocument's own
-    /// scaling is not smooth.
+    /// Returns `picture`, scaled down to the width of the text if it is wider. The scaling is done
+    /// here, because QTextDocument does not scale smoothly.
     [[nodiscard]] QImage scaledToViewport(const QImage &picture) const
     {
         const qreal room = viewport()->width() - 2 * document()->documentMargin() - 1;
@@ -277,7 +278,8 @@ void Manual::handlePageLoaded(const QUrl &source)
     formatTables(*m_browser->document(), palette(), em);
     editing.endEditBlock();
     m_browser->document()->setLayoutEnabled(true);
-    if (source.hasFragment()) // The anchors did not exist before formatBlocks().
+    // Scroll to the heading now, because formatBlocks() has only just created the anchors.
+    if (source.hasFragment())
         m_browser->scrollToAnchor(source.fragment());
     const QSignalBlocker blocker(m_pageList);
     for (int row = 0; row < m_pageList->count(); ++row) {
@@ -286,8 +288,8 @@ void Manual::handlePageLoaded(const QUrl &source)
     }
 }
 
-/// Hides the pages that do not contain the text `words`. If no page contains it, lists the pages
-/// with related sections instead.
+/// Hides the pages that do not contain the text `words`. If no page contains that exact text, looks
+/// it up in the search index, and lists the pages of the sections found.
 void Manual::filterPages(const QString &words)
 {
     const auto list = [this](const auto &isListed) {

@@ -36,8 +36,8 @@ private:
     QTextBrowser *m_browser;
     /// The search index of the manual's sections, built on first use.
     ArticleIndex m_sectionSearchIndex;
-    /// The sections that are related to the query, if no page contains the exact query. findNext()
-    /// opens the first section and moves it to the end of the list.
+    /// The sections that the search index finds for the query. Empty if a page contains the exact
+    /// query. findNext() opens the first section and moves it to the end of the list.
     QList<Article> m_relatedSections;
 };
 

@@ -29,8 +29,8 @@ QString suffixOfFilter(const QString &filter)
     return filter.section(QStringLiteral("*."), 1, 1).section(u')', 0, 0).section(u' ', 0, 0);
 }
 
-/// True if `file` ends in a suffix of 2 to 4 letters, or in the suffix of one of the `filters`. Qt
-/// alone would treat the "1" of "lab 2.1" as a suffix.
+/// True if `file` ends in a suffix of 2 to 4 letters, or in the first suffix of one of the
+/// `filters`. Asking QFileInfo is not enough, because it treats the "1" of "lab 2.1" as a suffix.
 bool hasPlausibleSuffix(const QString &file, const QStringList &filters)
 {
     static const QRegularExpression usual(QStringLiteral("^[A-Za-z]{2,4}$"));
@@ -49,8 +49,9 @@ QString inMemoryPath(const QString &name)
     return folder.filePath(QFileInfo(name).fileName());
 }
 
-/// Determines a file's icon and type without opening the file. Qt's default provider opens it, and
-/// on Unix, closing a database file releases the locks that the open run holds on it.
+/// Determines a file's icon and type without opening the file. Qt's default provider opens and
+/// closes the listed files, which may include the databases of the current run. On Unix, closing a
+/// file releases the locks that this process holds on it.
 class NameBasedIconProvider : public QFileIconProvider {
 public:
     using QFileIconProvider::icon;
@@ -131,7 +132,9 @@ void DesktopFileChooser::chooseToSave(const FileDialogOptions &options,
         if (suffix.isEmpty() || hasPlausibleSuffix(file, filters))
             return onChosen(file, filter);
         const QFileInfo whole(file + u'.' + suffix);
-        if (whole.exists()) // Ask again: the user has not agreed to replace this file.
+        // If the name with the added suffix exists, ask again. The user has not yet agreed to
+        // replace that file.
+        if (whole.exists())
             chooseToSave({options.title, filters, filter, whole.path(), whole.fileName()}, onChosen,
                          onCancelled);
         else

@@ -38,8 +38,8 @@ public:
     [[nodiscard]] static std::unique_ptr<FileChooser> make(QWidget *window);
 
     virtual void chooseToRead(const FileDialogOptions &options, const PathCallback &onChosen) = 0;
-    /// Asks where to save a file. The caller then writes the file and calls deliver(), or uses
-    /// save() for both.
+    /// Asks where to save a file, and passes the path to `onChosen`. That callback should write the
+    /// file and then call deliver(). save() does both.
     virtual void chooseToSave(const FileDialogOptions &options, const SavePathCallback &onChosen,
                               const std::function<void()> &onCancelled = {}) = 0;
     /// Asks for a folder, starting in `folder`. Does nothing unless hasDisk() is true.
@@ -48,13 +48,13 @@ public:
     /// Hands a completely written file to the user: a browser downloads it, and a desktop does
     /// nothing.
     virtual void deliver(const QString &file) = 0;
-    /// Writes `content` to `file` atomically, and then calls deliver().
+    /// Writes `content` to `file` atomically, and calls deliver() if that has succeeded.
     [[nodiscard]] Result<Done> save(const QString &file, const QByteArray &content);
     /// True if files outlive the program and folders can be chosen. False in a browser.
     [[nodiscard]] virtual bool hasDisk() const = 0;
 };
 
-/// The FileChooser for desktops, which uses the system's file dialogs.
+/// The FileChooser for desktops, which uses QFileDialog to choose files on disk.
 class DesktopFileChooser final : public FileChooser {
 public:
     explicit DesktopFileChooser(QWidget *window) : m_window(window) {}

@@ -17,7 +17,7 @@ namespace flotilla {
 namespace {
 
 /// Returns the lesson's number and current page, or nothing if `state` is not a built-in lesson.
-/// Reads the files of all built-in lessons.
+/// Looking up the number reads the files of all built-in lessons.
 std::optional<LinkedLesson> linkedLessonOf(const LessonStatePtr &state)
 {
     if (!state)
@@ -43,7 +43,8 @@ LinkCommands::LinkCommands(Commands *commands, RunOpener *opener, QString linkBa
 
 void LinkCommands::showSnapshot(const Snapshot &snapshot)
 {
-    // A link stores a run's actions, so it cannot be made for a trace, which has only events.
+    // A link stores a run's actions, so it needs a run that these actions reproduce. A trace, for
+    // example, has only events.
     (*m_commands)[CommandId::CopyLink]->setEnabled(snapshot.view && snapshot.can.repeats);
     m_lesson = snapshot.lesson;
     m_shownHistoryTime.reset();

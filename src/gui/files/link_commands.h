@@ -16,8 +16,8 @@ class Commands;
 class RunOpener;
 struct RunRecord;
 
-/// Implements the commands "Copy link" and "Open link". A copied link opens the current lesson at
-/// its page, or the current run at the shown time.
+/// Implements the commands "Copy link" and "Open link". In a built-in lesson, a copied link opens
+/// that lesson at the current page. Otherwise it opens the current run, usually at the shown time.
 class LinkCommands : public QObject {
     Q_OBJECT
 
@@ -26,11 +26,11 @@ public:
     /// program if that address is empty.
     LinkCommands(Commands *commands, RunOpener *opener, QString linkBaseUrl, QWidget *window);
 
-    /// Records the lesson and the time that a link would name, and enables "Copy link" if the run
-    /// can be linked. `snapshot` is the shown state, which may be in the history.
+    /// Remembers the lesson and the time of `snapshot` for the next link, and enables "Copy link"
+    /// if the run is deterministic. `snapshot` is the shown state, which may be in the history.
     void showSnapshot(const Snapshot &snapshot);
-    /// Copies a link to `run` to the clipboard, if "Copy link" is waiting for the run's recording.
-    /// Returns false, and does nothing, if the command is not waiting.
+    /// Completes a pending "Copy link" command: copies a link to `run` to the clipboard, or reports
+    /// why no link can be made. Returns false, and does nothing, if no such command is pending.
     [[nodiscard]] bool copyLinkIfRequested(const RunRecord &run);
 
 Q_SIGNALS:

@@ -16,8 +16,8 @@ struct OpeningWords {
     Q_DECLARE_TR_FUNCTIONS(OpeningWords)
 };
 
-/// Returns a sentence about scenario lines that have all failed like `failure`. `numbers` lists
-/// their line numbers.
+/// Returns a sentence about the scenario lines that have failed for the same reason as `failure`.
+/// `numbers` lists their line numbers.
 QString lineFailureWords(const ScriptPlayOutcome::Failure &failure, const QString &numbers,
                          bool areSeveral)
 {
@@ -46,7 +46,8 @@ QString failedLinesWords(const ScriptPlayOutcome &lines)
                + (numbers.size() > kMostNamed ? QStringLiteral(", …") : QString());
     };
     QList<const ScriptPlayOutcome::Failure *> reasons; // The first failure with each reason.
-    // The line numbers for each reason. The last list collects the lines with further reasons.
+    // The line numbers for each entry of `reasons`. One extra list at the end collects the lines
+    // whose reasons exceed the limit kMostReasons.
     QList<QStringList> numbers(kMostReasons + 1);
     for (const ScriptPlayOutcome::Failure &failure : lines.failures) {
         const auto same = std::ranges::find_if(reasons, [&](const auto *earlier) {
@@ -76,7 +77,8 @@ RunNotice noticeOfFailures(const ScriptPlayOutcome &lines)
             failedLinesWords(lines)};
 }
 
-/// True if the first frame shows the end of a run that has bookmarks.
+/// True if the opening notice should have the button "First bookmark". For that, the run must have
+/// bookmarks, be played in advance, and open at its `end`.
 bool offersFirstBookmark(const LoadedRun &run, Instant end)
 {
     return run.plan.isWhole() && !run.plan.start && run.plan.look.value_or(end) >= end
@@ -133,7 +135,7 @@ OpeningNotice openingNotice(const LoadedRun &run, const Snapshot &opened,
     RunNotice position = noticeOfShownTime(run, now, offers);
     const MessageBar::Tone tone = position.text.isEmpty() ? remark.tone : position.tone;
     if (remark.tone == MessageBar::Tone::Problem && failures.text.isEmpty())
-        position.text.clear(); // Let the notice start with the warning.
+        position.text.clear(); // Let the notice start with the warning in `remark`.
     const RunNotice previous = remark.action ? RunNotice() : offers.previous;
     return {joinedNotice(tone, {failures, position, remark, previous}),
             position.action ? previous.actionText : QString(),

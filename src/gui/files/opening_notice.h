@@ -12,7 +12,7 @@ struct OpeningOffers {
     std::function<void()> goToEnd;
     std::function<void()> showFirstBookmark;
     /// A notice that names the previously open run, with an action that returns to that run. Its
-    /// text is "" if no previous run is kept.
+    /// text is "" if the return is not offered.
     RunNotice previous;
 };
 
@@ -23,11 +23,12 @@ struct OpeningNotice {
     /// The label of a second button, which returns to the previous run; "" if there is no such
     /// button.
     QString wayBack = {};
-    /// The point in the run that the text of `first` describes. If there is no such point, a notice
-    /// with Tone::Offer is withdrawn when the run starts playing.
+    /// The point in the run that the text of `first` describes, such as the start in "The run is at
+    /// its start". If this is empty, a notice with Tone::Offer is withdrawn when the run starts
+    /// playing.
     std::optional<BranchPoint> point = {};
-    /// The notice that replaces `first` when the user leaves `point`. It lacks the sentence about
-    /// the shown time.
+    /// The notice that replaces `first` if `first` is still shown when the user leaves `point`. It
+    /// is like `first`, but does not say which time is shown.
     RunNotice rest = {};
 };
 

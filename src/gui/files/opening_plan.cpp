@@ -9,10 +9,10 @@ namespace flotilla {
 
 namespace {
 
-/// True if the scenario can be played to its end before the first frame. It must contain an action
-/// or advance the time, and consist of the kinds of lines that the command "Save run" writes. A
-/// file with the heading of a saved run may also contain a few other kinds of lines, none of which
-/// waits for the user.
+/// True if the scenario can be played to its end before the first frame. There are two conditions.
+/// At least one line performs an action or advances the time. And all lines are of the kinds that
+/// the command "Save run" writes. If the file has the heading of a saved run, a few more kinds are
+/// allowed; none of them waits for the user.
 bool canBePlayedWhole(const Script &script)
 {
     const auto fits = [&](const Statement &one) {
@@ -43,8 +43,8 @@ bool opensAtItsEnd(const Script &script)
     return endsWithTime;
 }
 
-/// Returns the point after the initial network and disk settings, which a saved run stores as
-/// actions at time 0.
+/// Returns the point in the run at which the initial network and disk settings have been applied. A
+/// saved run stores these settings as actions at time 0.
 BranchPoint pointAfterSetup(const Script &script)
 {
     BranchPoint start;

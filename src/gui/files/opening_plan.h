@@ -14,17 +14,18 @@ struct Script;
 struct OpeningPlan {
     enum class Mode {
         Live,               ///< The lines of a script are played as time passes.
-        PrePlayedShowEnd,   ///< All lines are played before the first frame, which shows the end.
-        PrePlayedShowStart, ///< All lines are played before the first frame, which shows the start.
+        PrePlayedShowEnd,   ///< All lines are played in advance. By default, the end is shown.
+        PrePlayedShowStart, ///< All lines are played in advance. By default, the start is shown.
     };
 
     Mode mode = Mode::Live;
-    /// The time that the first frame shows; empty for the default time of `mode`.
+    /// The time that the first frame shows. If it is empty, `mode` or the run's source decides.
     std::optional<Instant> look = {};
     /// The point that the first frame shows in Mode::PrePlayedShowStart, unless `look` is set.
     std::optional<BranchPoint> start = {};
-    /// The end time of a scenario that is opened live but could also be played at once. If it is
-    /// set, the opening notice offers to go to the end.
+    /// The time at which the scenario ends, if the opening notice should offer to go there;
+    /// otherwise empty. It is meant for a scenario in Mode::Live that could also be played in
+    /// advance.
     std::optional<Instant> offeredEndTime = {};
 
     [[nodiscard]] bool isWhole() const { return mode != Mode::Live; }

@@ -34,7 +34,7 @@ struct RunLoader {
 };
 
 /// Returns the title of a stored run. An untitled run is named after the time when it was last
-/// played, or else after its folder.
+/// played. If that time is unknown, the name of the run's folder is used.
 QString pastRunTitle(const PastRun &past)
 {
     if (!past.title.isEmpty())
@@ -55,7 +55,8 @@ QString lastTitleLineText(const Script &script)
     return text;
 }
 
-/// Turns `run` into a PrePlayedScenario, so that the session plays the whole scenario before showing it.
+/// Makes the source of `run` a PrePlayedScenario, so that the session plays the whole scenario
+/// before showing it.
 LoadedRun asSavedRun(LoadedRun run)
 {
     run.source.run = PrePlayedScenario{std::make_shared<const Script>(*run.source.script())};
@@ -237,14 +238,15 @@ std::optional<PastRun> storedRunAt(const QString &path)
     if (!named.exists()
         || (!named.isDir() && !isRecord && named.filePath() != directory.ledgerFile()))
         return std::nullopt;
-    // The journal (run.flotilla) is also a valid scenario. Let the caller open it as a scenario if
-    // the run's other files are missing, the folder is in use or read-only, or the journal cannot
-    // be read.
+    // The journal (run.flotilla) is also a valid scenario. If the run cannot be continued in its
+    // folder, return nothing, so that the caller opens the journal as a scenario. The possible
+    // causes are missing files, a folder that is in use or read-only, and an unreadable journal.
     const bool isAlone =
         !directory.lastPlayed().isValid() && !QFile::exists(directory.ledgerFile());
     if (isRecord && (isAlone || !DataFolder::isFree(directory.path()) || !directory.readJournal()))
         return std::nullopt;
-    // Earlier versions kept the databases in a subfolder of the journal's folder.
+    // Earlier versions of Flotilla kept the databases in a subfolder of the run's folder. If
+    // `directory` is such a subfolder, return the run in the folder above it.
     const RunDirectory above(QFileInfo(directory.path()).path());
     const bool isBelow = above.wasRecorded() && above.latestServerFolder() == directory.path();
     return (isBelow ? above : directory).describe();
@@ -267,7 +269,8 @@ LoadedRun loadPast(const PastRun &past)
     LoadedRun run = loadServerFiles(past);
     run.title = pastRunTitle(past);
     run.view = directory.view();
-    if (run.view.speed) // At the slowest speeds, a continued run would look stuck.
+    // Restore at least a quarter of the normal speed. A slower run would look stuck.
+    if (run.view.speed)
         run.view.speed = std::max(*run.view.speed, kNormalSpeed / 4);
     if (!directory.wasRecorded()) {
         run.notice = {MessageBar::Tone::Note,

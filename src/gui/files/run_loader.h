@@ -29,11 +29,12 @@ struct RunNotice {
 struct LoadedRun {
     enum class Storage {
         NewFolder, ///< RunOpener chooses a folder for the run.
-        AsGiven,   ///< `source` names the folders, or the run is not stored.
+        AsGiven,   ///< The folders in `source` are used. Without them, the run is not stored.
     };
 
     RunSource source;
-    RunSetup setup; ///< The set-up at the start of the run.
+    /// The set-up at the start of the run. It may be a placeholder, for example in an etcd run.
+    RunSetup setup;
     Storage storage = Storage::NewFolder;
     QString title = {};
     std::vector<RunBookmark> bookmarks = {};
@@ -41,10 +42,11 @@ struct LoadedRun {
     RunNotice notice = {}; ///< A remark about the run's file or folder, for openingNotice().
     /// The puzzle to open instead of a run, if the scenario is a puzzle.
     std::optional<practice::Puzzle> puzzle = {};
-    /// The original source of a run whose `source` is now a KeptRun. It is needed to restart a
-    /// lesson at another page.
+    /// The NewRun that `source` held before the run was suspended and became a KeptRun; otherwise
+    /// empty. It is needed to restart a lesson at another page.
     std::optional<NewRun> begun = {};
-    /// True if a search found the run, so that it does not count as the user's own run.
+    /// True if a search has found the run, for example a search for a violation. Such a run does
+    /// not count as the user's own.
     bool isFound = false;
     /// The text to open in the log editor instead of a run, if the input is a table of logs.
     std::optional<QString> logs = {};
@@ -56,13 +58,13 @@ struct LoadedRun {
 };
 
 [[nodiscard]] LoadedRun loadSetup(const RunSetup &setup);
-/// Loads a scenario, a lesson or a saved run from `file`. A lesson starts at `firstPage`, counted
-/// from 1.
+/// Loads a scenario, a lesson, a saved run, a puzzle or a table of logs from `file`. A lesson
+/// starts at `firstPage`, counted from 1.
 [[nodiscard]] Result<LoadedRun> loadScenario(const QString &file, std::size_t firstPage);
 /// Reloads the scenario of `live` so that it opens at its end. Meant for runs whose plan has
 /// OpeningPlan::offeredEndTime.
 [[nodiscard]] LoadedRun loadWhole(const LoadedRun &live);
-/// Loads the lesson, scenario or run that a link names.
+/// Loads the lesson, scenario, run or table of logs that `link` names or contains.
 [[nodiscard]] Result<LoadedRun> loadLink(const QString &link);
 /// Loads a demonstration from practice mode, given as the text of a scenario with pages. The run is
 /// not stored.
@@ -79,10 +81,11 @@ struct LoadedRun {
 [[nodiscard]] LoadedRun loadReadTrace(const QString &file,
                                       const std::shared_ptr<const ImportedTrace> &trace);
 /// Returns the stored run that `path` refers to, if there is one. `path` may be the run's folder,
-/// or the file leader_logs.db or run.flotilla in that folder.
+/// or the file leader_logs.db or run.flotilla in that folder. For run.flotilla, returns nothing if
+/// the run cannot be continued in that folder.
 [[nodiscard]] std::optional<PastRun> storedRunAt(const QString &path);
 /// Loads a stored run as the user left it. Falls back to loadServerFiles() if the run's journal
-/// cannot be used.
+/// (run.flotilla) is missing or cannot be used.
 [[nodiscard]] LoadedRun loadPast(const PastRun &past);
 /// Returns a new run whose servers start from their database files in `past`, as with --resume.
 [[nodiscard]] LoadedRun loadServerFiles(const PastRun &past);

@@ -16,9 +16,9 @@ namespace {
 
 using LockFileList = std::vector<std::unique_ptr<QLockFile>>;
 
-/// This function and the next return temporary folders. Both are siblings of the runs folder,
-/// because a subfolder would be mistaken for a run. They are deleted by name, so they have names
-/// that a user would not choose.
+/// incompleteCopiesFolder() and movedOriginalsFolder() return the paths of temporary folders. Each
+/// lies beside a folder of runs, because a subfolder would be mistaken for a run. moveRuns()
+/// deletes whatever is at these paths, so the names are ones that a user would not choose.
 QString incompleteCopiesFolder(const QString &to)
 {
     return to + QStringLiteral(".flotilla-incomplete");
@@ -117,7 +117,7 @@ void moveRuns(const QString &from, const QString &to, QDeadlineTimer deadline)
         return;
     const auto onlyOne = tryLockFile(to + QStringLiteral(".lock"));
     if (!onlyOne)
-        return; // Another window is moving the runs.
+        return; // Another Flotilla process is probably moving the runs.
     // Remove the leftovers of an interrupted move.
     QDir(incompleteCopiesFolder(to)).removeRecursively();
     QDir(movedOriginalsFolder(from)).removeRecursively();

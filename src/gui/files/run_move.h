@@ -5,9 +5,11 @@
 
 namespace flotilla {
 
-/// Moves the stored runs from the folder `from` to the folder `to`, newest first. A run whose name
-/// is taken gets a number appended. Runs that are open in Flotilla are skipped. After `deadline`,
-/// runs that would have to be copied are skipped too; the next call moves them.
+/// Moves the stored runs from the folder `from` to the folder `to`, normally newest first. If a
+/// run's name is taken in `to`, a number is appended. Runs that are open in Flotilla are skipped.
+///
+/// A run is moved by renaming its folder, or by copying if renaming fails. No copy is started after
+/// `deadline`; such runs are left for a later call.
 ///
 /// At any time, each run is complete in at least one of the two folders, even if the power fails.
 void moveRuns(const QString &from, const QString &to, QDeadlineTimer deadline);

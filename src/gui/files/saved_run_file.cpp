@@ -18,7 +18,8 @@ struct SavedRunWords {
 QByteArray bytesToSave(const SavedRunFile &saved)
 {
     QByteArray bytes = saved.scenarioText.toUtf8();
-    if (!saved.title.isEmpty()) // Insert the title below the heading, which must stay first.
+    // Insert the title as the second line. The first line marks the file as a saved run.
+    if (!saved.title.isEmpty())
         bytes.insert(
             bytes.indexOf('\n') + 1,
             QByteArray::fromStdString("title " + quoted(saved.title.toStdString()) + '\n'));
@@ -33,7 +34,9 @@ bool hasFailedAtOpening(const Statement &statement, const ScriptPlayOutcome *pla
            });
 }
 
-/// True if the file `name` has lines that Save run would not write.
+/// True if overwriting the file `name` with `saved` may lose something that the user wrote.
+/// Examples are comments, a different title, a line that failed when the file was opened, and a
+/// file that is not a saved run.
 bool hasUserEdits(const QString &name, const SavedRunFile &saved)
 {
     if (const QFileInfo file(name); !file.isFile() || file.size() == 0)

@@ -12,14 +12,14 @@ struct ScriptPlayOutcome;
 struct SavedRunFile {
     QString scenarioText; ///< The run as a scenario, written by recordingOf().
     QString title;        ///< The text of the `title` line; "" for a file without that line.
-    /// The results of playing the lines of the file that the run was opened from; null if the run
-    /// was not opened from a saved run.
+    /// The results of playing the run's scenario in advance, such as which lines have failed. Null
+    /// if no scenario was played in advance.
     const ScriptPlayOutcome *playedLines = nullptr;
 
     /// Writes the file `name` atomically. If `backsUpEditedFile` is set and the existing file has
-    /// lines that the user has edited, first copies that file to a new name in the same folder.
-    /// Returns the path of the copy, or "" if no copy was made. On failure, the existing file is
-    /// unchanged, and the error is a complete message for the user.
+    /// content that saving would lose, such as the user's comments, first copies that file to a new
+    /// name in the same folder. Returns the path of the copy, or "" if no copy was made. On
+    /// failure, the existing file is unchanged, and the error is a complete message for the user.
     [[nodiscard]] Result<QString> save(const QString &name, bool backsUpEditedFile) const;
 };
 

@@ -10,16 +10,16 @@ class QTreeWidget;
 
 namespace flotilla {
 
-/// Lists the recorded tests in a folder with their verdicts. Tests that broke a rule come first.
-/// The dialog stays open beside the main window, so that the user can open one recording after
-/// another.
+/// Lists the recorded tests in a folder with their verdicts. Failed tests come first. The dialog
+/// stays open beside the main window, so that the user can open one recording after another.
 class TestList : public QDialog {
     Q_OBJECT
 
 public:
     explicit TestList(QWidget *window);
 
-    /// Checks all recordings in a folder, shows them, and opens the first one.
+    /// Checks the recordings in `folder` in the background. Unless the user cancels, then lists
+    /// them and emits chosen() for the first one, or emits failed() if there are none.
     void openFolder(const QString &folder);
 
 Q_SIGNALS:

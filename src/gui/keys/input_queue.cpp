@@ -37,7 +37,8 @@ bool InputQueue::eventFilter(QObject *watched, QEvent *event)
                && watched->isWidgetType();
     if (m_queue.empty() && !m_session->isBehind())
         return false;
-    // Keys for a dialog or a menu are queued only behind earlier input, which may have opened it.
+    // Keys for the main window are queued here. Keys for a dialog or a menu are queued only if
+    // other input is already waiting, so that they cannot overtake it.
     const auto takesKeys = [&] {
         return watched == m_window->windowHandle()
                || (!m_queue.empty() && watched == keyReceiver()->window()->windowHandle());
@@ -46,7 +47,7 @@ bool InputQueue::eventFilter(QObject *watched, QEvent *event)
     case QEvent::InputMethod:
         return (watched == m_window->focusWidget() || watched == keyReceiver())
                && enqueue(*static_cast<QInputMethodEvent *>(event));
-    case QEvent::ShortcutOverride: // Once this is accepted, Qt sends a KeyPress instead.
+    case QEvent::ShortcutOverride: // Accept it, so that Qt sends a KeyPress instead.
         if (!takesKeys())
             return false;
         event->accept();
@@ -64,9 +65,11 @@ bool InputQueue::eventFilter(QObject *watched, QEvent *event)
     }
 }
 
-/// Queues a key event. When the event is resent to a widget, Qt matches shortcuts without knowing
-/// the keyboard layout, and would read ">" as Shift+">". So Shift is removed from a symbol if only
-/// the unshifted key has a command.
+/// Queues a key event, unless it is an auto-repeat that has to be dropped.
+///
+/// A symbol such as ">" is typed with Shift. When the event is resent later, Qt no longer knows the
+/// keyboard layout, and would look for the shortcut Shift+">". So Shift is removed if the symbol is
+/// a command's shortcut without Shift, but not with it.
 bool InputQueue::enqueue(QKeyEvent &key)
 {
     if (key.isAutoRepeat() && (!m_queue.empty() || key.type() == QEvent::KeyRelease))

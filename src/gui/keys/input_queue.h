@@ -16,9 +16,9 @@ namespace flotilla {
 class KeyRouter;
 class SessionLink;
 
-/// Queues a window's key and mouse events while the window waits for the session to carry out
-/// earlier requests, and then delivers them in order. The same input therefore has the same effect,
-/// however fast the user or the session is.
+/// Queues a window's key and mouse events while the session is still carrying out earlier requests,
+/// and then delivers them in order. The purpose is that the effect of an input does not depend on
+/// how fast the user or the session is.
 class InputQueue : public QObject {
     Q_OBJECT
 
@@ -29,8 +29,9 @@ public:
     [[nodiscard]] bool isEmpty() const { return m_queue.empty(); }
 
 Q_SIGNALS:
-    /// Emitted to finish the step that is playing, before a queued key or mouse press is delivered.
-    /// The user made that press before seeing the step, so it must not act in the middle of it.
+    /// Asks the window to finish the step that is playing, because a queued key or mouse press is
+    /// about to be delivered. The user pressed before seeing that step, so the press must not take
+    /// effect in the middle of it.
     void stepEndRequested();
 
 protected:
@@ -43,8 +44,9 @@ private:
         /// step can lie partly in the history and partly in the live run, and each part needs its
         /// own request.
         int finishStepRequestsLeft = 0;
-        /// True for the second press of a double click. The QWindow needs that press, but it must
-        /// not reach a widget.
+        /// True for the second press of a double click. Qt sends that press just before the
+        /// double-click event. The QWindow needs both events, but widgets must get only the double
+        /// click.
         bool precedesDoubleClick = false;
     };
 

@@ -19,8 +19,9 @@ struct PlatformKeyOverride {
     const char *keys;
 };
 
-// On a Mac, "Ctrl" is the Command key and "Meta" is the Control key. Function keys need fn there,
-// so they are never the first shortcut. F5 stays because presenter remotes send it.
+// On a Mac, "Ctrl" is the Command key and "Meta" is the Control key. A Mac's function keys need the
+// fn key too, so they are never listed first here. F5 remains as a second shortcut, because
+// presenter remotes send it.
 constexpr std::array<PlatformKeyOverride, 10> kPlatformKeyOverrides{{
     {Keyboard::Windows, CommandId::RedoAct, "Ctrl+Y; Ctrl+Shift+Z"},
     {Keyboard::Mac, CommandId::DropMessage, "Backspace; Del"},

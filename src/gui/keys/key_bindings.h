@@ -26,7 +26,8 @@ public:
     [[nodiscard]] static QList<QKeySequence> usual(CommandId command);
 
     /// Assigns `key` to `command`, and saves the change in the settings. An empty `key` leaves the
-    /// command without a shortcut.
+    /// command without a shortcut. Passing the command's first default shortcut removes the user's
+    /// change, so that the defaults apply again.
     static void change(CommandId command, const QKeySequence &key);
     /// Calls `callback` now and after each change of a shortcut, as long as `context` exists.
     static void follow(QObject *context, const std::function<void()> &callback);

@@ -81,9 +81,10 @@ bool usesSpaceKey(const QWidget *widget)
            || (view != nullptr && view->currentIndex().data(Qt::CheckStateRole).isValid());
 }
 
-/// True for widgets that have no use for Enter: the canvas outside keyboard navigation, the
-/// timeline, texts, and the window itself. The window receives the keys after a focused panel has
-/// been disabled, which happens when a new branch starts.
+/// True for widgets that leave Enter to the command field while that field has text: the canvas
+/// while it is not navigated by keyboard, the timeline, scroll areas, labels, a PredictionBox, and
+/// the window itself. The window receives the keys after a focused panel has been disabled, which
+/// happens when a new branch starts.
 bool ignoresEnter(const QWidget *widget)
 {
     const auto *stage = qobject_cast<const ClusterCanvas *>(widget);
@@ -191,9 +192,10 @@ KeyRouter::Route KeyRouter::routeOfPlainKey(int key, const QWidget *focus) const
     return isUpOrDown(key) || (hasText && isForText) ? Route::CommandField : Route::Default;
 }
 
-/// Routes Ctrl+Backspace, which deletes a word in a field and is otherwise the shortcut for
-/// CommandId::PreviousRun. In an empty field, only a fresh press triggers the command, so that
-/// holding the key to clear the field does not switch the branch.
+/// Routes Ctrl+Backspace. In a text field it deletes a word; elsewhere it is the default shortcut
+/// for CommandId::PreviousRun. In an empty line edit, a fresh press triggers that command too, but
+/// an auto-repeat does not. So holding the keys to clear the field does not switch the branch. None
+/// of this applies if the user has assigned the keys to a command.
 KeyRouter::Route KeyRouter::routeOfWordDeletion(const QKeyEvent &key, const QWidget *focus) const
 {
     if (!isTypedIn(focus) || KeyBindings().isAssignedByUser(key.keyCombination()))
@@ -218,7 +220,8 @@ bool KeyRouter::isPresenterRemoteKey(int key, const QWidget *focus) const
            || isInstanceOfAny<PredictionBox>(focus);
 }
 
-/// True if `key` is an arrow, a page key, Home or End, and the focused widget uses it to navigate.
+/// True if `key` must be reserved for navigation in the focused widget, even if it is a shortcut.
+/// Only the arrow keys, the page keys, Home and End can be reserved.
 bool KeyRouter::navigatesInWidget(int key, const QWidget *focus) const
 {
     if (isLeftOrRight(key) || isUpOrDown(key)) {
@@ -275,7 +278,8 @@ bool KeyRouter::eventFilter(QObject *watched, QEvent *event)
     };
     switch (event->type()) {
     case QEvent::ShortcutOverride:
-    // Qt resends an ignored key event to each ancestor of the focused widget. Skip those repeats.
+    // Qt resends an ignored key event to each ancestor of the focused widget. Handle the event only
+    // once, and skip the copies for the ancestors.
     case QEvent::KeyPress: {
         QWidget *receiver = widget();
         const QWidget *focus = m_window->focusWidget();
@@ -314,8 +318,9 @@ void KeyRouter::recordFocusChange(QWidget *focus, Qt::FocusReason reason)
     m_hasTypedSinceFocus = false;
 }
 
-/// Routes a ShortcutOverride or KeyPress event. Qt looks for a shortcut unless the ShortcutOverride
-/// is accepted, and sends a KeyPress if it triggers none.
+/// Routes a ShortcutOverride or KeyPress event. For each key, Qt first sends a ShortcutOverride. If
+/// nobody accepts that event, Qt looks for a shortcut. If no shortcut is triggered, Qt then sends
+/// the KeyPress.
 bool KeyRouter::handleKeyEvent(QKeyEvent &key, QWidget *focus)
 {
     m_isKeyboardInUse = m_isKeyboardInUse || !isTimeControlKey(key.key());

@@ -35,15 +35,17 @@ public:
     /// Returns the command whose shortcut is `key`, even if it is disabled. Returns nullptr if no
     /// command has that shortcut.
     [[nodiscard]] QAction *commandForKey(const QKeySequence &key) const;
-    /// True if a key has been pressed since the last click. The keys that control time do not
-    /// count, because mouse users press them too.
+    /// True if a key has been pressed since the last click. Some keys, such as Shift, Space and
+    /// Page Down, do not count, because mouse users press them too.
     [[nodiscard]] bool isKeyboardInUse() const { return m_isKeyboardInUse; }
 
 Q_SIGNALS:
     /// Emitted when the user leaves a spin box with Enter or Esc, or the event list's search field
     /// with Esc. The receiver should give the focus to the stage.
     void numberLeft();
-    /// Emitted for Page Down, Page Up, Right, Left and Esc in a presentation.
+    /// Emitted in a presentation for a key of a presenter remote: Page Down, Page Up, Right, Left
+    /// or Esc. The last three are not always reported. For example, the focused widget may need
+    /// them, or the user may have made Right or Left a shortcut.
     void presenterKeyPressed(int key);
 
 protected:
@@ -78,10 +80,11 @@ private:
 
     QWidget *m_window;
     Typing *m_commandField = nullptr;
-    /// The widget that last got the focus; null if it got the focus from the mouse. A click into
-    /// the event list also resets it.
+    /// The widget that last got the focus, unless it got the focus from the mouse; then this is
+    /// null. It also becomes null when it is the event list and the user clicks into that list.
     QPointer<QWidget> m_focusedByKeyboard;
-    /// True if a character has been typed into the focused widget since it got the focus.
+    /// True if the user has typed into the focused field since it got the focus. Until then, a
+    /// letter that is typed in a spin box normally goes to the command field.
     bool m_hasTypedSinceFocus = false;
     bool m_isKeyboardInUse = false;
     bool m_isPresenting = false;

@@ -12,8 +12,8 @@ namespace flotilla {
 
 /// Replaces the keys in a page of the manual with the shortcuts of this platform and user. The
 /// pages are also read outside the program, so they have no placeholders. Instead,
-/// `<kbd>Ctrl+Z</kbd>` means the command with that default shortcut on Linux, or the key itself if
-/// there is no such command.
+/// `<kbd>Ctrl+Z</kbd>` stands for the command whose first default shortcut on Linux is Ctrl+Z. If
+/// there is no such command, it stands for the key itself.
 [[nodiscard]] QString withShortcutsInManualPage(const QString &page);
 
 } // namespace flotilla

@@ -20,8 +20,8 @@ void setKeyboard(Keyboard kind);
 /// Returns the labels of the keys to press, such as "Ctrl" and "Z", or "⌘" and "Z". Returns an
 /// empty list for an empty sequence.
 [[nodiscard]] QStringList keyCaps(const QKeySequence &keys);
-/// Returns a shortcut as text, such as "Ctrl+Z" or "⌘Z". A key that a MacBook lacks is named by its
-/// substitute, such as "fn ↓".
+/// Returns a shortcut as text, such as "Ctrl+Z" or "⌘Z". On a Mac, a key that a MacBook lacks is
+/// named by its substitute, such as "fn ↓".
 [[nodiscard]] QString keyText(const QKeySequence &keys);
 
 /// True for the keys that open a context menu.

@@ -15,7 +15,7 @@ PastedKind kindOfPasted(const QString &text)
     const QStringList lines = nonBlankLinesOf(text);
     if (lines.isEmpty())
         return PastedKind::Nothing;
-    // Only Flotilla's own links count as links. Any other URL is treated as a client command.
+    // Only Flotilla's own links count as links. Any other URL is treated as ordinary text.
     static const QRegularExpression own(
         QStringLiteral(R"(^\s*flotilla://|#(.*&)?(lesson|scenario|run|logs)=)"));
     if (isLink(text) && text.contains(own))

@@ -23,7 +23,8 @@ namespace flotilla {
 namespace {
 
 #ifdef Q_OS_WASM
-// On a phone, the on-screen keyboard would open as soon as the page loads.
+// In a browser, other widgets do not request an input method on behalf of the command field.
+// Otherwise a phone would open its on-screen keyboard as soon as the page loads.
 constexpr bool kOffersInputMethod = false;
 #else
 constexpr bool kOffersInputMethod = true;
@@ -32,8 +33,9 @@ constexpr bool kOffersInputMethod = true;
 /// Shown in the field in place of the line break between two pasted lines.
 constexpr QStringView kPastedLineSeparator = u" ↵ ";
 
-/// Returns the command whose shortcut is the punctuation mark `sign`, or nullptr. Full-width forms
-/// count too, because Chinese and Japanese input methods produce them for the Play and Step keys.
+/// Returns the command whose shortcut is `sign`, or nullptr. Only a space, ".", ",", "<" and ">"
+/// are looked up. Their full-width forms count too, because Chinese and Japanese input methods
+/// produce those forms when the user presses the keys for Play and Step.
 QAction *commandForPunctuation(const QString &sign, const KeyRouter &keys)
 {
     constexpr QStringView kSigns = u" .,<>\u3000。，、《》＜＞";
@@ -127,7 +129,8 @@ void Typing::finish(const QStringList &sent)
     m_commandHistory.resize(std::min(m_commandHistory.size(), kMostLines));
     m_hasMultipleLines = false;
     m_historyIndex = 0;
-    // Do not use clear(): Ctrl+Z would then restore the text, and seem to undo the command.
+    // Use setText() instead of clear(), because clear() can be undone. Ctrl+Z would then bring the
+    // text back, and the user would think that the command had been undone.
     m_field->setText({});
 }
 
@@ -145,7 +148,8 @@ bool Typing::eventFilter(QObject *watched, QEvent *event)
         return kOffersInputMethod && !m_isTouchInUse && receivesTextForField(watched)
                && answerInputMethodQuery(*static_cast<QInputMethodQueryEvent *>(event),
                                          *static_cast<QWidget *>(watched));
-    // End the composition when the focus moves. Qt does so only for a focused input field.
+    // End the input method's composition when the focus moves. Qt does that only if the input field
+    // itself has the focus, and here another widget has it.
     case QEvent::FocusAboutToChange:
         if (m_isComposing && receivesTextForField(watched)) {
             QGuiApplication::inputMethod()->reset();
@@ -175,7 +179,8 @@ bool Typing::receivesTextForField(const QObject *receiver) const
 }
 
 /// Forwards an input method's text to the field. The field gets the focus only when the text is
-/// committed, because moving the focus earlier would end the composition.
+/// committed, because moving the focus earlier would end the composition. A shortcut that
+/// commandForPunctuation() recognises triggers its command instead, unless it ends a composition.
 bool Typing::handleInputMethodEvent(QInputMethodEvent &input)
 {
     const bool wasComposing = std::exchange(m_isComposing, !input.preeditString().isEmpty());
@@ -203,8 +208,8 @@ bool Typing::answerInputMethodQuery(QInputMethodQueryEvent &query, const QWidget
     return true;
 }
 
-/// Turns off the forwarding of input method queries while the touch screen is in use. Otherwise the
-/// on-screen keyboard would open and cover the stage.
+/// Records whether the touch screen is in use. While it is, input method queries are not forwarded
+/// to the command field. Otherwise the on-screen keyboard would open and cover the stage.
 void Typing::setTouchInUse(bool isInUse)
 {
     if (std::exchange(m_isTouchInUse, isInUse) != isInUse)

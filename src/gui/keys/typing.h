@@ -27,7 +27,8 @@ public:
 
     /// Handles a character, Paste, Up, Down, Backspace or Enter.
     void handleKey(const QKeyEvent &key);
-    /// Clears the field, and adds the commands in `sent` to the history that the Up key recalls.
+    /// Clears the field, and adds the commands in `sent` to the history that the Up key recalls. A
+    /// command that repeats the previous one is not added again.
     void finish(const QStringList &sent);
 
 protected:
@@ -51,10 +52,12 @@ private:
 
     QLineEdit *m_field;
     const KeyRouter *m_keyRouter;
-    /// Index 0 holds the unsent text. The sent commands follow, newest first.
+    /// Index 0 keeps the unsent text while the field shows an earlier command. The sent commands
+    /// follow, newest first.
     QStringList m_commandHistory{QString()};
-    qsizetype m_historyIndex = 0;    ///< The item of m_history that the field shows.
-    bool m_hasMultipleLines = false; ///< True if the unsent text consists of several lines.
+    /// The index of the item in m_commandHistory that the field shows.
+    qsizetype m_historyIndex = 0;
+    bool m_hasMultipleLines = false; ///< True if several lines were pasted since finish().
     /// True while the field shows an input method's unfinished text without having the focus.
     bool m_isComposing = false;
     /// True if the touch screen has been used since the last key press.

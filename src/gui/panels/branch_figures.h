@@ -6,10 +6,12 @@
 
 namespace flotilla {
 
-/// Returns lines of text that say how long `branch` had no working leader, and how long a client
-/// had to wait. `parent` may be null. If the parent continues after the branch point, the first
-/// line names the time range that both have run through, and the others compare the two in that
-/// range.
+/// Returns lines of text that say how long `branch` had no working leader, and how long the longest
+/// wait of a client was. Both are about the time after `branch` left its parent, but a wait may
+/// have begun earlier. `parent` is the parent branch, and may be null.
+///
+/// If the parent branch continues after `branch` has left it, the lines compare the two branches.
+/// The first line then names the time range that both branches cover.
 [[nodiscard]] QStringList branchFigureLines(const BranchFacts &branch, const BranchFacts *parent);
 
 } // namespace flotilla

@@ -85,8 +85,8 @@ QString DiagnosisView::testResultHtml() const
     return diagnosisParagraph("result", words.join(u' '));
 }
 
-/// Returns HTML for the chain of events from the test's failure message back to its cause, followed
-/// by the finding that is the cause, if one was found.
+/// Returns HTML for the test's failure message and the chain of events that led to it. If a finding
+/// explains the failure or may explain it, that finding follows.
 QString DiagnosisView::failureHtml(const FailureChain &failure) const
 {
     QString html = diagnosisParagraph("text", recordedTextAsHtml(failure.failureOutputLine))

@@ -16,8 +16,8 @@ struct Diagnosis;
 struct FailureChain;
 struct RecordedFinding;
 
-/// Shows why a recorded test has failed, and lists the findings, each with the events that led to
-/// it.
+/// Shows the diagnosis of a recorded test of another Raft program: the test's result, what is known
+/// about the cause of a failure, and the findings with the events before them.
 class DiagnosisView : public QTextBrowser {
     Q_OBJECT
 

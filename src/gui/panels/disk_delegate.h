@@ -20,7 +20,8 @@ public:
     void setTheme(const Theme &theme) { m_theme = theme; }
     /// Returns the row height in pixels that the cell `command` needs at the current column width.
     [[nodiscard]] int heightOf(const QModelIndex &command) const;
-    /// Returns the column width in pixels that the cell `command` needs to fit on one line.
+    /// Returns the column width in pixels that the cell `command` needs to fit on one line. A long
+    /// command is measured in its shortened form.
     [[nodiscard]] int widthOf(const QModelIndex &command) const;
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
                const QModelIndex &index) const override;

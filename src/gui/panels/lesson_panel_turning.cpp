@@ -19,8 +19,9 @@
 
 namespace flotilla {
 
-/// Returns the index of the page to show: the last page that the lesson had reached at the shown
-/// time. Among pages of the same moment, it is the one that the reader has turned to.
+/// Returns the index of the page to show. This is the newest page that the lesson had reached at
+/// the time that the window shows, or to which it is moving. If several pages share that moment,
+/// the page that the reader has turned to is chosen.
 std::size_t LessonPanel::pageNow() const
 {
     const auto &pages = m_telling->pages;
@@ -41,7 +42,8 @@ bool LessonPanel::isAstray() const
 
 bool LessonPanel::isBetweenPages() const
 {
-    // In a demonstration, or while the history is animated, the page describes what is playing.
+    // In the demonstration of a practice question, and while the window animates a jump through the
+    // history, the current page describes what is playing. So the lesson is not between pages.
     if (isDemonstration(shown()) || shown().glidesTo)
         return false;
     const LessonState::Page &page = m_telling->pages[pageNow()];
@@ -223,16 +225,17 @@ bool LessonPanel::hasOwnFocus() const
     return isAncestorOf(focus) || m_ui->foot->isAncestorOf(focus);
 }
 
-/// Moves the focus to the next control to use. For a mouse user, it does so only if the panel had
-/// the focus, so that the focus does not jump elsewhere when a button disappears.
+/// Moves the focus to the control that the reader needs next: the question, the help button or the
+/// Next button. `hadFocus` says whether the panel had the focus before it was updated. A mouse
+/// user's focus is moved only then, so that it does not jump elsewhere when a button disappears.
 void LessonPanel::leadFocus(bool hadFocus)
 {
     QWidget *target = m_predictions->isWaiting() && isVisible() ? m_predictions->box()
                       : next() == Next::Nothing                 ? static_cast<QWidget *>(m_help)
                                                                 : m_ui->nextButton;
     const std::pair<std::size_t, const QWidget *> led(pageNow(), target);
-    // Do not take the focus while the run plays between pages. Otherwise a second Enter after
-    // typing a task's command would press "Skip ahead".
+    // Do not take the focus from another widget while the run plays between two pages. The reader
+    // may just have typed a command for a task, and a second Enter would then press "Skip ahead".
     if (isAside() || (!hadFocus && isBetweenPages()) || std::exchange(m_led, led) == led)
         return;
     const auto *field = qobject_cast<QLineEdit *>(window()->focusWidget());

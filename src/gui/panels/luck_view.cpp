@@ -100,8 +100,9 @@ void LuckView::addSeriesForShownSettings(const Snapshot &shown)
     startRerunBatch();
 }
 
-/// Adds a series for `settings`, unless one exists or the change cannot be compared. Keeps at most
-/// three series: the one with the original settings, and the two newest.
+/// Adds a series of reruns for `settings`, unless one exists already. Keeps at most three series:
+/// the one with the original settings, and the two newest. If the old leader had not crashed, only
+/// the first series is added, because other settings might have prevented the wait.
 void LuckView::addSeries(RerunSettings settings)
 {
     if (std::ranges::any_of(m_rerunSeries, [&](const RerunSeries &series) {
@@ -173,8 +174,8 @@ Histograms::Row LuckView::histogramRowOf(const RerunSeries &series) const
     Histograms::Row row{isOwn ? tr("With the settings of that time")
                               : tr("If you %1").arg(changes.join(tr(", then "))),
                         Distribution(series.samples)};
-    // Use the election timeouts as the title if all servers have the same timeouts and no other
-    // setting has changed.
+    // For a wait for a leader, name the row after its election timeouts. This requires that all
+    // servers have the same timeouts, and that no other setting differs from the original run.
     const RaftOptions &first = series.settings.servers.front();
     RerunSettings onlyTimeouts = reruns.settings;
     for (RaftOptions &server : onlyTimeouts.servers) {

@@ -11,10 +11,12 @@
 
 namespace flotilla {
 
-/// Answers "Was that luck?" for a wait: replays the run many times from the cause of the wait with
-/// other random values, and shows a histogram of the durations. A change of the settings adds
-/// another histogram, unless that change might have prevented the wait altogether. A click on a bar
-/// plays one of the bar's runs as a branch. Runs are computed only while the view is visible.
+/// Answers "Was that luck?" for a wait for a leader or for a reply. It replays the run many times
+/// from the start of the wait, with different random timeouts and delays. A histogram shows how
+/// long the wait took in these reruns. A click on a bar plays one of its reruns as a branch.
+///
+/// When the user changes a setting such as the election timeout, another histogram is added, unless
+/// the change might have prevented the wait. Reruns are computed only while the view is visible.
 class LuckView : public QWidget {
     Q_OBJECT
 
@@ -31,10 +33,11 @@ public:
     void ask(const Wait &wait);
     /// Hides the view, cancels the running batch and discards the results.
     void forget();
-    /// Calls forget() if the live branch does not contain the wait, unless Flotilla created that
-    /// branch, as it does to play a rerun.
+    /// Calls forget() if the current branch of `live` does not contain the examined wait. The
+    /// results are kept on a branch that Flotilla has created itself, for example to play a rerun.
     void forgetUnlessIn(const Snapshot &live);
-    /// Plays the longest run of the newest histogram as a branch.
+    /// Plays the longest rerun of the newest histogram as a branch. A rerun that hit the time limit
+    /// counts as the longest. Does nothing if that histogram has no reruns yet.
     void playLongest();
     void setTheme(const Theme &theme);
     [[nodiscard]] const Histograms &histograms() const { return m_histograms; }
@@ -72,10 +75,10 @@ private:
     std::optional<Wait> m_examinedWait;
     /// A sentence about why the user's wait took as long as it did; empty if no reason is known.
     QString m_waitLengthExplanation;
-    /// The name of the old leader if it stopped working without having crashed (see
-    /// uncrashedLostLeaderOf()); empty otherwise.
+    /// The name of the leader whose loss caused the wait, if it had not crashed but was, for
+    /// example, paused or cut off. Empty otherwise. See uncrashedLostLeaderOf().
     QString m_survivingLeaderName;
-    /// The input for the reruns. Its checkpoint is null until the session has prepared it.
+    /// The input for the reruns. Its checkpoint `from` is null until the session has prepared it.
     SessionReruns m_rerunInput;
     /// One series per histogram. The first series has the settings of the original wait.
     std::vector<RerunSeries> m_rerunSeries;

@@ -8,9 +8,10 @@
 
 namespace flotilla {
 
-/// Returns, in ascending order, the log indexes that a lesson page mentions: in `looks` (as
-/// "entry.2"), in its text (as "entry 2"), or by an entry's command, such as “two” or x=1. `text`
-/// is the page's text as it is written in the lesson file.
+/// Returns the log indexes that a lesson page mentions, in ascending order. `text` is the page's
+/// text as written in the lesson file. It mentions an entry by number ("entry 2") or by command
+/// (“two” or x=1); commands are looked up near the end of each log in `view`. `looks` lists what
+/// the page highlights, and names an entry as "entry.2".
 [[nodiscard]] std::vector<Index> entriesNamedBy(const QString &text, const QStringList &looks,
                                                 const ClusterView &view);
 

@@ -53,8 +53,9 @@ OutputPanel::OutputPanel(SessionLink *link, Selection *selection, Commands *comm
     grid->addWidget(m_rawLinesCheckBox, 1, 1, 1, 2);
     grid->addWidget(m_outputView, 2, 0, 1, 3);
     grid->setColumnStretch(1, 1);
-    // QTextEdit lays out its text lazily and in parts. So following the last line means scrolling
-    // to the end whenever the scroll range changes.
+    // QTextEdit lays out its text lazily, so its scroll range can grow after a line was added. So
+    // scroll to the end when the range changes, unless the user has scrolled away from the last
+    // line.
     QScrollBar *bar = m_outputView->verticalScrollBar();
     connect(bar, &QScrollBar::actionTriggered, this,
             [this, bar] { m_followsLastLine = bar->sliderPosition() == bar->maximum(); });

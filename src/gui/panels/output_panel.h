@@ -14,8 +14,8 @@ class QTextEdit;
 
 namespace flotilla {
 
-/// Shows the log output of the etcd members up to the time that the window shows. A double click on
-/// a line moves the window to that line's time.
+/// Shows the most recent log output of the etcd members, up to the point in the run that the window
+/// shows. A double click on a line takes the window to that line's time.
 class OutputPanel : public Panel {
     Q_OBJECT
 

@@ -63,8 +63,9 @@ PredictionBox::PredictionBox(QWidget *parent)
             &PredictionBox::extendScrollToAnswers);
 }
 
-/// Extends a downward scroll so that all answers come into view, once the hint is visible.
-/// Otherwise the mouse wheel would only reveal more of the empty space below the hint.
+/// Extends a downward scroll so that all answers come into view at once. This applies while the
+/// hint that replaces the answers is in view. Without it, the mouse wheel would only reveal more of
+/// the empty space below the hint.
 void PredictionBox::extendScrollToAnswers()
 {
     QScrollBar *bar = m_scrollArea->verticalScrollBar();
@@ -102,8 +103,9 @@ bool PredictionBox::eventFilter(QObject *answer, QEvent *event)
     return QFrame::eventFilter(answer, event);
 }
 
-/// Hides the answers behind the hint, or shows them again. They are masked instead of hidden, so
-/// that they keep their space, their tab stops and their text for screen readers.
+/// Replaces the answer buttons with the hint, or shows them again; see setAllOrNone(). The buttons
+/// are masked instead of hidden, so that they keep their space, their tab stops and their text for
+/// screen readers.
 void PredictionBox::updateAnswerMasks()
 {
     const QRect answers = m_answerGrid->geometry();

@@ -31,8 +31,9 @@ public:
     void setChosenOption(std::optional<std::size_t> option, bool mayChange);
     /// Moves the focus to the first answer, or from one answer to the next.
     void focusNextAnswer();
-    /// Sets whether a hint replaces all answers while the lower edge of the page would cut some of
-    /// them off. Otherwise the visible answers could be mistaken for the complete list.
+    /// Sets whether the hint "The answers follow below." replaces all answers while some of them
+    /// are below the visible area. Without it, the visible answers could be mistaken for the
+    /// complete list. The hint is not used if the answers are too tall to be visible all at once.
     void setAllOrNone(bool isOn);
     /// True while a hint replaces the answers; see setAllOrNone().
     [[nodiscard]] bool withholdsAnswers() const;

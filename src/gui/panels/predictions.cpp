@@ -82,8 +82,10 @@ void Predictions::updateVerdictCard(PredictionVerdict *card, std::optional<std::
     const QString answer = right.join(tr(" or "));
     const QString reason = lessonText(question.reason);
     const bool isRight = option && std::ranges::count(*question.right, *option) > 0;
-    // If the verdict appears above a new question, "The answer: No" could be read as the answer to
-    // the new question. So name the old question, and reword the verdict if its answer fits both.
+    // The verdict on the previous page's question may appear above a new question. There, "The
+    // answer: No" could be taken for the answer to the new question. So the card repeats the old
+    // question. If the old answer is also an option of the new question, the verdict is reworded
+    // too.
     const bool isAboveNext = *page != m_pageIndex && m_lesson->pages[m_pageIndex].question;
     const bool fitsNext =
         isAboveNext && optionWordsOf(*m_lesson->pages[m_pageIndex].question).contains(answer);
@@ -129,7 +131,8 @@ bool Predictions::isWaiting() const
 std::optional<CanvasTask> Predictions::stageTask() const
 {
     const LessonState::Question *question = open();
-    // Once the question is answered or skipped, leave clicks to the page's own task.
+    // The page may also set a task that needs clicks in the drawing. Once the question is answered
+    // or skipped, that task gets the clicks.
     if (!question || !question->optionsAreServers
         || (!isWaiting() && !m_lesson->pages[m_pageIndex].task.isEmpty()))
         return std::nullopt;

@@ -20,8 +20,9 @@ class PredictionVerdict;
 /// Keeps the reader's answers to the questions of one lesson, and shows the question and verdict
 /// cards on the lesson's pages.
 ///
-/// An answer can be changed until the run continues. It is judged when the reader reaches the next
-/// page. A question that the reader has passed with Play or Step counts as skipped.
+/// An answer can usually be changed until the run continues. It is judged when its verdict is first
+/// shown, which is normally on the next page. If the reader goes on with Play or Step without
+/// answering, the question counts as skipped.
 class Predictions : public QObject {
     Q_OBJECT
 
@@ -32,8 +33,9 @@ public:
 
     /// Discards all answers. Call it when a lesson is opened.
     void forget();
-    /// Shows the cards of the page with index `page`; a null `lesson` hides them. `mayAnswer` is
-    /// true if the reader has not seen the outcome yet.
+    /// Shows the cards of the page with index `page`; a null `lesson` hides them. `mayAnswer` says
+    /// whether the page's question still accepts an answer. A question that has been judged never
+    /// does.
     void show(const LessonStatePtr &lesson, std::size_t page, bool mayAnswer);
 
     /// Returns the page's question while it can be answered; nullptr otherwise.

@@ -56,8 +56,8 @@ bool showsTimestamp(const StoryRow &row)
     return row.isStep() || row.kind == StoryRow::Kind::Bookmark;
 }
 
-/// Paints a bookmark's flag, like the one on the timeline. `pole` is the rectangle in which a
-/// step's row has its term bar.
+/// Paints a bookmark's flag, like the one on the timeline. The flag's pole is drawn at the left
+/// edge of `pole`, where a step's row has the bar in its term's colour.
 void paintStoryBookmarkFlag(QPainter &painter, const QRectF &pole, const Theme &theme)
 {
     const qreal em = theme.readingSize();
@@ -113,7 +113,7 @@ qreal StoryDelegate::drawRowTexts(QPainter *painter, const StoryRow &row, const 
     qreal height = drawWrappedStoryText(
         painter, row.title, m_theme.font(em * 1.08, isStrong),
         row.kind == StoryRow::Kind::Violation ? m_theme.alarm : m_theme.ink, room);
-    // The reason is below the arrow, so it can be wider.
+    // The reason is drawn lower than the unfold arrow, so it can be wider than the title.
     room.adjust(0, height + 1, em * 1.2, 0);
     height += drawWrappedStoryText(painter, row.reason, smallFont(), m_theme.quiet, room);
     return height + 2 * above + 1;

@@ -19,8 +19,8 @@ namespace {
 constexpr std::size_t kMostEventsOfStep = 60;
 constexpr qint64 kSearchSliceMillis = 8;
 
-/// Returns the term that gives a step its colour: the term of the server that acts in the step, or
-/// else the term of the working leader.
+/// Returns the term that gives a step its colour. This is the term of the server that acts in the
+/// step. If that term is not known, it is the term of the working leader at that time, if any.
 Term termOfStep(const StoryStep &step, const Timeline &timeline)
 {
     const StoryFact &titleFact = step.titleFact();
@@ -37,8 +37,9 @@ Term termOfStep(const StoryStep &step, const Timeline &timeline)
                                      : Term{};
 }
 
-/// Returns the first and the last moment whose events belong to a step. A commit or a won election
-/// includes the replies that led to it. A step of fruitless retries extends to the next step.
+/// Returns the first and the last moment whose events belong to the step `number`. A commit or a
+/// won election starts right after the previous step, so that it includes the replies that led to
+/// it. A step that sums up failed retries lasts until the next step begins.
 std::pair<std::uint64_t, std::uint64_t> momentRangeOfStep(const Timeline &timeline,
                                                           std::size_t number)
 {
@@ -57,16 +58,16 @@ std::pair<std::uint64_t, std::uint64_t> momentRangeOfStep(const Timeline &timeli
     return {first, std::min(last, timeline.end() - 1)};
 }
 
-/// Calls `visit` for each step from the number `first` on, until `visit` returns false. This
-/// unpacks each fact once, whereas RunStory::step() would unpack a page of facts again for each
-/// step.
+/// Calls `visit` for each step from the number `first` on, until `visit` returns false. The story
+/// stores its facts packed in pages. This function unpacks each page once, whereas calling
+/// RunStory::step() in a loop would unpack a page for each step.
 template <typename Visit>
 void forEachStepFrom(const RunStory &story, std::size_t first, const Visit &visit)
 {
     const std::uint64_t moment = story.step(first).first().moment;
     std::size_t begun = moment > 0 ? story.stepsUpTo(moment - 1) : 0;
     StoryStep step{{}, first};
-    // Only RunStory::step() fills in the number of retries of a fact::FailedRetries step.
+    // A fact::FailedRetries step needs its number of retries, which RunStory::step() fills in.
     const auto finish = [&] {
         return visit(step.first().as<fact::FailedRetries>() ? story.step(step.number) : step);
     };
@@ -222,8 +223,9 @@ StoryStep StoryModel::stepAsShown(std::size_t number) const
     return step;
 }
 
-/// Returns the caption of `step`. For the step in the headline, it uses the headline's caption,
-/// which may include facts that the run has not recorded yet.
+/// Returns the caption of `step`. If the headline currently shows this step, its caption is reused,
+/// because it may include facts that the timeline does not have yet. While reasons are hidden, the
+/// caption is always built anew, and its detail is removed.
 News StoryModel::newsOfStep(const StoryStep &step) const
 {
     const bool isHeadline =
@@ -234,8 +236,8 @@ News StoryModel::newsOfStep(const StoryStep &step) const
     return news;
 }
 
-/// Returns the cached row of `step`, and builds it if needed. The reference is valid until the next
-/// call.
+/// Returns the cached row of `step`, and builds it if needed. The reference may become invalid when
+/// the cache changes, for example in the next call.
 const StoryRow &StoryModel::captionRowOf(std::size_t step) const
 {
     if (!m_captionCache.contains(step)) {
@@ -275,7 +277,8 @@ void StoryModel::show(const Snapshot &snapshot, std::size_t stepsToList)
             hasChanged = refreshStep(step) || hasChanged;
         else if (count != nullptr)
             m_stepsAwaitingRetryCount.insert(step);
-    // Refresh the last two steps, which can still gain facts, and the old and the new current step.
+    // Refresh the last two steps, because they can still gain facts. Also refresh the current step,
+    // and the step that was current before this call.
     for (const std::size_t count : {m_stepCount - 1, m_stepCount, seen, m_stepCountThroughCurrent})
         if (count > 0 && count <= m_stepCount)
             hasChanged = refreshStep(count - 1) || hasChanged;
@@ -379,8 +382,8 @@ void StoryModel::setEventRows(std::size_t step, std::vector<StoryRow> events)
         m_eventRowsByStep.erase(step);
 }
 
-/// Returns the rows that `step` unfolds into: its events, or at least a note. Heartbeats are left
-/// out, unless the step has no other events.
+/// Returns the rows that `step` unfolds into: up to kMostEventsOfStep of its events, or at least a
+/// note. Heartbeats are left out, unless the step has no other events.
 std::vector<StoryRow> StoryModel::eventRowsOf(std::size_t step) const
 {
     const auto note = [step](const QString &words) {

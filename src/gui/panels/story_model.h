@@ -51,18 +51,19 @@ public:
     [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
     [[nodiscard]] StoryRow at(int row) const;
 
-    /// Lists the first `stepsToList` steps of the snapshot's run. The last step that the headline
-    /// has reached becomes the current step.
+    /// Lists the first `stepsToList` steps of the snapshot's run. The current step is the newest
+    /// listed step whose caption the headline has shown so far.
     void show(const Snapshot &snapshot, std::size_t stepsToList);
     void clear();
     /// Sets whether captions omit their reasons, which could give away the answer to a lesson's
     /// question.
     void setHidesReasons(bool hides);
 
-    /// Returns the row of the bookmark at the shown time, or else the row of the current step.
-    /// Returns -1 if neither is listed.
+    /// Returns the row of a bookmark that is at the shown time and follows the current step, or
+    /// else the row of the current step. Returns -1 if neither is listed.
     [[nodiscard]] int currentRow() const;
-    /// True if `row` comes after the time that the window shows.
+    /// True if `row` belongs to a step after the current step, or is a bookmark after the shown
+    /// time.
     [[nodiscard]] bool isInFuture(const StoryRow &row) const;
     /// True if `step` comes after the current step.
     [[nodiscard]] bool isInFuture(std::size_t step) const
@@ -86,20 +87,21 @@ public:
     }
     /// Returns the number of steps before filtering.
     [[nodiscard]] std::size_t told() const { return m_stepCount; }
-    /// Returns the number of steps that pass the text filter.
+    /// Returns the number of steps that have passed the text filter so far.
     [[nodiscard]] std::size_t listed() const
     {
         return hasText() ? m_matchingSteps.size() : m_stepCount;
     }
 
 Q_SIGNALS:
-    /// Emitted when the current step, a caption or the counts have changed.
+    /// Emitted when the list may look different, for example because of a new current step, a
+    /// changed caption or new search results.
     void changed();
 
 private:
     [[nodiscard]] const StoryRow &captionRowOf(std::size_t step) const;
-    /// Returns the step with this number. While playback is paused, the current step is cut off at
-    /// the shown moment.
+    /// Returns the step with this number. While playback is paused, the facts after the shown
+    /// moment are removed from the current step.
     [[nodiscard]] StoryStep stepAsShown(std::size_t number) const;
     [[nodiscard]] News newsOfStep(const StoryStep &step) const;
     [[nodiscard]] std::vector<StoryRow> eventRowsOf(std::size_t step) const;
@@ -130,8 +132,9 @@ private:
     /// while time runs.
     std::optional<std::uint64_t> m_pausedAtMoment;
     mutable QCache<std::size_t, StoryRow> m_captionCache{512};
-    /// The fact::FailedRetries steps whose captions were built while the retries were still continuing.
-    /// These captions lack the number of retries, and are rebuilt once it is final.
+    /// The numbers of the fact::FailedRetries steps whose cached caption lacks the number of
+    /// retries, for example because the retries were still going on. Such a caption is rebuilt once
+    /// the number is final.
     mutable std::set<std::size_t> m_stepsAwaitingRetryCount;
     /// The event rows of each unfolded step, keyed by step number. All of these steps are listed.
     std::map<std::size_t, std::vector<StoryRow>> m_eventRowsByStep;
@@ -141,7 +144,7 @@ private:
     BranchPoint m_shownPoint;         ///< The moment and time that the window shows.
 
     QString m_searchText;
-    /// The numbers of the steps that contain m_searchText, in ascending order.
+    /// The numbers of the steps in which m_searchText has been found so far, in ascending order.
     std::vector<std::size_t> m_matchingSteps;
     std::size_t m_searchedStepCount = 0;
     QTimer m_searchTimer;

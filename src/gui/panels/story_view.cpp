@@ -173,7 +173,8 @@ void StoryView::setRowUnfolded(const QModelIndex &index, bool isUnfolded)
     const int row = m_model->rowOf(step);
     setCurrentIndex(m_model->index(row));
     m_model->setUnfolded(step, isUnfolded);
-    // Stop following for now: a new scroll bar would resize the view and scroll it back.
+    // Stop following the current step until handleScrolled() decides again. Unfolding can add a
+    // scroll bar, and the resulting resize would scroll back to the current step.
     m_followsCurrentStep = false;
     scrollToRow(row + m_model->unfoldedRowCount(step));
     scrollToRow(row);

@@ -11,7 +11,7 @@ class StoryModel;
 struct StoryRow;
 
 /// Shows the rows of a StoryModel. It keeps the current step visible, unless the user has scrolled
-/// away from that step. Row heights are computed only for the visible rows.
+/// away from that step or is searching. Row heights are computed on demand.
 class StoryView : public QTableView {
     Q_OBJECT
 

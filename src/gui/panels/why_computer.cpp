@@ -64,7 +64,8 @@ QList<WhyLine> linesOnThisComputer(const Snapshot &snapshot, std::uint64_t momen
         if (who == NodeId{} || seen.endpoint == who)
             facts += observationLines(seen, snapshot);
         if (!now.marks.contains(Mark::Act))
-            // Later observations belong to events that have no line in the trace.
+            // Unless the moment is an action, only the first observation belongs to it. The
+            // later ones belong to events that have no line in the trace.
             break;
     }
     if (facts.isEmpty())

@@ -30,9 +30,10 @@ WhyLine lineOfCheck(const StepChecks::Line &check)
     return line;
 }
 
-/// Returns the conditions that explain an idle leader: those of its heartbeats if all its entries
-/// are committed, or those that keep it from committing an entry of an older term. Returns nothing
-/// while the leader is still replicating an entry.
+/// Returns the Raft conditions that the "Why?" panel lists for an idle leader. If the leader has
+/// committed its whole log, they explain its heartbeats. Otherwise, if its last entry is from an
+/// older term, they explain why the leader cannot commit it (§5.4.2), provided that this rule is
+/// on. Returns nothing in all other cases.
 std::optional<StepChecks> checksOfIdleLeader(const Snapshot &snapshot, const ServerView &leader)
 {
     const Status &status = leader.status;

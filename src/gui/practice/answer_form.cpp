@@ -91,8 +91,8 @@ QList<QWidget *> AnswerForm::buttons() const
     return all;
 }
 
-/// Returns the choice that a click on `what` makes, if any. A click on a log entry can also choose
-/// its server, because the log is a larger target.
+/// Returns the choice that a click on `what` makes, if any. A click on a log entry can count as a
+/// click on the server that owns the log. This makes a server easier to hit.
 std::optional<AnswerForm::PickInPart> AnswerForm::choiceAt(const Hit &what) const
 {
     const auto *entry = std::get_if<EntryHit>(&what);
@@ -156,8 +156,8 @@ void AnswerForm::choose(PickInPart choice)
     updateWidgets();
     if (!isChanged)
         return;
-    // Announce the choice to screen readers, because the focus is on the stage and not on the
-    // label.
+    // Announce the label's new text. A screen reader would miss the change, because the label does
+    // not have the focus.
     if (const QLabel *chosen = m_pickSummaryLabels[choice.part])
         announce(this, chosen->text());
     Q_EMIT answerChanged();

@@ -27,10 +27,13 @@ public:
     [[nodiscard]] bool isEveryPartAnswered() const;
     /// Shows `answer` and makes the form read-only.
     void showFinalAnswer(const practice::Answer &answer);
-    /// Selects or deselects the server or log entry that the user has clicked on the stage.
+    /// Chooses the server or log entry that the user has clicked on the stage, if it is a possible
+    /// answer. Where several choices are allowed, a second click deselects it. Does nothing if the
+    /// form is read-only.
     void handleStageClick(const Hit &what);
-    /// Chooses the option whose label is `number`, or else the option at that position (from 1). If
-    /// the question has no option buttons, chooses the server or log entry with that number.
+    /// Chooses the option whose label is `number`. If no option has that label, `number` is the
+    /// position of the option, counted from 1. In a question without option buttons, `number`
+    /// identifies a server or a log entry instead.
     void handleDigitKey(int number);
     /// Returns the CanvasTask that marks the current answer on the stage and describes what clicks
     /// do.

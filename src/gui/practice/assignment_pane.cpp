@@ -29,8 +29,8 @@ AssignmentPane::AssignmentPane(practice::Assignment assignment,
     m_ui->setupUi(this);
     m_ui->exerciseTitle->setText(m_assignment.title);
     m_ui->nameEdit->setText(QSettings().value(kStudentSetting).toString());
-    // The connection is queued, because otherwise the Return key would also activate the widget
-    // that gets the focus next.
+    // Queue the connection, because submitName() can move the focus. With a direct call, the same
+    // press of Return would also activate the newly focused widget.
     connect(m_ui->nameEdit, &QLineEdit::returnPressed, this, &AssignmentPane::submitName,
             Qt::QueuedConnection);
     connect(m_ui->leadButton, &QPushButton::clicked, this, &AssignmentPane::handleMainButton);

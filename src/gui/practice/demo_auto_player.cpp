@@ -10,8 +10,8 @@ namespace flotilla {
 
 namespace {
 
-// A page stays visible while its events play, so the pause can be shorter than the time needed to
-// read the page.
+// The length of the pause on each page of the lesson. It may be shorter than the time needed to
+// read the page, because the text stays visible after the run resumes.
 constexpr int kBasePauseMillis = 600;
 constexpr qsizetype kPauseMillisPerLetter = 18;
 constexpr qsizetype kMostExtraPauseMillis = 4000;
@@ -56,8 +56,8 @@ void DemoAutoPlayer::handleSnapshot(const Snapshot &snapshot)
         return stop();
     if (snapshot.playing)
         return m_readingPauseTimer.stop();
-    // A safety violation also pauses the run, in the middle of a page. Add reading time only if the
-    // lesson is waiting for the reader.
+    // Add reading time only if the lesson is waiting for the reader. The run can also be paused in
+    // the middle of a page, by a safety violation.
     const bool isToBeRead = lesson.waits == LessonState::Waits::Reader && lesson.pages.size() > 1;
     const qsizetype letters = isToBeRead ? lesson.pages.back().text.size() : 0;
     if (!m_readingPauseTimer.isActive())

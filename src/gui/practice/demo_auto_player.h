@@ -9,8 +9,8 @@ class RunOpener;
 class SessionLink;
 struct Snapshot;
 
-/// Plays a demonstration lesson automatically from its first page to its last, and pauses on each
-/// page so that the user can read it. Once the user controls the run, automatic playing stays off
+/// Plays a demonstration lesson automatically, and pauses on each page so that the user can read
+/// it. If the user takes over, for example by pausing or stepping, automatic playing stays off
 /// until the next start().
 class DemoAutoPlayer : public QObject {
 public:

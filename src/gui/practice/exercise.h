@@ -27,7 +27,8 @@ public:
     /// entry.
     virtual void handleDigitKey(int /*number*/) {}
     virtual void undo() {}
-    /// True if the exercise uses the shared canvas as its stage. Otherwise that canvas is hidden.
+    /// True if the exercise draws on the shared canvas, which is the canvas passed to the
+    /// constructor. If false, the PracticeRoom hides that canvas.
     [[nodiscard]] virtual bool usesSharedCanvas() const { return true; }
     /// Returns a widget to show instead of the shared canvas, or nullptr. The exercise owns the
     /// widget.
@@ -41,7 +42,7 @@ public:
 Q_SIGNALS:
     /// Emitted with the new breadcrumb text, such as "Questions · 3 of 8".
     void breadcrumbChanged(const QString &breadcrumb);
-    /// Emitted when the user wants to watch `scenario` play on real servers.
+    /// Emitted when the user wants to watch `scenario` play as a run.
     void watchRequested(const QString &scenario);
     void finished();
 
@@ -51,8 +52,9 @@ protected:
     [[nodiscard]] ClusterCanvas &canvas() const { return *m_canvas; }
     void showOnStage(const ClusterView &view);
     void setHeadline(const QString &title, const QString &detail, bool isViolation = false);
-    /// Animates the stage for `millis` milliseconds by showing `viewAt` for fractions that rise
-    /// linearly from 0 to 1. Then calls `onEnd`.
+    /// Animates the stage for `millis` milliseconds, and then calls `onEnd`, which must not be
+    /// empty. Each frame shows the view that `viewAt` returns for the elapsed fraction, from 0 to
+    /// 1.
     void animate(AnimationViewFunction viewAt, int millis, std::function<void()> onEnd);
     [[nodiscard]] bool isAnimating() const { return m_onAnimationEnd != nullptr; }
 

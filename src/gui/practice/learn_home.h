@@ -24,8 +24,8 @@ public:
     explicit LearnHome(QWidget *parent = nullptr);
     ~LearnHome() override;
 
-    /// Lists a section with the user's current progress, and selects the first item that is not
-    /// done.
+    /// Lists `section` with the user's current progress. Selects the first item that is not done,
+    /// or the first item if all are done.
     void turnTo(Section section);
     [[nodiscard]] Section section() const { return m_section; }
     /// Returns the menu for commands about assignments and progress.

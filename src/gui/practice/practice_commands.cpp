@@ -32,8 +32,8 @@ std::uint64_t freshPracticeSeed()
     return QRandomGenerator::global()->bounded(1'000'000U);
 }
 
-/// True if the command can be used without leaving the exercise, because it does not need the run
-/// or its panels to be visible.
+/// True if the command `spec` does not need the run or its panels to be visible. The window then
+/// does not have to switch from the exercise back to the run when the command is triggered.
 bool worksInPractice(const CommandSpec &spec)
 {
     using enum CommandId;
@@ -62,8 +62,9 @@ PracticeCommands::PracticeCommands(SessionLink *session, Commands *commands, Sid
     connect(session, &SessionLink::openRequested, this, &PracticeCommands::leave);
     auto *lesson = side->lessons();
     connect(opener, &RunOpener::ended, lesson, [lesson] { lesson->setWayBack({}); });
-    // The connection is queued, because the command that turns the lesson's page also calls
-    // leave(), and enterPractice() has to run after that call.
+    // At the end of a lesson, the command that turns the page emits wayBackRequested(). The same
+    // command also calls leave(), which hides the exercise. Queue the connection, so that
+    // enterPractice() runs after leave().
     connect(lesson, &LessonPanel::wayBackRequested, this, &PracticeCommands::enterPractice,
             Qt::QueuedConnection);
     commands->when(Questions, this, [this] { showLearnHome(LearnHome::Section::Questions); });
@@ -206,9 +207,9 @@ void PracticeCommands::openAssignmentTask(const std::shared_ptr<practice::Course
     startExercise(std::move(pane), {}, coursework);
 }
 
-/// Opens the lesson of a prediction task, at the page after the previous prediction. Every
-/// prediction that the student answers in the lesson is passed to `coursework`, not just the one in
-/// `task`.
+/// Opens the lesson that contains the prediction `task`. It opens on the page after the lesson's
+/// previous prediction, or on page 1 if there is none. The student may go on to answer other
+/// predictions in the lesson; those answers are passed to `coursework` too.
 void PracticeCommands::openLesson(const std::shared_ptr<practice::Coursework> &coursework,
                                   const practice::PredictionTask &task)
 {
@@ -226,7 +227,8 @@ void PracticeCommands::openLesson(const std::shared_ptr<practice::Coursework> &c
         panel->setWayBack(tr("Go back"));
 }
 
-/// Shows the list that the exercise was chosen from.
+/// Shows the assignment's task list if the current exercise is a task of an assignment. Otherwise
+/// shows the list of questions or of puzzles.
 void PracticeCommands::returnToExerciseList()
 {
     if (const std::shared_ptr<practice::Coursework> coursework = m_coursework)
@@ -261,8 +263,8 @@ void PracticeCommands::enterPractice()
     Q_EMIT practiceEntered();
 }
 
-/// Updates the text and the enabled state of the PreviousRun action. In the log editor, that action
-/// returns to the run that the editor hides.
+/// Updates the text and the enabled state of the PreviousRun action. While the log editor is shown,
+/// the action leaves the editor and shows the current run again.
 void PracticeCommands::updatePreviousRunAction()
 {
     const bool isInEditor = m_commands->isDiverted(CommandId::PreviousRun);

@@ -52,12 +52,12 @@ public:
     /// Opens the log editor with `text`. Without `text`, the editor shows the user's stored logs,
     /// or an example if there are none.
     void openLogEditor(const std::optional<QString> &text = {});
-    /// Opens the log editor with the logs of the visible exercise, or with the logs in `run` if no
-    /// exercise is visible. Does nothing in a task of an assignment, or if the visible exercise
-    /// does not use the shared canvas.
+    /// Opens the log editor with the logs that are on screen. These come from the visible exercise,
+    /// or from `run` if no exercise is visible. Does nothing if the visible exercise is part of an
+    /// assignment, or does not use the PracticeRoom's canvas. `run` may be null.
     void openEditorWithShownLogs(const ClusterView *run);
-    /// Switches the window from the exercise back to the run. The exercise is kept, and a notice
-    /// offers to return to it.
+    /// Switches the window from the exercise back to the run, if an exercise is visible. The
+    /// exercise is kept, and a notice offers to return to it.
     void leave();
     void updatePreviousRunAction();
 
@@ -86,10 +86,10 @@ private:
     WindowFrame *m_windowFrame;
     LearnHome *m_learnHome;
     DemoAutoPlayer *m_demoPlayer;
-    /// The section of LearnHome that lists the current exercise.
+    /// The section of LearnHome to return to after an exercise that is not part of an assignment.
     LearnHome::Section m_homeSectionOfExercise = LearnHome::Section::Questions;
-    /// The coursework that the current exercise is a task of; null if it is not a task of an
-    /// assignment.
+    /// The student's work on the assignment, if the current exercise is one of its tasks. Otherwise
+    /// null.
     std::shared_ptr<practice::Coursework> m_coursework;
     Theme m_theme;
     PracticeRoom *m_room = nullptr; ///< Created on first use, by room().

@@ -29,8 +29,9 @@ bool isUndoKey(const QKeyEvent &key)
     return KeyBindings().of(CommandId::UndoAct).contains(QKeySequence(key.keyCombination()));
 }
 
-/// True if the exercise should get `key` although it may be a shortcut for the run elsewhere in the
-/// window, such as K, Space and Ctrl+Z.
+/// True if `key` is reserved for the exercise, and so must not trigger a shortcut of the main
+/// window. This applies to the undo shortcut. It also applies to keys pressed without Ctrl, Alt or
+/// Meta, except for the function keys.
 bool isKeyOfExercise(const QKeyEvent &key)
 {
     const bool isFunctionKey = key.key() >= Qt::Key_F1 && key.key() <= Qt::Key_F35;
@@ -45,7 +46,7 @@ PracticeRoom::PracticeRoom(QWidget *parent)
 {
     m_ui->setupUi(this);
     canvas()->setAccessibleDescription(withKeys(canvas()->accessibleDescription()));
-    // The room follows the size of the window, and never sets it.
+    // Ignore the size hints of the contents, so that this widget cannot enlarge the main window.
     layout()->setSizeConstraint(QLayout::SetNoConstraint);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     canvas()->setSelection(new Selection(this));
@@ -100,7 +101,8 @@ void PracticeRoom::goBack()
     setFocus(Qt::OtherFocusReason);
 }
 
-/// Removes the current exercise from the room. It is deleted later, because it may be the caller.
+/// Removes the current exercise from the room. The exercise is deleted later, because one of its
+/// own functions may still be on the call stack.
 void PracticeRoom::discardExercise()
 {
     if (m_exercise == nullptr)

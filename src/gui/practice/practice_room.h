@@ -16,9 +16,9 @@ namespace Ui {
 class PracticeRoom;
 }
 
-/// The page that replaces the view of the run while the user practises. It has its own stage and
-/// the panel of one exercise. The run, its timeline and its panels are hidden because they would
-/// give answers away.
+/// The page that replaces the view of the run while the user practises. It shows the panel of one
+/// exercise, and has a canvas on which the exercise can draw. The run, its timeline and its panels
+/// are hidden because they would give answers away.
 class PracticeRoom : public QWidget {
     Q_OBJECT
 
@@ -31,8 +31,9 @@ public:
     [[nodiscard]] Exercise *exercise() const { return m_exercise; }
     /// Discards the current exercise and any suspended one, and starts `exercise`.
     void startExercise(std::unique_ptr<Exercise> exercise);
-    /// Suspends the current exercise and starts `exercise`, which must have its own stage. The back
-    /// button at the top then returns to the suspended exercise.
+    /// Suspends the current exercise and starts `exercise`, which must provide an
+    /// Exercise::ownStageWidget(). The back button at the top then returns to the suspended
+    /// exercise.
     void startOnTopOfCurrent(std::unique_ptr<Exercise> exercise);
     /// Labels the back button at the top as leading to the assignment, or to the list of all
     /// exercises.

@@ -49,8 +49,8 @@ bool ProgressCommands::eventFilter(QObject *watched, QEvent *event)
     return true;
 }
 
-/// Warns about damaged files and unsaved work. It uses dialogs, because the window's notices are
-/// hidden during an exercise.
+/// Warns about damaged files and unsaved work, if there are any. The warnings are dialogs, because
+/// the main window's message bars are hidden during an exercise.
 void ProgressCommands::reportStorageProblems()
 {
     if (const QStringList files = KeptWork::instance().takeDamagedFiles(); !files.isEmpty()) {

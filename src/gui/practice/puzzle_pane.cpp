@@ -86,7 +86,7 @@ void PuzzlePane::begin()
     Q_EMIT breadcrumbChanged(tr("Puzzle"));
     announce(this, spokenTogether(
                        {m_game.puzzle().title, m_game.puzzle().text, m_ui->limitsLabel->text()}));
-    // Show the state before setting the CanvasTask below, whose callback reads the canvas's view.
+    // Give the canvas a view first. The `pressWords` callback below reads that view.
     showGameState();
     CanvasTask task;
     task.prompt = tr("Click a server or a waiting message to make a move");
@@ -219,8 +219,9 @@ void PuzzlePane::showScore()
     m_ui->scoreLabel->setText(score);
 }
 
-/// Fills the list of played moves and scrolls to the latest. The list takes at most a quarter of
-/// the panel's height, but always shows at least one row.
+/// Fills the list of played moves and scrolls to the latest; an empty list is hidden. Its rows take
+/// at most a quarter of the panel's height, or an eighth if the panel is short. The minimum is one
+/// row.
 void PuzzlePane::listPlayedMoves()
 {
     QListWidget *list = m_ui->playedList;
@@ -248,7 +249,8 @@ void PuzzlePane::resizeEvent(QResizeEvent *event)
 
 void PuzzlePane::listPossibleMoves()
 {
-    // Delete the old buttons later, because one of them may be the caller.
+    // Delete the old buttons later, because this code may be running in the click handler of one of
+    // them.
     for (QWidget *button : std::exchange(m_moveButtons, {})) {
         button->hide();
         m_ui->movesColumn->removeWidget(button);

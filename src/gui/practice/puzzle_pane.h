@@ -29,8 +29,8 @@ public:
     ~PuzzlePane() override;
 
     void begin() override;
-    /// Plays the move that belongs to the clicked server or message. If there are several, opens a
-    /// menu of them.
+    /// Looks up the possible moves for the clicked server, log entry or message. A single move is
+    /// played at once; several moves are offered in a menu.
     void handleStageClick(const Hit &what) override;
     void handleDigitKey(int number) override;
     void undo() override;

@@ -235,9 +235,9 @@ void QuizPane::showRoundReview()
     m_ui->leadButton->setFocus(Qt::OtherFocusReason);
 }
 
-/// Shows question `index` of the finished round again, with its solution. The solution of a skipped
-/// question stays hidden if the quiz has no further round, so that it is not given away while the
-/// question can still be answered for points.
+/// Shows question `index` of the finished round again, normally with its solution. The exception is
+/// a skipped question in a quiz without further rounds, such as a task of an assignment. Its
+/// solution stays hidden, because the student may still answer it for points.
 void QuizPane::reviewQuestion(std::size_t index)
 {
     m_questionIndex = index;

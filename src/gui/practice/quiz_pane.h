@@ -15,7 +15,8 @@ namespace Ui {
 class QuizPane;
 }
 
-/// Asks the questions of a quiz, and responds to each answer. Only the first answer counts.
+/// Asks the questions of a quiz, and gives feedback on each answer. The user may try a question
+/// again, but only the first answer to it is recorded.
 class QuizPane : public Exercise {
     Q_OBJECT
 
@@ -65,7 +66,8 @@ private:
     Phase m_phase = Phase::Asking;
     std::vector<ProgressDots::FirstTryResult> m_progressDots;
     std::vector<FirstTry> m_firstTries;
-    /// The next round, which is offered in the review; null if the quiz has only one round.
+    /// The next round of questions, which is created when the review of a round opens. During the
+    /// review, it is null if the quiz has no further round.
     std::unique_ptr<practice::Quiz> m_nextRound;
     bool m_hasLogEditorButton = false;
     AnswerForm *m_answerForm = nullptr;

@@ -16,13 +16,13 @@ namespace flotilla {
 /// A question of a round, and the user's first answer to it.
 struct FirstTry {
     practice::Question question;
-    /// Empty if the user skipped the question.
+    /// Empty if the user has skipped the question, or has not answered it yet.
     std::optional<practice::Answer> answer = {};
     bool isRight = false;
 };
 
-/// Lists the questions of a finished round with the user's results. One row is expanded, and has a
-/// VerdictCard below it.
+/// Lists the questions of a finished round with the user's results. expandRow() shows a VerdictCard
+/// below one of the rows.
 class RoundReview : public QWidget {
     Q_OBJECT
 

@@ -10,8 +10,8 @@ namespace Ui {
 class VerdictCard;
 }
 
-/// A card that says whether an answer or a move was right, and why. It starts hidden, and
-/// showVerdict() shows it.
+/// A card that shows feedback, such as a hint or the reason why an answer is wrong. It starts
+/// hidden, and showVerdict() shows it.
 class VerdictCard : public QFrame {
     Q_OBJECT
 

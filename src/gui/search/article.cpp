@@ -42,8 +42,9 @@ QString titleOrSayText(const QString &line)
     return {};
 }
 
-/// Builds an article from the texts and comments of a scenario file. The file is not fully parsed,
-/// so an invalid file is listed too; the error appears when the user opens it.
+/// Builds an article from the `title` and `say` lines and the comments of a scenario file. The file
+/// is not fully parsed, so an invalid file gets an article too. Its error appears when the user
+/// opens it.
 Article scenarioArticle(Article::Kind kind, const QString &file)
 {
     Article article{.kind = kind, .title = QFileInfo(file).completeBaseName(), .file = file};

@@ -10,7 +10,7 @@ struct Article {
     enum class Kind { Answer, Lesson, Command, Section };
 
     Kind kind = Kind::Command;
-    QString title;         ///< The title, in the user's language.
+    QString title;         ///< The title that the search results show.
     QString keywords = {}; ///< Alternative wordings of the title, for the search.
     QString body = {};     ///< Text that is searched, but not shown.
     /// For an answer or a lesson, the path of its scenario file. For a section, the name of its

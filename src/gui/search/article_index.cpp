@@ -15,15 +15,16 @@ namespace {
 
 constexpr qsizetype kMostQueryWords = 60;
 constexpr qsizetype kMostMatches = 20;
-/// Matches below this share of the best score are left out.
+/// A match is dropped if its score is less than this fraction of the best match's score.
 constexpr double kLeastShareOfBest = 0.3;
-// The weights of one occurrence of a term. For comparison, an occurrence in a body of the usual
-// length (kUsualBodyTerms) has the weight 1.
+// The weights of one occurrence of a term in an article's title and in its keywords. An occurrence
+// in the body has the weight 1 if the body has kUsualBodyTerms terms, and weighs less in a longer
+// body.
 constexpr double kTitleTermWeight = 6;
 constexpr double kKeywordTermWeight = 3;
 constexpr double kUsualBodyTerms = 60;
-/// A term gets half of its maximum score in an article when its occurrences there have this total
-/// weight.
+/// The weights of a term's occurrences in an article are added up. When the sum equals this value,
+/// the term scores half of its maximum.
 constexpr double kHalfScoreTermWeight = 3;
 constexpr double kPairWeight = 0.35;
 constexpr double kHanPairWeight = 0.3;
@@ -137,8 +138,8 @@ QString ArticleIndex::correctedWord(const QString &word, bool mayBeIncomplete) c
 
 double ArticleIndex::rarityOf(const QString &term) const
 {
-    // Chinese terms weigh less, because most are overlapping pairs of characters, and many such
-    // pairs span two words.
+    // Give Chinese terms less weight. Most of them are just two adjacent characters, which often
+    // belong to different words.
     const double share = term.front().script() == QChar::Script_Han ? kHanPairWeight : 1;
     return share
            * std::log(1

@@ -36,20 +36,21 @@ private:
     };
 
     void countWordOccurrences(const QStringList &words);
-    /// Returns the known word that the user probably meant by `word`. Corrects typos, and completes
-    /// a prefix if `mayBeIncomplete` is set. Returns `word` itself if it is known, or if no known
-    /// word is similar.
+    /// Returns the indexed word that the user probably meant by `word`. Corrects typos, and
+    /// completes a prefix if `mayBeIncomplete` is set. Returns `word` itself if it is known, has
+    /// fewer than three characters, or resembles no indexed word.
     [[nodiscard]] QString correctedWord(const QString &word, bool mayBeIncomplete) const;
     [[nodiscard]] double rarityOf(const QString &term) const;
-    /// Returns a value from 0 to 1 for how well `terms` match the article's title or a sentence of
-    /// its keywords, whichever matches best.
+    /// Compares `terms` with the article's title and with each sentence of its keywords. Returns
+    /// the highest similarity, from 0 (no common term) to 1 (the same terms).
     [[nodiscard]] double wordingSimilarity(const QStringList &terms, qsizetype articleIndex) const;
 
     Vocabulary m_vocabulary;
     QList<Article> m_articles;
     /// For each article, one list of terms for the title and one for each sentence of the keywords.
     QList<QList<QStringList>> m_wordingsByArticle;
-    /// The articles that contain each term. A pair of adjacent terms also counts as a term.
+    /// The articles that contain each term. In titles and keywords, a pair of adjacent terms also
+    /// counts as a term.
     QHash<QString, QList<Occurrence>> m_occurrencesByTerm;
     /// How often each word occurs in titles, keywords and synonyms.
     QMap<QString, int> m_wordOccurrenceCounts;

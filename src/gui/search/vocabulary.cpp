@@ -94,9 +94,9 @@ Vocabulary::longestPhrasesAt(const QStringList &stems, qsizetype at, qsizetype m
     return longest;
 }
 
-/// Returns the search terms for `words`. An English phrase yields its own term, and also the terms
-/// of its single words. Chinese has no spaces, so characters outside known phrases are combined
-/// into overlapping pairs.
+/// Returns the search terms for `words`. An English phrase from the synonym list yields the term
+/// that the list gives it, and also the terms of its single words. Chinese has no spaces between
+/// words, so characters outside the listed phrases are combined into overlapping pairs.
 QStringList Vocabulary::searchTermsOf(const QStringList &words) const
 {
     const QStringList stems = stemsOf(words);

@@ -26,8 +26,8 @@ private:
         QString term;
     };
 
-    /// Returns the longest known phrases that match `stems` from index `at` on, with at most
-    /// `mostWords` words.
+    /// Returns the longest phrases of the synonym list that match `stems` from index `at` on.
+    /// Phrases with more than `mostWords` words are ignored.
     [[nodiscard]] QList<const Phrase *> longestPhrasesAt(const QStringList &stems, qsizetype at,
                                                          qsizetype mostWords) const;
 

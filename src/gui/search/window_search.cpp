@@ -29,9 +29,10 @@ SearchRow searchRowOfCommand(const ListedCommand &command)
             true};
 }
 
-/// Moves the best answer to the front of `rows`, unless a section of the manual ranks above it. A
-/// first row that was matched by name stays first. The exception is an option or a rule, which
-/// yields to an answer whose title or keywords contain `query`.
+/// Moves the best answer to the front of `rows`, with two exceptions. The answer stays behind a
+/// section of the manual that ranks higher. It also stays where it is if the first row is a command
+/// that was matched by name. The second exception does not apply if that command shows an option or
+/// a Raft rule in a panel (`isSwitch`) and the answer's title or keywords contain `query`.
 void putBestAnswerFirst(QList<SearchRow> &rows, const QString &query)
 {
     const auto best = std::ranges::find_if(
@@ -90,9 +91,10 @@ QList<SearchRow> WindowSearch::fuzzyMatchCommands(const QString &query) const
     return found;
 }
 
-/// Lists the results in three groups: commands whose names have words that start with the query's
-/// words, then matches from the index, then the remaining fuzzy matches among the commands.
-/// putBestAnswerFirst() may then move one answer to the front.
+/// Lists the results in three groups. First come the fuzzily matching commands in whose name each
+/// word of `query` begins a word. The matches from the full-text index follow, and then the
+/// remaining commands that match fuzzily. putBestAnswerFirst() may then move one answer to the
+/// front.
 QList<SearchRow> WindowSearch::find(const QString &query) const
 {
     const QList<Article> &articles = m_fullIndex.articles();

@@ -13,7 +13,8 @@ struct SearchRow {
     Article article;
     /// The command to trigger. Its action is null unless the article is a command or a lesson.
     ListedCommand command = {};
-    /// True if the row is listed because the command's name or menu matches the query.
+    /// True if the row is a command that was found by its name or its menu's name, without the
+    /// full-text index.
     bool isByName = false;
 };
 

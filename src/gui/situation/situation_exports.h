@@ -26,12 +26,14 @@ public:
 
     [[nodiscard]] QMenu *copyMenu() const { return m_copyMenu; }
     [[nodiscard]] QMenu *exportMenu() const { return m_exportMenu; }
-    /// Makes the window's save, copy and export commands act on the logs while the pane is visible.
+    /// Makes some of the window's commands, such as SaveRun and CopyLink, act on the logs while the
+    /// pane is visible.
     void divertFileCommands(Commands &commands);
     void setSituation(const situation::Situation &logs, const situation::Annotation &answers);
 
 Q_SIGNALS:
-    /// Emitted after a copy or an export, with a confirmation or an error message for the user.
+    /// Emitted with a confirmation or an error message for the user, when a copy or an export has
+    /// succeeded or failed.
     void statusReported(const QString &text);
 
 private:

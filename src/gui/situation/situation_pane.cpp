@@ -22,14 +22,14 @@ namespace flotilla {
 
 namespace {
 
-/// The search budget for the verdicts that are computed directly after each keystroke. It amounts
-/// to a few milliseconds.
+/// The number of search steps that the GUI thread may spend on the verdicts after a keystroke. It
+/// amounts to a few milliseconds. A search that needs more is repeated in the background.
 constexpr std::uint64_t kSearchStepsPerKeystroke = situation::kDefaultSearchSteps / 200;
 
 /// The delay between the last keystroke and writing the logs to storage.
 constexpr std::chrono::milliseconds kStoreLogsDelay{500};
 
-/// Figure 8 (c) of the paper.
+/// The logs that are shown until the user has entered any: Figure 8 (c) of the Raft paper.
 constexpr QLatin1StringView kExampleLogs("S1: 1 2 4\nS2: 1 2\nS3: 1 2\nS4: 1\nS5: 1 3\n");
 
 void setTextOrHide(QLabel *label, const std::string &text)
@@ -165,8 +165,9 @@ void SituationPane::setConfirmedLogs(const situation::Situation &logs)
     replaceText(m_confirmedText);
 }
 
-/// Stores the text as the user's own logs. Does nothing if the text is too long or is a link, or if
-/// it came from elsewhere and the user has not yet agreed to replace the stored logs.
+/// Stores the editor's text as the user's own logs, unless the text is too long or is a link. Also
+/// does nothing while `keepButton` is shown. That button asks whether logs from elsewhere, such as
+/// a file, should replace the stored logs.
 void SituationPane::storeText()
 {
     const QString text = m_ui->logsEdit->toPlainText();

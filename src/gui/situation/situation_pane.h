@@ -30,14 +30,14 @@ class SituationPane : public Exercise {
     Q_OBJECT
 
 public:
-    /// Creates an editor for `text`, or for the user's stored logs if `text` is nullopt. Copied
-    /// links lead to `linkBaseUrl`.
+    /// Creates an editor for `text`. If `text` is nullopt, it shows the user's stored logs, or else
+    /// an example. Copied links lead to `linkBaseUrl`.
     SituationPane(const std::optional<QString> &text, const QString &linkBaseUrl,
                   ClusterCanvas *canvas);
     ~SituationPane() override;
 
-    /// Makes the window's save, copy and export commands act on these logs while the pane is
-    /// visible.
+    /// Makes some of the window's commands, such as SaveRun and CopyLink, act on these logs while
+    /// the pane is visible.
     void divertFileCommands(Commands &commands);
     void begin() override;
     void undo() override;
@@ -71,15 +71,16 @@ private:
     QTimer m_storeTextTimer;
     /// The logs parsed from the current text; without rows if the text cannot be parsed.
     situation::Situation m_logs;
-    /// A second possible interpretation of the text; without rows if there is only one.
+    /// A second way to read the text, if the parser offers one; otherwise without rows.
     situation::Situation m_alternativeLogs;
-    /// The last text whose interpretation the user has confirmed or chosen.
+    /// The most recent text that needs no confirmation of how it was read. The user has either
+    /// confirmed the parser's reading, or the pane has written the text itself.
     QString m_confirmedText;
     bool m_isInterpretationUnconfirmed = false;
     std::optional<situation::Verdicts> m_verdicts;
     QFutureWatcher<situation::Verdicts> m_verdictsWatcher;
-    /// Setting this flag cancels the background search for verdicts. Null while no search is
-    /// running.
+    /// Setting this flag cancels the background search for verdicts. Null while the pane is not
+    /// waiting for such a search.
     std::shared_ptr<std::atomic<bool>> m_cancelJudging;
 };
 

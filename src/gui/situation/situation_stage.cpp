@@ -60,8 +60,9 @@ void SituationStage::select(CellPosition spot)
     Q_EMIT selectionChanged();
 }
 
-/// Computes the layout. The table has priority, so the circle of servers appears only if both fit.
-/// If the logs are too long for the table, the columns scroll to keep the cursor visible.
+/// Computes the layout. The circle of servers is drawn beside the table, and is left out if both do
+/// not fit or there are more than nine servers. If the logs are too long for the table, the columns
+/// scroll to keep the selected cell visible.
 void SituationStage::layOut()
 {
     const qreal em =

@@ -30,8 +30,8 @@ public:
     /// Returns the rectangle of the cell `spot`, in widget coordinates.
     [[nodiscard]] QRectF rectOf(situation::CellPosition spot) const { return m_grid.cell(spot); }
 
-    // These functions request an edit by emitting edited(). The first three act on the selected
-    // server.
+    // These four functions request an edit by emitting edited(), if the edit is possible. All but
+    // addServer() act on the selected server.
     void toggleCrashed();
     void toggleLeader();
     void removeServer();
@@ -65,12 +65,13 @@ private:
     bool m_isSituationImpossible = false;
     std::vector<situation::CellPosition> m_highlightedCells;
     situation::CellPosition m_selectedCell{NodeId{0}, 1};
-    /// True if the next digit is appended to the term in the selected cell instead of replacing it.
+    /// True after a digit was typed into the selected cell. The next digit then extends the cell's
+    /// term, unless the term would become too large.
     bool m_isTypingTerm = false;
     situation::LogGrid m_grid;
     QRectF m_titleBox;
     QRectF m_detailBox;
-    /// The area for the circle of servers; empty if there is no room for the circle.
+    /// The area for the circle of servers; empty if the circle is left out.
     QRectF m_electionCircleBox;
     QRectF m_tableBox;
     Paragraph m_titleText;

@@ -27,7 +27,8 @@ BranchesPtr BranchBin::without(const BranchesPtr &branches)
 {
     if (m_binnedBranchIds.empty() || !branches)
         return branches;
-    // Return the same pointer for the same input, so that callers do not see a change.
+    // Return the cached result if the input is unchanged. Callers would take a new pointer for a
+    // change of the branches.
     if (m_cachedShownBranches && m_cachedAllBranches == branches)
         return m_cachedShownBranches;
     auto shown = std::make_shared<Branches>(*branches);

@@ -9,8 +9,8 @@
 namespace flotilla {
 
 /// A recycle bin for branches: a deleted branch is at first only hidden, so that it can be
-/// restored. The bin is emptied when the run or the program ends, or when the run has no room for
-/// another branch.
+/// restored. The bin is emptied when the run or the program ends, or when the user starts a branch
+/// for which the run has no room.
 class BranchBin : public QObject {
     Q_OBJECT
 
@@ -20,7 +20,7 @@ public:
     /// Hides the branch `id` and all branches that descend from it.
     void moveToBin(int id);
     void restore(int id);
-    /// Returns the branches without those in the bin.
+    /// Returns `branches` without the branches in the bin and their descendants.
     [[nodiscard]] BranchesPtr without(const BranchesPtr &branches);
     /// Permanently deletes the branches in the bin.
     void empty();
@@ -30,13 +30,12 @@ Q_SIGNALS:
     void changed();
 
 private:
-    /// Empties the bin if the run has the maximum number of branches. Called before a new branch
-    /// starts.
+    /// Makes room for a new branch: empties the bin if the run has the maximum number of branches.
     void emptyIfAtBranchLimit();
 
     SessionLink *m_session;
     std::vector<int> m_binnedBranchIds;
-    BranchesPtr m_cachedAllBranches; ///< The branches that without() has last filtered.
+    BranchesPtr m_cachedAllBranches; ///< The input that without() has filtered most recently.
     /// The cached result of without() for m_cachedAllBranches; null if it must be computed again.
     BranchesPtr m_cachedShownBranches;
 };

@@ -50,7 +50,8 @@ void BranchGuide::handleAboutToSwitch(const Snapshot &next, bool isOtherRun)
 {
     const Snapshot &before = m_session->live();
     m_bar->withdrawOffer();
-    // The previous branch is missing from `next` if Undo has removed that branch.
+    // Hide the notice if another run is opened, or if the branch that is being left no longer
+    // exists in `next`. That happens when Undo has removed the branch.
     if (isOtherRun || !before.branches
         || next.branches->find(before.branches->current) == nullptr) {
         m_noticeKind = NoticeKind::Other;
@@ -60,7 +61,7 @@ void BranchGuide::handleAboutToSwitch(const Snapshot &next, bool isOtherRun)
     } else if (next.arrival) {
         m_noticeKind = NoticeKind::Repeat;
     } else if (m_noticeKind == NoticeKind::Repeat && !m_bar->isHidden()
-               && next.behind.actions > before.behind.actions) { // The repeat was undone.
+               && next.behind.actions > before.behind.actions) { // The user has undone Repeat.
         showNewBranchNotice(next);
     }
 }
@@ -137,8 +138,8 @@ void BranchGuide::showWithReturnButton(const QString &text, const Snapshot &live
 }
 
 /// Enables or disables the commands BackToParent and RepeatActions, and updates the notice about a
-/// new branch. That text can change, because the branch may still commit a client's command that
-/// was in flight at the branch point.
+/// new branch. That notice counts the client commands that only the parent branch has committed.
+/// The count drops if the new branch commits a command that was in flight when the branches parted.
 void BranchGuide::updateCommandsAndNotice()
 {
     const Snapshot &live = m_session->live();

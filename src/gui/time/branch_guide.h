@@ -10,8 +10,9 @@ class Bookmarks;
 class Commands;
 class MessageBar;
 
-/// Shows notices that say which branch the user is in, and what was left behind in the other
-/// branch. Also implements the commands that return to the parent branch and repeat its actions.
+/// Shows a notice when the user starts a branch or switches to another one. The notice names the
+/// branch, or says what stays behind in the branch that the user has left. This class also
+/// implements the commands that return to the parent branch and repeat its actions.
 class BranchGuide : public QObject {
     Q_OBJECT
 
@@ -20,23 +21,24 @@ public:
     /// replace the notice about the branch.
     BranchGuide(SessionLink *session, Commands *commands, Bookmarks *bookmarks, MessageBar *bar);
 
-    /// Sets whether the window is so small that a notice takes space from the side panel. Notices
-    /// are then brief.
+    /// Sets whether the main window is so small that a notice takes space from the side panel. If
+    /// so, most notices fade out and have no button.
     void setCramped(bool isCramped);
 
 private:
-    /// True if notices should have no button and fade out, as in a small window or a presentation.
+    /// True if the main window is small or in presentation mode. Most notices then fade out and
+    /// have no button.
     [[nodiscard]] bool usesBriefNotices() const;
-    /// Returns `text`, followed in a presentation by a hint about the key that leads back. Lessons
-    /// and branches that Flotilla has generated get no hint.
+    /// Returns `text`. In presentation mode, appends a hint that names the key for going back.
+    /// There is no hint in a lesson, or in a branch that Flotilla has generated.
     [[nodiscard]] QString withBackKeyHint(const QString &text, const Snapshot &live) const;
     void handleAboutToSwitch(const Snapshot &next, bool isOtherRun);
     void showBranchChangeNotice(const Snapshot &next, const Snapshot &before);
     void showContinuedNotice(const Snapshot &next, const Snapshot &before);
     void showRepeatedActionsNotice(const Snapshot &live);
     void showNewBranchNotice(const Snapshot &live);
-    /// Shows `text` with a button that leads to the end of the parent branch. Brief notices omit
-    /// the button.
+    /// Shows `text` with a button that leads to the end of the parent branch. The button is left
+    /// out if usesBriefNotices() is true.
     void showWithReturnButton(const QString &text, const Snapshot &live);
     void updateCommandsAndNotice();
 
@@ -48,8 +50,8 @@ private:
     MessageBar *m_bar;
     NoticeKind m_noticeKind = NoticeKind::Other;
     bool m_isWindowCramped = false;
-    /// The number of bookmarks that the branch had when the user asked to repeat the parent's
-    /// actions.
+    /// The number of bookmarks that the current branch had when the user asked to repeat the parent
+    /// branch's actions.
     qsizetype m_bookmarkCountBeforeRepeat = 0;
 };
 

@@ -81,7 +81,7 @@ QString skipReasonTemplate(RepeatReport::SkipReason reason)
     return BranchWords::tr("Skipped as no longer possible: %1.");
 }
 
-/// Returns the quoted captions of the bookmarks that lie beyond the end of the branch. A long list
+/// Returns the quoted captions of the bookmarks that the live run has not reached yet. A long list
 /// is cut off, and ends with "and N more".
 QStringList unreachedBookmarkCaptions(const Snapshot &shown)
 {
@@ -97,7 +97,8 @@ QStringList unreachedBookmarkCaptions(const Snapshot &shown)
         words << QStringLiteral("“%1”").arg(caption);
     if (captions.size() > kMostNamed)
         words << BranchWords::tr("and %1 more").arg(captions.size() - kMostNamed);
-    return shown.actions ? words : QStringList(); // A trace has no bookmarks.
+    // Name no bookmarks for a run without recorded actions, such as a trace.
+    return shown.actions ? words : QStringList();
 }
 
 } // namespace

@@ -75,7 +75,9 @@ LessonCourse::Stop LessonCourse::stopBefore(StoryPlace from, bool showsFastForwa
     const bool isPastStep = (isAtPage || showsFastForward) && from.steps > 0;
     Stop stop{isPastStep ? endOfStep(m_timeline, from.steps - 1)
                          : previousStepEnd(m_timeline, from)};
-    if (from.point() < stop.place.point()) // The step continues past the page, so cut it off.
+    // The previous step may end after `from`, for example if a page interrupts that step. Step back
+    // must not move forward, so stop at `from` instead.
+    if (from.point() < stop.place.point())
         stop.place = {from.moment, from.at, stop.place.steps};
     const std::size_t steps = stop.place.steps;
     const auto offer = [&](const Stop &other) {

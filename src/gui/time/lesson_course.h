@@ -14,8 +14,9 @@ namespace flotilla {
 /// caption. For a run that is not a lesson, there are no such stops.
 class LessonCourse {
 public:
-    /// A place at which Step back stops. The headline there shows the page if `isPage` is set, the
-    /// caption of `fastForward` if that is set, and otherwise the caption of the step.
+    /// A place at which the command Step back stops. If `isPage` is set, the headline there shows
+    /// the lesson's page. If `fastForward` is set, it shows that fast-forward's caption. Otherwise
+    /// it shows the caption of the step.
     struct Stop {
         StoryPlace place;
         bool isPage = false;
@@ -30,11 +31,14 @@ public:
     /// Returns the 0-based index of the first page at or after `point`, if there is one.
     [[nodiscard]] std::optional<std::size_t> pageFrom(const BranchPoint &point) const;
     [[nodiscard]] bool hasPageAt(const BranchPoint &point) const;
-    /// True if the live run is currently at the page with the index `page`.
+    /// True if the live run rests at the page with the index `page`. That page must be the latest
+    /// one shown, and the lesson must be waiting for the user there or have ended there. In a trace
+    /// file, the lesson may also have ended later.
     [[nodiscard]] bool isLiveAt(std::size_t page) const;
     [[nodiscard]] bool isInFastForward(const BranchPoint &point) const;
-    /// Returns the lesson's fast-forwards and the point of `page`, for playing up to that page.
-    /// Without a page, playing continues to the end of the history.
+    /// Returns the pacing for playing the history up to the page with the index `page`: the
+    /// lesson's fast-forwards and that page's position. If `page` is empty, the pacing has no page
+    /// to stop at.
     [[nodiscard]] LessonPacing sceneTo(std::optional<std::size_t> page) const;
 
     /// Returns where Step back leads from the place `from`. `showsFastForward` is true if the

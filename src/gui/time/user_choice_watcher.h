@@ -18,8 +18,9 @@ public:
     explicit UserChoiceWatcher(QWidget *window);
 
 Q_SIGNALS:
-    /// Emitted when a choice begins, and again when it has ended and the chosen command was
-    /// triggered.
+    /// Emitted when a menu or another choice widget opens or closes. `isChoosing` is true while at
+    /// least one is open. After a close, the signal is deferred so that the chosen command is
+    /// triggered first.
     void choosingChanged(bool isChoosing);
 
 protected:

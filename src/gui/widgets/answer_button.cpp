@@ -14,7 +14,8 @@ AnswerButton::AnswerButton(const QString &words, bool isShort, QWidget *parent)
 {
     setObjectName(QStringLiteral("answerButton"));
     setCheckable(true);
-    setFocusPolicy(Qt::TabFocus); // A click must not take the focus from the stage.
+    // A click must not take the keyboard focus, for example from the drawing of the cluster.
+    setFocusPolicy(Qt::TabFocus);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
     setUpPlainLabel(m_label, "answerLabel");
     setWords(words);

@@ -72,8 +72,8 @@ void ExtensionRows::applyTo(RaftOptions &options) const
     options.compactAfter = static_cast<std::uint32_t>(m_compactAfterBox->value());
 }
 
-/// Emits changed() for the chosen read mode. Choosing leases also turns on check-quorum: a lease is
-/// safe only while no other leader can be elected, and check-quorum serves that purpose.
+/// Emits changed() for the chosen read mode. Choosing leases also turns on check-quorum. A lease is
+/// safe only if no other leader can be elected while it lasts, and relies on check-quorum for that.
 void ExtensionRows::handleReadModeChosen()
 {
     OptionsChange change;

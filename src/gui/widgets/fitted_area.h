@@ -11,7 +11,7 @@ class FittedArea : public QScrollArea {
 public:
     explicit FittedArea(QWidget *parent);
 
-    /// Returns the height of the content at this width, in pixels.
+    /// Returns the height that the content needs at the given `width`. Both are in pixels.
     [[nodiscard]] int contentHeight(int width) const;
     [[nodiscard]] QSize minimumSizeHint() const override { return {0, 0}; }
 

@@ -79,8 +79,8 @@ QString RowCopier::rowAsLine(const QModelIndex &row) const
         const QVariant whole = cell.data(kWholeRole);
         cells << (whole.isValid() ? whole : cell.data()).toString();
     }
-    // Escape quotes only for tables. A list of sentences is usually pasted into prose, where
-    // doubled quotes would be wrong.
+    // Escape quotation marks, as in CSV, only if the view is a table with several columns. The rows
+    // of a list are usually pasted into prose, where doubled quotation marks would be wrong.
     const bool isTable = m_columnRoles.isEmpty() && cells.size() > 1;
     for (QString &cell : cells) {
         cell = asCell(cell);

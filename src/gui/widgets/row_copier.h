@@ -20,9 +20,9 @@ public:
     /// The item role for a cell's full text, for models that display a shortened text.
     static constexpr int kWholeRole = Qt::UserRole + 100;
 
-    /// Adds the actions to `view`. If a list draws several values in one item, `columnRoles` names
-    /// the item role of each copied column. If `columnRoles` is empty, the model's columns are
-    /// copied.
+    /// Adds the actions to `view`. `columnRoles` is for a list that draws several values in one
+    /// item: each of these item roles becomes one copied column. If `columnRoles` is empty, the
+    /// model's columns are copied.
     explicit RowCopier(QAbstractItemView *view, QList<int> columnRoles = {});
 
     /// Returns the selected rows from top to bottom, or "" if no row is selected.
@@ -39,8 +39,8 @@ private:
     QList<int> m_columnRoles;
 };
 
-/// Converts a text to one spreadsheet cell: without tabs and line breaks, and escaped if it looks
-/// like a formula.
+/// Converts `text` to one spreadsheet cell. Replaces tabs and line breaks with spaces, and prepends
+/// an apostrophe if the text looks like a formula.
 [[nodiscard]] QString asCell(QString text);
 
 } // namespace flotilla

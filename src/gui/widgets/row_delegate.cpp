@@ -39,7 +39,7 @@ QColor colourOf(RowPart::Ink ink, const Theme &theme)
     return theme.ink;
 }
 
-/// Breaks a text into lines, also within a word that is too long for one.
+/// Breaks `text` into lines of `width` pixels. A word that is longer than a line is broken too.
 void breakLines(QTextLayout &text, qreal width, qreal lineHeight)
 {
     QTextOption option;
@@ -83,8 +83,8 @@ qreal RowDelegate::textWidthOf(const RowPart &part) const
     return advance;
 }
 
-/// Returns the width of `part` in pixels, including its padding. The last part of a line takes the
-/// remaining space instead.
+/// Returns the width of `part` in pixels, including its padding. This width is not used for the
+/// last part of a line, which takes the remaining space.
 qreal RowDelegate::partWidthOf(const RowPart &part) const
 {
     const qreal em = m_theme.readingSize();

@@ -22,7 +22,8 @@ struct RowPart {
     Ink ink = Ink::Plain;
     bool isBold = false;
     qreal minWidthEm = 0;
-    /// The maximum width. The last part of a line ignores it, and takes all the remaining space.
+    /// The maximum width of the part. It does not apply to the last part of a line, which takes all
+    /// the remaining space.
     qreal maxWidthEm = 100;
     Term term = {}; ///< The term to draw instead of `text`; 0 to draw the text.
     /// Draws a symbol instead of the text or the term, if set.
@@ -34,7 +35,8 @@ struct Row {
     std::vector<RowPart> firstLine;
     std::vector<RowPart> secondLine = {}; ///< Drawn below the first line.
     bool isFaint = false;
-    /// With Lines::Two, each of these parts gets its own line below the second line.
+    /// Extra lines below the second line, with one part each. Only RowDelegate::Lines::Two makes
+    /// room for them.
     std::vector<RowPart> further = {};
 };
 
@@ -44,8 +46,8 @@ class RowDelegate : public QStyledItemDelegate {
 public:
     /// A function that returns the content of the row at `index`.
     using RowBuilder = std::function<Row(const QModelIndex &index)>;
-    /// The number of lines per row. With Wrapped, the last part of the first line wraps onto as
-    /// many lines as it needs.
+    /// The number of lines per row. With Two, the lines of Row::further are added. With Wrapped,
+    /// the last part of the first line wraps onto as many lines as it needs.
     enum class Lines { One, Two, Wrapped };
 
     RowDelegate(Lines lines, RowBuilder buildRow, QObject *parent);

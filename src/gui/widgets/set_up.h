@@ -27,7 +27,8 @@ inline void setUpPlainLabel(QLabel *label, const char *name)
     label->setWordWrap(true);
 }
 
-/// Creates a tool button that triggers `command`, and is named after the command.
+/// Creates a tool button that triggers `command`. Its object name and accessible name are derived
+/// from the command.
 [[nodiscard]] inline QToolButton *commandButton(QAction *command, QWidget *parent)
 {
     auto *button = new QToolButton(parent);

@@ -12,9 +12,9 @@ namespace flotilla {
 
 namespace {
 
-/// A hidden child widget whose accessible name is the last announcement of its parent. Each source
-/// widget has its own Announcement, because a screen reader asks for the name some time after the
-/// event.
+/// A hidden widget whose accessible name holds the latest announcement of its parent widget. A
+/// screen reader fetches the name some time after it is notified. Each announcing widget therefore
+/// has its own Announcement, so that other widgets cannot overwrite the text meanwhile.
 class Announcement : public QWidget {
 public:
     explicit Announcement(QWidget *source) : QWidget(source) { hide(); }

@@ -8,18 +8,20 @@ class QWidget;
 namespace flotilla {
 
 /// Makes a screen reader say `words`, if `source` is visible. The announcement is deferred to the
-/// event loop, because a focus change would cut it off. Pending texts of the same source are spoken
-/// together.
+/// event loop, so that a focus change right after this call does not cut it off. Pending texts of
+/// the same source are spoken together.
 void announce(QWidget *source, const QString &words);
 
-/// Joins the non-empty `texts`, with punctuation between them so that a screen reader pauses.
+/// Joins the non-empty `texts`. Adds a full stop between two texts if the first ends in a letter or
+/// digit, so that a screen reader pauses.
 [[nodiscard]] QString spokenTogether(const QStringList &texts);
 
 /// Lets the Tab key focus `label`, so that a screen reader can read it again. Call this after
 /// QLabel::setTextInteractionFlags(), which resets the focus policy.
 void makeTabStop(QLabel *label);
 
-/// Sets the tab order to the order of `widgets`. The first widget keeps its position.
+/// Makes the Tab key visit `widgets` in the given order. The first widget keeps its place in the
+/// window's tab order, and the others follow it.
 void chainTabStops(const QList<QWidget *> &widgets);
 
 } // namespace flotilla
