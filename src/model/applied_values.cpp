@@ -21,9 +21,9 @@ std::optional<ServerValues> AppliedValues::of(const ClusterView &view, const Ser
     std::optional<CachedStore> state = findStoreToReplayFrom(*log, applied);
     if (const Log &committed = view.history.committed;
         !state && committed.has(applied) && log->mayHold(applied, committed.hashAt(applied))) {
-        // Fall back on the committed log, since the server's own log gives no starting point. A
-        // trace lacks the data of snapshots, and with a rule disabled, a snapshot can reach beyond
-        // the applied entries.
+        // The server's own log gives no state to replay from, so use the cluster's committed log.
+        // This happens for a trace, which lacks the data of snapshots. It also happens if a
+        // disabled Raft rule lets a snapshot reach beyond the applied entries.
         log = &committed;
         state = findStoreToReplayFrom(committed, applied);
     }
@@ -32,7 +32,8 @@ std::optional<ServerValues> AppliedValues::of(const ClusterView &view, const Ser
     for (std::size_t sinceMilestone = 0; state->applied < applied;) {
         state->applied = state->applied.next();
         apply(*state, log->at(state->applied));
-        // Each milestone copies the whole store, so a large store gets fewer milestones.
+        // Cache a copy of the store (a milestone) at regular intervals. Copying a large store is
+        // expensive, so the interval grows with the number of keys.
         if (++sinceMilestone >= std::max(kEntriesPerMilestone, state->values.store.all().size())) {
             addPeriodicStoreCopy({state->applied, log->hashAt(state->applied), state->values});
             sinceMilestone = 0;
@@ -43,8 +44,9 @@ std::optional<ServerValues> AppliedValues::of(const ClusterView &view, const Ser
     return state->values;
 }
 
-/// Returns the latest known state from which replaying `log` reaches the index `applied`: a cached
-/// state, the log's snapshot or the empty store. Returns nothing if there is no such state.
+/// Returns the latest known store from which replaying `log` reaches the index `applied`. The
+/// replay must be possible from the log's snapshot or from the empty store; otherwise returns
+/// nothing. A later cached store is preferred if it matches `log`.
 std::optional<AppliedValues::CachedStore> AppliedValues::findStoreToReplayFrom(const Log &log,
                                                                                Index applied) const
 {

@@ -22,8 +22,9 @@ struct ServerValues {
 /// store at regular intervals (milestones) make it cheap to go back in a long log.
 class AppliedValues {
 public:
-    /// Returns the key-value store of `server`. Returns nothing if the server is down or its values
-    /// are unknown, as for etcd and recorded programs, whose state machines are not Flotilla's.
+    /// Returns the key-value store of `server`. Returns nothing if the server is down, or if its
+    /// applied entries cannot be replayed. Also returns nothing for a run without a ledger, such as
+    /// etcd or a recorded program, because their state machines are not Flotilla's.
     [[nodiscard]] std::optional<ServerValues> of(const ClusterView &view, const ServerView &server);
 
 private:

@@ -2,7 +2,8 @@
 
 namespace flotilla {
 
-/// The source of an action. Only the story depends on it, so traces and recorded runs omit it.
+/// Who has caused an action. This affects how the story tells the action, but not what the servers
+/// do. So traces and recorded runs omit it.
 enum class Author { Script, Lesson, User, Autopilot };
 
 } // namespace flotilla

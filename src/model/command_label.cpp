@@ -20,8 +20,8 @@ std::string_view trimmedOfSpaces(std::string_view text)
     return text;
 }
 
-/// Splits `text` into words at spaces. A part in double quotes is one word, and loses its quotes.
-/// Returns nothing if a quote is not closed.
+/// Splits `text` into words at spaces. A word that begins with a double quote runs to the closing
+/// quote, and loses its quotes. Returns nothing if a quote is not closed.
 std::optional<std::vector<std::string>> splitQuotedWords(std::string_view text)
 {
     constexpr std::string_view kSpaces = " \t\r";
@@ -85,8 +85,9 @@ bool isPlainKey(std::string_view key)
     return true;
 }
 
-/// True for a key with separators, as other stores use them: `user:1`, `/config/port` or `a[0]`.
-/// False for a URL.
+/// True if `key` is a plain key apart from separators that other key-value stores use, as in
+/// `user:1`, `/config/port` or `a[0]`. It needs at least one separator, and must not look like a
+/// URL.
 bool isStructuredKey(std::string key)
 {
     const bool isAddress = key.find("//") != std::string::npos
@@ -134,7 +135,7 @@ bool looksLikeSentence(Call::Kind kind, const std::string &key, std::string_view
     return isNoKey || words > (kind == Call::Kind::Get ? 0 : 2);
 }
 
-/// Removes the first word from a text, and returns it.
+/// Removes the first word and the spaces after it from `text`, and returns the word.
 std::string takeFirstWord(std::string_view &text)
 {
     const std::string_view word = text.substr(0, text.find(' '));
@@ -218,7 +219,8 @@ std::optional<Call> callMeantBy(std::string_view text)
         return std::nullopt;
     if (respelt)
         return respelt;
-    // The call has too few or too many words. Suggest a valid call, with placeholders if necessary.
+    // The text begins with the verb of a call, but its arguments are not valid. Suggest a valid
+    // call, with placeholders if necessary.
     if (*kind == Call::Kind::Cas)
         return Call{*kind, key, "NEW", "OLD"};
     return Call{*kind, key, rest.empty() ? "VALUE" : std::string(rest), {}};

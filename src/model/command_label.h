@@ -14,19 +14,20 @@ namespace flotilla {
 /// commands keep their form.
 [[nodiscard]] std::string commandLabel(std::string_view command);
 
-/// Returns `command` for display, shortened by shortenedText(). A key-value call is shown in its
-/// short form. Other text is put in quotation marks, so that the text `"x=1"` differs from the call
-/// `x=1`. Returns "" if the command has only spaces.
+/// Returns `command` for display, shortened by shortenedText(). A key-value call is usually shown
+/// in its short form. Other text is put in quotation marks, so that the text `"x=1"` differs from
+/// the call `x=1`. Returns "" if the command has only spaces.
 [[nodiscard]] std::string shownCommand(std::string_view command,
                                        std::size_t maxCharacters = SentenceRoom::characters());
 
 /// Converts text that a user has typed to a command: `x=1` becomes `put x 1`, and `x+=a` becomes
-/// `append x a`. The key may contain only letters and digits of any script, `_`, `-` and `.`, so a
-/// URL or a formula is not converted. Other text is passed to typedCall().
+/// `append x a`. The key may contain letters and digits of most scripts, `_`, `-` and `.`, but no
+/// other ASCII characters. It must not begin with `-`. So a URL or `a+b=c` is not converted, and
+/// neither is `x==1`. Text that is not converted is passed to typedCall().
 [[nodiscard]] std::string typedCommand(std::string_view text);
 
-/// Parses `KEY=VALUE` as a put, and `KEY+=VALUE` as an append. Any key without spaces is accepted.
-/// Returns nothing for other text.
+/// Parses `KEY=VALUE` as a put, and `KEY+=VALUE` as an append. Returns nothing if `text` has no
+/// `=`, or if the key is empty or has a space in it.
 [[nodiscard]] std::optional<Call> parseAssignment(std::string_view text);
 
 /// Normalizes the quotes and spaces of a typed call, so that the key-value store can parse it:

@@ -10,7 +10,7 @@ bool isCommitted(const ClusterView &view, const ServerView &server, Index at)
     if (at == Index{} || at > log.lastIndex())
         return false;
     if (at < log.firstIndex() || at <= server.status.commitIndex)
-        return true; // Entries before firstIndex() are in a snapshot, so they are committed.
+        return true; // Entries before firstIndex() are in a snapshot, and count as committed.
     const std::uint64_t hash = log.hashAt(at);
     const Log &committed = view.history.committed;
     if (at <= committed.lastIndex() && committed.hashAt(at) == hash)
@@ -20,7 +20,8 @@ bool isCommitted(const ClusterView &view, const ServerView &server, Index at)
     };
     if (std::any_of(view.servers.begin(), view.servers.end(), knowsIt))
         return true;
-    // The other servers may have replaced that index by a snapshot. The ledger still has the entry.
+    // The servers that know of the commit may have compacted the entry into a snapshot. So compare
+    // the entry with the ledger's row for `at`.
     const auto row = view.history.ledger.row(at);
     return row && row->entry == log.at(at);
 }

@@ -4,8 +4,9 @@
 
 namespace flotilla {
 
-/// True if the entry at the index `at` in the log of `server` is committed. The server itself need
-/// not know that yet, and no crash changes the answer from true to false.
+/// True if `view` shows that the entry at the index `at` in the log of `server` is committed. The
+/// server itself need not know that yet. The view's history is consulted too, so a commit is not
+/// forgotten when a server crashes.
 [[nodiscard]] bool isCommitted(const ClusterView &view, const ServerView &server, Index at);
 
 /// Returns the highest committed index in the cluster, or 0 if nothing is committed.

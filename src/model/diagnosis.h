@@ -14,11 +14,12 @@ namespace flotilla {
 
 /// A location in the source code of a recorded program. Fields that are unknown are "".
 struct SourceCodeLocation {
-    /// File and line, such as "raft.go:212". For a critical section, this is the Unlock call.
+    /// File and line, such as "raft.go:212". If the location is a section of code that holds a
+    /// mutex (a critical section), this is the line of the Unlock call.
     std::string at;
     std::string lock;     ///< The file and line of the critical section's Lock call.
-    std::string function; ///< The name of the function that called Lock.
-    /// The callers of `function`, such as "replicate (raft.go:80), tick (raft.go:31)".
+    std::string function; ///< The function at this location, or the one that called Lock.
+    /// The calls that led here, such as "replicate (raft.go:80), tick (raft.go:31)".
     std::string callers = {};
 };
 
@@ -38,7 +39,7 @@ struct RecordedFinding {
         Safety,
         Progress,
         Setup, ///< A mistake in the code that was added to record the program.
-        Hint   ///< A suspicion that the recording can neither prove nor rule out.
+        Hint   ///< An unproven suspicion, or a deviation from a rule that seems harmless.
     };
 
     Kind kind = Kind::Hint;
@@ -48,21 +49,21 @@ struct RecordedFinding {
     /// The rule's section in the paper, such as "§5.4"; "" if there is no such section.
     std::string paperSection;
     std::string text;
-    /// Advice for the user: the usual cause, if the recording is consistent with that cause, or the
-    /// line of code to add.
+    /// Advice for the user, such as a line of code to add, or the usual cause of this kind of
+    /// problem. It may be "".
     std::string advice;
     std::string server;
     SourceCodeLocation place;
-    std::size_t step = 0; ///< The step of the recording at which the problem begins.
+    std::size_t step = 0; ///< The step of the recording at which the problem was found.
     std::string file;
     std::uint64_t line = 0; ///< The line number in `file`.
     Instant at;
-    std::size_t count = 1; ///< How often the problem occurred at `place`.
+    std::size_t count = 1; ///< How often the problem was counted. A set-up mistake counts once.
     std::vector<FindingDetail> details;
 
     // The following fields are set when the recording is imported.
     std::uint64_t seq = 0;
-    std::vector<FeedLine> events; ///< The last events before the finding, oldest first.
+    std::vector<FeedLine> events; ///< The last news about `server` before this, oldest first.
 
     /// True if the finding is certainly a bug in the recorded program.
     [[nodiscard]] bool isCertainProgramBug() const
@@ -82,12 +83,14 @@ struct FailureChain {
     };
 
     Certainty certainty = Certainty::Unknown;
-    /// The line of the test's output that reports the failure; "" if there is no such line.
+    /// The line of the test's output that most likely reports the failure; "" if the output is
+    /// blank.
     std::string failureOutputLine;
-    /// The chain of causes, from the failure backwards. Each text reads like "because ...".
+    /// The chain of causes, from the failure backwards. Each text reads like "because ..." or
+    /// "possibly because ...".
     std::vector<FindingDetail> causalSteps;
-    /// The last RPCs, followed by the final state of each server. The list is filled only if
-    /// `cause` is not Found, or if the program has crashed.
+    /// A selection of the last RPCs, followed by the final state of each server that has started.
+    /// The list is filled only if `certainty` is not Found, or if the program has crashed.
     std::vector<FindingDetail> lastRpcExchanges;
 };
 
@@ -96,28 +99,30 @@ struct Diagnosis {
     struct SkippedRule {
         std::string id;
         std::string rule;
-        /// What the recording lacks, such as "Apply". It is "" if the rule was skipped because of
-        /// an unrecorded variable or a mistake in the recording code.
+        /// What the rule needs and the recording lacks, such as "Apply" or "leaderCommit". It is
+        /// "" if the rule was skipped without naming what is missing.
         std::string missingRecordKind = {};
     };
 
     TestResult result = TestResult::Unknown;
-    /// The output of the test, if it has failed.
+    /// The test's output, as far as the recording contains it.
     std::string output;
-    /// Sentences that describe the cluster's state at the end of the recording.
+    /// Sentences that describe the cluster's state at the end of the test, before its shutdown.
+    /// If the recording has no events, they say that instead.
     std::string finalStateText;
     /// Why the test has failed; empty unless it has failed.
     std::optional<FailureChain> failure;
     /// The findings. The cause of the failure comes first, if one was identified. The others are
     /// sorted by severity, worst first.
     std::vector<RecordedFinding> findings;
-    /// The rules that could not be checked fully, because the recording lacks data that they need.
+    /// The rules that could not be checked fully, because their data is missing or unreliable.
     std::vector<SkippedRule> skippedRules;
 
     // The following fields are set when the recording is imported.
     /// The fields of each message as the program recorded them, indexed by message id.
     std::vector<std::string> messages;
-    std::vector<FeedLine> news; ///< The events except heartbeats, oldest first.
+    /// The events for which FeedLine::isNews() is true (so no heartbeats), oldest first.
+    std::vector<FeedLine> news;
 
     [[nodiscard]] bool hasCertainProgramBug() const
     {
@@ -137,7 +142,8 @@ struct Diagnosis {
             return failure->causalSteps.back().at;
         if (failure->lastRpcExchanges.empty())
             return std::nullopt;
-        // Go back one microsecond, because the test stops its servers at the time of the last row.
+        // The last item of `lastRpcExchanges` is at the end of the test, when it usually stops its
+        // servers. Return a time one microsecond earlier, when they are still running.
         return Instant{std::max<std::int64_t>(failure->lastRpcExchanges.back().at.micros - 1, 0)};
     }
 };

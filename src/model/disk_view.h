@@ -29,8 +29,8 @@ struct DiskOptions {
 struct DiskContent {
     Term currentTerm;
     std::optional<NodeId> votedFor;
-    /// The index up to which this copy matches the server's log. Entries that the server has
-    /// replaced since the save do not count.
+    /// The index up to which the log in this stage matches the log in the server's memory. Entries
+    /// that the server has replaced since the save do not count.
     Index lastIndex;
     Index snapshotIndex; ///< The last index in the snapshot; 0 if there is no snapshot.
 
@@ -76,7 +76,9 @@ struct FileDamage {
 /// The state of a server's virtual disk at one point in time.
 struct DiskView {
     DiskOptions options;
-    DiskContent saved;   ///< The result of the last completed save. It survives a crash.
+    /// The state that survives a crash of the server's process. This is usually the result of the
+    /// last completed save.
+    DiskContent saved;
     DiskContent flushed; ///< The state that has reached the disk. It also survives a power failure.
     std::optional<SaveInProgress> save;
     /// The time of the next flush; Instant::never() if the cache has nothing new.
@@ -89,8 +91,9 @@ struct DiskView {
     bool operator==(const DiskView &) const = default;
 };
 
-/// A shared pointer to an immutable DiskView. It is null for an undamaged disk that saves
-/// instantly, so a run without disk commands pays for only one pointer per server.
+/// A shared pointer to an immutable DiskView. It is null for the default disk, which is undamaged,
+/// saves instantly and has no write cache. So a run without disk commands needs only one pointer
+/// per server.
 class DiskRef {
 public:
     DiskRef() = default;

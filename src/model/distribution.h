@@ -9,8 +9,8 @@
 
 namespace flotilla {
 
-/// The duration of the same wait in each of many runs. An item is empty if the wait never ended in
-/// that run.
+/// One measured duration for each of many runs, such as the wait for a new leader. An item is empty
+/// if the wait never ended in that run.
 using Samples = std::vector<std::optional<Duration>>;
 
 /// Statistics over the durations that a wait took in many runs.
@@ -35,7 +35,8 @@ public:
     [[nodiscard]] std::optional<Duration> mean() const;
     [[nodiscard]] std::optional<Duration> longest() const;
     /// Returns a quantile: the time within which the wait ended in `perMille` thousandths of all
-    /// runs. Returns nothing if it ended in fewer runs than that.
+    /// runs. Returns nothing if the wait ended in too few runs, if there are no runs, or if
+    /// `perMille` is 0.
     [[nodiscard]] std::optional<Duration> within(std::size_t perMille) const;
 
 private:
@@ -44,7 +45,8 @@ private:
 };
 
 /// Returns round bin edges for a histogram that covers `shortest` to `longest`, with roughly
-/// `targetBarCount` bars. A very wide range gets logarithmic bins instead, however many that takes.
+/// `targetBarCount` bars. A very wide range usually gets logarithmic bins instead, however many
+/// that takes.
 [[nodiscard]] std::vector<Duration> histogramEdges(Duration shortest, Duration longest,
                                                    int targetBarCount);
 

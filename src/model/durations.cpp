@@ -15,7 +15,8 @@ namespace flotilla {
 
 namespace {
 
-/// Reads from the recorded states the waits of clients that end after `from`, and up to `to`.
+/// Returns the client waits that end after `from` and no later than `to`. They are read from the
+/// timeline's views, because the story does not store every wait.
 std::vector<AnsweredClientWait> waitsEndingBetween(const Timeline &timeline, Instant from,
                                                    Instant to)
 {
@@ -126,8 +127,9 @@ std::optional<Wait> waitForAnswer(const Timeline &timeline, std::uint64_t moment
         return statusIn(view).op == op && statusIn(view).open;
     });
     if (!sent.open || (end && statusIn(past.view(*end)).answered == sent.answered))
-        return std::nullopt;       // No command is open, or the client has given up.
-    if (cause == timeline.first()) // The command may be older than the timeline.
+        return std::nullopt; // No command is open, or the client has given up.
+    // The command may have been sent before the timeline's first moment.
+    if (cause == timeline.first())
         return std::nullopt;
     const Instant from = timeline.moment(cause).at;
     return Wait{client, cause, from, end,
@@ -162,7 +164,9 @@ OutageStatistics outagesBetween(const Timeline &timeline, Instant from, Instant 
     take({story.oldestOpenWaitStart(), Instant::never()});
     if (earlier == 0)
         return figures;
-    // The last wait before the range can hide shorter ones within it.
+    // The story omits waits that end shortly after a longer stored wait; see
+    // AnsweredClientWait::kOmissionWindow. The last stored wait before `from` may have hidden waits
+    // that end after `from`. Read them from the timeline if they could be the longest.
     const AnsweredClientWait &hiding = waits[earlier - 1];
     const Instant hiddenUntil = hiding.to + AnsweredClientWait::kOmissionWindow;
     if (from < hiddenUntil

@@ -12,15 +12,15 @@ namespace flotilla {
 /// rounded unless `isExact` is true.
 [[nodiscard]] std::string durationWords(Duration duration, bool isExact = false);
 
-/// True if a run with these traits shows when it has no working leader. False for a recorded
-/// program: its recording shows no cut links, so a leader seems to work until its successor has
-/// votes.
+/// True if the periods without a working leader can be determined for servers with these `traits`.
+/// False for a recorded program, because its recording does not show cut links. There, an isolated
+/// leader would seem to work until the next leader gets votes.
 [[nodiscard]] bool showsOutages(const ServerTraits &traits);
 
 /// A time range in which the cluster waits for a leader, or a client waits for an answer.
 struct Wait {
     NodeId client;           ///< The waiting client; NodeId{} if the cluster waits for a leader.
-    std::uint64_t cause = 0; ///< The moment at which the wait begins.
+    std::uint64_t cause = 0; ///< The number of the timeline's moment that begins the wait.
     Instant from;
     std::optional<std::uint64_t> end; ///< The moment that ends the wait; empty while it lasts.
     Duration length; ///< The total length, or the length so far if the wait has not ended.
@@ -29,16 +29,18 @@ struct Wait {
 };
 
 /// Returns the period without a working leader (model/working_leader.h) that contains `moment`. If
-/// a leader works at `moment`, returns the period just before that leader took over. Returns
-/// nothing if the timeline does not show the start of such a period.
+/// a leader works at `moment`, returns the period that ended when this leader took over. Returns
+/// nothing if there is no such period, if the timeline lacks its start, or if showsOutages() is
+/// false.
 [[nodiscard]] std::optional<Wait> waitForLeader(const Timeline &timeline, std::uint64_t moment);
-/// Returns a leader that stopped working without having crashed, for example because it was paused
-/// or cut off, and so left the cluster without a leader for some or all of `wait`. With other
-/// settings, that leader might have stayed in office. Returns nothing if there is no such leader.
+/// Returns a former leader whose loss left the cluster without a leader during some or all of
+/// `wait`. Only a leader that had not crashed counts, such as a paused or cut-off one. With other
+/// settings, it might have stayed in office. Returns nothing if the timeline shows no such leader.
 [[nodiscard]] std::optional<NodeId> uncrashedLostLeaderOf(const Timeline &timeline,
                                                           const Wait &wait);
 /// Returns the wait for the answer to the last command that `client` had sent by `moment`. Returns
-/// nothing if the client gave up, or if the timeline does not show when the command was sent.
+/// nothing if the client had sent no command, if it gave up on the command, or if the timeline does
+/// not show when the command was sent.
 [[nodiscard]] std::optional<Wait> waitForAnswer(const Timeline &timeline, std::uint64_t moment,
                                                 NodeId client);
 /// True if `timeline` also contains `wait`, which was found in another branch. If `wait` has not
@@ -49,7 +51,8 @@ struct Wait {
 struct OutageStatistics {
     Duration timeWithoutLeader; ///< The total time without a working leader.
     /// The longest client wait that overlaps the range. It counts from when the command was first
-    /// sent until the answer or the end of the range. Empty if no client has waited.
+    /// sent until the answer or the end of the range. Commands that a client has given up on
+    /// usually do not count. Empty if there is no such wait.
     std::optional<Duration> longestClientWait;
     bool isLongestWaitOngoing =
         false; ///< True if the longest wait had not ended by the end of the range.
@@ -57,7 +60,7 @@ struct OutageStatistics {
     bool operator==(const OutageStatistics &) const = default;
 };
 
-/// Returns the figures of the time range that begins at `from` and ends at `to`.
+/// Returns the outage statistics of `timeline` for the time range from `from` to `to`.
 [[nodiscard]] OutageStatistics outagesBetween(const Timeline &timeline, Instant from, Instant to);
 
 } // namespace flotilla

@@ -64,7 +64,8 @@ void parseOptionValue(std::optional<std::pair<Duration, Duration>> &range, std::
         range.emplace(*least, *most);
 }
 
-/// Parses a boolean or an enumerator, by comparing `text` with the text of each possible value.
+/// Parses a boolean or an enumerator, by comparing `text` with the valueText() of each possible
+/// value. Leaves `value` unchanged if none matches.
 template <typename Choice>
 void parseOptionValue(std::optional<Choice> &value, std::string_view text)
 {

@@ -1,7 +1,7 @@
 #pragma once
 
-// The text form of the options of the scenario commands `set` and `net`, as recorded runs and
-// traces contain them. Writing and reading both use the list in forEachValue().
+// Converts the options of the scenario commands `set` and `net` to and from text, in the form that
+// recorded runs and traces use. Both directions take the options' names from forEachValue().
 
 #include "model/action.h"
 #include "model/message_fields.h"
@@ -62,8 +62,8 @@ void forEachValue(Change &change, const Visit &visit)
 }
 
 /// Sets the option `name` in `change` by parsing `text`, which has the form that actionText()
-/// writes. An unknown name is ignored, and so is a value in another form. For a `rule.*` option,
-/// any text except "off" enables the rule.
+/// writes. An unknown name is ignored, and text in another form sets no value. An option `rule.*`
+/// switches a Raft rule: "off" disables the rule, and any other text enables it.
 void readOption(OptionsChange &change, std::string_view name, std::string_view text);
 void readOption(TraitsChange &change, std::string_view name, std::string_view text);
 

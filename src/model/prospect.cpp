@@ -30,10 +30,11 @@ public:
         }
     }
 
-    /// Returns the prospect of the cluster. Entries in flight can change who is electable, and by
-    /// which configuration. So the prediction is repeated under several assumptions: the entries
-    /// reach all receivers, one or none, and a leader does or does not append its next
-    /// configuration. If the results differ, the prospect is Uncertain.
+    /// Predicts whether the cluster can commit. Entries in flight can change who is electable, and
+    /// by which configuration. So the prediction is repeated, assuming that a sender's entries
+    /// reach all of the lagging servers, just one of them, or none. It is also repeated assuming
+    /// that a leader appends its next configuration. If the results differ, the prospect is
+    /// Uncertain.
     [[nodiscard]] Prospect predict() const
     {
         AssumedLogs logs = m_logs;
@@ -78,7 +79,9 @@ private:
     {
         const Configuration members = configurationOf(owner, m_cluster.servers);
         NodeSet candidates = members.allVoters();
-        // A server that loses its vote starts elections until it knows that this is committed.
+        // A server that was removed from the voters still starts elections until it knows that its
+        // removal is committed. So while the latest configuration is uncommitted, the voters of the
+        // previous one are candidates too. This applies to the built-in servers.
         if (const auto latest = owner.log.members();
             latest && latest->index > owner.status.commitIndex && owner.traits == ServerTraits{}) {
             const auto former = owner.log.membersAt(latest->index.previous());
@@ -88,8 +91,9 @@ private:
         return {endOf(owner.status.lastLogTerm, owner.status.lastLogIndex), members, candidates};
     }
 
-    /// Returns the running servers that lack entries of `sender` and would still accept them. The
-    /// sender may also be a crashed leader, whose entries can still be in flight.
+    /// Returns the running members that lack entries of `sender`, can receive its messages, and
+    /// have no higher term. The set is empty unless `sender` leads or may have led its current
+    /// term. A former leader counts because its entries can still be in flight after a crash.
     [[nodiscard]] NodeSet serversLaggingBehind(NodeId sender) const
     {
         const Status &status = server(sender).status;
@@ -115,9 +119,10 @@ private:
         return logs;
     }
 
-    /// Returns the next configuration that `leader` may append even though it cannot reach a
-    /// majority now. The acknowledgements of a joint configuration may already be in flight, and a
-    /// single-server change needs no acknowledgements.
+    /// Returns the configuration that `leader` may append next, to end a joint configuration or to
+    /// make a single-server change. Otherwise returns its current configuration. The leader may
+    /// append even if it reaches no majority now. The acknowledgements of a joint configuration may
+    /// already be in flight, and a single-server change can begin without any.
     [[nodiscard]] Configuration nextConfigurationOf(NodeId leader) const
     {
         const Configuration &members = m_logs.at(leader.value).members;
@@ -166,8 +171,9 @@ private:
         return own.candidates.contains(candidate) && isQuorum(candidate, own.members, willing);
     }
 
-    /// Returns the servers that adopt a higher term because `candidate`, which does not follow the
-    /// leader, starts elections. `followers` are the servers that do follow the leader.
+    /// Returns the servers that move to a higher term when `candidate` starts elections, including
+    /// the candidate. The set is empty if it starts none, or cannot win its pre-vote. `followers`
+    /// are the servers that still follow the leader; `candidate` is not among them.
     [[nodiscard]] NodeSet serversDisruptedBy(NodeId candidate, NodeSet followers,
                                              const AssumedLogs &logs) const
     {
@@ -186,7 +192,8 @@ private:
     }
 
     /// Returns `leader` and the servers that will keep following it, because its heartbeats keep
-    /// resetting their election timers. The set is empty if a higher term will reach the leader.
+    /// resetting their election timers. The set is empty if the leader will be deposed, because a
+    /// member that it exchanges messages with has or will get a higher term.
     [[nodiscard]] NodeSet lastingFollowersOf(NodeId leader, const AssumedLogs &logs) const
     {
         const auto peersOf = [&](NodeId id) {
@@ -245,7 +252,8 @@ private:
     {
         NodeSet workingLeaders;
         NodeSet lastingLeaders;
-        // These servers follow a leader that lacks a majority, so they start no election.
+        // `idleFollowers` collects the servers that keep following a leader without a majority. Its
+        // heartbeats keep them from starting an election.
         NodeSet idleFollowers;
         runningLeaders().forEach([&](NodeId leader) {
             const Configuration &members = logs.at(leader.value).members;

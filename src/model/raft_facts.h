@@ -69,8 +69,8 @@ struct Tally {
 };
 
 /// Counts `servers` against each set of voters in `members` that has to agree: one set normally,
-/// two in joint consensus. `disabledRules` are the rules that the counting server has turned off,
-/// which can lower the requirement.
+/// two in joint consensus. `disabledRules` are the Raft rules that are switched off at the server
+/// that counts. They can lower the majority, or leave out the old voters.
 [[nodiscard]] std::vector<Tally> talliesOf(const Configuration &members, NodeSet servers,
                                            RuleSet disabledRules = {});
 /// Returns the tally that lacks the most servers for its majority.
@@ -78,10 +78,11 @@ struct Tally {
 
 /// The values that decide a server's answer to a RequestVote.
 struct VoteDecisionInput {
-    std::int64_t term = 0;        ///< The term in the request.
-    LogEnd candidateLog;          ///< The end of the candidate's log, as stated in the request.
-    std::int64_t currentTerm = 0; ///< The voter's term before it handles the request.
-    /// True if the voter has voted for another candidate in `currentTerm`.
+    std::int64_t term = 0; ///< The term in the request.
+    LogEnd candidateLog;   ///< The end of the candidate's log, as stated in the request.
+    /// The voter's term, before or after it adopts the request's term.
+    std::int64_t currentTerm = 0;
+    /// True if the voter has given its vote in `currentTerm` to another server, or to itself.
     bool hasVotedForOther = false;
     LogEnd voterLog;
 };
@@ -94,7 +95,8 @@ struct VoteDecisionInput {
 [[nodiscard]] Verdict verdictOnVote(const Message &message, const Status &voter, const Log &log);
 
 /// Returns the result of the consistency check of an AppendEntries (§5.3): NoSuchEntry,
-/// TermMismatch, or Plain if it passes. An entry that a snapshot has replaced passes.
+/// TermMismatch, or Plain if it passes. The check also passes if the log has forgotten the term of
+/// the previous entry because of a snapshot.
 [[nodiscard]] Verdict verdictOnAppend(const AppendEntries &request, const Log &log);
 
 } // namespace flotilla

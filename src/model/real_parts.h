@@ -42,10 +42,12 @@ private:
 /// the run's trace or of exported pictures.
 struct RealParts {
     enum class Files {
-        None,    ///< There are no files: the servers are simulated, or belong to another program.
+        /// The run uses no database files, for example because its servers are simulated or belong
+        /// to another program.
+        None,
         Written, ///< The files are up to date.
         Locked,  ///< Another program has locked a file, so virtual time is stopped.
-        /// The files cannot be written. A run in the window continues in memory.
+        /// The files cannot be written. An interactive run then continues in memory.
         Unwritable,
     };
 
@@ -53,8 +55,8 @@ struct RealParts {
     /// The last index up to which leader_logs.db agrees with the run's ledger. Set only if `files`
     /// is Locked or Unwritable.
     Index lastIndexInLedgerFile;
-    /// The listening port of each server, or 0 while that port is closed. Empty if the run has no
-    /// sockets.
+    /// The listening port of each server, or 0 while that port is closed. Empty unless the run
+    /// uses the built-in servers with real sockets.
     std::vector<std::uint16_t> ports;
 
     [[nodiscard]] bool hasAllRows() const { return files == Files::Written; }

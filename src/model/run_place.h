@@ -11,28 +11,29 @@ namespace flotilla {
 /// An action of a run, and the point at which it happened.
 struct RecordedAction {
     Instant at;
-    /// The number of turns before the action at the time `at`, counted as in RunPlace.
+    /// The number of events (turns) at the time `at` that precede this action. If an earlier action
+    /// has the same time, only the events after that action count.
     std::uint64_t turnsFirst = 0;
     Action action;
 };
 /// All actions of a run, in order. Cheap to copy.
 using Recording = Series<RecordedAction>;
 
-/// A position in a run, between two turns or actions. It is identified by what has happened up to
-/// that position.
+/// A position in a run, between two events or actions. It is identified by counting the actions and
+/// events that precede it.
 struct RunPlace {
     std::size_t actions = 0; ///< The number of actions that have been applied.
     Instant at;
-    /// The number of turns at the time `at`. If there was an action at that time, only the turns
-    /// after the last action count.
+    /// The number of events (turns) that have already happened at the time `at`. If actions were
+    /// applied at that time, only the events after the latest of them count.
     std::uint64_t turnsFirst = 0;
     // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 takes the implied 0 for a pointer
     auto operator<=>(const RunPlace &) const = default;
 };
 
-/// Returns the last place at which the run had applied exactly `count` of its `actions`. That is
-/// the place just before the next action. If there is no next action, returns `end`, the run's
-/// current place.
+/// Returns the latest position at which the run had applied exactly `count` of its `actions`. That
+/// position is just before the next action. If there is no next action, returns `end`, the run's
+/// current position.
 [[nodiscard]] inline RunPlace lastPlaceWith(std::size_t count, const Recording &actions,
                                             const RunPlace &end)
 {

@@ -20,7 +20,7 @@ inline constexpr NodeId kVotedForNobody{};
 
 /// One log entry in a table of logs.
 struct Cell {
-    /// The entry's term; 0 if it is unknown because a snapshot has replaced the entry.
+    /// The entry's term; 0 for a hole, or if the term is unknown, for example after a snapshot.
     std::uint32_t term = 0;
     std::string command = {}; ///< Empty if the table gives no command.
     bool isHole = false;      ///< True if the table has no entry here, but has later entries.
@@ -104,7 +104,9 @@ struct CellPosition {
 struct Annotation {
     std::string headline = {};
     std::vector<std::pair<EntryKey, EntryFate>> fates = {};
-    /// The election result that each row's server could get: "can win", "1 of 5 votes" or "".
+    /// For each row, the best election result that its server could get, such as "can win" or "1 of
+    /// 5 votes". It is "" for a crashed server that cannot win. The list is empty if the situation
+    /// is impossible.
     std::vector<std::string> electionChanceLabels = {};
     /// The cells that make the situation impossible in Raft.
     std::vector<CellPosition> impossibleCells = {};

@@ -13,8 +13,9 @@ bool isRemovedFlight(const FlightState &flight)
     return flight.id == 0;
 }
 
-/// Returns the category of a message, as a number below 16. A MessageKind has up to two categories,
-/// which separate heartbeats from appends with entries, and refusals from successful replies.
+/// Returns the category of `flight`, as a number below 16. Each MessageKind has up to two
+/// categories. For AppendEntries, they separate heartbeats from requests with entries. For other
+/// kinds, the lowest bit of `bits` decides, such as voteGranted or success in a reply.
 unsigned flightCategoryOf(const FlightState &flight)
 {
     const bool isMarked =

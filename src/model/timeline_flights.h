@@ -37,19 +37,20 @@ struct FlightState {
     /// The arrival time; Instant::never() while the message is held until an action delivers it.
     Instant arrives = Instant::never();
     /// A 64-bit field: the round of an AppendEntries, the conflicting term of its reply, or the
-    /// number of a client's command.
+    /// number of the command that a ClientReply answers.
     std::uint64_t wide = 0;
     std::uint64_t lease = 0; ///< The `lease` field of an AppendEntries.
     std::uint32_t a = 0;
     std::uint32_t b = 0;
     std::uint32_t c = 0;
     std::uint32_t d = 0;
-    Duration delay; ///< The time by which actions have postponed the arrival.
+    Duration delay; ///< The total time by which the run's actions have postponed the arrival.
     /// The part of the flight time that had passed when the arrival was postponed; see arriveAt().
     Duration flown;
 
-    /// Changes the arrival time to `due`, and records how far the message has travelled by `now`,
-    /// so that its drawing does not jump. A held message counts as having reached its receiver.
+    /// Changes the arrival time to `due`. If this postpones the arrival, records how far the
+    /// message has travelled by `now`, so that its drawing does not jump back. A held message that
+    /// is released counts as having travelled the whole way.
     void arriveAt(Instant due, Instant now)
     {
         if (!due.isNever() && arrives.isNever()) {
@@ -62,7 +63,7 @@ struct FlightState {
     }
 };
 
-/// A block of messages that have been in flight for a long time. A block is immutable, so several
+/// A block of the older messages in flight, when there are many. A block is immutable, so several
 /// chunks of the timeline can share it.
 struct FlightBlock {
     /// The block's messages of one category (such as heartbeats or refusals) on one link.
@@ -96,7 +97,7 @@ public:
     /// Erases removed messages, rebuilds modified blocks, and packs surplus loose messages into new
     /// blocks. Returns the size of the newly built blocks in bytes.
     std::size_t settle();
-    /// Returns the blocks as of the last settle().
+    /// Returns the shared blocks. They lack the changes that were made since the last settle().
     [[nodiscard]] FlightBlocks blocks() const;
 
     /// Calls `visit` for each message, in the order of ids. The visitor may change or remove the
@@ -124,8 +125,9 @@ private:
 
     std::vector<BlockSlot> m_blockSlots;
     std::vector<FlightState> m_oldLooseFlights;
-    std::vector<std::uint32_t>
-        m_oldLooseFlightIds; ///< The id of each item in m_old, even if it was removed.
+    /// The id of each item in m_oldLooseFlights. It stays here when remove() sets the item's own id
+    /// to 0.
+    std::vector<std::uint32_t> m_oldLooseFlightIds;
     /// The newest messages. Their ids are consecutive, starting at m_firstRecentId.
     std::vector<FlightState> m_recentFlights;
     std::uint32_t m_firstRecentId = 1;

@@ -14,8 +14,9 @@ LedgerView::LedgerView(std::shared_ptr<const Timeline> timeline, std::uint32_t r
 
 Index LedgerView::lastIndex() const
 {
-    // Rows are in the order of their indexes, except where a leader has filled a gap later. So the
-    // highest index is searched for among the last rows.
+    // Rows are normally appended in the order of their indexes. But a leader may later add the rows
+    // of missing lower indexes, so the last row need not have the highest index. Therefore search
+    // the last kLongestGap rows.
     constexpr std::uint32_t kLongestGap = 256;
     Index last;
     for (std::uint32_t place = m_rowCount - std::min(m_rowCount, kLongestGap); place < m_rowCount;

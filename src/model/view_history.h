@@ -22,7 +22,8 @@ public:
     LedgerView(std::shared_ptr<const Timeline> timeline, std::uint32_t rows);
 
     [[nodiscard]] bool exists() const { return m_timeline != nullptr; }
-    /// Returns the highest index that has a row, or 0.
+    /// Returns the highest index that has a row, or 0 if there are no rows. Only the most recently
+    /// added rows are searched.
     [[nodiscard]] Index lastIndex() const;
     /// Returns the row of an index, if there is one.
     [[nodiscard]] std::optional<LedgerRow> row(Index at) const;
@@ -32,14 +33,14 @@ private:
     std::uint32_t m_rowCount = 0;
 };
 
-/// A client's last command, and the value of the reply that acknowledged it.
+/// The command that a client's last reply has acknowledged, and the value of that reply.
 struct ClientAnswer {
-    CommandPtr command; ///< Null if the last command has no answer.
+    CommandPtr command; ///< Null if there is no reply, or if it has acknowledged no command.
     std::string value;
     /// The time from first sending the command until the reply; 0 if it is unknown.
     Duration took = {};
-    /// The time that the command spent in the client's queue before it was sent; see
-    /// Timeline::timeInQueue().
+    /// The time that the command spent in the client's queue before it was sent; 0 if it is short
+    /// or unknown. See Timeline::timeInQueue().
     Duration timeQueued = {};
 
     bool operator==(const ClientAnswer &) const = default;
@@ -56,10 +57,11 @@ struct ClientQueue {
     bool operator==(const ClientQueue &) const = default;
 };
 
-/// Information about the run's past that its servers and clients may no longer have. It is filled
-/// in only for views that come from a Timeline.
+/// Information about the run's past that its servers and clients may no longer have. A Timeline
+/// fills it in for its views.
 struct ViewHistory {
-    /// The longest log prefix that any server has known to be committed.
+    /// The longest log prefix that any server has known to be committed. Empty if the timeline no
+    /// longer has the end of that prefix.
     Log committed;
     LedgerView ledger;
     NodeSet firstVoters; ///< The voters at the start of the run.

@@ -47,38 +47,40 @@ enum class ViolationKind {
     TermDecreased,        ///< Arguments: server, old term, new term.
     CommitIndexDecreased, ///< Arguments: server, old index, new index.
     // Found by Linearizability.
-    AnsweredOutOfOrder, ///< Arguments: client, quoted command, its index, index answered before.
-    /// Arguments: the key and its earlier value, or none at all if the key had no value.
-    /// Violation::calls has the calls.
+    /// Arguments: client, quoted command, the command's log index, and a log index that was already
+    /// acknowledged before the command was sent.
+    AnsweredOutOfOrder,
+    /// No order of the calls in Violation::calls explains their answers. Arguments: the key, and
+    /// its value before these calls. There are no arguments if that value is empty or unknown.
     NoOrderOfCalls,
     // Found by LedgerModel.
     LedgerRowDiffers,     ///< Arguments: index, term of the row, leader, term of its entry.
     LedgerRowOfOldLeader, ///< Arguments: leader, index, its term, highest term that has written.
     // Found by TraceChecker.
     VoteChanged,       ///< Arguments: server, earlier candidate, term, candidate.
-    VoteCleared,       ///< Arguments: server, earlier candidate, term.
+    VoteCleared,       ///< Arguments: as for VoteChanged; the last one is not used.
     EntriesLost,       ///< Arguments: server, last index, last index before.
     AppliedOutOfOrder, ///< Arguments: server, quoted command, index, index applied before.
     AppliedNotInLog,   ///< Arguments: server, quoted command, index.
     /// Arguments: server, quoted command, index, other server, its quoted command.
     AppliedOtherCommand,
-    // Found by a search, after the last fault.
+    // Found by a search for failing runs, which checks for progress after the last injected fault.
     NoLeader,
     LeaderDeposed,    ///< Arguments: term.
     ClientUnanswered, ///< Arguments: client, number of the command.
-    // The single argument of these kinds is a complete sentence.
+    // The first argument of each of the following kinds is a complete sentence.
     RuleBroken, ///< A recorded program broke the rule that Violation::property names.
     Other       ///< Any other sentence from or about a trace file. Keep this kind last.
 };
 
-/// A violation of a safety property (§5, Figure 3).
+/// A violation of a checked property, such as a safety property of Figure 3.
 struct Violation {
     std::string property;
     ViolationKind kind = ViolationKind::Other;
     std::vector<std::string> arguments = {};
     Instant at = {};
-    std::uint64_t seq = 0; ///< The sequence number of the violation's trace event.
-    /// The client calls that contradict each other, for a violation of linearizability.
+    std::uint64_t seq = 0; ///< The number of the trace event that states or reveals the violation.
+    /// The client calls that contradict each other, for the kind NoOrderOfCalls.
     std::vector<CalledSpan> calls = {};
     /// For the property "Commit on Majority": the index that was committed without a majority.
     Index committed = {};
@@ -88,8 +90,8 @@ struct Violation {
 struct Unchecked {
     enum class Cause {
         ChecksOff, ///< The checks were turned off (`invariants=off`).
-        /// A violation was not reported, because it was the direct effect of a disabled rule. The
-        /// subjects are servers.
+        /// A rule that ensures the property is disabled, so the resulting violations are not
+        /// reported. The subjects are servers.
         RuleOff,
         /// Too many calls overlapped to check linearizability. The subjects are keys, and `count`
         /// is the number of unchecked replies.
@@ -99,7 +101,8 @@ struct Unchecked {
         /// The data of a snapshot, or the entries that it replaced, are unknown. The subjects are
         /// servers.
         Snapshots,
-        MissingLedgerRows, ///< The trace lacks the ledger rows that its run began with.
+        /// The trace uses a ledger, but does not record which rows the ledger had at the start.
+        MissingLedgerRows,
         Unreadable ///< The rest of the trace cannot be read. The subject is the error message.
     };
     static constexpr std::size_t kMostNamed = kMaxServers;

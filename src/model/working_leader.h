@@ -23,11 +23,11 @@ using ServerOptions = std::span<const RaftOptions>;
 [[nodiscard]] bool canAct(const ServerView &server, ServerOptions options);
 /// Returns the servers that are up and not paused.
 [[nodiscard]] NodeSet runningAmong(const std::vector<ServerView> &servers);
-/// True if the link's loss rate is 100 %. The rate does not apply to messages that are delivered
-/// manually.
+/// True if the link's loss rate is 100 %. The simulator does not apply the rate to messages that
+/// are delivered manually.
 [[nodiscard]] bool losesAll(const LinkTable &links, NodeId from, NodeId to);
-/// True if messages can pass from `from` to `to`: the link is not cut, and does not lose every
-/// message.
+/// True if the link from `from` to `to` is not cut and its loss rate is below 100 %. The rate is
+/// ignored if messages are delivered manually.
 [[nodiscard]] bool carriesMessages(const LinkTable &links, NodeId from, NodeId to);
 /// Returns `server` and the running servers that its messages reach, even if their replies cannot
 /// get back.
@@ -51,9 +51,10 @@ using ServerOptions = std::span<const RaftOptions>;
 [[nodiscard]] Configuration configurationOf(const ServerView &server,
                                             const std::vector<ServerView> &servers);
 
-/// Returns the running leader that can exchange messages with a majority of running voters whose
-/// term is not higher than its own. Returns nullptr if there is no such leader. `options` supplies
-/// each server's disabled rules, which can change what counts as a majority; it may be empty.
+/// Returns a running leader that can exchange messages with a majority of its voters. Only running
+/// voters whose term is not higher than the leader's count. If several leaders qualify, the highest
+/// term wins; if none does, returns nullptr. `options` supplies each server's disabled Raft rules,
+/// which can change what counts as a majority; it may be empty.
 [[nodiscard]] const ServerView *connectedLeaderAmong(const std::vector<ServerView> &servers,
                                                      const LinkTable &links,
                                                      ServerOptions options = {});

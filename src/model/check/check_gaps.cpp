@@ -29,8 +29,9 @@ void CheckGaps::add(const CheckGaps &other)
 bool CheckGaps::excuses(const Violation &violation, const std::string &server,
                         RuleSet rulesOffAtServer, RuleSet rulesOffAnywhere)
 {
-    // A follower adopts its leader's commitIndex, whatever its own rules are. So for an index that
-    // was already excused, the disabled rules of all servers count.
+    // Normally a violation is excused only by a Raft rule that is disabled at `server`. But a
+    // follower copies its leader's commitIndex, and so repeats the leader's wrong commit. Up to the
+    // highest commit that was already excused, a rule disabled at any server therefore counts.
     const bool isPassedOn =
         violation.committed != Index{} && violation.committed <= m_highestExcusedCommit;
     if (!saysWhatIsBroken(violation.property, isPassedOn ? rulesOffAnywhere : rulesOffAtServer))

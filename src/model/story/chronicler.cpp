@@ -41,8 +41,8 @@ LeaderLoss lossOfLeader(const ServerView &former, ServerOptions options)
     return canAct(former, options) ? LeaderLoss::LostMajority : LeaderLoss::None;
 }
 
-/// Marks every commit of a turn as written to the ledger. A turn can have two commits: the joint
-/// configuration and the new configuration.
+/// Marks every commit in `facts` as written to the ledger. One turn can have two commits: that of a
+/// joint configuration, and that of the new configuration.
 void markAsInLedger(std::vector<StoryFact> &facts)
 {
     for (StoryFact &fact : facts)
@@ -124,9 +124,11 @@ void Chronicler::addBreach(NodeId id, const fact::RuleBreach &breach)
         m_turnFacts.pop_back();
 }
 
-/// Retries that already have a summary step get another one only for a new cause, or after many
-/// uncaptioned retries. Unless the cause is new, one summary step does not directly follow another.
-/// A client's summary step is an exception, because a waiting client matters more than elections.
+/// Continues the last summary step, opens a new one, or adds no fact. A new cause (see
+/// ElectionRounds::isNewCause()) gets a caption at once. Otherwise, retries that have a summary
+/// step get a second one only after kMostUncaptionedRounds uncaptioned tries. Two summary steps do
+/// not normally follow each other directly. A client's may, because a waiting client matters more
+/// than elections.
 void Chronicler::addFailedRetry(NodeId who, fact::FailedRetries failedRetries, bool hasSummaryStep)
 {
     constexpr std::uint32_t kMostUncaptionedRounds = 8;
@@ -231,8 +233,8 @@ void Chronicler::handleServerEvent(const Event &event)
     known = change.after;
 }
 
-/// Removes the captions of minor facts, such as learning of a commit, if the same turn has a more
-/// important fact.
+/// Removes the captions of minor facts, such as learning of a commit, if the same turn has a
+/// captioned main fact that is more important. A violation does not count as such a fact.
 void Chronicler::uncaptionMinorFacts()
 {
     const auto isMinor = [](const StoryFact &one) {
@@ -258,9 +260,10 @@ void Chronicler::uncaptionMinorFacts()
         addConcession(stepDown);
 }
 
-/// Adds a fact::Conceded for a candidate's `stepDown` that has lost its caption, so that the story
-/// still shows how the candidacy ends. This applies only if the leader's message also makes the
-/// candidate store, refuse or delete entries; the caption of that fact then says that it gives up.
+/// Adds a fact::Conceded for a candidate whose `stepDown` has lost its caption, so that the story
+/// still shows how the candidacy ends. The new fact is attached to the captioned fact in which that
+/// server stores, refuses or deletes entries, or installs a snapshot. Does nothing if there is no
+/// such fact, or if the message is forged.
 void Chronicler::addConcession(const StoryFact &stepDown)
 {
     const auto mainFact = std::ranges::find_if(m_turnFacts, [&](const StoryFact &one) {
@@ -275,8 +278,9 @@ void Chronicler::addConcession(const StoryFact &stepDown)
                             fact::Conceded{std::get<fact::Yielded>(stepDown.body).sender}});
 }
 
-/// Returns how much the captions of this turn may say. The usual reasons do not apply to a forged
-/// message, and general rules hold only for built-in servers with all rules enabled.
+/// Returns how much the captions of this turn may say. After a forged message they give no reason,
+/// because the usual reasons do not apply. They may state general rules of Raft only if the servers
+/// are the built-in ones, and no rule is disabled.
 StoryFact::CaptionDepth Chronicler::maxCaptionDepth() const
 {
     if (m_turn.isForged)
@@ -307,8 +311,9 @@ void Chronicler::trackWorkingLeader(std::uint64_t moment)
 
 void Chronicler::endTurn(std::uint64_t moment)
 {
-    // Sending a message can move a leader's nextIndex. The engine reports no event for sending to
-    // another server, unless it has a sink such as a trace.
+    // Copy each leader's nextIndex from the scene, because sending a message can change it without
+    // an event. The engine reports sends between servers only if it has an event sink, such as a
+    // trace.
     for (const ServerView &one : m_scene.servers)
         if (one.leads())
             m_statuses.at(one.id.value).nextIndex = one.status.nextIndex;

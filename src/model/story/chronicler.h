@@ -35,8 +35,8 @@ public:
         const LinkTable &links;
         const std::vector<RaftOptions> &options; ///< Indexed by server id.
         NodeSet firstVoters;
-        /// Returns the last log index that a server with persist=explicit has saved. The function
-        /// may be null.
+        /// Returns the last log index that a server has saved. It is called for servers with the
+        /// option persist=explicit, which save only on request. The function may be null.
         std::function<Index(NodeId)> lastSaved = {};
     };
 
@@ -81,15 +81,15 @@ private:
     };
     struct TrackedClient {
         NodeId lastAskedServer;
-        /// True from a redirect until the client sends its request again.
+        /// True from a redirect of the client's current request until it sends the next request.
         bool isPausingAfterRedirect = false;
         Instant commandSentAt = Instant::never();
         /// The number of commands in the client's queue. It is counted here, since a trace does not
         /// show the queue.
         std::size_t queuedCommands = 0;
     };
-    /// The leader whose message last restarted a follower's election timer, and the time of the
-    /// last restart.
+    /// The leader that a follower last heard from in its current term. `at` is when that message,
+    /// or a vote granted after it, restarted the follower's election timer.
     struct LeaderContact {
         NodeId leader;
         Instant at;
@@ -98,7 +98,7 @@ private:
     struct TurnState {
         NodeId redirectTarget;     ///< The leader named by a redirect that a client has received.
         NodeId transferringLeader; ///< The sender of a TimeoutNow that was received.
-        /// A client request that a leader has received, but neither appended nor redirected.
+        /// A client request that a built-in leader got, but neither appended nor redirected.
         MessagePtr unappendedRequest;
         /// True if the leader has already answered `unappendedRequest`.
         bool hasAnsweredRequest = false;
@@ -109,8 +109,8 @@ private:
         bool isForged = false;
         bool mayChangeLeader = false;
     };
-    /// The effects of a crash that is part of a power failure, or of file damage that is part of a
-    /// restart. They are kept until that power failure or restart is reported.
+    /// The effects of a failure that is reported together with a later event. A crash can be the
+    /// first part of a power failure, and file damage can be the first part of a restart.
     struct PendingFailureEffects {
         bool wasLeader = false;
         bool wasCandidate = false;
@@ -148,12 +148,12 @@ private:
     /// a write cache, and StoryMemory::assumptionsHold is set.
     [[nodiscard]] bool assumptionsHold() const;
     [[nodiscard]] bool isRuleOff(NodeId id, Rule rule) const;
-    /// Adds `breach` if its rule is off on the server `id`. Skips a breach that a forged message
-    /// has caused, and one that repeats the server's last breach in a turn with no other fact so
-    /// far.
+    /// Adds `breach` if its rule is disabled on the server `id`, unless a forged message has caused
+    /// it. A repetition of the server's last breach is added only if the turn already has another
+    /// fact.
     void addBreach(NodeId id, const fact::RuleBreach &breach);
-    /// Records another failed election round or client retry. `hasSummaryStep` is true if a summary
-    /// step (fact::FailedRetries) already covers these retries.
+    /// Reports another failed election round or client retry to a summary step
+    /// (fact::FailedRetries). `hasSummaryStep` is true if such a step already covers these retries.
     void addFailedRetry(NodeId who, fact::FailedRetries failedRetries, bool hasSummaryStep);
     [[nodiscard]] NodeId workingLeader() const { return m_builder.reigns().back().leader; }
     [[nodiscard]] NodeSet reachableFrom(NodeId id) const;
@@ -192,10 +192,11 @@ private:
     lostStateOf(const ServerEventContext &change) const;
     void recordLeadersLastCommand(const ServerView &leader);
     void recordLinkChanges();
-    /// Returns the running voters and leaders that can reach a majority of their own configuration.
+    /// Returns the running voters and leaders that can exchange messages with a majority. Each
+    /// server is judged by the configuration that it uses itself.
     [[nodiscard]] NodeSet serversWithMajority() const;
-    /// Predicts whether the cluster can commit. It requires true majorities, even if a disabled
-    /// rule lets servers settle for less.
+    /// Predicts whether the cluster can commit. The prediction assumes that full majorities are
+    /// needed, even if Rule::Majority or Rule::JointMajorities is disabled.
     [[nodiscard]] Prospect prospect() const;
     /// Returns the reason why no majority can work. Call it only if prospect() is CannotCommit.
     [[nodiscard]] fact::MajorityOutlook noMajorityOutlook() const;
@@ -242,8 +243,9 @@ private:
     void recordCommit(const ServerEventContext &change);
     [[nodiscard]] NodeSet serversCountedForCommit(const ServerEventContext &change,
                                                   const fact::Quorum &quorum) const;
-    /// Adds a fact::DeletedEntries if the event has deleted entries. Returns the first index at
-    /// which the log can have new entries.
+    /// Adds a fact::DeletedEntries if the event has deleted entries of the log from keepOldLog(),
+    /// unless it is an InstallSnapshot. Returns the first index at which the log can have new
+    /// entries.
     [[nodiscard]] Index recordDeletion(const ServerEventContext &change);
     void handleAppendEntries(const ServerEventContext &change, const AppendEntries &request,
                              Index firstNew);
@@ -277,9 +279,10 @@ private:
     void finishClientFacts();
     [[nodiscard]] fact::SentCommand::Obstacle obstacleBetween(NodeId client, NodeId to) const;
     [[nodiscard]] bool hasOpenCommand() const;
-    /// True if the current commands count as a long series, whose routine steps get no captions. In
-    /// a lesson and for the autopilot, a series of any length counts as long. `commands` is the
-    /// length of the series, not counting the commands that are still queued at clients.
+    /// True if the current commands count as a long series, whose routine steps get no captions. A
+    /// series becomes long when `commands` plus the commands queued at clients exceed
+    /// StoryMemory::kMostFullyCaptionedCommands. In a lesson and for the autopilot, a series of any
+    /// length counts as long.
     [[nodiscard]] bool isLongCommandSeries(std::size_t commands) const;
 
     Scene m_scene;
@@ -293,14 +296,16 @@ private:
     std::vector<RaftOptions>
         m_optionsBeforeAction; ///< The servers' options before this turn's action.
     std::optional<Log> m_logBeforeDeletion;
-    /// Null if there has been no action, or if its event did not carry it.
+    /// The most recent action. Null if this chronicler has seen no action, or if the what::Act
+    /// event had no Action object.
     std::shared_ptr<const Action> m_lastAction;
     Author m_nextActionAuthor = Author::Script;
     Instant m_lastActionAt = Instant::never();
     TurnState m_turn;
     std::vector<StoryFact> m_turnFacts;
-    /// Indexed by server id. A power failure first crashes all affected servers, and may take
-    /// several turns.
+    /// The failure effects that are not reported yet, indexed by server id. They are kept across
+    /// turns, because a power failure first crashes each affected server, which may take several
+    /// turns.
     std::array<PendingFailureEffects, kMaxServers> m_pendingFailureEffects;
 };
 

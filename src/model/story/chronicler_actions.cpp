@@ -14,8 +14,8 @@ bool isOneOf(const Action &action)
     return (std::holds_alternative<Acts>(action) || ...);
 }
 
-/// Returns the kind of fact::GenericAction for `action`. Returns nullopt if other facts describe
-/// the action's effects, as for a crash.
+/// Returns the kind of fact::GenericAction for `action`. Returns nullopt if the action needs no
+/// such fact. A crash, for example, is described by a fact::Health instead.
 std::optional<fact::GenericAction::Kind> kindOfAction(const Action &action)
 {
     using Kind = fact::GenericAction::Kind;
@@ -46,8 +46,9 @@ fact::GenericAction::MessageContent messageContentOf(const Message &message)
                                                              : MessageContent::Mixed;
 }
 
-/// Removes the options of `change` that would alter no item of `before`. Returns true if some
-/// options were removed and others remain.
+/// Removes each option of `change` that already has the requested value in all items of `before`.
+/// The option "invariants" is always kept. Returns true if some options were removed and others
+/// remain.
 template <typename Change, typename Settings>
 bool removeUnchangedOptions(Change &change, const std::vector<Settings> &before)
 {
@@ -101,7 +102,8 @@ void Chronicler::handleAction(const what::Act &event)
     }
 }
 
-/// Returns the voters that the current action asks for, or an empty set if it changes no voters.
+/// Returns the voters that the current action asks for, if it is a reconfiguration or promotes a
+/// learner. Otherwise returns an empty set.
 NodeSet Chronicler::requestedVoters() const
 {
     NodeSet voters;
@@ -137,9 +139,10 @@ void Chronicler::handleInjectedMessage(const Message &message)
         sent->to = message.to;
 }
 
-/// True if `acted` drops messages of the server that has just crashed, as part of that crash. This
-/// applies in a lesson, and when the user crashes a leader before it has sent a new entry. The
-/// window writes such a drop with message ids and without a receiver.
+/// True if `acted` counts as part of the crash in the last step, and so needs no caption. It must
+/// affect only messages of the crashed server. In a lesson, any such action counts. Otherwise it
+/// must look like the drop that the GUI adds when the user crashes a leader right after giving it a
+/// command: a drop of AppendEntries by id, without a receiver.
 bool Chronicler::isPartOfCrash(const fact::GenericAction &acted) const
 {
     const StoryMemory::LastStep &lastStep = memory().lastStep;
@@ -152,9 +155,9 @@ bool Chronicler::isPartOfCrash(const fact::GenericAction &acted) const
                                      + " type=AppendEntries id=");
 }
 
-/// True if an action gets a caption. The user's own actions normally do, unless another fact
-/// describes their effect. A script's actions get none if they only arrange the messages of another
-/// step.
+/// True if the action `acted` gets a caption. The user's own actions normally get one, unless
+/// another fact describes their effect. A script's action gets none if it has little to show, such
+/// as dropping a heartbeat, or if it only arranges the messages for another step.
 bool Chronicler::isWorthAStep(const fact::GenericAction &acted) const
 {
     const StoryMemory::LastStep &lastStep = memory().lastStep;

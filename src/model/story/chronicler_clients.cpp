@@ -6,8 +6,9 @@
 
 namespace flotilla {
 
-/// True if a client has an open command that can be answered: it has been sent to the working
-/// leader or to a server that forwards requests, and that server is reachable and running.
+/// True if some client waits for an answer from a server that can give it. That server must be
+/// running, and the client's messages must reach it. It must also be the working leader, unless the
+/// servers forward requests to their leader.
 bool Chronicler::hasOpenCommand() const
 {
     return std::ranges::any_of(m_scene.clients, [this](const ClientView &client) {
@@ -95,8 +96,9 @@ void Chronicler::handleSentRequest(const Message &message)
 }
 
 /// Records a client's retry. With a working leader, up to three retries get captions, since the
-/// next server may well answer. Without a leader all retries are alike, so only the first gets a
-/// caption. Further retries share a summary step.
+/// next server may well answer. Without a working leader all retries are alike, so at most the
+/// first gets a caption. Further retries share a summary step. `isExplainedByRedirect` is true if
+/// the retry follows a reply that named no leader; such a retry gets no caption of its own.
 void Chronicler::recordClientRetry(NodeId client, fact::SentCommand sent,
                                    bool isExplainedByRedirect)
 {
@@ -118,7 +120,8 @@ void Chronicler::recordClientRetry(NodeId client, fact::SentCommand sent,
                                             .reachableServers = runningAmong(m_scene.servers),
                                             .quorum = latestQuorum()};
     failedRetries.command = sent.command;
-    // The caption for TooFewRunning advises a restart, which does not help a paused server.
+    // Use NoMajority if a server is paused. The caption for TooFewRunning advises a restart, which
+    // would not help that server.
     if (failedRetries.cause == Cause::TooFewRunning
         && std::ranges::any_of(m_scene.servers, &ServerView::paused))
         failedRetries.cause = Cause::NoMajority;
@@ -195,8 +198,8 @@ void Chronicler::handleClientTraffic(const ServerEventContext &change)
         add(change.server.id, redirected);
 }
 
-/// Records a request that a leader has neither appended nor redirected. Such a request is a read,
-/// or a duplicate of an earlier command.
+/// Handles a request that a leader has neither appended nor redirected. Such a request is a read,
+/// or a duplicate of an earlier command. It gets no fact if the story has already covered it.
 void Chronicler::recordReadOrDuplicate(const Message &message)
 {
     using Method = fact::AcceptedRead::Method;
@@ -227,9 +230,9 @@ void Chronicler::recordReadOrDuplicate(const Message &message)
                                                                       : Rule::ConfirmRead});
 }
 
-/// Completes the facts about clients in this turn. For the autopilot's commands and those in a long
-/// series, it removes the captions of uneventful requests and answers, so that only the commit is
-/// shown.
+/// Completes the facts about clients in this turn. For the autopilot's commands and within a long
+/// series, it usually hides uneventful requests and answers, so that the story shows just the
+/// commit.
 void Chronicler::finishClientFacts()
 {
     bool hasNoObstacle = true;

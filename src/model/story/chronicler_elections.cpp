@@ -60,8 +60,9 @@ bool Chronicler::cannotGetReplies(const ServerView &leader) const
            && !quorum.isMetBy(reachableSupportersOf(leader, m_scene.servers, m_scene.links));
 }
 
-/// True while the majority has work to do: electing a leader, committing an entry or answering a
-/// client.
+/// True if a majority of the cluster has work to do. Without a working leader, that is so if a
+/// running voter can reach a majority, and so may hold an election. A working leader has work if an
+/// entry of its term is uncommitted, or if a client waits for its answer.
 bool Chronicler::hasMajorityPendingWork() const
 {
     if (!workingLeader().isServer())
@@ -89,7 +90,8 @@ void Chronicler::recordRoleChange(const ServerEventContext &change)
         return;
     m_turn.mayChangeLeader = true;
     const NodeId id = change.server.id;
-    // Other Raft implementations may change role and term in two separate events.
+    // A vote for itself also marks a server's new candidacy, because other Raft implementations may
+    // change role and term in two separate events.
     const bool isNewCandidacy =
         isNewTerm
         || (after.votedFor == id && memory().of(id).lastCandidacyTerm != after.currentTerm);
@@ -119,8 +121,8 @@ void Chronicler::trackLeaderContact(const ServerEventContext &change)
         contact.at = m_now;
 }
 
-/// Records that a leadership transfer has timed out. The leader aborts it without an event, so the
-/// fact is added when the leader receives its next message.
+/// Adds a fact if a built-in server's leadership transfer has timed out. The leader aborts the
+/// transfer without an event, so the timeout is noticed when the leader receives its next message.
 void Chronicler::checkTransferTimeout(const ServerEventContext &change)
 {
     const StoryMemory::Transfer &transfer = memory().transfer;
@@ -189,8 +191,8 @@ fact::FailedRetries Chronicler::splitVoteRetriesOf(const TermVotes &termVotes) c
             .hasEqualTimeouts = hasBuiltInServers() && rivals.size() > 1 && limits.size() == 1};
 }
 
-/// Returns the summary fact for a candidacy that repeats earlier failed elections. Returns nullopt
-/// if the candidacy is not such a repetition.
+/// Returns the fact for a summary step if `candidacy` is one more in a row of failed elections.
+/// Returns nullopt if no summary step should cover the candidacy.
 std::optional<fact::FailedRetries>
 Chronicler::failedRetriesOf(const ServerEventContext &change,
                             const fact::StartedElection &candidacy) const
@@ -233,7 +235,8 @@ Chronicler::cutOffRetriesOf(NodeId candidate, const fact::StartedElection &candi
         .reachesElectableServer = !(serversWithMajority() & candidacy.reachableServers).empty()};
 }
 
-/// Returns the reason why the election round before `candidacy` has produced no leader.
+/// Returns a summary fact whose cause says why the election round before `candidacy` has produced
+/// no leader. The cause is NoWinner if no more specific one is known.
 fact::FailedRetries Chronicler::whyLastRoundFailed(const ServerEventContext &change,
                                                    const fact::StartedElection &candidacy,
                                                    ElectionRounds rounds) const
@@ -262,7 +265,8 @@ fact::FailedRetries Chronicler::whyLastRoundFailed(const ServerEventContext &cha
                                                                 : Cause::NoWinner};
     if (lastNetworkDefeat.areMessagesHeld)
         return {Cause::MessagesHeld};
-    // On a slow network, the votes can be split before any refusal shows it.
+    // Report a split vote if no candidate could have won that term even with all remaining votes.
+    // On a slow network, the votes can be split although no refusal has shown it yet.
     const TermVotes &failed = memory().votesOf(lastNetworkDefeat.term);
     const auto couldWin = [&](NodeId one) {
         return quorumOf(server(one), server(one).status)
@@ -270,8 +274,8 @@ fact::FailedRetries Chronicler::whyLastRoundFailed(const ServerEventContext &cha
     };
     if (failed.winners.empty() && allServers().where(couldWin).empty())
         return splitVoteRetriesOf(failed);
-    // Voters that were down are not given as the cause, because these rounds began only with a
-    // later restart.
+    // Do not blame voters that were down. Usually they have restarted since, before the rounds that
+    // are summarised here began.
     if (!lastNetworkDefeat.downVoters.empty())
         return {Cause::NoWinner};
     const bool isLate = lastNetworkDefeat.reason == fact::NotElected::Reason::VotesLate;
@@ -279,15 +283,16 @@ fact::FailedRetries Chronicler::whyLastRoundFailed(const ServerEventContext &cha
             .term = lastNetworkDefeat.term};
 }
 
-/// Records a candidacy. A candidate that cannot reach a majority gets no caption while the majority
-/// has work to do, unless its timeout is forced or it can depose a leader.
+/// Records a candidacy. If the candidate cannot reach a majority, it gets no caption while the
+/// majority has work to do. It may still get one then if an action has forced its timeout, or
+/// if it can depose a leader.
 void Chronicler::recordCandidacy(const ServerEventContext &change)
 {
     const NodeId id = change.server.id;
     const fact::StartedElection candidacy = candidacyOf(change);
     const bool isCutOff = !candidacy.quorum.isMetBy(candidacy.reachableServers);
     const bool isForced = candidacy.cause == fact::StartedElection::Cause::Action;
-    // Even a candidate that cannot win deposes a leader that it reaches.
+    // Even a candidate that cannot win may depose a leader that it reaches.
     const bool reachesLeader =
         !candidacy.isPreVote
         && !candidacy.reachableServers.where([this](NodeId one) { return server(one).leads(); })
@@ -311,9 +316,9 @@ void Chronicler::recordCandidacy(const ServerEventContext &change)
         addFailedRetry(id, *repeat, rounds.hasSummaryStep);
 }
 
-/// Returns the rivals with which `candidate` has split the vote, or an empty set. The vote is split
-/// if the rivals got votes that the candidate needed, and no candidate can still win. It is not
-/// split if the servers that refused without voting for anyone would have been enough.
+/// Returns the rivals with which `candidate` has split the vote, or an empty set. A split has three
+/// conditions. The candidate would have won with the votes that went to rivals. It would not have
+/// won with just the servers that refused it and voted for nobody. And no candidate can still win.
 NodeSet Chronicler::splitVoteRivalsOf(NodeId candidate, const TermVotes &termVotes) const
 {
     const TermVotes::CandidateVotes &own = termVotes.of(candidate);
@@ -338,8 +343,9 @@ NodeSet Chronicler::splitVoteRivalsOf(NodeId candidate, const TermVotes &termVot
     });
 }
 
-/// True if `candidate` would have lost even without rivals, because voters that it needed have more
-/// up-to-date logs.
+/// True if `candidate` would lack a majority even without rivals. It is credited with the votes
+/// that went to rivals, except those of voters with more up-to-date logs. False if Rule::UpToDate
+/// is disabled on the candidate.
 bool Chronicler::wouldLoseByLogAnyway(NodeId candidate, const TermVotes &termVotes) const
 {
     const TermVotes::CandidateVotes &own = termVotes.of(candidate);
@@ -412,8 +418,9 @@ fact::NotElected Chronicler::defeatOf(const ServerEventContext &change) const
 }
 
 /// Sets the former leader and the time without a leader in `elected`, if the election ends such a
-/// time. Does nothing for a recording of another program, which does not show when a leader was cut
-/// off.
+/// time, and nothing was committed during it. Does nothing if there was no earlier leader. Also
+/// does nothing if the run does not show when a leader stops working, as for a watched cluster or a
+/// recording of another program.
 void Chronicler::fillInTimeWithoutLeader(NodeId winner, fact::Elected &elected) const
 {
     const Series<Reign> &reigns = m_builder.reigns();
@@ -461,8 +468,8 @@ void Chronicler::recordElectionWin(const ServerEventContext &change)
     const auto hasLast = [&](NodeId one) {
         return server(one).log.mayHold(last, log.hashAt(last));
     };
-    // If a running server has further entries, the risk that they are overwritten (Figure 8)
-    // matters more than the pending entry.
+    // hasPendingOlderEntry stays false if a running server has a longer log than the new leader.
+    // Those extra entries may be overwritten (Figure 8), which matters more to the reader.
     const auto hasMore = [last](const ServerView &one) {
         return one.up && one.log.lastIndex() > last;
     };
@@ -477,7 +484,8 @@ void Chronicler::recordElectionWin(const ServerEventContext &change)
     fillInTimeWithoutLeader(id, elected);
     const bool hasBreach = findInTurn<fact::RuleBreach>() != nullptr;
     add(id, elected);
-    // If a wrongly counted vote has decided the election, put its breach after the fact::Elected.
+    // A fact::RuleBreach from earlier in this turn means that a wrongly counted vote has decided
+    // the election. Move it after the fact::Elected, since a reason follows its main fact.
     if (hasBreach)
         std::iter_swap(m_turnFacts.end() - 1, m_turnFacts.end() - 2);
     else if (change.after.lastLogIndex > change.after.commitIndex)
@@ -499,14 +507,14 @@ void Chronicler::recordStepDown(const ServerEventContext &change)
         yielded.cause = Cause::Leader;
     else if (const auto *reply = change.message<RequestVoteReply>(); reply && reply->removed)
         yielded.cause = Cause::Removed;
-    // A leader that has missed commits may not know of a new member, so it cannot tell who is a
-    // non-member.
+    // Call the sender a non-member only if the leader knows of all commits. A leader that has
+    // missed some may not know that the sender was added to the cluster.
     yielded.isCausedByNonMember =
         yielded.wasLeader && hasBuiltInServers() && change.message<RequestVote>()
         && !m_turn.isForged && change.before.commitIndex >= memory().committed
         && isRemovedIn(change.server, yielded.sender) && server(yielded.sender).up;
     // A candidate that steps down for a RequestVote needs no caption, because its vote shows that
-    // it has given up. The exception is a candidate that was about to win.
+    // it has given up. A candidate that was about to win may still get one.
     const NodeSet granted = memory().votesOf(yielded.term).of(change.server.id).granted;
     const bool wasWinning = change.before.role == Role::Candidate
                             && quorumOf(change.server, change.before).isMetBy(granted);

@@ -9,8 +9,8 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the number of links that are up in `up` and cut in `cut`. Stores the ends of the first
-/// such link in `network`.
+/// Returns the number of links that are intact in the table `up`, but cut in the table `cut`. The
+/// two directions of a link count as one. Stores the ends of the first such link in `network`.
 std::uint32_t countLinks(const Names &names, const LinkTable &up, const LinkTable &cut,
                          fact::NetworkChange &network)
 {
@@ -44,7 +44,7 @@ bool isCommittedMember(NodeId id, const std::vector<ServerView> &servers, Index 
     return !known || known->configuration.members().contains(id);
 }
 
-/// Returns the state that a server has lost in two consecutive failures together.
+/// Combines what a server has lost in two consecutive failures. `now` is its status after both.
 std::optional<fact::LostState> combinedLostState(std::optional<fact::LostState> earlier,
                                                  const Status &now,
                                                  const std::optional<fact::LostState> &later)
@@ -62,8 +62,9 @@ std::optional<fact::LostState> combinedLostState(std::optional<fact::LostState> 
 
 } // namespace
 
-/// True if the event's server still counts as a member of the cluster. The configuration of a
-/// leader of an older term is ignored, since that leader may have missed the removal.
+/// True if the event's server still counts as a member of the cluster: it is the working leader, it
+/// is in the newest configuration, or its removal is not committed yet. A stale leader may have
+/// missed the removal, so the most up-to-date log is then used instead of that leader's.
 bool Chronicler::isMember(const ServerEventContext &change) const
 {
     const NodeId id = change.server.id;
@@ -114,7 +115,8 @@ std::optional<fact::LostState> Chronicler::lostStateOf(const ServerEventContext 
         return std::nullopt;
     fact::LostState lostState{Cause::Unsaved, after.lastLogIndex, after.currentTerm,
                               after.votedFor.value_or(NodeId{})};
-    // The saved log may also be longer, or end in a later term, if a deletion was not saved.
+    // Treat any change of the log's end as a loss, not only a shorter log. If a deletion was not
+    // saved, the log after the failure can be longer than before, or end in a later term.
     if (before.lastLogIndex != after.lastLogIndex || before.lastLogTerm != after.lastLogTerm)
         lostState.lostUpToIndex = before.lastLogIndex;
     if (after.currentTerm < before.currentTerm
@@ -165,8 +167,9 @@ bool Chronicler::recordHealthChange(const ServerEventContext &change)
         before.wasLeader || workingLeader() == id,
         before.wasCandidate || (*to == To::Crash && change.before.role == Role::Candidate),
         combinedLostState(before.lostState, change.after, lostStateOf(change))};
-    // A crash may be part of a power failure, and cutting off the end of a damaged file may be part
-    // of a restart. Report such a change together with that later event.
+    // A crash may be the first part of a power failure. Cutting off the end of a damaged file may
+    // be the first part of a restart. In both cases, keep the effects, and report them with the
+    // power failure or the restart.
     const bool isCrash = *to == To::Crash || *to == To::Stop;
     if ((isCrash && isCurrentActionOneOf<act::PowerFail>())
         || (*to == To::Damage && isCurrentActionOneOf<act::Restart>()
@@ -246,13 +249,13 @@ void Chronicler::recordMajorityOutlook()
         return;
     const Prospect future = prospect();
     fact::MajorityOutlook outlook{State::Uncertain, runningAmong(m_scene.servers), latestQuorum()};
-    // Even an uncertain outlook is recorded after a health change, to keep the caption from
-    // claiming that a majority can go on.
+    // After a health change, record even an uncertain outlook. Without any outlook, the caption of
+    // a crash may claim "A majority can go on."
     bool isWorthReporting = health != nullptr;
     if (future == Prospect::CannotCommit) {
         outlook = noMajorityOutlook();
-        // After a change of links, report the missing majority only if that is new, or if a repair
-        // was not enough.
+        // If only links have changed, report the missing majority in two cases: there was a
+        // majority before, or links were healed and that was not enough.
         isWorthReporting = isWorthReporting || !memory().lacksMajority
                            || (network != nullptr && network->healedLinkCount > 0);
     } else if (future == Prospect::CanCommit) {
@@ -262,8 +265,8 @@ void Chronicler::recordMajorityOutlook()
     }
     if (!isWorthReporting)
         return;
-    // Insert the outlook after its cause. In a trace, this turn may include later facts with the
-    // same timestamp.
+    // Insert the outlook right after the fault, repair or action that has caused it, not at the
+    // end. When a trace is read, the turn may include later facts with the same timestamp.
     const auto last =
         std::ranges::find_if(m_turnFacts.rbegin(), m_turnFacts.rend(), [](const StoryFact &one) {
             return one.as<fact::Health>() || one.as<fact::NetworkChange>()
@@ -284,8 +287,9 @@ void Chronicler::recordLinkChanges()
     ClusterView view;
     view.servers = m_scene.servers;
     view.members = readMembers(view.servers, m_scene.firstVoters);
-    // Servers may disagree about the members, so list every server that is up or may still be a
-    // member.
+    // Servers may disagree about the members. So the sides of the partition should include every
+    // server that is up or may still be a member. partitionOf() sees them if they are listed as
+    // learners.
     const NodeSet named = allServers().where([this](NodeId id) {
         return server(id).up || isCommittedMember(id, m_scene.servers, memory().committed);
     });

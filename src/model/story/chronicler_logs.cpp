@@ -44,8 +44,8 @@ Index lastCommandIn(const ServerView &server, Index from, Index to)
     return {};
 }
 
-/// Returns the entry that a caption names for the commit of the entries from `from` to `to`. It
-/// prefers the last command.
+/// Returns the entry by which a caption refers to the commit of the entries `from` to `to`. That is
+/// the last command in this range, if it has one.
 fact::EntrySummary entryNamingCommit(const ServerView &leader, Index from, Index to)
 {
     if (const Index command = lastCommandIn(leader, from, to); command != Index{})
@@ -67,10 +67,12 @@ NodeSet votersBefore(const Log &log, Index at, NodeSet first)
     return members->index < at ? members->configuration.voters : NodeSet();
 }
 
-/// The number of entries to search for a duplicate of a command. A client retries soon, if at all.
+/// The maximum number of entries to search for a duplicate of a command. A client usually retries
+/// soon, so a duplicate tends to be close to the original.
 constexpr std::size_t kMostCopyDistance = 1024;
 
 /// Returns the first index from `from` to `to` that has the same client command as `entry`, or 0.
+/// The search ends kMostCopyDistance entries after `from`.
 Index indexOfSameCommand(const ServerView &server, Index from, Index to, const Entry &entry)
 {
     for (Index at = from; entry.fromClient() && at <= std::min(to, from.plus(kMostCopyDistance));
@@ -116,7 +118,8 @@ void Chronicler::handleLeaderEvent(const ServerEventContext &change)
 void Chronicler::recordAppend(const ServerEventContext &change, Index at)
 {
     const ServerView &leader = change.server;
-    // Of etcd's housekeeping entries, only the commit gets a caption.
+    // Record nothing when etcd appends a housekeeping entry. Such an entry gets a caption only when
+    // it is committed.
     if (holdsHousekeepingAt(leader, at))
         return;
     const Entry &entry = leader.log.at(at);
@@ -149,8 +152,8 @@ void Chronicler::recordAppend(const ServerEventContext &change, Index at)
 }
 
 /// Returns the voters whose copies the leader has counted for its new commitIndex, or an empty set
-/// if the run does not show them. A leader counts its own copy only once it is saved (dissertation,
-/// 10.2.1).
+/// if the run does not show them. A leader may commit before it has saved the entry itself
+/// (dissertation, 10.2.1); it is then left out.
 NodeSet Chronicler::serversCountedForCommit(const ServerEventContext &change,
                                             const fact::Quorum &quorum) const
 {
@@ -288,8 +291,9 @@ void Chronicler::handleAppendEntries(const ServerEventContext &change, const App
                                 fact::EntrySummary::of(log, at)});
 }
 
-/// Records that an AppendEntries with entries from the working leader was lost, or dropped by an
-/// action. Only the first drop of an entry is recorded for each follower.
+/// Records that new entries from the working leader were lost, or dropped by an action. Skips
+/// entries whose drop is already recorded for that follower. Applies only to the built-in servers.
+/// Does nothing while only commits get captions.
 void Chronicler::recordDroppedEntries(const what::Drop &drop)
 {
     const Message &message = *drop.message;
@@ -315,8 +319,9 @@ void Chronicler::recordIfFromFormerLeader(const ServerEventContext &change, std:
         add(change.server.id, fact::FromFormerLeader{sender.id, term});
 }
 
-/// Records that a server refuses an AppendEntries. The leader resends the message until the refusal
-/// arrives, so a repetition of the last refusal is left out.
+/// Records that a server refuses an AppendEntries. A repetition of its last refusal is left out,
+/// because the leader resends the message until the refusal arrives. A refusal for a stale term is
+/// recorded only if the sender still acts as leader of that term.
 void Chronicler::recordAppendEntriesRefusal(const ServerEventContext &change,
                                             const AppendEntries &request)
 {
@@ -361,8 +366,9 @@ void Chronicler::recordStoredEntries(const ServerEventContext &change, const App
                                   isUncommittedOlderTerm, isSaving},
                    matchesLeaderLog || !hasDeleted);
     }
-    // A copy that is stored after the commit gets no caption. Neither does a copy of the no-op,
-    // which is shown when it is committed.
+    // Record nothing for routine entries from the working leader: while only commits get captions,
+    // if the entries are already committed, or for a lone no-op. The no-op is shown when it is
+    // committed.
     if (works
         && (memory().captionsOnlyCommits() || last <= memory().committed
             || (last == firstNew && log.has(last) && !log.at(last).command)))

@@ -6,8 +6,9 @@
 
 namespace flotilla {
 
-/// Checks whether a disabled rule has caused an election timeout. `lastLeader` is the leader from
-/// which the server has received messages in its term, or NodeId{}.
+/// Adds a fact::RuleBreach if a disabled rule may explain why the election timer of the server `id`
+/// has expired. `lastLeader` is the leader that this server last heard from in its term, or
+/// NodeId{}.
 void Chronicler::checkCandidacyRules(NodeId id, const fact::StartedElection &candidacy,
                                      NodeId lastLeader)
 {

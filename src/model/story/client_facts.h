@@ -23,10 +23,11 @@ struct SentCommand {
     NodeId to = {};
     Cause cause = {};
     Obstacle obstacle = {};
-    /// For a retry, the server that `cause` refers to: it did not answer, it knew no leader, or a
-    /// redirect has named it although the client had already tried it.
+    /// For a retry, the server that gave no answer or knew no leader. For Cause::NamedLeaderTried,
+    /// it is instead the leader that a redirect has named, and that the client has already tried.
     NodeId triedServer = {};
-    bool isAutopilotCommand = false; ///< True if the autopilot has issued the command.
+    /// True if an action of the autopilot has directly caused this sending; false for a retry.
+    bool isAutopilotCommand = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -104,11 +105,12 @@ struct Answered {
     Kind result = {};
     Excerpt value = {};    ///< The value that a read has returned.
     Duration latency = {}; ///< The time from first sending the command to its result; 0 if unknown.
-    /// True if a client is still waiting for the answer to another command, and has sent that
-    /// command to a server that can answer it.
+    /// True if some client is still waiting for the answer to another command. A command counts
+    /// only if it was sent to a server that can answer it.
     bool hasMoreCommands = false;
     std::uint64_t op = 0; ///< The command's serial number.
-    /// True if the command is part of a long series, whose routine steps get no captions.
+    /// True if the command counts as part of a long series (see Chronicler::isLongCommandSeries()).
+    /// While more commands follow, the routine steps of such a series get no captions.
     bool isInLongSeries = false;
 
     static void fields(auto &it, auto &&visit)

@@ -19,13 +19,16 @@ struct StartedElection {
     Term term = {}; ///< The term of the election; for a pre-vote, the term that it asks about.
     bool isPreVote = false;
     Cause cause = {};
-    /// The leader that has transferred its leadership to the candidate, or a leader that is still
-    /// running although the candidate has timed out. Otherwise NodeId{}.
+    /// For Cause::Transfer, the leader that hands over to the candidate. If
+    /// `timeSinceLeaderContact` is known, the candidate's last leader, provided that it still leads
+    /// and can act. Otherwise NodeId{}.
     NodeId leader = {};
-    /// The time since the candidate last heard from its leader, or since it granted a vote after
-    /// that; 0 if unknown.
+    /// The time since a leader's message, or a vote granted after it, last restarted the
+    /// candidate's election timer. 0 if that is unknown, or if `cause` is not Cause::Timer.
     Duration timeSinceLeaderContact = {};
-    bool followsSplitVote = false; ///< True if the previous term has ended in a split vote.
+    /// True if the candidate's previous term had a split vote, and the new term has no winner yet.
+    /// A split does not count if its candidates would have lost anyway because of their logs.
+    bool followsSplitVote = false;
     /// The candidate and the running servers with which it can exchange messages.
     NodeSet reachableServers = {};
     Quorum quorum = {};
@@ -72,10 +75,11 @@ struct NotElected {
     /// The servers that `reason` refers to: the rival candidates, the servers that refused their
     /// vote, or the servers whose request or vote was dropped.
     NodeSet responsibleServers = {};
-    /// True if the candidate is not in the configuration of the term's leader.
+    /// True if the term's winner still leads, and its configuration does not include the candidate.
+    /// Set only for the built-in servers.
     bool isNonMember = false;
-    /// For Reason::VotesDropped: the voters whose votes were missing because they were down. If
-    /// this is empty, the network has dropped a request or a vote.
+    /// For Reason::VotesDropped: the voters that were down, if their absence explains the defeat.
+    /// Empty if the defeat is blamed on the network, which has dropped a request or a vote.
     NodeSet downVoters = {};
     /// For Reason::VotesLate: true if messages are held for manual delivery.
     bool areMessagesHeld = false;
@@ -126,10 +130,12 @@ struct Voted {
     Term term = {};
     bool isPreVote = false;
     Answer answer = {};
-    bool matchesFigure2 = false;     ///< True if the rules of Figure 2 give the same answer.
-    bool isSavedBeforeReply = false; ///< True if the server saves a vote to disk before it replies.
-    Term currentTerm = {};           ///< The voter's term before it handled the request.
-    /// The voter's earlier vote in the request's term; NodeId{} if it had not voted.
+    bool matchesFigure2 = false; ///< True if Figure 2 is known to give the same answer.
+    /// True if the server is known to save a vote to disk before it replies.
+    bool isSavedBeforeReply = false;
+    Term currentTerm = {}; ///< The voter's term before it handled the request.
+    /// The voter's earlier vote in the request's term; NodeId{} if it had not voted, or if it was
+    /// in another term.
     NodeId votedFor = {};
     Index lastLogIndex = {};
     Term lastLogTerm = {};
@@ -158,28 +164,35 @@ struct Elected {
     static constexpr const char *kName = "elected";
 
     Term term = {};
-    /// The servers whose votes the winner has counted; empty if the run does not show all of them.
+    /// The servers whose votes the winner has counted. Usually empty if the run shows too few.
     NodeSet countedServers = {};
     Quorum quorum = {};
     bool appendsNoop = false;
-    /// The previous working leader. NodeId{} if there was none, or if the run does not show that
-    /// this election ends a time without a working leader.
+    /// The previous working leader, if this election is known to end a time without a working
+    /// leader. Otherwise NodeId{}.
     NodeId formerLeader = {};
-    /// Why `formerLeader` stopped working. None if that server is the winner, or if it has failed,
-    /// resumed or won again since then.
+    /// Why `formerLeader` stopped working. LeaderLoss::None if that server is the winner. Also None
+    /// if the reason is outdated, because the server has since failed, resumed or won again.
     LeaderLoss formerLeaderLoss = {};
     Duration timeWithoutLeader = {};
-    NodeSet staleLeaders = {};    ///< The servers that still act as leaders of earlier terms.
-    bool assumptionsHold = false; ///< True if Raft's assumptions have held so far in this run.
-    /// True if the new leader cannot exchange messages with a majority that accepts its term.
+    /// The running servers that still act as leaders of earlier terms. Set only for the built-in
+    /// servers.
+    NodeSet staleLeaders = {};
+    /// True if Raft's guarantees are known to apply (see Chronicler::assumptionsHold()).
+    bool assumptionsHold = false;
+    /// True if the new leader cannot exchange messages with a majority that accepts its term. Set
+    /// only for the built-in servers.
     bool lacksMajority = false;
-    /// The learners in the leader's configuration. A new leader does not promote them.
+    /// The learners in the leader's configuration, which a new leader does not promote. Set only
+    /// for the built-in servers, and not during joint consensus.
     NodeSet learners = {};
-    /// True if elections have failed so often that the votes of this one got no caption.
+    /// True if this election follows so many failed rounds that its votes got no caption (see
+    /// ElectionRounds::areSummarised()).
     bool followsSummarisedElections = false;
-    /// True if the leader's last entry is from an older term, is beyond its commitIndex and is
-    /// stored on a majority, but the leader appends no no-op that would commit it. False if a
-    /// running server has a longer log.
+    /// True if the caption may explain why the leader cannot commit its last entry yet. That entry
+    /// is then from an older term and stored on a majority, and the leader appends no no-op.
+    /// Chronicler::recordElectionWin() has further conditions; for example, no running server may
+    /// have a longer log.
     bool hasPendingOlderEntry = false;
     /// True if `hasPendingOlderEntry` is set, and an earlier leader has committed that entry.
     bool isOlderEntryCommitted = false;
@@ -221,8 +234,8 @@ struct Yielded {
     Cause cause = {};
     /// The sender of the message that caused the step-down; NodeId{} if there was no message.
     NodeId sender = {};
-    /// True if a leader steps down because of a RequestVote from a server that was removed from the
-    /// cluster.
+    /// True if a leader is known to step down because of a RequestVote from a removed server that
+    /// is still up. Set only for the built-in servers.
     bool isCausedByNonMember = false;
 
     static void fields(auto &it, auto &&visit)
@@ -236,8 +249,8 @@ struct Yielded {
     }
 };
 
-/// A candidate becomes a follower because of a leader's message. The same message also causes the
-/// main fact of the step, such as storing entries.
+/// A candidate becomes a follower because of a leader's message. This fact supports the main fact
+/// of its step, which says what else the message has caused, such as storing entries.
 struct Conceded {
     static constexpr const char *kName = "concede";
 
@@ -260,8 +273,7 @@ struct StartedTransfer {
     }
 };
 
-/// A leader aborts a membership change or a leadership transfer, because another server has not
-/// responded in time.
+/// A leader aborts a membership change or a leadership transfer after a timeout.
 struct AbortedChangeOrTransfer {
     static constexpr const char *kName = "giveUp";
 

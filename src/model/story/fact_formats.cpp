@@ -114,8 +114,9 @@ void makeBody(FactBody &body, std::size_t kind, std::index_sequence<kinds...>)
     ((kind == kinds ? void(body.emplace<kinds>()) : void()), ...);
 }
 
-/// Returns the first 20 characters of a command or value, keeping its quotes. Programs that read
-/// the JSON compare exactly that many.
+/// Returns the first 20 characters of a command or value, with an ellipsis if it has more. If
+/// `mayHaveQuotes` is set, surrounding quotes are kept and not counted. Programs that read the JSON
+/// rely on exactly this length.
 std::string beginningForJson(std::string_view shown, bool mayHaveQuotes)
 {
     constexpr std::size_t kCharacters = 20;

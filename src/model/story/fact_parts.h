@@ -14,8 +14,9 @@ namespace flotilla::fact {
 /// The voters among which a server looks for a majority.
 struct Quorum {
     NodeSet voters;
-    NodeSet newVoters; ///< The new voters during joint consensus; otherwise empty.
-    /// True if Rule::Majority is off, so that half of the voters suffice.
+    NodeSet newVoters; ///< The new voters if joint consensus needs two majorities; otherwise empty.
+    /// True if one voter less than a majority counts as enough, because Rule::Majority is off.
+    /// At least one voter is still needed.
     bool halfSuffices = false;
 
     [[nodiscard]] static Quorum of(const Configuration &members, RuleSet off);
@@ -36,13 +37,14 @@ struct Quorum {
 struct Excerpt {
     /// The text as shownCommand() or shortenedText() has cut it to kShownCharacters.
     std::string text = {};
-    CommandPtr fullText = {}; ///< The unshortened text; null if `text` is complete.
+    CommandPtr fullText = {}; ///< The unshortened text; null if `text` has no ellipsis.
 
     [[nodiscard]] static Excerpt ofCommand(const CommandPtr &command);
     [[nodiscard]] static Excerpt ofValue(const std::string &value);
-    /// Returns the text formatted as a command, at the length that the current SentenceRoom allows.
+    /// Returns the text formatted as a command. A long text is cut to the limit that a SentenceRoom
+    /// (model/text/plain_text.h) has set for this thread, or else to kShownCharacters.
     [[nodiscard]] std::string asCommand() const;
-    /// Returns the text as a value, at the length that the current SentenceRoom allows.
+    /// Returns the text as a plain value. A long text is cut to the same limit as in asCommand().
     [[nodiscard]] std::string asValue() const;
 };
 

@@ -15,9 +15,10 @@
 
 namespace flotilla {
 
-/// The content of a fact. The order matters: among the facts of a step, the kind that is listed
-/// last supplies the title. The kinds up to RuleBreach are supporting facts, which follow a main
-/// fact and give its reason. Of these, only a RuleBreach can also supply a title.
+/// The content of a fact. The order of the kinds matters: if a step has several kinds of facts, the
+/// kind that is listed last here supplies the caption's title. NotElected to RuleBreach are
+/// supporting facts, which follow a main fact and give its reason. Of these, only a RuleBreach can
+/// also supply a title.
 using FactBody =
     std::variant<fact::NotElected, fact::VoteDropped, fact::EntriesDropped, fact::FromFormerLeader,
                  fact::LostState, fact::LeadersLastCommand, fact::MajorityOutlook, fact::Conceded,
@@ -35,12 +36,12 @@ struct StoryFact {
     /// Whether a fact opens a new step, joins the current step, or is recorded without a caption.
     enum class StepRole { OpensStep, JoinsStep, Uncaptioned };
     /// How much a fact's caption may say: only what happened, also the reason, or also a general
-    /// rule of Raft.
+    /// rule of Raft, such as "A server has one vote per term."
     enum class CaptionDepth { TitleOnly, WithReason, WithGeneralRule };
 
     std::uint64_t moment = 0;
     Instant at;
-    /// The server or client that acts; NodeId{} if the fact is about the whole cluster.
+    /// The server or client that the fact is about; NodeId{} for facts such as a network change.
     NodeId who;
     StepRole stepRole = StepRole::JoinsStep;
     FactBody body;
@@ -52,7 +53,7 @@ struct StoryFact {
         return std::get_if<Body>(&body);
     }
     [[nodiscard]] bool isCaptioned() const { return stepRole != StepRole::Uncaptioned; }
-    /// True if this fact only adds a reason or a detail to the main fact before it.
+    /// True for the kinds of fact that usually add a reason or a detail to a preceding main fact.
     [[nodiscard]] bool isSupporting() const;
     /// Returns a hash that is equal for facts that one sentence can describe together, such as the
     /// votes of one term.

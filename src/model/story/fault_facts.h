@@ -10,11 +10,11 @@
 
 namespace flotilla::fact {
 
-/// An action for which there is no more specific kind of fact.
+/// An action such as a change of options or a message drop. Other facts may describe its effects.
 struct GenericAction {
     static constexpr const char *kName = "action";
-    /// Timers stands for any action that may move election timers, such as a change of options or a
-    /// clock jump. Forgery is an injected message that claims to come from a server.
+    /// Timers stands for actions such as a change of options or a clock jump, which may move
+    /// election timers. Forgery is an injected message that claims to come from a server.
     enum class Kind { Other, DisablesRule, Timers, Drop, Forgery };
     friend constexpr auto namesOf(Kind)
     {
@@ -34,12 +34,12 @@ struct GenericAction {
     NodeId sender = {};
     /// What the affected messages carry; Mixed if they differ or fit no other value.
     MessageContent messageContent = {};
-    /// `text` without the options that change nothing. Empty if that would remove no option or
-    /// every option; use `text` then.
+    /// A copy of `text` without the options that already had the requested value. Empty if that
+    /// applies to no option or to all of them; use `text` then.
     std::string textWithoutUnchangedOptions = {};
     /// True if an affected message, other than a heartbeat, is from a server that is down.
     bool isSenderDown = false;
-    /// The voters that a membership change asks for; empty for other actions.
+    /// The voters that a reconfiguration or a learner's promotion asks for; otherwise empty.
     NodeSet requestedVoters = {};
 
     static void fields(auto &it, auto &&visit)
@@ -83,7 +83,7 @@ struct Health {
 
     Change change = {};
     bool wasLeader = false; ///< True if the server was the working leader.
-    /// True if the server was a candidate until this crash or power failure.
+    /// True if the server was a member and a candidate until this crash or power failure.
     bool wasCandidate = false;
 
     /// True if the server is running after the change. Relies on the order of the enumerators.
@@ -127,7 +127,8 @@ struct LostState {
     }
 };
 
-/// The last command in the log of a leader that has just crashed or lost power.
+/// Names the last command in the log of a leader that has just crashed or lost power. It is
+/// recorded only if the command is near the end of the log, and Raft's guarantees apply.
 struct LeadersLastCommand {
     static constexpr const char *kName = "atStake";
 
@@ -147,8 +148,8 @@ struct NetworkChange {
 
     /// The sides of the partition, if the action has changed them; otherwise empty.
     std::vector<NodeSet> sides = {};
-    /// The only one of `sides` that has a majority. Empty if there is no such side, or if its
-    /// servers disagree about the voters.
+    /// The one item of `sides` that has a majority. Empty if no single side is certain to be able
+    /// to commit, or if the servers of that side disagree about the voters.
     NodeSet majoritySide = {};
     /// The number of newly cut links. The two directions of a link count as one.
     std::uint32_t cutLinkCount = 0;
@@ -159,7 +160,7 @@ struct NetworkChange {
     NodeId to = {};
     bool isOneWay = false;
     bool isFullyHealed = false; ///< True if no link is cut any more.
-    /// The leader that this change has cut off from its majority; otherwise NodeId{}.
+    /// The working leader that this change has cut off from its majority; otherwise NodeId{}.
     NodeId cutOffLeader = {};
 
     static void fields(auto &it, auto &&visit)
@@ -232,30 +233,33 @@ struct FailedRetries {
 
     Cause cause = {};
     Excerpt command = {}; ///< The command that a client keeps sending; empty for elections.
-    /// For Cause::CutOff: the servers with which the candidate can exchange messages. For a client,
-    /// or if no majority can work: the running servers.
+    /// For Cause::CutOff, this holds the candidate and the servers with which it can exchange
+    /// messages. For a client's retries, and if no majority can work, it holds the running servers.
     NodeSet reachableServers = {};
     Quorum quorum = {};
-    /// For Cause::CutOff and LeaderExists: the candidates that have tried. For VotesDropped: the
-    /// candidates whose votes were dropped.
+    /// For Cause::CutOff: the candidate, and those of `reachableServers` that have had a captioned
+    /// candidacy while cut off. For LeaderExists: the candidate alone. For VotesDropped: the
+    /// candidates that missed a majority because votes were dropped; may be empty.
     NodeSet candidates = {};
     NodeId leader = {}; ///< For Cause::LeaderExists: the working leader.
     /// For Cause::SplitVote, VotesLate and VotesDropped: the term of the failed election.
     Term term = {};
-    /// The number of retries since the summary step began. It counts only until another step
-    /// begins; RetryCounter has the total.
+    /// The number of retries in the summary step so far. This count stops when another step begins;
+    /// RetryCounter keeps counting after that.
     std::uint32_t rounds = 0;
     /// For Cause::VotesDropped: the servers whose votes for `candidates` were dropped.
     NodeSet droppedVoters = {};
-    /// A server whose messages reach a majority, but that gets too few replies: the candidate for
-    /// Cause::CutOff, or a leader for NoLeader. Otherwise NodeId{}.
+    /// A server whose messages reach a majority, but which gets too few replies. It is the
+    /// candidate for Cause::CutOff, and a leader for Cause::NoLeader. NodeId{} if there is no such
+    /// server.
     NodeId serverLackingReplies = {};
-    /// True if `serverLackingReplies` is a leader whose heartbeats reach all running voters.
+    /// True if `serverLackingReplies` is a leader whose heartbeats are known to restart the
+    /// election timers of all running voters.
     bool heartbeatsPreventElection = false;
-    /// For Cause::SplitVote: true if the candidates have the same fixed election timeout.
+    /// For Cause::SplitVote: true if the candidates are known to share one fixed election timeout.
     bool hasEqualTimeouts = false;
-    /// For Cause::CutOff: true if one of `reachableServers` has a majority, because it has other
-    /// links or another configuration.
+    /// For Cause::CutOff: true if one of `reachableServers` can reach a majority, although the
+    /// candidate cannot. That server may have more working links, or use a different configuration.
     bool reachesElectableServer = false;
 
     static void fields(auto &it, auto &&visit)

@@ -6,9 +6,9 @@
 
 namespace flotilla {
 
-/// True if the reign at `index` interrupts a leaderless period for zero time, because the former
-/// leader has briefly worked again. This happens when a paused leader resumes and at once receives
-/// a waiting message with a higher term.
+/// True if the reign at `index` lasts for zero time, lies between two leaderless reigns, and has
+/// the same leader and term as the reign before those. For example, a paused leader resumes, and at
+/// once steps down because a message with a higher term is waiting.
 template <typename Reigns>
 [[nodiscard]] bool isZeroLengthLeaderReturn(const Reigns &reigns, std::size_t index)
 {

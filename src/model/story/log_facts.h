@@ -14,7 +14,8 @@ struct Appended {
     /// The leader and the running servers that accept its term and can exchange messages with it.
     NodeSet reachableServers = {};
     Quorum quorum = {};
-    bool isAutopilotCommand = false; ///< True if the autopilot has issued the command.
+    /// True if the autopilot has issued the latest new command, which is usually this entry's.
+    bool isAutopilotCommand = false;
     /// The leader and the running servers that receive and accept its messages, even if they cannot
     /// reply.
     NodeSet receivers = {};
@@ -45,7 +46,7 @@ struct EntriesDropped {
     }
 };
 
-/// A voter stores entries that their sender has not yet reported as committed.
+/// A voter stores new entries from an AppendEntries whose leaderCommit does not cover them yet.
 struct Stored {
     static constexpr const char *kName = "store";
 
@@ -55,9 +56,10 @@ struct Stored {
     Term prevLogTerm = {};
     Index from = {};
     EntrySummary entry = {}; ///< The last of the stored entries.
-    bool isResent = false;   ///< True if an earlier message with these entries was dropped.
+    /// True if the working leader is known to have resent these entries after a drop.
+    bool isResent = false;
     /// True if `entry` is uncommitted and from an older term, so that a majority of copies does not
-    /// commit it (§5.4.2).
+    /// commit it (§5.4.2). False if the sender has Rule::CurrentTermCommit disabled.
     bool isUncommittedOlderTerm = false;
     Term currentTerm = {}; ///< The voter's term before it handled the message.
     /// True if the voter's disk is slow, so that the entries are not saved yet.
@@ -85,9 +87,11 @@ struct CaughtUp {
     NodeId leader = {};
     Index from = {};
     Index to = {};
-    bool matchesLeaderLog = false; ///< True if the follower's log now equals the working leader's.
+    /// True if the sender is the working leader, and the follower's log now equals the sender's.
+    bool matchesLeaderLog = false;
     /// True if the entry at `to` is uncommitted and from an older term, so that a majority of
-    /// copies does not commit it (§5.4.2).
+    /// copies does not commit it (§5.4.2). False if the sender has Rule::CurrentTermCommit
+    /// disabled.
     bool isUncommittedOlderTerm = false;
     /// True if the follower's disk is slow, so that the entries are not saved yet.
     bool isSaving = false;
@@ -116,25 +120,32 @@ struct Committed {
     Term countedEntryTerm = {}; ///< The term of the entry at `index`.
     bool countsNoop = false;
     std::uint32_t commandCount = 0; ///< The number of commands among the newly committed entries.
-    /// The last newly committed command. If there is no command, the last entry, ignoring etcd's
-    /// housekeeping entries unless nothing else is committed.
+    /// The entry by which a caption names this commit: the last newly committed command, or else
+    /// the last entry. etcd's housekeeping entries are skipped, unless the commit has only such
+    /// entries and no-ops.
     EntrySummary entry = {};
     /// True if the entry at `from` is from an older term than the leader's.
     bool includesOlderTerm = false;
-    /// The voters of a newly committed configuration that is not a joint one. Empty if the entries
-    /// complete no membership change.
+    /// The voters after the membership change that this commit completes. Empty if the commit
+    /// includes no configuration, or if its last one is a joint configuration.
     NodeSet resultingVoters = {};
     /// The voters before the membership change that this commit completes. Empty if there is no
     /// such change, or if the log no longer shows them.
     NodeSet formerVoters = {};
     NodeSet downVoters = {};
-    /// True if the commit was written to leader_logs.db.
+    /// True if the run's ledger has accepted the commit. The file leader_logs.db may still lack it.
     bool isInLedger = false;
-    bool assumptionsHold = false; ///< True if Raft's assumptions have held so far in this run.
-    bool hasMoreCommands = false; ///< True if further commands are waiting to be committed.
-    /// True if the commit is part of a long series, whose routine steps get no captions.
+    /// True if Raft's guarantees are known to apply (see Chronicler::assumptionsHold()).
+    bool assumptionsHold = false;
+    /// True if a command is committed, and the leader's next entry is a command too. In a long
+    /// series, it is also true while a client waits for an answer that it can get.
+    bool hasMoreCommands = false;
+    /// True if the commit counts as part of a long series (see Chronicler::isLongCommandSeries()).
+    /// While more commands follow, the routine steps of such a series get no captions.
     bool isInLongSeries = false;
-    NodeSet newLearners = {}; ///< The learners that a newly committed configuration adds.
+    /// The learners that the last newly committed configuration adds. Empty if that configuration
+    /// also changes the voters.
+    NodeSet newLearners = {};
 
     static void fields(auto &it, auto &&visit)
     {
@@ -195,8 +206,8 @@ struct LearnedCommit {
     }
 };
 
-/// A follower keeps the entries that come after the end of a late AppendEntries, because nothing
-/// conflicts.
+/// A follower gets a late AppendEntries that ends before the end of its log. Nothing conflicts, so
+/// the follower keeps its later entries.
 struct KeptEntries {
     static constexpr const char *kName = "keep";
 
@@ -263,7 +274,7 @@ struct LoweredNextIndex {
     Index from = {};
     Index to = {};
     Index matchIndex = {};
-    // The conflict hint of the follower's reply, if the leader has used it to skip entries.
+    // The conflict hint of the follower's reply, if a built-in leader has used it to skip entries.
     // Otherwise both are 0.
     Index conflictHintIndex = {};
     Term conflictHintTerm = {};
@@ -292,7 +303,8 @@ struct DeletedEntries {
     Term newTerm = {};
     /// True if the deleted entries are known to have been uncommitted.
     bool wasUncommitted = false;
-    /// The index of a committed entry that has the same command as `entry`, or 0.
+    /// The index at which `leader` has committed the same client command as `entry`; 0 if no such
+    /// copy was found.
     Index committedCopyIndex = {};
 
     static void fields(auto &it, auto &&visit)
@@ -329,8 +341,8 @@ struct Compacted {
     static void fields(auto &it, auto &&visit) { visit("index", it.index); }
 };
 
-/// Notes that the sender of the message that a follower has just handled is no longer the leader of
-/// that message's term.
+/// Notes that a follower has just handled a message from a former leader. The sender led when it
+/// sent the message, but no longer leads in `term`.
 struct FromFormerLeader {
     static constexpr const char *kName = "formerLeader";
 

@@ -21,7 +21,8 @@ struct Reign {
     Instant from;
     NodeId leader = {}; ///< The working leader; NodeId{} if there is no working leader.
     Term term = {};
-    /// Why the leader of the previous reign stopped working.
+    /// Why the leader of the previous reign stopped working. None if that reign had no leader, or
+    /// if no listed reason fits.
     LeaderLoss formerLeaderLoss = LeaderLoss::None;
 
     [[nodiscard]] bool isLed() const { return leader.isServer(); }

@@ -79,7 +79,8 @@ void RetryCounter::record(const StoryFact &fact, std::size_t step, bool beginsRo
 }
 
 /// Starts the count of a new summary step, and ends earlier counts of the same retries. The try
-/// that causes the step was recorded just before it, so it is subtracted from the earlier count.
+/// that opens the new step may already have been added to an earlier count. It is subtracted there,
+/// so that it is not counted twice.
 void RetryCounter::beginCount(const StoryFact &fact, const fact::FailedRetries &failedRetries,
                               std::size_t step)
 {

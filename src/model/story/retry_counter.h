@@ -34,7 +34,8 @@ public:
     /// `beginsRound` is true if the fact is the first candidacy of an election round.
     void record(const StoryFact &fact, std::size_t step, bool beginsRound);
     /// Ends the counts after a fault, an action or a change of leader. Counts of
-    /// Kind::CutOffElections continue, because those servers still cannot reach a majority.
+    /// Kind::CutOffElections continue, because their servers may still be unable to reach a
+    /// majority.
     void endAllExceptCutOff();
     void endCounts(RetryCount::Kind kind);
 

@@ -15,21 +15,22 @@ namespace flotilla {
 
 struct StoryMemory;
 
-/// How long a step stays open after its last fact, in run time. A server that does the same thing
-/// later gets a new step. After this time without a step, a paused view shows the headline of the
-/// cluster state instead of the caption, except after a summary step (fact::FailedRetries).
+/// The run time after a step's last fact during which more facts can join the step. A server that
+/// does the same thing later gets a new step. After this time, a paused view usually replaces the
+/// caption by a description of the cluster state, unless the step is a summary step
+/// (fact::FailedRetries).
 inline constexpr Duration kStepStaysOpenFor = Duration::millis(50);
 
 /// The facts that one caption describes, in order. A step has at least one fact.
 struct StoryStep {
     std::vector<StoryFact> facts;
     std::size_t number = 0; ///< The step's position in the story, counted from 0.
-    /// For a summary step (fact::FailedRetries), the number of tries once they have ended;
-    /// otherwise 0.
+    /// For a summary step (fact::FailedRetries), the number of tries. It is 0 for other steps, and
+    /// may be 0 until the tries have ended and a later step has begun.
     std::uint32_t failedTries = 0;
 
-    /// Returns the fact that supplies the caption's title: the last captioned fact of the kind that
-    /// comes last in FactBody.
+    /// Returns the captioned fact that supplies the caption's title. Kinds that are listed later in
+    /// FactBody take precedence. Among several facts of that kind, the most recent one is chosen.
     [[nodiscard]] const StoryFact &titleFact() const;
     [[nodiscard]] const StoryFact &first() const { return facts.front(); }
     [[nodiscard]] const StoryFact &last() const { return facts.back(); }
@@ -49,8 +50,8 @@ struct AnsweredClientWait {
     Instant from;
     Instant to;
 
-    /// The story omits a wait that ends less than this time after the last stored wait, unless it
-    /// is longer than that wait.
+    /// To save memory, the story omits a wait that ends within this time after the previously
+    /// stored wait. A wait that is longer than the stored one is always kept.
     static constexpr Duration kOmissionWindow = Duration::seconds(1);
 };
 
@@ -70,9 +71,10 @@ public:
     [[nodiscard]] std::size_t stepsUpTo(std::uint64_t moment) const;
     /// Returns a step without its uncaptioned facts. `number` must be less than stepCount().
     [[nodiscard]] StoryStep step(std::size_t number) const;
-    /// Visits all steps of a run that has ended, including their uncaptioned facts. Uncaptioned
-    /// facts between two steps go with the later step, except for the retries that a summary step
-    /// counts. Those at the end of the run go with the last step.
+    /// Visits all steps of a run that has ended, including their uncaptioned facts. An uncaptioned
+    /// fact between two steps is passed with the later step, but retries that continue a summary
+    /// step stay with that step. Uncaptioned facts at the end of the run are passed with the final
+    /// step.
     void forEachStep(const std::function<void(const StoryStep &)> &visit) const;
 
     /// Returns the retry count of a summary step (fact::FailedRetries), or nullptr for any other
@@ -94,8 +96,8 @@ public:
     {
         return m_answeredWaits;
     }
-    /// Returns when the oldest unanswered command was first sent, or Instant::never() if all
-    /// commands are answered.
+    /// Returns when the oldest unanswered command was first sent, or Instant::never() if no such
+    /// time is known.
     [[nodiscard]] Instant oldestOpenWaitStart() const { return m_oldestOpenWaitStart; }
 
     [[nodiscard]] std::size_t bytes() const { return m_bytes; }
@@ -108,7 +110,7 @@ private:
         Index committed;       ///< The highest committed index at the end of the page.
         std::size_t steps = 0; ///< The number of steps that have begun by the end of the page.
         PackedFacts facts;
-        std::vector<RetryCount> retries; ///< The counts that continue or end on this page.
+        std::vector<RetryCount> retries; ///< The retry counts that continue or end on this page.
         /// The StoryMemory at the end of the page; null for most pages.
         std::shared_ptr<const StoryMemory> memory;
     };

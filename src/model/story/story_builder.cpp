@@ -14,7 +14,8 @@ constexpr std::size_t kPagesPerMemoryCopy = 32;
 
 std::size_t bytesOfPage(const auto &page)
 {
-    std::size_t texts = 0; // Client commands are left out, because the timeline counts their size.
+    // The texts of client commands are not counted here, because the timeline counts their size.
+    std::size_t texts = 0;
     for (const CommandPtr &fullText : page.facts.fullTexts)
         texts += sizeof(CommandPtr) + (fullText->client.empty() ? fullText->text.size() : 0);
     return sizeof page + page.facts.bytes.capacity() + texts
@@ -24,8 +25,8 @@ std::size_t bytesOfPage(const auto &page)
                   : 0);
 }
 
-/// True if one caption describes both facts, because the same server or client does both things at
-/// the same time. An example is a leader that steps down and votes.
+/// True if one caption can describe both facts. They must have the same actor and the same time,
+/// and be one of the pairs listed below. An example is a leader that steps down and votes.
 bool sharesCaption(const StoryFact &first, const StoryFact &second)
 {
     using namespace fact;
@@ -104,7 +105,8 @@ void StoryBuilder::add(std::vector<StoryFact> &facts, StoryFact::CaptionDepth ma
 {
     using StepRole = StoryFact::StepRole;
     bool followsMainFact = false;
-    // A step-down never breaks a rule, so a breach that follows one counts as a main fact.
+    // True if the last captioned fact is a step-down. A fact::RuleBreach cannot be the reason for a
+    // step-down, so a breach that comes next is treated as a main fact.
     bool followsStepDown = false;
     const bool hasBreach = std::ranges::any_of(facts, &StoryFact::as<fact::RuleBreach>);
     // The fact whose caption the next main fact may share; null if there is no such fact.

@@ -8,8 +8,9 @@ namespace flotilla {
 
 namespace {
 
-/// The topics for which a general rule is stated once. Each kind of fact is a topic, numbered by
-/// its index in FactBody. These enumerators add topics for special cases.
+/// A caption may state a general rule of Raft, such as "A server has one vote per term." To avoid
+/// repetition, StoryMemory tracks which topics have had such a caption. Each kind of fact is a
+/// topic, numbered by its index in FactBody. These enumerators add topics for special cases.
 enum RuleTopic : std::size_t {
     NoopCommit = std::variant_size_v<FactBody>,
     CommitWithVotersDown,
@@ -113,8 +114,9 @@ TermVotes &StoryMemory::findOrAddVotes(Term term)
         return *found;
     if (votesByTerm.size() < kMostRememberedTerms)
         return votesByTerm.emplace_back(TermVotes{term});
-    // Reuse the least useful record. A cut-off candidate goes through many terms that are never
-    // looked up again.
+    // The list is full, so overwrite the least useful record. Prefer to keep each server's last
+    // candidacy, then terms with several voters, then recent terms. A cut-off candidate goes
+    // through many terms that are never looked up again.
     const auto worth = [this](const TermVotes &termVotes) {
         return std::tuple(std::ranges::count(servers, termVotes.term, &Server::lastCandidacyTerm)
                               > 0,
@@ -210,7 +212,8 @@ void StoryMemory::rememberElectionFact(const StoryFact &fact)
     if (const auto *candidacy = fact.as<fact::StartedElection>()) {
         rememberCandidacy(fact, *candidacy);
     } else if (const auto *defeat = fact.as<fact::NotElected>()) {
-        // A defeat that is reported in the first round happened before these rounds.
+        // A defeat is reported when the next candidacy begins. So a defeat in the first round
+        // belongs to an election before the counted rounds, and is ignored.
         if (elections.count > 1)
             elections.noteDefeat(*defeat);
     } else if (const auto *vote = fact.as<fact::Voted>()) {

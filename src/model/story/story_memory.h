@@ -13,7 +13,7 @@ namespace flotilla {
 /// The voters' answers to the candidates of one term, whether or not the replies have arrived.
 struct TermVotes {
     struct CandidateVotes {
-        NodeSet responded; ///< The servers that have handled the candidate's RequestVote.
+        NodeSet responded; ///< The servers known to have handled the candidate's RequestVote.
         NodeSet granted;
         NodeSet refused;       ///< The servers that have refused their vote, for any reason.
         NodeSet votedForRival; ///< The servers that refused because they had voted for a rival.
@@ -22,7 +22,7 @@ struct TermVotes {
         /// The servers in `votedForRival` whose logs were also more up to date than the
         /// candidate's.
         NodeSet rivalVotersWithNewerLog;
-        NodeSet dropped; ///< The servers whose request or vote was dropped.
+        NodeSet dropped; ///< The voters for which the RequestVote or the vote was dropped.
         /// The servers in `dropped` whose request was dropped because they were down.
         NodeSet droppedWhileDown;
         /// The servers that voted for the candidate, and then lost that vote in a failure.
@@ -37,22 +37,22 @@ struct TermVotes {
     {
         return candidates.at(candidate.value);
     }
-    /// Returns the servers that have voted.
+    /// Returns the servers that have voted, and have not lost that vote in a failure.
     [[nodiscard]] NodeSet voters() const;
 };
 
-/// The election rounds since the last change of leader, fault or action. Only candidates that can
-/// reach a majority are counted.
+/// The election rounds since the situation last changed, for example by a new leader or a fault.
+/// Only candidates that can reach a majority are counted.
 struct ElectionRounds {
     std::uint32_t count = 0;
     Term term;
     NodeSet candidates; ///< The candidates of the last round.
     /// True if a summary step (fact::FailedRetries) covers these rounds.
     bool hasSummaryStep = false;
-    /// The last defeat that was caused by late or dropped votes. Its term is 0 if there was no such
-    /// defeat.
+    /// The last defeat that was caused by late or dropped votes. Its term is 0 if these rounds have
+    /// had no such defeat.
     fact::NotElected lastNetworkDefeat = {};
-    /// The causes that summary steps have given for these rounds, indexed by
+    /// The causes of failed retries that were recorded during these rounds, indexed by
     /// fact::FailedRetries::Cause.
     std::bitset<namesOf(fact::FailedRetries::Cause{}).size()> captionedCauses = {};
 
@@ -65,12 +65,12 @@ struct ElectionRounds {
     [[nodiscard]] ElectionRounds withCandidacy(NodeId candidate,
                                                const fact::StartedElection &candidacy) const;
     /// True from the third round on. The first two rounds get their own captions; later rounds
-    /// share a summary step.
+    /// usually share a summary step.
     [[nodiscard]] bool areSummarised() const { return count > 2; }
 };
 
-/// What the story has reported about a client's open command, since the last change of leader,
-/// fault or action.
+/// What the story has reported about a client's open command since the situation last changed, for
+/// example by a new leader or a fault.
 struct ClientRetries {
     std::uint32_t captionedRetries = 0;
     NodeSet leadersNamedInRedirects;
@@ -80,19 +80,20 @@ struct ClientRetries {
     bool hasSummaryStep = false;
 };
 
-/// The part of a run's past that later facts and steps depend on. It is computed from the facts
-/// alone, so a branch can continue the story from any moment.
+/// The part of a run's past that later facts and steps depend on. After the start of the run, only
+/// facts change it, so a branch can continue the story from any moment.
 struct StoryMemory {
-    /// The longest series of commands in which each command gets all of its steps. In a longer
-    /// series, the steps before and after each commit are left out.
+    /// The maximum length of a series of commands in which each command gets all of its steps. In a
+    /// longer series, the routine steps before and after each commit are left out.
     static constexpr std::size_t kMostFullyCaptionedCommands = 3;
 
     struct Server {
         /// The prevLogIndex of the server's last failed consistency check. 0 once it has caught up,
-        /// or a new leader is elected.
+        /// or a new leader is elected. Forged messages are ignored.
         Index refusedPrevLogIndex;
         fact::EntriesDropped lastDroppedEntries;
-        /// The StoryFact::groupKey() of the server's last refusal of an AppendEntries.
+        /// The StoryFact::groupKey() of the server's last refusal of an AppendEntries. 0 once it
+        /// has caught up.
         std::uint64_t lastRefusalKey = 0;
         /// The StoryFact::groupKey() of the server's last fact::RuleBreach.
         std::uint64_t lastBreachKey = 0;
@@ -114,17 +115,18 @@ struct StoryMemory {
         std::size_t titlePriority = 0;
         NodeSet actors = {};
         Instant at = Instant::never(); ///< The time of the step's last captioned fact.
-        /// The retries of a summary step (fact::FailedRetries); otherwise 0.
+        /// The number of retries so far if this is a summary step (fact::FailedRetries); otherwise
+        /// 0.
         std::uint32_t rounds = 0;
         bool isClientStep = false;
         /// The number of uncaptioned candidacies and client retries since the step began.
         std::uint32_t uncaptionedRetryCount = 0;
     };
 
-    Index committed;                    ///< The highest commitIndex of any leader.
+    Index committed;                    ///< The highest index known to be committed.
     std::uint64_t lastCommitMoment = 0; ///< The moment at which `committed` last rose.
-    /// False after a violation, a forged message, a disabled rule, a damaged file or a loss of
-    /// saved state.
+    /// True until something voids Raft's guarantees: a violation, a forged message, a disabled
+    /// rule, a damaged file or a loss of saved state.
     bool assumptionsHold = true;
     bool isInLongSeries = false; ///< A long series of commands is under way.
     /// The number of commands committed in a row while further commands were waiting.
@@ -137,11 +139,13 @@ struct StoryMemory {
     std::vector<TermVotes> votesByTerm;
     std::array<Server, kMaxServers> servers = {};
     Transfer transfer;
-    /// The voters of a requested membership change, until the leader appends their configuration.
+    /// The voters of a requested membership change. Cleared when the leader appends their
+    /// configuration or gives up, and when a new leader is elected.
     NodeSet requestedVoters;
 
     ElectionRounds elections;
-    /// The servers that have had a captioned candidacy while they could not reach a majority.
+    /// The servers that have had a captioned candidacy while they could not reach a majority. A
+    /// repair, such as a healed link or a restart, clears the set.
     NodeSet cutOffCandidates;
     /// The servers without a majority whose repeated elections a summary step covers.
     NodeSet summarisedCutOffServers;
@@ -155,7 +159,9 @@ struct StoryMemory {
     /// True if the routine steps before and after a commit get no captions. This applies in a long
     /// series of commands, and to the autopilot's commands.
     [[nodiscard]] bool captionsOnlyCommits() const { return isInLongSeries || isAutopilotCommand; }
-    /// True if an earlier caption has already stated the general rule for this kind of fact.
+    /// True if an earlier fact on the same topic as `fact` had CaptionDepth::WithGeneralRule. The
+    /// caption of `fact` then does not repeat the general rule. Most kinds of fact are one topic.
+    /// A fault or restart resets the topic of commits with voters down.
     [[nodiscard]] bool hasStatedRuleFor(const StoryFact &fact) const;
     [[nodiscard]] const Server &of(NodeId server) const { return servers.at(server.value); }
     /// Returns the votes of `term`, or an empty record if that term is not remembered.

@@ -9,12 +9,14 @@ namespace flotilla {
 
 /// Reads one line of JSON from left to right.
 ///
-/// After the first error every function returns an empty value, and problem() describes the error.
+/// After the first error the functions that read a value return an empty one, and problem()
+/// describes that error.
 class JsonReader {
 public:
     enum class Mode {
-        /// For recordings, which other programs write. null is read as an empty value, numbers may
-        /// be negative, and the digits after a decimal point are ignored.
+        /// For input such as the recordings of other programs. In place of a string, number or
+        /// boolean, null is read as "", 0 or false. Numbers may be negative, and the digits after a
+        /// decimal point are ignored.
         Tolerant,
         /// For traces. The text must be UTF-8, null is an error, and every syntax error names its
         /// column.
@@ -67,9 +69,11 @@ private:
     friend class JsonLine;
 
     /// Consumes the opening `bracket`, and returns true if an item follows. For an empty object or
-    /// array, also consumes the closing bracket and returns false.
+    /// array, also consumes the closing bracket and returns false. Also returns false after an
+    /// error.
     bool enter(char bracket);
-    /// Consumes a comma and returns true, or consumes the closing `bracket` and returns false.
+    /// Consumes a comma and returns true, or consumes the closing `bracket` and returns false. If
+    /// neither follows, records an error and returns false.
     bool hasMore(char bracket);
     /// Reads a string, and returns the text between its quotes with the escapes still in it.
     std::string_view rawText();
