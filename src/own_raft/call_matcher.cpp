@@ -12,14 +12,16 @@ namespace flotilla {
 namespace {
 
 constexpr std::size_t kNone = RecordedStep::kNone;
-/// The longest expected time between a reply and the Unlock of a handler that replies under lock.
+/// A handler may send its reply while it still holds the lock. Its Unlock is expected to follow the
+/// reply within this time.
 constexpr std::int64_t kReplyToUnlockMicros = 50'000;
 /// A request may still arrive this long after its sender has given up.
 constexpr std::int64_t kLateArrivalMicros = 2'000'000;
 
-/// Clears all links between steps, and sets those that need no comparison of messages. Links each
-/// return and reply-handling section to its call, the sections of one handler to each other, and
-/// each step to the next step of the same server.
+/// Clears the links between steps, and rebuilds those that do not depend on the content of
+/// messages. A call's return, and the locked sections that handle its reply, are linked to the
+/// call. The sections of one handler are linked to each other. Each step is linked to its server's
+/// next step.
 void linkByCallAndHandlerIds(std::vector<RecordedStep> &steps)
 {
     using Numbered = std::map<std::pair<std::uint8_t, std::int64_t>, std::size_t>;
@@ -66,8 +68,9 @@ void linkCallToHandler(std::vector<RecordedStep> &steps, std::size_t call, std::
     steps[handler].isAnswered = steps[call].isAnswered;
 }
 
-/// Ranks how well `call` fits `handler`, a section that handles an equal request; lower is better.
-/// A call that returns with the handler's reply fits best, followed by a call that gets no reply.
+/// Rates how likely it is that `handler` handles the request of `call`; lower is more likely. The
+/// two steps have equal requests. Best is a call that returns with the handler's reply, unless it
+/// returned long before the handler's step. Next best is a call that gets no reply.
 std::pair<int, std::size_t> callMatchRank(const std::vector<RecordedStep> &steps, std::size_t call,
                                           const RecordedStep &handler)
 {
@@ -79,13 +82,15 @@ std::pair<int, std::size_t> callMatchRank(const std::vector<RecordedStep> &steps
     return {steps[callReturn].reply == handler.reply ? 0 : 2, callReturn};
 }
 
-/// Links each call to the section that handles an equal request. Returns the calls that may have
-/// been mixed up, because an equal call was open at the same time or had failed shortly before.
+/// Links calls to the locked sections that handle a request with the same content. Returns the
+/// calls whose link is uncertain. A link is uncertain if an equal call was pending at the same
+/// time, or had failed shortly before.
 std::set<std::size_t> matchByContent(std::vector<RecordedStep> &steps)
 {
     std::map<RequestMatchKey, std::vector<std::size_t>> open;
     std::array<std::size_t, kMaxServers> lastSection{};
-    std::map<RequestMatchKey, std::int64_t> givenUp; // The time at which such a call last failed.
+    // For each request content, the time at which a call with that content last failed.
+    std::map<RequestMatchKey, std::int64_t> givenUp;
     std::set<std::size_t> ambiguousCalls;
     for (std::size_t at = 0; at < steps.size(); ++at) {
         RecordedStep &step = steps[at];
@@ -124,9 +129,12 @@ std::set<std::size_t> matchByContent(std::vector<RecordedStep> &steps)
     return ambiguousCalls;
 }
 
-/// Returns how many fields of the request changed in transit from `call` to `handler`, or 0 if the
-/// two must be different requests. Several fields may differ only if they all arrive blank. A field
-/// that is not transmitted arrives as 0, which becomes 1 if it is a zero-based index.
+/// Returns the number of fields that differ between the request sent at `call` and the request
+/// received at `handler`. Returns 0 if the two cannot be the same request.
+///
+/// The receiver and the kind of request must be equal. One other field may differ in any way. If
+/// several differ, all of them must look untransmitted. An untransmitted field arrives as 0, or as
+/// 1 after a zero-based index has been converted.
 int countAlteredFields(const RecordedStep &call, const RecordedStep &handler)
 {
     const RequestMatchKey sent = matchKeyOf(call.to, call.request);
@@ -167,8 +175,8 @@ void matchAlteredRequests(std::vector<RecordedStep> &steps)
     }
 }
 
-/// Marks the replies that changed in transit. If handlers fill in a field and no caller ever
-/// receives a value in it, that field is lost on the way.
+/// Marks the handlers whose reply lost its term or its success flag in transit. A field counts as
+/// lost if handlers set it, but callers only ever receive 0 or false in it.
 void markAlteredReplies(std::vector<RecordedStep> &steps)
 {
     std::map<RequestKind, RecordedReply> arrived; // The highest value received in each field.
@@ -217,11 +225,12 @@ bool moveHandlersBeforeReturns(std::vector<RecordedStep> &steps)
     return true;
 }
 
-/// Completes each section that handles a request with the true sender and the final reply.
+/// Fills in the real sender and the final reply of `Handler` steps, where these are known.
 ///
-/// Some handlers finish their reply after Unlock. Then the reply that the caller received counts,
-/// and a recorded refusal that did not reach the caller becomes unknown. The reply to one of
-/// `ambiguousCalls` is not used, because it may belong to another request.
+/// Some handlers finish their reply after Unlock, when their step is already recorded. For such an
+/// RPC type, the reply that the caller received replaces the recorded reply. A recorded refusal is
+/// discarded if there is no received reply to confirm it. Replies to `ambiguousCalls` are not used,
+/// because they may belong to another request.
 void completeReplies(RaftRecording &recording, const std::set<std::size_t> &ambiguousCalls)
 {
     std::vector<RecordedStep> &steps = recording.steps;
@@ -263,8 +272,9 @@ void completeReplies(RaftRecording &recording, const std::set<std::size_t> &ambi
     }
 }
 
-/// Removes the success flag from all AppendEntries replies if the recorder has read the wrong flag.
-/// That is assumed if leaders mostly update matchIndex after replies in which the flag is false.
+/// Removes the success flag from the AppendEntries replies if the recorder seems to have taken
+/// another field for that flag. The sign of this mistake is that leaders update matchIndex mostly
+/// after replies whose flag is false.
 void dropMisreadSuccessFlags(std::vector<RecordedStep> &steps)
 {
     std::int64_t balance = 0;
@@ -284,8 +294,9 @@ void dropMisreadSuccessFlags(std::vector<RecordedStep> &steps)
     }
 }
 
-/// Removes the dummy entry, of a term below 1, with which some programs mark a heartbeat. Does
-/// nothing if the program also stores such entries in its log.
+/// Some programs mark a heartbeat by sending one dummy entry, whose term is recorded as 0. Removes
+/// such an entry from its request, unless the receiver stores entries when it handles the request.
+/// Does nothing if any recorded log has an entry of term 0.
 void dropHeartbeatMarkers(std::vector<RecordedStep> &steps)
 {
     const auto isMarker = [](const Entry &entry) { return entry.term.value == 0; };

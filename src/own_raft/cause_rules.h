@@ -15,7 +15,7 @@ namespace cause_condition {
 constexpr unsigned kOverlapsInTime = 1U << 0U;
 /// The symptom's server broke the rule. Any server will do if the symptom names no server.
 constexpr unsigned kBrokenBySymptomServer = 1U << 1U;
-/// The symptom's peer broke the rule.
+/// The rule was broken by the symptom's peer, such as the lagging follower in a stall.
 constexpr unsigned kBrokenByPeer = 1U << 2U;
 /// The symptom's server or its peer broke the rule, in an exchange between these two.
 constexpr unsigned kBrokenBetweenServerAndPeer = 1U << 3U;

@@ -97,8 +97,9 @@ TestComplaint parseComplaint(const std::string &output)
     int highest = 0;
     for (std::string_view rest = output; !rest.empty();) {
         const std::string_view line = takeOutputLine(rest);
-        // Among equally relevant error messages the first counts, because a crash ends the test.
-        // Among ordinary lines the last counts, because they lead up to the failure.
+        // Break ties between equally relevant lines. Of several error messages (weight 4 or more),
+        // take the first, because it has ended the test. Of several ordinary lines, take the last,
+        // because it is closest to the failure.
         const int weight = outputLineRelevance(line);
         if (weight > highest || (weight == highest && weight < 4)) {
             best = line;

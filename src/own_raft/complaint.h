@@ -30,8 +30,8 @@ struct TestComplaint {
     Kind kind = Kind::Unknown;
     /// The line of the output that says most about the failure; "" if the output is blank.
     std::string line;
-    std::optional<std::int64_t> server; ///< The server id that `line` names, if any.
-    std::optional<std::int64_t> index;  ///< The log index that `line` names, if any.
+    std::optional<std::int64_t> server; ///< The server id in `line`, if one is recognised.
+    std::optional<std::int64_t> index;  ///< The log index in `line`, if one is recognised.
     std::string command; ///< The command that the test waits for; "" if `line` does not name it.
 };
 

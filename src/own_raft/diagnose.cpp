@@ -19,7 +19,8 @@ namespace flotilla {
 
 namespace {
 
-/// At its end, a test stops all of its servers within this time.
+/// Servers count as stopped by the test's final shutdown if they stop within this time of the
+/// server that stops last.
 constexpr std::int64_t kCleanUpMicros = 300'000;
 
 } // namespace

@@ -15,8 +15,9 @@ namespace flotilla {
 /// the recording if there is no such shutdown. The recording must have at least one step.
 [[nodiscard]] std::size_t lastStepBeforeShutdown(const RaftRecording &recording);
 
-/// True if a user should look at the test of `a` before the test of `b`. Failed tests come first.
-/// Otherwise, the most serious kind of finding decides.
+/// True if a user should look at the test of `a` before the test of `b`. A failed test comes before
+/// a test that has not failed. In a tie, the test with the more serious kind of finding comes
+/// first.
 [[nodiscard]] bool isWorse(const Diagnosis &a, const Diagnosis &b);
 
 } // namespace flotilla

@@ -15,7 +15,8 @@ constexpr int kMostStepsInSection = 256;
 /// if the section waits for a call, or if the recorder reports that the lock is being held.
 constexpr std::int64_t kSectionPauseMicros = 50'000;
 
-/// True if a request carries the first entries that a section appends to the sender's log.
+/// True if the last entry of `request` is not yet in the log of `sender`, but is one of the entries
+/// that `change` adds. The request must also carry any earlier entries that the log still lacks.
 bool carriesAppendedEntries(const RecordedRequest &request, const RecordedLogChange &change,
                             const RecordedServer &sender)
 {

@@ -13,12 +13,13 @@ namespace flotilla {
 [[nodiscard]] const RecordedStep *lockedSectionAroundCall(const RaftRecording &recording,
                                                           std::size_t call);
 
-/// Returns an extra step with the state change that caused the request at step `call`.
+/// Builds an extra step that shows a state change before the request that results from it. The
+/// request is sent at step `call`, where `sender` is the sender's recorded state.
 ///
-/// A locked section is recorded at its Unlock, so a request that it sends is recorded before its
-/// cause. The extra step has those changes of lockedSectionAroundCall() that the request reveals.
-/// `sender` is the sender's recorded state at step `call`. Returns nothing if the request already
-/// fits that state, or if no such change is found.
+/// A locked section is recorded at its Unlock. A request sent under the lock therefore appears
+/// before its cause, such as the start of an election. The extra step copies that cause from the
+/// section that lockedSectionAroundCall() finds. Returns nothing if the request already fits
+/// `sender`, or if no cause is found.
 [[nodiscard]] std::optional<RecordedStep> stateChangeBeforeCall(const RaftRecording &recording,
                                                                 std::size_t call,
                                                                 const RecordedServer &sender);

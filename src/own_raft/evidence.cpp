@@ -12,8 +12,8 @@ namespace flotilla {
 
 namespace {
 
-/// A running cluster writes lines at shorter intervals than this. The rest of a longer gap does not
-/// count as running time.
+/// A running cluster is expected to write a line at least this often. Of a longer gap between two
+/// lines, only this much counts as running time.
 constexpr std::int64_t kLongestRunningGap = 250'000;
 /// An "alive" line is overdue after this time. A recorder writes it within 300 ms of its server's
 /// last line, unless the process is suspended.
@@ -24,8 +24,8 @@ constexpr std::int64_t kHandOverMicros = 20'000;
 constexpr int kMostHandlerSections = 64;
 constexpr std::ptrdiff_t kManyInstantTimeouts = 30;
 
-/// Returns the advice of a rule. If the rule has a line of code that fixes the set-up, appends that
-/// line in the programming language of the first source file that the recording names.
+/// Returns the advice of the rule `row`. A rule about the set-up may have a line of code that fixes
+/// the mistake. That line is appended if the recording's file names reveal the program's language.
 std::string adviceOf(const RuleDefinition &row, const RaftRecording &recording)
 {
     static constexpr auto kEndings =
@@ -66,8 +66,8 @@ Evidence::Evidence(const RaftRecording &recorded)
           std::ranges::any_of(recorded.steps, &RecordedStep::hasZeroBasedLogIndexes) ? 1 : 0)
 {
     m_runningTimeByStep.reserve(recording.steps.size());
-    // The time up to which the recording is accounted for. While a recorder is late, this is the
-    // time of its next line, so that the wait adds no running time.
+    // Running time has been counted up to this time. If a server's "alive" line is late, this jumps
+    // ahead to the server's next line, so that the pause is not counted as running time.
     std::int64_t counted = 0;
     std::vector<bool> writesAlive(recording.servers());
     for (const RecordedStep &each : recording.steps) {
@@ -85,8 +85,9 @@ Evidence::Evidence(const RaftRecording &recorded)
     measureElectionTimeouts();
 }
 
-/// Measures the election timeouts, each from the last event that must reset the timer to the start
-/// of an election. A timeout is skipped if the recording has timer resets, but not at that event.
+/// Measures the servers' election timeouts. Each lasts from the last event that should reset the
+/// timer until the server starts an election. If the program records its timer resets, but none at
+/// that event, the measurement is dropped.
 void Evidence::measureElectionTimeouts()
 {
     struct Timer {
@@ -244,7 +245,7 @@ void Evidence::report(RuleId rule, std::size_t at, std::string text, FindingOpti
     const bool isHint = !extras.isCertain || !extras.harmlessReason.empty();
     finding.kind = isHint ? RecordedFinding::Kind::Hint : extras.kind.value_or(row.kind);
     // A handler may first call a getter that takes the lock. If its first section changes nothing,
-    // the finding points at its last section.
+    // the finding points at its last section by default.
     const bool decidesLater = where.handlerLastSectionStep != RecordedStep::kNone && !where.term
                               && !where.vote && !where.role && !where.log && !where.commit
                               && !where.snapshotIndex;

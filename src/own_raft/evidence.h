@@ -36,7 +36,7 @@ struct FindingOptions {
     bool isCertain = true;
     /// Why the broken rule does no harm this time. If this is not empty, the finding is a hint.
     std::string harmlessReason = {};
-    /// The source location of the finding; by default, the location of the reported step.
+    /// The source location of the finding. If it is empty, report() derives it from the step.
     std::optional<SourceCodeLocation> place = {};
     /// The server that broke the rule; by default, the server of the reported step.
     std::optional<std::uint8_t> server = {};
@@ -44,7 +44,8 @@ struct FindingOptions {
     std::optional<std::uint8_t> peer = {};
     /// The log entries that the broken rule puts at risk.
     IndexRange entries = {};
-    /// False if the recording does not fit the rule's usual cause, which is then not shown.
+    /// False to leave out the rule's advice, which names the bug that usually breaks the rule. Use
+    /// this if the recording points to a different bug.
     bool fitsUsualCause = true;
     /// True if a busy computer can have the same effect. The finding then says so, and does not
     /// show the rule's usual cause.
@@ -85,33 +86,40 @@ public:
     [[nodiscard]] bool hasFailedAndPrinted(const char *text) const;
 
     /// Returns for how many microseconds the program ran between the steps `from` and `to`. A busy
-    /// computer may suspend a program for seconds. So long pauses of the whole recording are left
-    /// out, and so are periods in which a server's "alive" line is overdue.
+    /// computer may suspend a program for seconds. So a long pause of the whole recording counts
+    /// only in part, and periods in which a server's "alive" line is overdue are left out.
     [[nodiscard]] std::int64_t runningMicrosBetween(std::size_t from, std::size_t to) const;
-    /// Returns the longest time for which a server wrote nothing although its "alive" line was
-    /// overdue, in microseconds. Returns 0 if no such line was late.
+    /// Returns the longest pause of a server's process, in microseconds. A pause is a gap between
+    /// the server's lines in which an "alive" line became overdue. Returns 0 if there is no pause.
     [[nodiscard]] std::int64_t longestProcessPause() const { return m_longestProcessPause; }
     /// Returns the median of the measured election timeouts in microseconds; 0 if there are none.
+    /// Very short timeouts are left out unless there are many.
     [[nodiscard]] std::int64_t medianElectionTimeout() const { return m_medianElectionTimeout; }
-    /// Returns the shortest measured election timeout in microseconds; 0 if there are none.
+    /// Returns the shortest of the timeouts that medianElectionTimeout() uses; 0 if there are none.
     [[nodiscard]] std::int64_t shortestElectionTimeout() const { return m_shortestElectionTimeout; }
-    /// True if most election timeouts differ noticeably from the previous one of the same server.
+    /// True if the election timeouts seem to vary: m_medianSuccessiveTimeoutDiff is not negligible.
     [[nodiscard]] bool hasRandomTimeouts() const
     {
         return m_medianSuccessiveTimeoutDiff > kNegligibleTimeoutDiffMicros;
     }
 
-    /// True if `test` holds for the server of step `at` after one of its next locked sections.
-    /// Looks ahead by `sections` sections or up to step `last`, whichever is further. Sections that
-    /// begin to handle another request are counted, but `test` is not evaluated after them.
+    /// Looks ahead from step `at`, and returns true if `test` holds for that step's server after
+    /// one of its next locked sections. Covers `sections` sections, or those up to step `last` if
+    /// that is further. Ends early if the server stops or restarts, or after kMostHandlerSections
+    /// sections. A `Handler` step counts as a section, but `test` is not evaluated after it.
     [[nodiscard]] bool holdsInNextSections(std::size_t at, int sections, const StatePredicate &test,
                                            std::size_t last = 0) const;
-    /// True if `test` holds after step `handler`, which handles a request, or later while that
-    /// handler may still be running. Also true if the program's handlers continue after their first
-    /// locked section, and this handler's call does not return with a reply.
+    /// True if the request handler that begins at step `handler` may have made `test` true for its
+    /// server. Evaluates `test` after that step, and after later sections while the handler may
+    /// still be running.
+    ///
+    /// Also returns true if the handler's end is unknown. That is the case if the program's
+    /// handlers continue after their first locked section, and this one is not seen to finish with
+    /// a reply.
     [[nodiscard]] bool mayHoldInHandler(std::size_t handler, const StatePredicate &test) const;
-    /// True if another section may have changed the server's state while the request handler that
-    /// begins at step `handler` was running. The handler may then have acted on the changed state.
+    /// True if another locked section may have changed the server's term, vote, log or snapshot in
+    /// the middle of the handler that begins at step `handler`. The handler may then have acted on
+    /// the changed state. Always false if the program's handlers end with their first section.
     [[nodiscard]] bool mayHandlerBeInterleaved(std::size_t handler) const;
 
     /// Turns off the rules that need any of `premises`, a bit mask of parts of the recording.
@@ -124,11 +132,12 @@ public:
     void markRulesPartlyChecked(std::initializer_list<RuleId> rules,
                                 const std::string &missingData);
 
-    /// Suppresses findings at step `handler`, because its server acts on a wrong request. Set-up
-    /// mistakes, crashes, wrong field names and findings based on states only are still reported.
+    /// Suppresses later reports at step `handler`. The server there has received a faulty request,
+    /// and is not to blame for acting on it. Exempt are set-up mistakes, the rules Crash and
+    /// UnexportedField, and findings with FindingOptions::isBasedOnStatesOnly.
     void suppressFindingsAt(std::size_t handler) { m_stepsWithSuppressedFindings.insert(handler); }
-    /// Adds a finding about `rule` at step `at`, unless the rule is turned off or the finding is
-    /// suppressed. A repetition at the same source line is counted with the earlier finding.
+    /// Passes a finding about `rule` at step `at` to `findings`, unless the rule is turned off or
+    /// the finding is suppressed. FindingList groups repetitions at the same source line.
     void report(RuleId rule, std::size_t at, std::string text, FindingOptions extras = {});
     /// Returns a detail for step `at`: `text`, followed by the step's source line if it is known.
     [[nodiscard]] FindingDetail detailAt(std::size_t at, std::string text) const;
@@ -157,6 +166,7 @@ private:
     std::int64_t m_medianElectionTimeout = 0;
     std::int64_t m_shortestElectionTimeout = 0;
     /// The median difference between successive election timeouts of a server, in microseconds.
+    /// Each server's first timeout is compared with 0.
     std::int64_t m_medianSuccessiveTimeoutDiff = 0;
     unsigned m_distrustedPremises = 0;
     std::vector<std::pair<RuleId, std::string>> m_partlyCheckedRules;

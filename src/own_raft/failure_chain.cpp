@@ -15,16 +15,15 @@ namespace flotilla {
 
 namespace {
 
-/// If a test fails as soon as it sees an error, the error is at most this much older than the end
-/// of the test.
+/// The error that a test complains about is assumed to occur within this time before the test ends.
 constexpr std::int64_t kComplaintDelayMicros = 3'000'000;
 constexpr std::size_t kMostChainFindings = 5;
 
 /// An effect whose cause is sought: a test's complaint, a stall, or a broken rule.
 struct FailureSymptom : ProblemScope {
     std::size_t sinceStep = 0; ///< The step at which the symptom begins.
-    /// For a stall, the step halfway between its start and the end of the test; otherwise 0.
-    /// A fault that has ended before this step does not explain the rest of the stall.
+    /// For a stall, the step halfway between its start and the end of the test; otherwise 0. Where
+    /// a cause must overlap the stall in time, it has to last until this step to count as certain.
     std::size_t middleStep = 0;
 };
 
@@ -65,8 +64,9 @@ bool meetsCauseConditions(const Evidence &evidence, const FindingOccurrence &fou
                     refusesUpToDateCandidate(evidence, found.finding.step));
 }
 
-/// Returns an occurrence of the first of `causeRules` that explains `symptom` for certain. Failing
-/// that, returns the first possible cause, preferring faults to hints, or else an empty result.
+/// Searches the findings for the cause of `symptom`, trying `causeRules` in order. Returns the
+/// first certain cause. If there is none, returns the first possible cause, and prefers a proven
+/// bug to a hint. If nothing fits, `found` is nullptr in the result.
 SuspectedCause findSuspectedCause(const Evidence &evidence,
                                   const std::vector<CauseRule> &causeRules,
                                   const FailureSymptom &symptom)

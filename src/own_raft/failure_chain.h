@@ -11,13 +11,13 @@ namespace flotilla {
 
 struct ExplainedFailure {
     FailureChain chain;
-    /// Points into Evidence::findings; nullptr if unknown.
+    /// The broken rule at the root of `chain`. Points into Evidence::findings; nullptr if unknown.
     const FindingOccurrence *cause = nullptr;
 };
 
-/// Traces the complaint of a failed test back to a broken rule; `end` is the test's last step.
-/// A broken rule counts as a cause only if causeRulesOf() lists it for that effect, and if it meets
-/// the listed conditions on servers, time and log entries.
+/// Traces the complaint of a failed test back to a broken rule, directly or through one of
+/// `stalls`. `end` is the test's last step. causeRulesOf() lists the rules that can cause each
+/// complaint and stall, and the conditions under which they count as the cause.
 [[nodiscard]] ExplainedFailure explainFailure(const Evidence &evidence,
                                               const std::vector<Stall> &stalls, std::size_t end);
 

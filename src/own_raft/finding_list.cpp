@@ -12,15 +12,18 @@ namespace {
 constexpr std::size_t kMostFindings = 200;
 constexpr std::ptrdiff_t kMostOccurrences = 256;
 
-/// Returns the rank of a rule in the list of findings. Causes come before their consequences, and
-/// both come before faults that only cost time.
+/// Returns the sort key of `rule` in the list of findings. Most rules get 0. Rules about mere
+/// consequences of other faults, such as NoLeader, get 1. The remaining rules, which are about lost
+/// time or the set-up, get 2.
 int ruleSortRank(RuleId rule)
 {
     return rule < RuleId::NoLeader ? 0 : rule < RuleId::CandidateFollows ? 1 : 2;
 }
 
-/// True if `later` just repeats the defect of `earlier`. Either the same rule is broken at the same
-/// source line or Lock call, or `later` is a hint or a consequence at the step of an earlier fault.
+/// True if `later` just repeats the defect of `earlier`. For the same rule, the two must share
+/// their source line or their Lock call. For different rules, they must share their step and source
+/// line; `earlier` must be a proven bug, and `later` a hint or a LogMatching finding. Always false
+/// if `later` is a set-up mistake or has no source line.
 bool isSameDefect(const FindingOccurrence &later, const FindingOccurrence &earlier)
 {
     const SourceCodeLocation &place = later.finding.place;
@@ -49,7 +52,8 @@ FindingList::Key FindingList::keyOf(const FindingOccurrence &found)
 
 void FindingList::add(FindingOccurrence found)
 {
-    // Faults decide the verdict, so they are still accepted when the list is too full for hints.
+    // The number of findings is limited. Proven bugs get twice the limit, so that a flood of hints
+    // cannot crowd them out.
     if (m_groups.size() >= (found.finding.isCertainProgramBug() ? 2 : 1) * kMostFindings
         && !m_groupIndexByKey.contains(keyOf(found)))
         return;
@@ -95,8 +99,8 @@ std::vector<RecordedFinding> FindingList::sortedFindings(const FindingOccurrence
     for (const OccurrenceGroup &place : m_groups) {
         const FindingOccurrence &first = place.occurrences.front();
         const bool isCause = cause && keyOf(*cause) == keyOf(first);
-        // A hint about reply fields is shown only if it is the cause, because many handlers omit
-        // the term where no caller needs it.
+        // Hide a hint about reply fields unless it explains the test's failure. Many correct
+        // handlers leave the reply's term unset where the caller does not need it.
         if (isCause || first.rule != RuleId::ReplyFields || first.finding.isCertainProgramBug())
             shown.emplace_back(isCause ? cause : &first, &place);
     }

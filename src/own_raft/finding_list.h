@@ -29,10 +29,10 @@ struct IndexRange {
 /// The servers, the time and the log entries that a problem, such as a broken rule, concerns.
 struct ProblemScope {
     std::int64_t server = -1; ///< The server concerned; -1 for no particular server.
-    std::int64_t peer = -1;   ///< The other end of the messages concerned; -1 if there is none.
+    std::int64_t peer = -1;   ///< The other server involved; -1 for no particular server.
     std::int64_t term = 0;
     IndexRange entries;
-    std::size_t untilStep = 0; ///< The step up to which the problem lasted.
+    std::size_t untilStep = 0; ///< The step up to which the problem lasted; 0 in a Stall.
 };
 
 /// A single occasion on which a rule was broken.
@@ -46,20 +46,21 @@ struct FindingOccurrence : ProblemScope {
     bool mayBeCausedByLoad = false;
 };
 
-/// Collects the findings of a recording. One finding groups the occasions on which a rule was
-/// broken at the same source line.
+/// Collects the findings of a recording. In general, one finding groups the occasions on which a
+/// rule was broken at the same source line; see keyOf().
 class FindingList {
 public:
     void add(FindingOccurrence found);
-    /// Adds `detail` to the newest occurrence of each finding, if it is at the step `section`.
+    /// Adds `detail` to each finding whose newest occurrence is at the step `section`. Only that
+    /// occurrence gets the detail.
     void addDetailToFindingsAtStep(std::size_t section, const FindingDetail &detail);
 
     [[nodiscard]] bool has(RuleId rule) const;
     /// Returns the occurrences of `rule`, ordered by step. If a finding has very many occurrences,
-    /// only its first and its last ones are kept.
+    /// only its first and its last ones are kept. A set-up mistake keeps just its first occurrence.
     [[nodiscard]] std::vector<const FindingOccurrence *> occurrencesOf(RuleId rule) const;
-    /// Returns one finding per defect, the most serious first. If `cause` is not nullptr, its
-    /// finding comes before all others.
+    /// Returns the findings to show, the most serious first, with repetitions of a defect merged.
+    /// If `cause` is not nullptr, its finding comes before all others.
     [[nodiscard]] std::vector<RecordedFinding> sortedFindings(const FindingOccurrence *cause) const;
 
 private:

@@ -39,8 +39,8 @@ namespace flotilla {
 [[nodiscard]] std::string recordedTimeWords(std::int64_t micros);
 /// Returns "entry 7" or "entries 7 to 9".
 [[nodiscard]] std::string indexRangeWords(std::int64_t first, std::int64_t last);
-/// Returns one text per field of a request, as in "term 3", with the value that the program sent.
-/// The text for an unknown field is "".
+/// Returns one text per field of a request, as in "term 3". Index fields are numbered as the
+/// program sent them, but the range of entries counts from 1. The text for an unknown field is "".
 [[nodiscard]] std::vector<std::string> messageFieldWords(const RecordedRequest &request);
 [[nodiscard]] std::vector<std::string> messageFieldWords(const RecordedReply &reply,
                                                          RequestKind kind);

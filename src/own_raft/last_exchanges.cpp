@@ -14,7 +14,8 @@ namespace flotilla {
 namespace {
 
 constexpr std::size_t kMostExchanges = 10;
-/// The limit for requests from one server to another, so that a busy link does not hide the others.
+/// At most this many requests from one server to another are listed, so that a busy pair of servers
+/// does not hide the other pairs.
 constexpr int kMostExchangesPerLink = 3;
 constexpr std::size_t kMostSearchedSteps = 5000;
 constexpr std::size_t kMostTermRuns = 4;
@@ -35,7 +36,8 @@ std::string logTermRunsWords(const RecordedRaftState &state)
     return "log [" + joinedWords(runs) + ']';
 }
 
-/// Describes the variables that the locked section at step `at` has changed; "" if there are none.
+/// Describes the changes that the locked section at step `at` has made to the Raft state, except
+/// for lastApplied. Returns "" if there are none.
 std::string stateChangeWords(const Evidence &evidence, std::size_t at)
 {
     const RecordedStep &section = evidence.step(at);

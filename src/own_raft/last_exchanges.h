@@ -11,8 +11,8 @@ namespace flotilla {
 class Evidence;
 
 /// Describes the last requests up to step `end`, each with its reply and the state changes that it
-/// caused, followed by the state of each server. Equal exchanges are listed once, with a count.
-/// If `server` is not -1, only requests from or to that server are listed.
+/// caused, followed by the state of each server that has started. Equal exchanges are listed once,
+/// with a count. If `server` is not -1, only requests from or to that server are listed.
 [[nodiscard]] std::vector<FindingDetail>
 lastRpcExchangeDetails(const Evidence &evidence, std::size_t end, std::int64_t server);
 

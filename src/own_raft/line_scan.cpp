@@ -12,8 +12,8 @@ namespace flotilla {
 
 namespace {
 
-/// The highest log index that is accepted. It is far more than a test needs, and keeps a wrong
-/// index from using up all memory.
+/// The highest log index that readIndex() accepts. It is far more than a test needs, and keeps a
+/// wrong index from using up all memory.
 constexpr std::int64_t kMostRecordedIndex = 1'000'000;
 constexpr std::int64_t kMostMicros = 1'000'000'000'000'000;
 
@@ -31,7 +31,8 @@ RequestKind kindOfRequest(const RecordedRequest &request)
     return has("vote") && !has("pre") ? RequestKind::Vote : RequestKind::Other;
 }
 
-/// Parses a JSON number as an integer and drops its fraction. Returns nothing for other text.
+/// Parses a JSON number as an integer and drops its fraction. A negative exponent gives 0. Returns
+/// nothing if `text` does not begin with a number that fits into 64 bits.
 std::optional<std::int64_t> wholeNumberIn(std::string_view text)
 {
     std::int64_t value = 0;
@@ -384,7 +385,8 @@ LineScanResult RecordedLineScanner::scanLine()
     return std::move(m_result);
 }
 
-/// True if the line is a complete JSON object whose event is not one of the format's basic events.
+/// True if `text` is a complete JSON object whose "ev" is missing or is not listed in `kOwn` below.
+/// Such a line may be the program's own, so it is skipped if its fields cannot be parsed.
 bool isForeignEvent(std::string_view text)
 {
     JsonReader scan(text, JsonReader::Mode::Tolerant);

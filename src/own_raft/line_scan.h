@@ -24,8 +24,9 @@ private:
     std::vector<std::string> m_idsByNumber;
 };
 
-/// One parsed line of a recording. Servers are identified by their provisional numbers from
-/// ServerIdNumbering. That includes the vote and the request's sender within `step`.
+/// One parsed line of a recording. Servers are identified by the numbers from ServerIdNumbering,
+/// until assembleRecording() assigns the final numbers. This also applies to `step.vote` and
+/// `step.request.from`.
 struct ScannedLine {
     enum class Kind { Header, Step, Setup, End, Unknown };
     using LogIndexesByServer = std::vector<std::pair<std::size_t, std::int64_t>>;

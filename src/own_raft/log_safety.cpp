@@ -9,7 +9,8 @@ namespace flotilla {
 
 namespace {
 
-/// A command that may be stored at a wrong index is searched for this many entries to either side.
+/// To detect a command that is stored at a wrong index, another server's log is searched for it.
+/// The search covers this many entries on either side of the index.
 constexpr std::int64_t kMostMisplacedDistance = 64;
 
 std::string_view recordedCommand(const RecordedRaftState &state, std::int64_t index)
@@ -92,10 +93,11 @@ void LogSafety::checkLogMatching(const StepWithServerStates &section)
     }
 }
 
-/// Checks that a restarted leader does not append a different command with the index and term of an
-/// entry that it stored at step `first`. A server that lost its state can lead the same term again.
-/// It recorded both commands as leader, so their texts can be compared. Returns false if it reports
-/// a finding.
+/// Checks that a leader does not reuse an index and term for a different command after a restart.
+/// That can happen if it has lost its state and wins the same term again. `first` is the step at
+/// which it first stored an entry with this index and term. Returns false if it reports a finding.
+///
+/// The server recorded both commands as leader, so their texts can be compared.
 bool LogSafety::checkAppendAfterRestart(const StepWithServerStates &section, std::int64_t index,
                                         std::size_t first)
 {
@@ -122,8 +124,8 @@ bool LogSafety::checkAppendAfterRestart(const StepWithServerStates &section, std
 /// Checks that the command at `index` equals the command that another server stored at step `first`
 /// with the same index and term. Returns false if it reports a finding.
 ///
-/// Two servers may record one command as different texts. So a difference proves a fault only if
-/// the test has failed, or if the other log has the same text at a nearby index.
+/// Two servers may record the same command as different texts. So a difference is reported only if
+/// the test has failed, or if the other server has this server's text at a nearby index.
 bool LogSafety::checkSameEntryHasSameCommand(const StepWithServerStates &section,
                                              std::int64_t index, std::size_t first)
 {
@@ -182,8 +184,8 @@ void LogSafety::checkStateMachineSafety(const StepWithServerStates &section)
                 {.details = {commitDetail(index)},
                  .entries = {index, last},
                  .isBasedOnStatesOnly = true});
-        // An old leader may commit an entry after its successor was elected, so check the
-        // successor's log now.
+        // A leader of a later term may already have been elected when this entry is committed. That
+        // leader must have the entry too, so check its log now.
         if (const auto next = m_electionWinSteps.upper_bound(commit.committedInTerm);
             isNew && index == last && next != m_electionWinSteps.end())
             checkLeaderCompleteness(next->second, index);

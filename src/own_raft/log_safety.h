@@ -40,7 +40,7 @@ private:
     [[nodiscard]] FindingDetail commitDetail(std::int64_t index) const;
 
     Evidence &m_evidence;
-    /// For each entry, identified by index and term, the step at which any server first stored it.
+    /// For each entry, identified by index and term, the first locked section that stored it.
     std::map<std::pair<std::int64_t, std::int64_t>, std::size_t> m_firstStoredStepByEntry;
     std::map<std::int64_t, FirstCommitOfIndex> m_firstCommitByIndex; ///< Keyed by log index.
     /// Keyed by the term that was won.

@@ -68,8 +68,8 @@ std::vector<RequestStage> requestStagesOf(const std::vector<RecordedStep> &steps
 std::vector<std::int64_t> clockOffsets(const std::vector<MachineSteps> &machines,
                                        const RequestTable &table)
 {
-    // The shortest delay for each (sender, receiver) pair of machines, including their clock
-    // offset.
+    // The shortest message delay for each (sender, receiver) pair of machines. It is measured
+    // across two clocks, so it includes the offset between them.
     std::map<std::pair<std::size_t, std::size_t>, std::int64_t> fastest;
     for (const auto &[matchKey, requests] : table) {
         for (std::size_t stage = 1; stage < requests.stages.size(); ++stage) {

@@ -14,9 +14,9 @@ struct MachineSteps {
     std::vector<RecordedStep> steps;
 };
 
-/// Merges the steps of several machines into one sequence, in which a request is sent, then
-/// handled, and then answered. Corrects the steps' times for clock offsets, which it estimates from
-/// the messages.
+/// Merges the steps of several machines into one sequence, and keeps the order of each machine's
+/// steps. Where that order allows it, a request is sent, then handled, and then answered. Corrects
+/// the steps' times for clock offsets, which it estimates from the messages.
 [[nodiscard]] std::vector<RecordedStep> mergeMachineSteps(std::vector<MachineSteps> machines);
 
 } // namespace flotilla

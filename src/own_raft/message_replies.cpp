@@ -64,7 +64,8 @@ void reportAlteredMessage(Evidence &evidence, std::size_t at)
 /// "term: currentTerm, for leader to update itself" (Figure 2).
 ///
 /// Many handlers reply with the term that they had before the request, or leave the term unset when
-/// they accept. This is harmless unless the caller reads the term.
+/// they accept. This is often harmless, so it is at most a hint. A term that is too high is a
+/// fault. So is a term that does not tell a stale caller to step down, unless the test has passed.
 void checkReplyTerm(Evidence &evidence, std::size_t at, std::int64_t term)
 {
     const RecordedStep &handler = evidence.step(at);
@@ -88,8 +89,8 @@ void checkReplyTerm(Evidence &evidence, std::size_t at, std::int64_t term)
                      .fitsUsualCause = term == 0 && before > 0});
 }
 
-/// Reports a handler that grants the vote or stores the entries, but replies false. Applies to
-/// failed tests only.
+/// Reports a handler that replies false, although it has set votedFor to the candidate or appended
+/// the entries. Does nothing unless the test has failed.
 void checkReplyFlag(Evidence &evidence, std::size_t at)
 {
     const RecordedStep &handler = evidence.step(at);

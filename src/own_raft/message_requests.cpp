@@ -15,7 +15,7 @@ namespace {
 
 /// A request is compared with at most this many states of its sender.
 constexpr std::size_t kMostSenderStates = 2000;
-/// The recorders write a `LockHeld` step for a locked section that lasts longer than this.
+/// The recorders write a `LockHeld` step when a locked section has lasted about this long.
 constexpr std::int64_t kHeldLockThresholdMicros = 500'000;
 
 /// Checks the fields of requests against the states of their senders.
@@ -39,10 +39,11 @@ private:
         std::size_t at;
         const RecordedStep &call;
         std::span<const PastState> states;
-        /// The sender's last state in the request's term in which it had the role for this request.
+        /// The last of `states` in which the sender has the request's term and the right role:
+        /// candidate for a RequestVote (if the program has that role), and otherwise leader.
         const PastState &sender;
-        /// The step that handles the request; nullptr if the request was lost or changed in
-        /// transit.
+        /// The step that handles the request; nullptr if no such step is recorded, or if the
+        /// request or its reply changed in transit.
         const RecordedStep *handler;
     };
     /// A RequestVote whose lastLogIndex differs from the candidate's real last index.
@@ -70,9 +71,10 @@ private:
     Evidence &m_evidence;
     const StateHistory &m_history;
     std::vector<LastIndexMismatch> m_lastIndexMismatches;
-    /// The differences seen between lastLogIndex and the candidate's real last index.
+    /// The values of lastLogIndex minus the candidate's real last index, over the checked requests.
     std::set<std::int64_t> m_lastIndexOffsets;
-    /// True if a voter's answer has shown that it counts lastLogIndex with the candidate's offset.
+    /// True if a voter has answered correctly although a wrong lastLogIndex should have misled it.
+    /// The voter then evidently numbers its log with the same offset as the candidate.
     bool m_doVotersShareOffset = false;
 };
 
@@ -156,9 +158,9 @@ void RequestCheck::checkCall(std::size_t at)
     checkEntriesAndCommit(sent);
 }
 
-/// Checks a request whose sender never had the required role (candidate or leader) in the request's
-/// term. `firstInTerm` is the sender's first state in that term, or nullptr if it has no such
-/// state.
+/// Checks a request whose sender is not recorded as candidate (for RequestVote) or as leader (for
+/// other requests) in the request's term. `firstInTerm` is the sender's first state in that term,
+/// or nullptr if it has no such state.
 void RequestCheck::checkSenderRole(std::size_t at, std::span<const PastState> states,
                                    const PastState *firstInTerm)
 {
@@ -166,8 +168,8 @@ void RequestCheck::checkSenderRole(std::size_t at, std::span<const PastState> st
     const RecordedRequest &request = call.request;
     const std::int64_t term = request.term.value_or(0);
     const PastState &now = m_history.after(call.server, at);
-    // The sender's state change may be missing from the recording: the locked section that built
-    // the request may never end, or the recording may have begun late.
+    // The sender may have become candidate or leader without the recording showing it. The locked
+    // section that made the change may never have ended, or the recording may have begun late.
     const bool mayBeUnrecorded =
         states.back().step < at && term <= now.term + 1 && term >= now.term
         && now.term == states.back().term
@@ -199,8 +201,8 @@ void RequestCheck::checkSenderRole(std::size_t at, std::span<const PastState> st
 void RequestCheck::checkLastLogFields(const SentRequest &sent)
 {
     const RecordedRequest &request = sent.call.request;
-    // A negative lastLogTerm for an empty log is tolerated as a convention, unless the voter
-    // refuses it and no leader is ever elected.
+    // Some programs send a negative lastLogTerm for an empty log, which logEnd() turns into 0. Keep
+    // the negative value if it seems to do harm: the voter refuses, and no leader is ever elected.
     const bool isRefused = sent.handler && sent.handler->accepted() == false
                            && request.indexShift == 0 && !m_history.hasLeaders();
     auto claimed = request.logEnd();
@@ -256,8 +258,9 @@ void RequestCheck::checkLastLogFields(const SentRequest &sent)
          severity, entries});
 }
 
-/// Reports the collected lastLogIndex mismatches. A constant offset is tolerated if the voters use
-/// it too, or if it does not change their answer.
+/// Reports the requests whose lastLogIndex is not the candidate's real last index. If it is always
+/// off by the same amount, that may be the program's convention. A request is then reported only if
+/// it has changed a voter's answer, and no voter is known to follow the convention.
 void RequestCheck::finish()
 {
     const bool isRegular = m_lastIndexOffsets.size() == 1;
@@ -266,8 +269,11 @@ void RequestCheck::finish()
             report(each.at, std::move(each.text), each.severity, each.entries);
 }
 
-/// True if prevLogIndex is beyond the end of the sender's log. An entry that is recorded after the
-/// call counts as present only if the sender may have had it when it sent the request.
+/// True if prevLogIndex is beyond the end of the sender's log at the time of sending.
+///
+/// A log change is recorded only at the unlock, so the entry may first appear after the call. It
+/// still counts as present if the request may come from the locked section that appends it. It also
+/// counts if it appears soon and has the request's prevLogTerm.
 bool RequestCheck::isPrevIndexBeyondLog(const SentRequest &sent) const
 {
     const RecordedRequest &request = sent.call.request;

@@ -86,9 +86,8 @@ void checkHungCall(Evidence &evidence, const PrintedGoroutine &goroutine)
     if (!locks && !state.starts_with("chan ") && !state.starts_with("select")
         && !state.starts_with("sync.") && !state.starts_with("semacquire"))
         return;
-    // Go prints the waiting time only if it is a minute or more. Such a long wait is a certain
-    // fault if the call waits to lock or to send. A call that waits to receive may do so on
-    // purpose.
+    // Go prints a goroutine's waiting time only if it is a minute or more. Waiting that long for a
+    // lock, or to send on a channel, is certainly a bug. Waiting to receive may be intended.
     const bool isCertain = state.find("minutes") != std::string_view::npos
                            && (locks || state.starts_with("chan send"));
     evidence.report(

@@ -4,8 +4,8 @@ namespace flotilla {
 
 class Evidence;
 
-/// Reads the goroutine stacks in the output of a Go test. Reports where the program has crashed, or
-/// which of the test's calls had not returned when it timed out.
+/// Reads the goroutine stacks in the output of a Go test. Reports where the program has crashed.
+/// After a timeout, reports the test's blocked calls, unless a held lock has already been reported.
 void checkPrintedStacks(Evidence &evidence);
 
 } // namespace flotilla

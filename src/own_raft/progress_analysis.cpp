@@ -146,8 +146,9 @@ FindingDetail ProgressAnalysis::lagReasonDetail(std::uint8_t leader, std::size_t
             .arg(serverName, requestWords(call.request), integerText(server.lastIndex())));
 }
 
-/// Reports an entry that the leader has had for at least kStuckMicros, and that the leader itself
-/// or another running server has still not committed.
+/// Looks for an entry that `leader` has had for at least kStuckMicros, but that some running server
+/// has not committed. That server may be the leader itself. The entry is reported if the test has
+/// failed, or if a server lacks it despite many replies to the leader.
 void ProgressAnalysis::reportStuckEntry(std::uint8_t leader, std::int64_t micros)
 {
     const RecordedServer &state = m_cluster.at(leader);

@@ -51,7 +51,7 @@ private:
         std::size_t step = 0; ///< The step at which the election started.
         std::int64_t term = 0;
         std::array<VoterState, kMaxServers> voters{};
-        /// The step of the reply with which promptVoteCount reached a majority; kNone until then.
+        /// The step of the reply that raised `promptVoteCount` to a majority; kNone until then.
         std::size_t majorityStep = kNone;
         /// The number of votes that arrived without much delay, including the candidate's own.
         std::size_t promptVoteCount = 1;
@@ -60,17 +60,18 @@ private:
     struct LeaderRequestsToPeer {
         std::size_t lastCallStep = kNone;
         std::size_t lastHandledStep = kNone;
-        std::vector<std::size_t> answeredCallSteps; ///< The steps of the calls that got a reply.
+        /// The steps of the calls that got a reply, not counting replies with a newer term.
+        std::vector<std::size_t> answeredCallSteps;
     };
     struct LeaderActivity {
         std::size_t electedStep = 0;
         std::array<LeaderRequestsToPeer, kMaxServers> trafficByPeer;
-        /// The steps at which the leader appended entries, by the first index of each append.
-        /// Index 0 stands for the entries that it already had, and maps to its election.
+        /// Maps the first index of each append to the step at which the leader appended it. The key
+        /// 0 stands for the entries from before the election, and maps to `electedStep`.
         std::map<std::int64_t, std::size_t> appendStepByFirstIndex;
     };
-    /// An election that a follower started although its leader was up, and although the last
-    /// request of that leader had arrived.
+    /// An election that a follower started without need. Its leader was up, and the follower had
+    /// received the leader's most recent request.
     struct NeedlessElection {
         std::size_t step = 0;
         std::size_t lastHandledStep = 0;
@@ -138,8 +139,9 @@ private:
     std::size_t m_lastMajorityContactStep = 0;
     std::vector<Election> m_electionsSinceLastWin;
     std::vector<std::size_t> m_electionWinSteps;
-    /// The elections whose candidate got a majority of the votes and did not become leader. Each is
-    /// paired with the time for which the candidate had that majority, in microseconds.
+    /// The elections whose candidate promptly got a majority of the votes, and then stayed
+    /// candidate for longer than kPromptVoteMicros without winning. Each is paired with the time
+    /// for which the candidate had the majority, in microseconds.
     std::vector<std::pair<Election, std::int64_t>> m_electionsWithIgnoredMajority;
     std::size_t m_fewestWinningVotes = kMaxServers + 1;
     /// For each log index, the highest term in which a leader has appended an entry there, and the

@@ -13,12 +13,13 @@ namespace {
 
 /// If this many elections fail although a majority replies, ordinary split votes cannot explain it.
 constexpr std::size_t kManyElections = 8;
-/// A finding shortens a long list of failed elections to this many: the first and the last ones.
+/// A finding shortens a long list of failed elections to this many. It shows the earliest and the
+/// most recent elections, and counts those in between.
 constexpr std::size_t kMostListedElections = 8;
 
 /// A vote is prompt if it arrives within this time. A program may stop waiting for slower votes.
 constexpr std::int64_t kPromptVoteMicros = 30'000;
-/// A single election whose votes are not counted for this long can fail a test.
+/// A candidate that ignores its majority for this long can fail a test, even if it happens once.
 constexpr std::int64_t kLongUncountedMicros = 300'000;
 constexpr std::size_t kManyUncounted = 4;
 constexpr std::size_t kManyUncountedIfFailed = 3;
@@ -45,7 +46,8 @@ void ProgressAnalysis::trackElections(const StepWithServerStates &judged)
     const auto &[at, line, before, after, serverName] = judged;
     const bool starts =
         line.kind == Kind::State && after.role == Role::Candidate && after.term > before.term;
-    // A RequestVote may be sent before the locked section that starts the election has ended.
+    // A locked section is recorded only when it ends. So a RequestVote can appear in the recording
+    // before the section that starts its election.
     const bool asksEarly = line.kind == Kind::Call && line.request.kind == RequestKind::Vote
                            && line.request.term > after.term;
     const std::int64_t term = line.request.term.value_or(after.term);
@@ -112,12 +114,14 @@ void ProgressAnalysis::endCandidacy(std::uint8_t server, std::int64_t term, bool
                 .arg(name(server), integerText(term)));
 }
 
-/// Reports candidates that got a majority of the votes and did not become leader.
+/// Reports candidates that got a majority of the votes and did not become leader, if the program is
+/// clearly to blame or if this may have failed the test.
 /// "If votes received from majority of servers: become leader" (Figure 2).
 void ProgressAnalysis::reportUncountedVotes()
 {
-    // A busy computer can delay the counting of any number of votes. So the fault is certain only
-    // if each of these candidates had fewer votes than every winner of an election.
+    // On a busy computer, a correct candidate may also be slow to count its votes. The blame is
+    // clear only if the program demands too many votes. So check whether each stuck candidate had
+    // fewer votes than every winner of an election.
     const auto hasFewerThanWinners = [this](const auto &uncounted) {
         const auto granted =
             std::ranges::count_if(uncounted.first.voters, &Election::VoterState::isGranted);

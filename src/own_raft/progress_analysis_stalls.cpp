@@ -9,10 +9,11 @@ namespace flotilla {
 
 namespace {
 
-/// Progress is overdue after this time. A test waits longer than this before it fails.
+/// A commit or other progress that is still missing after this time counts as overdue. Tests
+/// usually wait longer than this before they fail.
 constexpr std::int64_t kOverdueMicros = 400'000;
-/// The length of the final period of a test, in which changes of leader can explain a failure. It
-/// covers the time for which the MIT labs wait for a leader to commit an entry.
+/// Changes of leader within this time before the end of a test can explain its failure. The value
+/// covers the time for which the tests of MIT's Raft labs wait for an entry to be committed.
 constexpr std::int64_t kFinalPeriodMicros = 3'000'000;
 constexpr std::size_t kQuotedCommands = 5;
 constexpr int kManyRefusals = 8;
@@ -202,7 +203,7 @@ void ProgressAnalysis::addStallWhenNoServerLags(std::uint8_t leader)
                || (complaint.kind == TestComplaint::Kind::NoAgreement
                    && !isOverdue(appendStepOf(index)))))
         --index;
-    // Recorders truncate long commands, so a long command cannot be found in the log by its text.
+    // Some recorders truncate long commands, which then cannot be found in the log by their text.
     constexpr std::size_t kLongestCommand = 48;
     const bool isMissing = index == 0 && complaint.kind == TestComplaint::Kind::NoAgreement
                            && m_evidence.trustsPremises(premise::kLog)
@@ -231,8 +232,8 @@ void ProgressAnalysis::addStallWhenNoServerLags(std::uint8_t leader)
     m_stalls.push_back(std::move(stall));
 }
 
-/// Reports the server with the most entries after its snapshot, for a test that complains about
-/// the size of the saved state. A snapshot replaces the entries that it covers (§7).
+/// Reports the server that keeps the most log entries after its snapshot. Called if the test
+/// complains that the saved state is too large. Snapshots should keep the log short (§7).
 void ProgressAnalysis::reportLogTooLarge()
 {
     const auto length = [this](std::size_t server) {
@@ -257,8 +258,8 @@ void ProgressAnalysis::reportLogTooLarge()
              .fitsUsualCause = !hasShortened});
 }
 
-/// Reports a hint that lists the leader's first commands, for a test that complains about the index
-/// that the program's Start() has returned.
+/// Reports a hint that lists the first commands in the leader's log. Called if the test complains
+/// that the program's Start() has returned a wrong log index.
 void ProgressAnalysis::reportWrongStartIndex(std::uint8_t leader)
 {
     const RecordedServer &state = m_cluster.at(leader);
@@ -276,8 +277,9 @@ void ProgressAnalysis::reportWrongStartIndex(std::uint8_t leader)
                       {.isCertain = false});
 }
 
-/// Reports why a test may have failed although the cluster has done what the test waits for. The
-/// suspects are the program's GetState() and Start(), whose results are not recorded, and applyCh.
+/// Looks for the reason why a test has not noticed the cluster's progress. The test learns of
+/// progress through the program's GetState(), Start() and applyCh, so these are the suspects. The
+/// results of the two functions are not recorded.
 void ProgressAnalysis::reportProgressUnseenByTest(std::uint8_t leader, std::int64_t index)
 {
     const TestComplaint &complaint = m_evidence.complaint;

@@ -15,14 +15,15 @@ constexpr std::size_t kLeastSampleSize = 4;
 /// paper asks for just one order of magnitude between broadcast time and timeout (§5.6).
 constexpr std::int64_t kExcessHeartbeatsPerTimeout = 25;
 constexpr std::int64_t kTooShortIntervalMicros = 20'000;
-/// The MIT labs allow ten heartbeats per second. An interval below this limit is reported if the
-/// test complains about the number of RPCs.
+/// The MIT labs allow ten heartbeats per second. A median interval below this limit counts as
+/// excessive if the test complains about the number of RPCs and enough heartbeats were measured.
 constexpr std::int64_t kLabHeartbeatLimitMicros = 90'000;
 
 } // namespace
 
-/// Records the interval between two heartbeats of an idle leader. The two requests must be equal,
-/// and the follower must have answered the first, without refusing it, before the second is sent.
+/// Records the time since the leader's previous request to the same follower, if `call` repeats a
+/// heartbeat. The two requests must be equal. The reply to the first must have arrived before
+/// `call`, and must not be a refusal.
 void ProgressAnalysis::recordHeartbeatInterval(const StepWithServerStates &call)
 {
     const RecordedStep &line = call.step;
@@ -60,9 +61,11 @@ void ProgressAnalysis::recordNeedlessElection(const StepWithServerStates &start)
                                        traffic.answeredCallSteps.size() >= kLeastSampleSize});
 }
 
-/// Reports election timeouts that are too short, or that a leader's requests do not reset:
-/// "broadcastTime ≪ electionTimeout" (§5.6). A busy computer may delay some heartbeats, but the
-/// other heartbeats then show that their interval fits the timeout.
+/// Reports election timeouts that are too short: "broadcastTime ≪ electionTimeout" (§5.6). Also
+/// reports followers that do not reset their timer when their leader's request arrives.
+///
+/// Timeouts are compared with the median heartbeat interval, because a busy computer may delay
+/// single heartbeats.
 void ProgressAnalysis::reportTimeoutProblems()
 {
     if (const std::int64_t usual = m_evidence.medianElectionTimeout();

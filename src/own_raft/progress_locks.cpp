@@ -13,8 +13,8 @@ namespace {
 constexpr std::int64_t kLongestCallMicros = 8'000'000;
 constexpr std::size_t kLeastUnansweredCalls = 3;
 
-/// Describes why the holder of `lock` does not release it. Returns "" if the recorded reason is not
-/// a known fault.
+/// Describes why the holder of `lock` does not release it. Returns "" unless the recorded reason is
+/// one of the typical bugs below.
 std::string blockedWords(const LongLockHoldReport &lock)
 {
     if (lock.blockedOn == "chan send")
@@ -78,11 +78,12 @@ bool ProgressWatch::checkHeldLock(std::size_t held, bool isReleased)
     return true;
 }
 
-/// Reports two servers that call each other while holding their locks, so that neither handler can
-/// run. Returns true if it reports `server`.
+/// Reports a deadlock in which `server` and another server call each other while holding their
+/// locks, so that neither handler can run. Returns true if it finds one. Does nothing if the test
+/// has passed.
 ///
-/// A request was sent with the lock held if its term is newer than its sender's recorded term,
-/// because a state change is recorded only at the unlock.
+/// A new term is recorded only at the unlock. So if a request has a newer term than its sender's
+/// recorded state, the sender must still hold its lock.
 bool ProgressWatch::checkRpcDeadlock(std::uint8_t server)
 {
     const auto waitsLocked = [this](std::uint8_t caller, std::size_t callee) {
@@ -111,11 +112,11 @@ bool ProgressWatch::checkRpcDeadlock(std::uint8_t server)
     return false;
 }
 
-/// Reports a server that neither handles nor sends anything while calls to it never return. Returns
-/// true if it reports `server`.
+/// Checks whether `server` has gone silent: it handles and sends nothing, and calls to it never
+/// return. Returns true if it reports this. Does nothing if the test has passed.
 ///
-/// Such calls are waiting for the server's lock. A partitioned server would still send requests,
-/// and calls to a stopped server would fail.
+/// The calls are probably waiting for the server's lock. A partitioned server would still send
+/// requests, and calls to a stopped server would fail.
 bool ProgressWatch::checkSilentServer(std::uint8_t server, std::size_t at)
 {
     const WatchedServer &watched = m_watchedServers[server];
@@ -135,7 +136,8 @@ bool ProgressWatch::checkSilentServer(std::uint8_t server, std::size_t at)
         std::ranges::any_of(watched.incomingCallStepsWhileSilent,
                             [this](std::size_t call) { return step(call).returnStep != kNone; });
     const bool isCertain = longest > kLongestCallMicros;
-    // A recorder that writes `Alive` lines would also have reported a lock that is held for long.
+    // A recorder that writes `Alive` lines also reports locks that are held for long. With such a
+    // recorder, silence alone is weak evidence of a stuck lock.
     const bool reportsHeldLocks = step(watched.startStep).writesAliveLines;
     if (!isCertain && (someReturn || reportsHeldLocks))
         return false;

@@ -14,8 +14,9 @@ namespace {
 constexpr std::int64_t kPromptReplyMicros = 30'000;
 constexpr int kLongStreakMisses = 8;
 constexpr std::int64_t kLongStreakMicros = 700'000;
-/// A leader that lowers prevLogIndex by more than this at once is following a hint from the
-/// follower. Smaller jumps can result from missed replies.
+/// If a leader lowers prevLogIndex by more than this at once, it is assumed to skip entries on the
+/// follower's advice (§5.3). A leader that goes back one entry at a time can seem to make smaller
+/// jumps when replies are lost.
 constexpr std::int64_t kMostBacktrackEntries = 3;
 
 } // namespace
@@ -117,8 +118,9 @@ void ProgressWatch::handleRefusalReply(const StepWithServerStates &callReturn,
             link.refusedAppendStreak.missCount > 0 ? link.refusedAppendStreak.stuckValue : prev);
         link.lastRefusedCallStep = sending;
     }
-    // Ignore late replies and refused heartbeats from the end of the log. They do not interrupt the
-    // leader's backtracking.
+    // Count this refusal as a backtracking step only if it goes further back than the previous one.
+    // The first refusal must be below nextIndex, if that is recorded. This skips late replies, and
+    // heartbeats whose prevLogIndex is the end of the leader's log.
     MissedProgressStreak &backtrackingStreak = link.backtrackingStreak;
     const std::int64_t next = callReturn.after.next[call.to];
     if (backtrackingStreak.missCount > 0 ? prev >= backtrackingStreak.expectedValue
@@ -209,7 +211,7 @@ void ProgressWatch::checkRepeatedRefusals(std::uint8_t server, std::uint8_t peer
              .fitsUsualCause = false});
     if (isKnown && prev >= follower.snapshotIndex && prev <= leader.lastIndex()
         && follower.mayHaveEntryOf(leader, prev) && m_evidence.hasFinding(RuleId::RequestFields))
-        return; // nextIndex is correct. The wrong request is already reported.
+        return; // nextIndex is correct. The reported wrong request field may be the cause.
     const std::int64_t indexShift = call.request.indexShift;
     std::vector<FindingDetail> details;
     if (isKnown)
@@ -241,8 +243,9 @@ void ProgressWatch::checkRepeatedRefusals(std::uint8_t server, std::uint8_t peer
          .usesProgramIndexes = true});
 }
 
-/// Ends the backtracking streak for `peer`, and reports it if the leader went back only about one
-/// entry per request. Figure 2 allows that, so it is reported only if the test has failed.
+/// Ends the series of refusals in which the leader `server` has lowered nextIndex for `peer`.
+/// Reports a long series if the leader went back only about one entry per request. Figure 2 allows
+/// that, so it is reported only if the test has failed.
 void ProgressWatch::checkSlowBacktracking(std::uint8_t server, std::uint8_t peer, bool isCaughtUp)
 {
     MissedProgressStreak &streak = m_watchedServers[server].links[peer].backtrackingStreak;

@@ -9,16 +9,17 @@ namespace flotilla {
 
 namespace {
 
-/// A busy computer may delay a heartbeat for almost this long.
+/// A gap between two heartbeats is tolerated if it is shorter than this, because a busy computer
+/// may delay a heartbeat.
 constexpr std::int64_t kLeastHeartbeatGapMicros = 500'000;
 /// The longest expected time from the end of one round of heartbeats to the next round.
 constexpr std::int64_t kHeartbeatRoundMicros = 250'000;
 /// All calls of one round of heartbeats are sent within this time.
 constexpr std::int64_t kSendBurstMicros = 50'000;
-/// A running process writes a line (at least `Alive`) more often than this.
+/// A process that records `Alive` lines writes some line more often than this, unless it is paused.
 constexpr std::int64_t kLongestAliveGapMicros = 450'000;
-/// If this many heartbeats are sent while an older call is unanswered, the program evidently does
-/// not wait for replies between rounds.
+/// If this many heartbeats are sent while a call of an earlier round is unanswered, the program
+/// evidently does not wait for replies between rounds.
 constexpr int kManyOverlappingHeartbeats = 12;
 
 } // namespace
@@ -51,8 +52,9 @@ void ProgressWatch::trackOutgoingRequest(const StepWithServerStates &call)
         link.repeatedSnapshotStreak = {};
 }
 
-/// Returns the step of a call that `leader` has been waiting for since step `begin`, without
-/// sending any other request. Returns kNone if there is no such call.
+/// Looks for a slow call that has kept `leader` from sending between step `begin` and the current
+/// step. The call must start at about step `begin`, and stay open until about now. Returns its
+/// step, or kNone if there is no such call or the leader has sent other requests in between.
 std::size_t ProgressWatch::findBlockingCall(std::uint8_t leader, std::size_t begin) const
 {
     const std::int64_t from = step(begin).micros;
@@ -73,8 +75,9 @@ std::size_t ProgressWatch::findBlockingCall(std::uint8_t leader, std::size_t beg
     return call == calls.rend() ? kNone : *call;
 }
 
-/// Returns how long the process of the server of step `begin` has been paused since that step. Each
-/// gap between its lines that exceeds kLongestAliveGapMicros counts as a pause.
+/// Returns for how long a server's process has been paused between step `begin` and the current
+/// step. The server is the one that recorded step `begin`. Each gap between its lines that exceeds
+/// kLongestAliveGapMicros counts as a pause.
 std::int64_t ProgressWatch::processPauseMicros(std::size_t begin) const
 {
     std::int64_t micros = 0;
@@ -90,7 +93,7 @@ std::int64_t ProgressWatch::processPauseMicros(std::size_t begin) const
 /// "Send initial empty AppendEntries RPCs (heartbeat) to each server; repeat during idle periods to
 /// prevent election timeouts" (Figure 2).
 ///
-/// Checks the time from the leader's last request to `peer` until the current step.
+/// Checks for how long `leader` has sent no request to `peer` in its term, up to the current step.
 /// `startsElection` is true if `peer` starts an election at this step.
 void ProgressWatch::checkHeartbeatGap(std::uint8_t leader, std::uint8_t peer, bool startsElection)
 {
@@ -111,8 +114,8 @@ void ProgressWatch::checkHeartbeatGap(std::uint8_t leader, std::uint8_t peer, bo
             {.peer = peer, .fitsUsualCause = false});
     if (m_evidence.runningMicrosBetween(begin, m_evidence.currentStep) < kLeastHeartbeatGapMicros)
         return;
-    // Do not blame a leader whose process was paused, or that may have been stopped without a
-    // `Kill` step.
+    // Do not blame a leader whose process was paused for half of the gap or more. Without `Alive`
+    // lines, the leader may have been stopped unnoticed, so blame it only if the test has failed.
     const bool runs = step(watched.startStep).writesAliveLines
                           ? 2 * processPauseMicros(begin) < pause
                           : m_evidence.hasTestFailed();
@@ -121,8 +124,8 @@ void ProgressWatch::checkHeartbeatGap(std::uint8_t leader, std::uint8_t peer, bo
         last != kNone
         && (lastReturn == kNone || step(lastReturn).micros >= end - kHeartbeatRoundMicros);
     const bool hasArrived = last != kNone && step(last).handlerStep != kNone;
-    // If the follower's timeout took much longer than usual, a busy computer has paused both
-    // servers.
+    // The gap does harm if it makes the follower start an election. But if that took twice the
+    // usual election timeout or more, assume that a busy computer has paused both servers.
     const bool doesHarm = startsElection && hasArrived && !waits && pause < 2 * timeout;
     if (!runs || (!doesHarm && (!m_evidence.hasTestFailed() || pause < timeout)))
         return;
@@ -136,8 +139,8 @@ void ProgressWatch::checkHeartbeatGap(std::uint8_t leader, std::uint8_t peer, bo
     FindingOptions extras{.peer = peer,
                           .fitsUsualCause = waitsForOther && watched.lastLockHeldStep < begin};
     extras.mayBeCausedByLoad = !waits && !waitsForOther;
-    // A leader may wait for a peer's reply before it calls that peer again, so that case is only a
-    // hint.
+    // A leader is allowed to wait for a peer's reply before it calls the same peer again. So the
+    // finding is only a hint if the leader was waiting for `peer`.
     extras.isCertain = !waits && (m_hasKillSteps || doesHarm || waitsForOther)
                        && pause >= kLeastHeartbeatGapMicros + m_evidence.longestProcessPause();
     if (last != kNone)

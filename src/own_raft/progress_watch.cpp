@@ -134,8 +134,9 @@ void ProgressWatch::handleNewerTermReply(const StepWithServerStates &callReturn,
             replies.hasAdoptedTerm = replies.hasAdoptedTerm
                                      || (later.kind == Kind::State && later.handlerStep == kNone
                                          && later.term >= term && later.role != Role::Candidate);
-            // The server may be reacting to the reply here. The reply counts as ignored only if an
-            // earlier locked section has handled it, and it arrived at least 20 ms ago.
+            // The server changes its term or role here, or stops. That may be its reaction to the
+            // reply. So the reply counts as ignored only if two things hold: an earlier locked
+            // section has already handled it, and it arrived at least 20 ms ago.
             if (section == kNone || later.micros - callReturn.step.micros < 20'000)
                 return;
             break;
@@ -272,8 +273,9 @@ void ProgressWatch::checkCandidateTimeout(std::uint8_t server, const RecordedSer
                                           std::size_t at, bool isKilled)
 {
     const WatchedServer &watched = m_watchedServers[server];
-    // A server that wrongly stays candidate may still reset its timer for the leader's requests, so
-    // measure from the last reset.
+    // Measure the wait from the start of the election, or from a later reason to reset the timer. A
+    // server that wrongly stays candidate may still reset its timer when a leader's request
+    // arrives.
     const std::int64_t since =
         step(std::max(watched.electionStartStep, watched.timerResetStep)).micros;
     const std::int64_t end =

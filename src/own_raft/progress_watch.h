@@ -13,9 +13,9 @@ namespace flotilla {
 /// Checks the liveness rules of Figure 2, which say what has to happen eventually.
 ///
 /// No single step breaks such a rule, because a message may be lost and a program may drop a late
-/// reply. So this class counts the consecutive opportunities that a server has missed. It reports
-/// them if the server has not caught up when it changes its role or stops, or when the recording
-/// ends.
+/// reply. So this class counts the consecutive opportunities that a server has missed. Most counts
+/// are judged when the server changes its term or role, when it stops, or when the test ends. A
+/// long series is usually reported if the server has not caught up by then.
 class ProgressWatch {
 public:
     explicit ProgressWatch(Evidence &evidence);
@@ -32,7 +32,7 @@ private:
     /// A series of consecutive missed opportunities to make the same progress.
     struct MissedProgressStreak {
         std::int64_t stuckValue = 0;    ///< The index or term that should have changed.
-        std::int64_t expectedValue = 0; ///< The value that `stuckValue` should have reached.
+        std::int64_t expectedValue = 0; ///< What `stuckValue` should have reached; 0 if unused.
         int missCount = 0;
         std::size_t firstStep = 0;
         std::size_t lastStep = 0;
@@ -55,12 +55,13 @@ private:
         /// The step of the leader's last request to this peer, not counting RequestVote.
         std::size_t lastLeaderRequestStep = kNone;
         std::size_t nextIndexChangeStep = kNone; ///< The step that last set the peer's nextIndex.
-        /// Requests that the peer has accepted, but that lacked the next entry it needs.
+        /// Counts the promptly accepted AppendEntries that left out the next entry the peer needs.
         MissedProgressStreak unsentEntryStreak;
-        /// Answered InstallSnapshot requests that all carried the same snapshot.
+        /// Promptly answered InstallSnapshot requests that all carried the same snapshot.
         MissedProgressStreak repeatedSnapshotStreak;
     };
-    /// The progress of one server since it last started. Members of type size_t are step indexes.
+    /// The progress of one server since it last started. Members named `…Step`, and `held`, are
+    /// indexes into RaftRecording::steps.
     struct WatchedServer {
         std::array<ReplicationToPeer, kMaxServers> links;
         MissedProgressStreak uncommittedStreak;
@@ -72,7 +73,7 @@ private:
         /// The last step at which the server had a reason to reset its election timer.
         std::size_t timerResetStep = 0;
         std::size_t commitChangeStep = 0;
-        /// The step at which the server started its last election.
+        /// The step at which the server started its last election; `startStep` if there is none.
         std::size_t electionStartStep = 0;
         std::size_t lastActiveStep = 0;
         std::size_t latestStep = 0;
@@ -84,20 +85,21 @@ private:
         std::size_t held = kNone;
         /// The latest `LockHeld` step, even if the lock has been released since.
         std::size_t lastLockHeldStep = 0;
-        /// The calls that this server has made as leader and that return late or never.
+        /// This server's calls in its current term as leader that return late or never.
         std::vector<std::size_t> lateOrUnansweredCallSteps;
         /// The calls to this server since it last ran a locked section or sent a request.
         std::vector<std::size_t> incomingCallStepsWhileSilent;
     };
-    /// Tracks how servers react to replies with a newer term, for one kind of request.
+    /// Tracks how servers react when a reply has a newer term than their own, for one kind of
+    /// request.
     struct NewerTermReplies {
         bool hasAdoptedTerm = false;
-        /// Grows by 2 for an ignored reply that a locked section has handled, and by at most 1 for
-        /// any other ignored reply.
+        /// The weight of the evidence that such replies are ignored. An ignored reply adds 2 if a
+        /// locked section is known to have handled it, and otherwise at most 1.
         int ignoredReplyScore = 0;
         std::size_t firstStep = kNone;
-        /// The locked section that handled the reply of `firstStep`; kNone if there is no such
-        /// section.
+        /// The locked section that handled the ignored reply of step `firstStep`; kNone if no such
+        /// section is recorded.
         std::size_t section = kNone;
     };
 
@@ -144,8 +146,8 @@ private:
 
     [[nodiscard]] const RecordedStep &step(std::size_t at) const { return m_evidence.step(at); }
     [[nodiscard]] std::string name(std::int64_t server) const { return m_evidence.name(server); }
-    /// Returns how long a server may stay idle before that counts as a fault: four median election
-    /// timeouts, but at least 2 s.
+    /// Returns the basic time limit of the checks for stuck or silent servers: four times the
+    /// median election timeout, but at least 2 s.
     [[nodiscard]] std::int64_t idleLimitMicros() const;
 
     Evidence &m_evidence;
@@ -155,8 +157,8 @@ private:
     SourceCodeLocation m_applySourcePlace;
     SourceCodeLocation m_electionStartSourcePlace;
     std::size_t m_lastLeaderCommitStep = kNone;
-    /// The number of heartbeats that leaders have sent while an older call was still unanswered.
-    /// Counting stops at kManyOverlappingHeartbeats.
+    /// The number of heartbeats that leaders have sent while a call of an earlier round was still
+    /// unanswered. Counting stops at kManyOverlappingHeartbeats.
     int m_overlappingHeartbeatCount = 0;
     bool m_hasKillSteps = false;
     /// True if any request other than RequestVote is ever sent to another server.
@@ -166,7 +168,7 @@ private:
         false; ///< True if any locked section sets lastApplied above 0.
     bool m_isCommitIndexEverAboveZero =
         false; ///< True if any server's commitIndex is ever above 0.
-    /// True if any candidate has started another election so far.
+    /// True once a candidate has started a new election after waiting in vain for its previous one.
     bool m_hasRetriedElection = false;
 };
 

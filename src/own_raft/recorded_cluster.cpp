@@ -38,9 +38,9 @@ std::int64_t RecordedRaftState::firstDifferingIndex(const RecordedRaftState &oth
     return index + 1;
 }
 
-/// Reconstructs the log of `server` up to `index`, for entries that a snapshot has replaced. Copies
-/// them from a server that has committed them. If there is no such server, pads the log with
-/// entries of term 0.
+/// Reconstructs the log of `server` up to `index`. This is needed because a recording does not list
+/// the entries in a snapshot. Copies them from a server that has committed them. If there is no
+/// such server, pads the log with entries of term 0.
 void RecordedCluster::fillLogFromPeersUpTo(std::size_t server, std::int64_t index)
 {
     Log &log = m_servers[server].log;

@@ -16,7 +16,7 @@ namespace flotilla {
 struct RecordedRaftState {
     bool hasStarted = false;
     std::int64_t term = 0;
-    /// The server's votedFor. A number that is not a server's means no vote.
+    /// The server's votedFor. A value that is not a valid server number, such as -1, means no vote.
     std::int64_t vote = -1;
     Role role = Role::Follower;
     std::int64_t commit = 0;
@@ -34,12 +34,13 @@ struct RecordedRaftState {
     /// Returns the term and index of the last entry, or nullopt if that entry is unknown.
     [[nodiscard]] std::optional<LogEnd> logEnd() const;
     /// True unless this log is known to lack an entry that matches the prevLogIndex and prevLogTerm
-    /// of `request`.
+    /// of `request`. A missing prevLogTerm is taken as 0.
     [[nodiscard]] bool mayHavePrevEntry(const RecordedRequest &request) const;
-    /// True unless this log is known to lack the entry that `other` has at `index`.
+    /// True if this log has an entry at `index` with the same term as in `other`. The terms are not
+    /// compared if this server's snapshot covers `index`, or if the term in `other` is unknown.
     [[nodiscard]] bool mayHaveEntryOf(const RecordedRaftState &other, std::int64_t index) const;
-    /// Returns the index after the last position at which this log and the log of `other` have the
-    /// same term.
+    /// Returns the index at which this log and the log of `other` diverge. That is one past the
+    /// highest index at which both have an entry of the same term, or 1 if there is no such index.
     [[nodiscard]] std::int64_t firstDifferingIndex(const RecordedRaftState &other) const;
 };
 

@@ -46,8 +46,8 @@ std::vector<FeedLine> RecordedWords::recentNewsLinesAbout(NodeId who, std::size_
 
 namespace {
 
-/// Returns the verdict that describes how the server has handled a RequestVote, or nullopt if the
-/// server departs from Figure 2.
+/// Returns the verdict that describes how the server has handled a RequestVote. Returns nullopt if
+/// the server grants its vote for another term, or refuses without a reason from Figure 2.
 std::optional<Verdict> voteVerdictOf(const HandledRequest &handled)
 {
     const auto &[handler, before, after, sender, senderName, isVoteOfCurrentTerm] = handled;
@@ -56,8 +56,8 @@ std::optional<Verdict> voteVerdictOf(const HandledRequest &handled)
     if (requestSeemsAccepted(handler))
         return term == after.term ? std::optional(Verdict::Granted) : std::nullopt;
     const bool hasVoted = isVoteOfCurrentTerm && after.vote >= 0 && after.vote != request.from;
-    // The candidate's log counts as out of date only if both the request and the candidate's real
-    // log show that.
+    // The request may misstate the end of the candidate's log. So take the stated end or the real
+    // end, whichever is more up to date.
     const LogEnd own = endOf(before.log);
     const LogEnd other =
         std::max(request.logEnd().value_or(own), sender.logEnd().value_or(LogEnd{}));
@@ -121,8 +121,8 @@ RequestHandlingDescription describeRequestHandling(const HandledRequest &handled
     else if (!isVote)
         parts.push_back(
             phrase("Recording", "its log ends at %1").arg(std::to_string(after.lastIndex())));
-    // The text replaces the standard description, so this verdict only selects the kind of the line
-    // in the event list.
+    // The verdict here is a placeholder that selects the line's kind in the event list. The user
+    // sees the text from `parts`, and not the verdict's standard description.
     return {isVote ? Verdict::LogBehind : Verdict::StaleTerm, joinedWords(parts, "; ")};
 }
 

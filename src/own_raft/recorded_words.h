@@ -18,8 +18,8 @@ public:
         m_words.begin(header);
     }
 
-    /// Adds a line that describes `event`. `source` is its place in the program's source, or "" if
-    /// unknown. A non-empty `text` replaces the standard description.
+    /// Adds a line for `event`, unless Words has no description of it. `source` is its place in the
+    /// program's source, or "" if unknown. A non-empty `text` replaces the standard description.
     void addEvent(const Event &event, const std::string &source, const std::string &text = {});
     /// Adds a line whose text is already written, and appends `source` to it unless that is "".
     void addLine(FeedLine line, const std::string &source);
@@ -37,8 +37,7 @@ private:
 /// Describes how a server has handled a request.
 struct RequestHandlingDescription {
     Verdict verdict = Verdict::Plain;
-    /// A description of what the server did; "" if it followed Figure 2, so that the standard
-    /// description of `verdict` applies.
+    /// A description of what the server did; "" if the standard description of `verdict` fits.
     std::string text;
 };
 
@@ -49,7 +48,7 @@ struct HandledRequest {
     const RecordedRaftState &after;
     const RecordedRaftState &sender;
     std::string senderName;
-    bool isVoteOfCurrentTerm = false; ///< True if votedFor was set in the current term.
+    bool isVoteOfCurrentTerm = false; ///< True if votedFor seems to belong to the current term.
 };
 
 [[nodiscard]] RequestHandlingDescription describeRequestHandling(const HandledRequest &handled);

@@ -15,10 +15,11 @@
 
 namespace flotilla {
 
-/// The kind of an RPC. `Other` is any RPC that the paper does not have, such as a pre-vote.
+/// The kind of an RPC. `Other` is an RPC that is not recognised as one of the paper's three, such
+/// as a pre-vote.
 enum class RequestKind { Vote, Append, Snapshot, Other };
 
-/// The arguments of an RPC, as the recorded program has filled them in. A missing field is unknown.
+/// The arguments of a recorded RPC. A missing field is unknown.
 struct RecordedRequest {
     RequestKind kind = RequestKind::Other;
     std::string rpcName; ///< The program's name for the RPC.
@@ -33,8 +34,8 @@ struct RecordedRequest {
     std::optional<std::int64_t> commit;
     bool hasLastOrPrevIndex = false; ///< True if `lastIndex` or `prevIndex` is known.
     bool hasEntryCount = false;
-    /// The original value of `lastIndex` or `prevIndex`, in the program's own numbering, which may
-    /// start at 0. It may be negative.
+    /// `lastIndex` or `prevIndex` as the program sent it, before `indexShift` was added. It may be
+    /// negative. Empty if the index is not recorded.
     std::optional<std::int64_t> indexInProgramNumbering;
     /// The amount (0 or 1) that was added to the program's indexes so that they count from 1.
     std::int64_t indexShift = 0;
@@ -98,18 +99,19 @@ struct LongLockHoldReport {
 };
 
 /// One event line of a recording. Except in a `Start` step, the fields of the server's state are
-/// set only if they have changed.
+/// normally set only if they have changed.
 ///
 /// A "section" is the code that a server runs between locking and unlocking its mutex. The recorder
 /// writes its line at the unlock.
 struct RecordedStep {
-    /// The event of the line. Files call the first five "make", "call", "got", "back" and "st".
+    /// The type of event. In a file, Start is written as "make", Call as "call", Handler as "got",
+    /// Return as "back", and State as "st".
     enum class Kind {
         Start,    ///< The server starts or restarts.
         Call,     ///< The server sends a request.
         Handler,  ///< The first locked section of an RPC handler.
         Return,   ///< A call returns. A missing reply means that the call has failed.
-        State,    ///< Any other locked section.
+        State,    ///< Any other locked section, or a change made without the lock.
         Kill,     ///< The server is down from now on.
         Note,     ///< A free text that the program has written.
         Apply,    ///< The server passes an entry or a snapshot to its state machine.
@@ -143,9 +145,9 @@ struct RecordedStep {
     bool hasZeroBasedLogIndexes = false;
     /// For `Start` steps: true if the server was already running before its recording began.
     bool ranBeforeRecordingBegan = false;
-    /// For `Handler` steps: true if the request or its reply has changed in transit.
+    /// For `Handler` steps: true if the request or its reply is found to have changed in transit.
     bool isAlteredInTransit = false;
-    /// For `Call` and `Handler` steps: true if the call returns with a reply.
+    /// For `Call` and `Handler` steps: true if the call is seen to return with a reply.
     bool isAnswered = false;
     /// True if this locked section has ended with a panic or an exception.
     bool hasPanicked = false;
@@ -162,18 +164,20 @@ struct RecordedStep {
     std::int64_t handlerId = 0;
     std::uint8_t to = 0;     ///< For `Call` steps: the server that receives the request.
     RecordedRequest request; ///< The request of a `Call` or `Handler` step.
-    /// For `Return` steps: the reply that has arrived. For `Handler` steps: the reply as it was
-    /// when the handler finished.
+    /// For `Return` steps: the reply that has arrived. For `Handler` steps: the handler's final
+    /// reply, as far as matchCalls() can tell.
     std::optional<RecordedReply> reply;
-    /// For `Handler` steps that are linked to their call: the sender that the request names.
-    /// `request.from` is then the real sender.
+    /// For `Handler` steps that are linked to their call: the request's candidateId or leaderId,
+    /// which may be wrong. In these steps, `request.from` holds the server that really made the
+    /// call.
     std::optional<std::int64_t> claimedSender;
     std::string text;                               ///< The text of a `Note` step.
     std::shared_ptr<const LongLockHoldReport> held; ///< The details of a `LockHeld` step.
 
     // Links to related steps, as indexes into RaftRecording::steps. They are kNone if the related
     // step is not recorded.
-    /// The `Call` step whose request or reply this step receives or handles.
+    /// The `Call` step whose request or reply this step receives or handles. Of a handler's locked
+    /// sections, only the first has this link.
     std::size_t callStep = kNone;
     /// For `Call` steps: the `Handler` step that handles the request. For the later locked sections
     /// of a handler: the handler's first section.
@@ -216,12 +220,12 @@ struct RaftRecording {
     std::int64_t endMicros = 0; ///< The time at which the recording ends.
     std::uint64_t lines = 0;
     bool hasElectionTimerResets = false; ///< True if resets of election timers are recorded.
-    bool isCutOff = false; ///< True if the last line was incomplete and has been left out.
+    bool isCutOff = false; ///< If true, the last line was damaged and has been left out.
     /// True if some RPC handlers continue after their first locked section: they lock again, or
     /// fill in the reply after unlocking.
     bool handlersOutlastFirstSection = false;
-    /// True if the program gave the recorder a copy of a reply, so that the recorder missed the
-    /// values that the handler filled in.
+    /// True if the program seems to pass the recorder copies of its replies: for one type of RPC,
+    /// the handlers' recorded replies are all empty, but callers receive values.
     bool recorderGotReplyCopies = false;
 
     [[nodiscard]] std::size_t servers() const { return names.size(); }

@@ -16,8 +16,8 @@ namespace flotilla {
 
 namespace {
 
-/// A process counts as killed if it has written nothing for this long before the recording's last
-/// step.
+/// A process that records `Alive` lines counts as killed if it has written nothing for this long
+/// before the recording's last step.
 constexpr std::int64_t kDeadProcessMicros = 1'000'000;
 
 bool isNumericServerId(const std::string &id)
@@ -25,9 +25,10 @@ bool isNumericServerId(const std::string &id)
     return !id.empty() && id.find_first_not_of("0123456789") == std::string::npos;
 }
 
-/// Returns the sorted ids of all servers: those in `seen`, and those that never occur in the
-/// recording. `stated` is the cluster size from the header, or 0. A missing id that cannot be
-/// inferred is "".
+/// Completes the list `seen` of server ids with the servers that never occur in the recording, and
+/// returns it sorted. `stated` is the cluster size from the header, or 0. Missing ids are inferred
+/// if the known ids fit a numbering of the servers from 0 or 1. Otherwise they are "", and come
+/// last.
 std::vector<std::string> completeServerIds(std::vector<std::string> seen, std::size_t stated)
 {
     std::ranges::sort(seen, [](const std::string &a, const std::string &b) {
@@ -62,10 +63,11 @@ private:
     indexesByServer(const ScannedLine::LogIndexesByServer &indexes) const;
 
     std::vector<std::string> m_ids;
-    /// The server number for each id, indexed like ServerIdNumbering; -1 if the id is not a server's.
+    /// Maps each number from ServerIdNumbering to the final server number; -1 if the id does not
+    /// belong to a server.
     std::vector<std::int64_t> m_serverNumbers;
-    /// True if the keys of nextIndex and matchIndex are server ids. False if they are array
-    /// positions, in which case both variables are ignored.
+    /// True if the recording identifies the peers in nextIndex and matchIndex by their server ids.
+    /// False if it seems to use array positions instead; both variables are then ignored.
     bool m_areIndexKeysServerIds = true;
 };
 
@@ -151,9 +153,10 @@ std::vector<RecordedStep> ServerNumbers::stepsOf(std::vector<ScannedLine> lines)
 /// True if the program numbers its log entries from 0. Such a program sends the index -1 for "no
 /// entry", while other programs send 0.
 ///
-/// Only requests that refer to "no entry" are counted. The majority of the AppendEntries decides,
-/// unless most RequestVotes send 0. If only RequestVotes send -1, and no request is ever accepted
-/// and no leader elected, the -1 is taken as a bug.
+/// The function counts how often requests send -1 and 0 for "no entry". Normally the majority of
+/// the AppendEntries decides. The RequestVotes decide if the AppendEntries give no majority, or if
+/// most RequestVotes send 0. A -1 in RequestVotes alone may be a bug, so it counts only if some
+/// request is accepted or some leader is elected.
 bool usesZeroBasedIndexes(const std::vector<RecordedStep> &steps)
 {
     std::int64_t byVotes = 0;
@@ -202,8 +205,9 @@ void makeRequestIndexesOneBased(std::vector<RecordedStep> &steps)
     }
 }
 
-/// Removes the `Apply` steps for index 0, because some programs apply their dummy entry. If the
-/// test complains about index 0, removes only the steps that apply a snapshot.
+/// Removes the `Apply` steps for index 0, because some programs harmlessly apply the dummy entry at
+/// the start of their log. If the test complains that index 0 was applied out of order, the steps
+/// for entries are kept as evidence. Those for snapshots are still removed.
 void dropAppliedDummies(RaftRecording &recording)
 {
     const TestComplaint complaint = parseComplaint(recording.output);
@@ -215,7 +219,8 @@ void dropAppliedDummies(RaftRecording &recording)
     });
 }
 
-/// Subtracts 1 from the indexes of `Apply` steps if they are all too high by 1.
+/// Subtracts 1 from the indexes of `Apply` steps if they seem too high by 1: they run from 2 to the
+/// highest commitIndex plus 1, and the test's output does not say "out of order".
 ///
 /// This happens if a program counts its log from 0, but its state machine counts from 1, as in the
 /// MIT labs. The recorder then adds 1 to an index that already counts from 1.
@@ -235,8 +240,9 @@ void correctAppliedIndexes(RaftRecording &recording)
         step.index -= step.kind == RecordedStep::Kind::Apply ? 1 : 0;
 }
 
-/// Inserts a `Kill` step after the last line of each process that was killed, because such a
-/// process cannot record its own death.
+/// Inserts `Kill` steps for killed processes, which cannot record their own death. This works for
+/// processes that write `Alive` lines. Such a process counts as killed after its last line if its
+/// server starts again, or if it falls silent well before the recording ends.
 void insertMissingKillSteps(std::vector<RecordedStep> &steps)
 {
     // For each server, 1 + the index of the latest step of its process; 0 if no process is tracked.

@@ -78,13 +78,15 @@ private:
 
     const RaftRecording &m_recording;
     Diagnosis m_diagnosis;
-    /// The findings that are not yet in the event list, keyed by step.
+    /// The findings that have yet to be added to the event list, keyed by step.
     std::multimap<std::size_t, RecordedFinding *> m_pendingFindings;
     /// For each step, the sequence number of the last event up to that step.
     std::vector<std::uint64_t> m_seqByStep;
-    /// For each server, the term in which it last set votedFor.
+    /// For each server, the term in which it last set votedFor. A restored votedFor is taken to
+    /// belong to the term in which the server starts.
     std::array<std::int64_t, kMaxServers> m_voteTerms{};
-    /// The other servers whose votes have arrived, keyed by candidate and term.
+    /// The servers whose granted votes have reached a candidate, keyed by candidate and term. The
+    /// candidate's own vote is not included.
     std::map<std::pair<std::uint8_t, std::int64_t>, std::set<std::uint8_t>> m_voters;
     RecordedCluster m_cluster;
     RecordedView m_view;
@@ -251,8 +253,9 @@ std::uint32_t RecordingImport::receivedMessageId(const RecordedStep &step) const
     return id != ids.end() && m_messagesInFlight.contains(id->second) ? id->second : 0;
 }
 
-/// Imports a `Return` step, and counts the vote in its reply. If no recorded locked section handles
-/// the reply, the reply is delivered at this step.
+/// Imports a `Return` step. If its reply grants a vote, counts that vote. The reply's message is
+/// normally delivered at the locked section that handles it. If no such section is recorded, it is
+/// delivered here.
 void RecordingImport::importReturn(const RecordedStep &callReturn)
 {
     if (callReturn.callStep == kNone || !callReturn.reply)
@@ -273,7 +276,8 @@ void RecordingImport::importReturn(const RecordedStep &callReturn)
     addToStory(callReturn, what::Persisted{}); // Lets the story see the updated votes.
 }
 
-/// Imports a `Start` or `Kill` step. It is recorded as an action between turns, and not as a turn.
+/// Imports a `Start` or `Kill` step. The timeline records it like a user's action, such as crashing
+/// a server, and not as an event that the server handles.
 void RecordingImport::importStartOrKill(std::size_t at)
 {
     const RecordedStep &step = m_recording.steps[at];
@@ -313,7 +317,7 @@ void RecordingImport::importSection(const RecordedStep &step)
     const MessagePtr message = id == 0 ? nullptr : m_messagesInFlight.at(id).message;
     openTurn(step, id, step.log.has_value() || step.snapshotIndex.has_value());
     ++m_seq;
-    Verdict verdict = Verdict::Plain; // Stays Plain if the server departs from Figure 2.
+    Verdict verdict = Verdict::Plain; // Stays Plain if no standard description fits.
     if (message && step.kind == Kind::Handler) {
         const RecordedServer &now = m_cluster.at(step.server);
         const std::size_t sender = message->from.value;
@@ -335,8 +339,9 @@ void RecordingImport::importSection(const RecordedStep &step)
         sendReply(step);
 }
 
-/// Adds the line for a received reply to the event list. A vote is described with the server's
-/// status before the step, because the vote may have ended the election.
+/// Adds the line for a received reply to the event list. A RequestVote reply may have just ended
+/// the election. So it is described with the server's status from `before` the step, unless the
+/// term has changed.
 void RecordingImport::describeReply(const RecordedStep &step, const what::Receive &receive,
                                     const ServerView &before)
 {
@@ -388,8 +393,8 @@ std::string RecordingImport::electedWords(std::uint8_t leader)
              std::to_string(m_cluster.size()));
 }
 
-/// Describes the commit of the entries `first` to `last`. Lists the servers whose logs have them,
-/// regardless of the leader's matchIndex.
+/// Describes the commit of the entries `first` to `last`. Lists the servers whose logs seem to have
+/// them, regardless of the leader's matchIndex.
 std::string RecordingImport::committedWords(std::uint8_t leader, std::int64_t first,
                                             std::int64_t last) const
 {
@@ -436,7 +441,8 @@ void RecordingImport::addFeedLine(std::uint8_t server, FeedKind kind, std::strin
                      source);
 }
 
-/// Records a turn and a line in the event list for a step that does not change the cluster's state.
+/// Shows a step that does not change the cluster's state, such as a note. Gives it a moment in the
+/// timeline, and a line with `text` in the event list.
 void RecordingImport::addInformationalTurn(const RecordedStep &step, FeedKind kind,
                                            std::string text)
 {

@@ -28,7 +28,9 @@ bool isBlankStart(const ScannedLine &line)
 }
 
 /// Splits `part` into its tests. A recorder that does not know the test's name writes consecutive
-/// tests into one file. A new test begins where all servers start with an empty state.
+/// tests into one file. A new test is assumed where all servers start afresh with an empty state,
+/// after an earlier term above 0. A part is not split if its header has a start time, or a test
+/// name other than "run".
 std::vector<RecordingFilePart> splitIntoTests(RecordingFilePart part)
 {
     const std::size_t servers = serversWritingIn(part).size();
@@ -111,8 +113,8 @@ Result<Done> RecordingReader::parseLine(std::string_view text, std::uint64_t num
         return wrong(phrase("Recording", "the first line of a recording must be "
                                          "{\"schema\":\"flotilla-raft/1\"}; this version reads no "
                                          "other format"));
-    // In a shared file, a killed process may leave half a line, to which another process appends
-    // its own line. Parse that appended line.
+    // Several processes may share one file. If one is killed in the middle of a line, the next line
+    // of another process continues that half line. Skip the half line, and parse the complete one.
     const bool isShared = !isFirst && m_parts.back().header.startUnixMicros;
     if (const std::size_t last = text.rfind("{\"ev\":");
         !scan.problem.empty() && isShared && last != std::string_view::npos && last > 0)

@@ -16,15 +16,16 @@ class TraceLines;
 struct RecordingFilePart {
     NonStepFields header;
     std::vector<ScannedLine> lines;
-    /// The data other than servers and steps, such as the test's result and output.
+    /// Holds the part's result, output, set-up mistakes and similar data. Its `names` and `steps`
+    /// stay empty.
     RaftRecording metadata;
 };
 
 /// Reads files in the format flotilla-raft/1 (resources/docs/own-raft-format.md).
 ///
 /// A program that breaks Raft's rules may write a self-contradictory recording, so the reader does
-/// not reject a line for its meaning. If a line cannot be parsed, the error names the line and the
-/// reason.
+/// not reject a line for its meaning. An error about a line that cannot be parsed names the line
+/// and the reason.
 class RecordingReader {
 public:
     /// Reads all lines of one file. `name` is the file name to show in errors and findings.
@@ -43,8 +44,10 @@ private:
     std::vector<RecordingFilePart> m_parts;
     /// The index in `m_parts` of the first part of the file that is being read.
     std::size_t m_firstPartIndexOfCurrentFile = 0;
-    /// The error for the previous line, if that line was incomplete or overwritten. It is returned
-    /// only if the recording continues after that line.
+    /// The error for the previous line, if that line was overwritten, or was incomplete in a file
+    /// that is not shared by several processes. read() returns the error if another line of the
+    /// same test follows, other than the "end" line. Otherwise the recording is just marked as cut
+    /// off.
     std::optional<Error> m_pendingCutOffLineError;
 };
 

@@ -13,7 +13,8 @@
 
 namespace flotilla {
 
-/// Checks the rules of Figure 2 that a single locked section can break.
+/// Checks the rules that a single step, such as a locked section, can break. Most of them are from
+/// Figure 2.
 class RuleJudge {
 public:
     /// A vote that a server has given.
@@ -25,18 +26,20 @@ public:
     explicit RuleJudge(Evidence &evidence);
 
     void checkStep(const StepWithServerStates &judged);
-    /// Returns the vote that `server` has given in `term`, if any. The recorded votedFor is not
-    /// enough, because it may be left over from an earlier term.
+    /// Returns the latest vote that `server` has given in `term`, unless a restart has lost it. The
+    /// recorded votedFor is not enough, because it may be left over from an earlier term.
     [[nodiscard]] std::optional<Vote> voteOf(std::size_t server, std::int64_t term) const;
 
 private:
     using Kind = RecordedStep::Kind;
     static constexpr std::size_t kNone = RecordedStep::kNone;
 
-    /// The data that the rules need about a server, in addition to its recorded state.
+    /// The data that the rules need about a server, in addition to its recorded state. Except for
+    /// `votes`, the fields cover only the time since the server's latest start.
     struct TrackedServer {
-        /// The states that the server may restart with: the last state that another server has
-        /// observed, and all later states.
+        /// The states that the server is allowed to restart with, oldest first. The first is the
+        /// newest state that another server has observed through a message, or else the state at
+        /// the server's start. All later states follow.
         std::vector<PastState> restorableStates;
         std::map<std::int64_t, Vote> votes; ///< The server's votes, keyed by term.
         std::size_t termStartStep = 0;      ///< The step at which the server's current term began.
@@ -46,19 +49,22 @@ private:
         /// first such request.
         std::int64_t lastLeaderRequestTerm = -1;
         std::size_t leaderRequestStep = 0;
-        /// The log is known to match that of the leader of `leaderTerm` up to this index.
+        /// Up to this index, the server's log is assumed to match the log of the leader of
+        /// `lastLeaderRequestTerm`.
         std::int64_t indexKnownToMatchLeader = 0;
         /// The last step that should have reset the election timer but did not; kNone if the timer
         /// has been reset since.
         std::size_t missedTimerResetStep = kNone;
         std::int64_t timerResetMicros = 0;
-        /// True if the server's next locked section will show the state that it has read from disk.
+        /// True if the server has just started in term 0, in a program that starts recording before
+        /// it reads its disk. Its next locked section then shows the restored state, and is not
+        /// checked as a state change.
         bool nextSectionShowsRestoredState = false;
         /// The index of the last entry or snapshot that was applied.
         std::int64_t lastAppliedIndex = 0;
         std::size_t lastApplyStep = kNone;
-        /// The last index of the latest snapshot that was offered to a state machine that may
-        /// refuse to install it.
+        /// The last included index of the snapshot that the server has most recently offered to its
+        /// state machine. Set only in programs whose state machine may refuse a snapshot.
         std::int64_t offeredSnapshotIndex = 0;
         /// The last included indexes of all snapshots that the server has had since it started.
         std::set<std::int64_t> snapshotIndexes;
@@ -109,8 +115,8 @@ private:
     /// Returns the term of the entry for `index` in the request that `handler` handles, or 0 if it
     /// is unknown.
     [[nodiscard]] std::int64_t sentEntryTerm(const RecordedStep &handler, std::int64_t index) const;
-    /// Returns the details of a finding that show where the request of `handler` was sent. The list
-    /// is empty if the call is not recorded.
+    /// Returns a list with one detail for a finding. The detail shows where the request of
+    /// `handler` was sent. The list is empty if the call is not recorded.
     [[nodiscard]] std::vector<FindingDetail> sendDetailsOf(const RecordedStep &handler) const;
 
     // rules_leader.cpp
@@ -136,19 +142,20 @@ private:
     Evidence &m_evidence;
     const RecordedCluster &m_cluster;
     std::vector<TrackedServer> m_trackedServers;
-    /// The replies received so far, keyed by caller and term.
+    /// The replies so far, keyed by the caller and the request's term.
     std::map<std::pair<std::int64_t, std::int64_t>, ReplyTally> m_replyTallies;
     /// The (server, term) pair of every RequestVote. It identifies candidates even in a program
     /// that has no candidate role.
     std::set<std::pair<std::int64_t, std::int64_t>> m_candidacies;
-    /// The sender's log at the time of each call that carries entries without listing them, keyed
-    /// by the step of the call.
+    /// The sender's log at the time of a call, keyed by the step of the call. It supplies the
+    /// entries of an AppendEntries for which the recording gives only their number.
     std::map<std::size_t, Log> m_senderLogByCall;
     /// For each term, the first step at which a server became its leader.
     std::map<std::int64_t, std::size_t> m_electionWinSteps;
     /// True if the recording has `Apply` steps for snapshots.
     bool m_hasSnapshotApplySteps = false;
-    /// True if the program lets its state machine decide whether a received snapshot is installed.
+    /// True if the program seems to let its state machine decide whether a received snapshot is
+    /// installed.
     bool m_serviceInstallsSnapshots = false;
     bool m_grantingVoteResetsTimer = false;
 };

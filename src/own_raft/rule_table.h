@@ -11,7 +11,7 @@ namespace flotilla {
 
 /// The rules that a finding can refer to. resources/docs/own-raft-findings.md describes them.
 enum class RuleId : std::uint8_t {
-    // Safety.
+    // Mostly safety.
     StateIsPersistent,
     TermIncreases,
     CommitIncreases,
@@ -35,7 +35,7 @@ enum class RuleId : std::uint8_t {
     SnapshotSaved,
     LogMatching,
     EntryTerm,
-    // Progress.
+    // Mostly progress.
     MessageAltered,
     UnexportedField,
     RequestFields,
@@ -72,7 +72,7 @@ enum class RuleId : std::uint8_t {
     // Symptoms that result from other faults.
     NoLeader,
     EntryStuck,
-    // Faults that only slow the cluster down.
+    // Faults that usually just slow the cluster down.
     CandidateFollows,
     ElectionTimer,
     // Mistakes in the set-up.
@@ -91,9 +91,9 @@ enum class RuleId : std::uint8_t {
 };
 
 /// Bit flags for the parts of a recording that a rule needs. A rule is skipped if one of its parts
-/// is missing or cannot be trusted.
+/// is distrusted; see Evidence::distrustPremises().
 namespace premise {
-/// The term and role. Every rule needs them, except Crash, UnexportedField and the set-up rules.
+/// The term and role. Almost every rule needs them, even if its `premises` do not include them.
 constexpr unsigned kState = 1U << 0U;
 constexpr unsigned kLog = 1U << 1U;
 constexpr unsigned kCommitIndex = 1U << 2U;

@@ -10,12 +10,12 @@ namespace flotilla {
 
 namespace {
 
-/// The time that a server gets to install a received snapshot. It allows for a state machine that
-/// first decides whether to install it.
+/// A server may take this long to install a snapshot that it has received. Some programs first ask
+/// their state machine whether to install it.
 constexpr std::int64_t kLongestInstallMicros = 400'000;
 
-/// True if a call carries one entry that is not in its sender's log, such as the marker of a
-/// heartbeat.
+/// True if the request at step `call` carries exactly one entry, and the sender's log lacks that
+/// entry. Some programs send such a dummy entry to mark a heartbeat.
 bool carriesStrayEntry(const Evidence &evidence, std::size_t call)
 {
     const RecordedStep &sent = evidence.step(call);
@@ -172,7 +172,8 @@ void RuleJudge::checkSnapshotInstalled(const StepWithServerStates &section)
             {.details = sendDetailsOf(step), .entries = {1, request.lastIndex + 1}});
 }
 
-/// True if the leader changes matchIndex when it handles the reply from the step `handler`.
+/// True if the leader changes the follower's matchIndex when it handles the reply from the
+/// follower's step `handler`. Searches only the leader's first few steps after the call returns.
 bool RuleJudge::replyChangesLeaderMatchIndex(const RecordedStep &handler) const
 {
     constexpr int kHandlingSteps = 64;
@@ -188,7 +189,8 @@ bool RuleJudge::replyChangesLeaderMatchIndex(const RecordedStep &handler) const
 /// "2. Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm"
 /// (Figure 2).
 ///
-/// Returns true if the log may contain such an entry.
+/// Returns true if the log may contain such an entry, or if another thread may have changed the
+/// server's state during the handler.
 bool RuleJudge::checkPrevLogEntry(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;
@@ -227,8 +229,9 @@ void RuleJudge::checkEntriesStored(const StepWithServerStates &section)
                 return index;
         return std::int64_t{0};
     };
-    // If the request starts inside the snapshot, the server may accept only part of it and name its
-    // last entry in the reply.
+    // Do not check a request whose prevLogIndex lies inside the follower's snapshot. The follower
+    // may then accept just some of the entries, and tell the leader in its reply where its log
+    // ends.
     if (request.prevIndex < section.before.snapshotIndex
         || m_evidence.mayHoldInHandler(
             section.stepIndex,
@@ -282,7 +285,8 @@ void RuleJudge::checkLogTruncation(const StepWithServerStates &section, const Re
          !isRefused && index <= std::min(deleted, request.lastNewIndex()); ++index)
         if (index > before.snapshotIndex && sentEntryTerm(handler, index) != before.termAt(index))
             return; // The entry conflicts, or the term that was sent is unknown.
-    // Deleting entries that the leader lacks is harmless, because it cannot commit them.
+    // The deletion is harmless if the deleted entries are of another term and the leader does not
+    // have them, because the leader then cannot commit them.
     const RecordedServer *leader =
         request.from ? &m_cluster.at(static_cast<std::size_t>(*request.from)) : nullptr;
     const bool isHarmless = leader && leader->hasStarted && before.termAt(deleted) != request.term
@@ -333,7 +337,8 @@ std::int64_t RuleJudge::sentEntryTerm(const RecordedStep &handler, std::int64_t 
 /// "5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)"
 /// (Figure 2).
 ///
-/// A follower may also commit entries that an earlier request from the same leader has confirmed.
+/// A commitIndex beyond the request's last new entry is tolerated if an earlier request from the
+/// same leader has shown that the logs match that far.
 void RuleJudge::checkFollowerCommit(const StepWithServerStates &section,
                                     const RecordedStep &handler)
 {

@@ -8,8 +8,8 @@ namespace flotilla {
 
 namespace {
 
-/// After a gap in the applied indexes, this many of the server's steps are searched for the skipped
-/// entry.
+/// If a server skips an index when applying entries, it may apply that entry later. The search for
+/// the entry ends within this many of the server's following steps.
 constexpr int kReorderSearchSteps = 256;
 
 /// True if two places in the source that apply entries seem to belong to different threads. Two
@@ -69,16 +69,19 @@ void RuleJudge::checkApplyOrder(const StepWithServerStates &apply)
     tracked.lastApplyStep = at;
 }
 
-/// Checks an `Apply` step that skips indexes. The gap is allowed if the skipped entries have no
-/// command. It is also allowed if they are covered by a snapshot whose application is not recorded,
-/// unless a skipped entry is applied later or the test complains about this index.
+/// Checks an `Apply` step that skips indexes. Skipping entries without a command is allowed.
+///
+/// A snapshot may also cover the gap, without a recorded `Apply` step of its own. Such a gap is
+/// tolerated where that step is not expected, for example if the program records none for
+/// snapshots. So is any gap in a test that has passed. These two cases are usually still reported
+/// if the server applies a skipped entry later, or if the test complains about this step.
 void RuleJudge::checkApplyGap(const StepWithServerStates &apply, std::vector<FindingDetail> details)
 {
     const auto &[at, step, before, after, serverName] = apply;
     const TrackedServer &tracked = m_trackedServers[step.server];
     const std::int64_t last = tracked.lastAppliedIndex;
-    // The last index that had to be applied before this step. The loop skips entries without a
-    // command.
+    // Find the highest index that the server had to apply before this step. Entries without a
+    // command need not be applied, so the loop passes over them.
     std::int64_t reached = step.index - 1;
     while (reached > std::max(last, after.snapshotIndex) && reached <= after.lastIndex()
            && !after.log.at({static_cast<std::uint32_t>(reached)}).command)

@@ -6,8 +6,9 @@
 
 namespace flotilla {
 
-/// "If command received from client: append entry to local log" is a rule for leaders, and the
-/// entry has the "term when entry was received by leader" (Figure 2).
+/// Checks who appends a new entry, and with which term. Figure 2 tells only leaders: "If command
+/// received from client: append entry to local log". The entry must have the "term when entry was
+/// received by leader". Does nothing unless the test has failed.
 void RuleJudge::checkNewEntryTerm(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;
@@ -15,8 +16,8 @@ void RuleJudge::checkNewEntryTerm(const StepWithServerStates &section)
     if (index <= before.lastIndex() || step.snapshotIndex || !m_evidence.hasTestFailed())
         return;
     const bool leads = before.role == Role::Leader || after.role == Role::Leader;
-    // True if the entry may come from a leader. An RPC handler may pass its entries to another
-    // thread, which appends them.
+    // True if this server may have copied the entry from a leader. That is possible even outside an
+    // RPC handler, because a handler may pass its entries to another thread that appends them.
     bool isCopied = false;
     for (std::size_t other = 0; other < m_cluster.size(); ++other)
         isCopied = isCopied
@@ -36,9 +37,10 @@ void RuleJudge::checkNewEntryTerm(const StepWithServerStates &section)
             {.entries = {before.lastIndex() + 1, index}});
 }
 
-/// Reports a server that steps down for a message that gives it no reason to, or that goes to a
-/// higher term than it has received. For a "term T > currentTerm", Figure 2 sets currentTerm to T.
-/// Applies to failed tests only.
+/// Checks a server that is a follower after handling a message. Reports it if it has stepped down
+/// although the message gave no reason to. Also reports it if its new term is higher than the term
+/// that it has received: for a "term T > currentTerm", Figure 2 sets currentTerm to exactly T. Does
+/// nothing unless the test has failed.
 void RuleJudge::checkStepDown(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;
@@ -100,7 +102,7 @@ void RuleJudge::checkLeaderRules(const StepWithServerStates &section)
         checkLeaderCommit(section);
 }
 
-/// True unless `peer` is known to lack the leader's entry at `index`.
+/// True if `peer` may have the leader's entry at `index`, or has acknowledged it in this term.
 bool RuleJudge::peerMayHaveEntry(const StepWithServerStates &leader, std::size_t peer,
                                  std::int64_t index)
 {
@@ -141,8 +143,8 @@ void RuleJudge::checkLeaderCommit(const StepWithServerStates &section)
     const std::int64_t term = after.termAt(index);
     if (term == 0 || term == after.term)
         return;
-    // A program may raise commitIndex one entry at a time, towards an entry of its own term that a
-    // majority has.
+    // The leader commits an entry of an older term. That is fine if a majority also has a later
+    // entry of the leader's term, because a program may raise commitIndex one entry at a time.
     std::int64_t own = index;
     while (own <= after.lastIndex() && after.termAt(own) != after.term)
         ++own;
@@ -163,8 +165,9 @@ void RuleJudge::checkLeaderCommit(const StepWithServerStates &section)
 /// "matchIndex[]: for each server, index of highest log entry known to be replicated on server
 /// (initialized to 0)" (Figure 2).
 ///
-/// A matchIndex above the acknowledged index is allowed if the follower has that entry, because a
-/// reply can report more of the log than its request covered.
+/// Once it is initialized, a matchIndex may go beyond the entries of the requests that the follower
+/// has accepted, if the follower really has those entries. Some followers report the end of their
+/// log in the reply.
 void RuleJudge::checkMatchIndex(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;

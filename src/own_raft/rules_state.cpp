@@ -25,7 +25,8 @@ void RuleJudge::handleStart(const StepWithServerStates &start)
     if (const auto vote = tracked.votes.find(after.term);
         vote != tracked.votes.end() && vote->second.candidate != after.vote)
         tracked.votes.erase(vote);
-    // The server has voted in a term that the recording missed before the restart.
+    // The server restarts in a newer term than was recorded before it stopped. So its vote in that
+    // term is missing from the recording; add it now.
     if (after.term > before.term && m_cluster.isServer(after.vote))
         tracked.votes[after.term] = {after.vote, at};
     tracked.termStartStep = tracked.voteChangeStep = at;
@@ -113,11 +114,12 @@ void RuleJudge::checkLostTerm(const StepWithServerStates &start)
          .place = m_evidence.step(entered).place});
 }
 
-/// Returns the step whose change was not saved. Looks for the latest state before step `since` that
-/// equals the state with which the server restarts, and returns the step that changed that state.
+/// Returns the first step whose change the server has lost in its restart at `start`. Searches the
+/// states before step `since` for the latest one that equals the restored state, and returns the
+/// step that changed it.
 ///
-/// Returns kNone if no such state matches, or if the server restarts in term 0. An empty state does
-/// not show whether saving or reading has failed.
+/// Returns kNone if no state matches. Also returns kNone if the server restarts in term 0, because
+/// an empty state can result from a failure to read the disk as well as from a failure to save.
 std::size_t RuleJudge::firstUnsavedStep(const StepWithServerStates &start, std::size_t since) const
 {
     const RecordedServer &now = start.after;
@@ -196,7 +198,9 @@ void RuleJudge::checkTermAndIndexes(const StepWithServerStates &section)
                 .arg(serverName, integerText(before.commit), integerText(after.commit)),
             {.entries = {after.commit + 1, before.commit},
              .fitsUsualCause = step.kind == Kind::Handler});
-    // A snapshot may be passed to the state machine before the locked section that installs it.
+    // lastApplied may briefly exceed commitIndex, because a program may pass a snapshot to its
+    // state machine before it installs the snapshot. So look for that snapshot in the next two
+    // sections.
     const std::int64_t applied = after.applied;
     if (applied > before.applied && applied > std::max(after.commit, after.snapshotIndex)
         && !m_evidence.holdsInNextSections(at, 2, [applied](const RecordedServer &server) {

@@ -8,8 +8,8 @@ namespace flotilla {
 
 namespace {
 
-/// Two resets of a timer within this time may read the same clock value, so that the second reset
-/// goes unnoticed.
+/// A timer reset may be missing from the recording if it follows the previous reset within this
+/// time. Both may read the same clock value, so that the recorder sees no change.
 constexpr std::int64_t kClockResolutionMicros = 20'000;
 
 } // namespace
@@ -37,8 +37,9 @@ void RuleJudge::recordVote(const StepWithServerStates &section, std::int64_t ter
                 .arg(name(server), name(candidate), integerText(term), name(earlier->candidate)));
 }
 
-/// Reports that a server has changed or cleared its `vote` within `term`. This is harmless if a
-/// candidate drops its vote for itself after giving up, because no other server counts that vote.
+/// Reports that a server has changed or cleared its `vote` within `term`. The finding is marked as
+/// harmless if a failed candidate, now a follower, drops its vote for itself. No other server
+/// counts that vote.
 void RuleJudge::reportVoteNotKept(const StepWithServerStates &section, const Vote &vote,
                                   std::int64_t term, std::string text)
 {
@@ -57,8 +58,8 @@ void RuleJudge::reportVoteNotKept(const StepWithServerStates &section, const Vot
 /// Records a vote that the server has just given, and reports a vote that is cleared within its
 /// term.
 ///
-/// Two habits of programs are tolerated: setting votedFor to the term's leader, and changing
-/// votedFor one locked section before currentTerm.
+/// Two habits of programs are tolerated. Some set votedFor to the leader of the term. Others change
+/// votedFor for a new term, and raise currentTerm only in their next locked section.
 void RuleJudge::checkVoteKept(const StepWithServerStates &section, const RecordedStep *handler)
 {
     const auto &[at, step, before, after, serverName] = section;
@@ -68,7 +69,7 @@ void RuleJudge::checkVoteKept(const StepWithServerStates &section, const Recorde
     const bool rises = !handler && after.term > before.term;
     const bool risesAlone = rises && after.vote == step.server
                             && m_trackedServers[step.server].highestReplyTerm < after.term;
-    // Note the step even if votedFor is unchanged, because the server may vote for the same
+    // Update voteChangeStep even if votedFor keeps its value. The server may be voting for the same
     // candidate as in an earlier term.
     if (isAsked || risesAlone)
         m_trackedServers[step.server].voteChangeStep = at;
@@ -256,9 +257,9 @@ void RuleJudge::checkTimerReset(const StepWithServerStates &section)
         tracked.missedTimerResetStep = at;
 }
 
-/// Reports a missed reset of the election timer once the server starts an election much earlier
-/// than any timeout allows. A missing reset alone proves nothing, because the reset may just not be
-/// recorded.
+/// Reports a follower that did not reset its election timer for a request, and then starts an
+/// election much sooner than its timeout allows. The missing reset alone proves nothing, because
+/// the program may just not have recorded it.
 void RuleJudge::checkPrematureElection(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;

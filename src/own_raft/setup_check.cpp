@@ -53,8 +53,8 @@ private:
     const std::vector<RecordedStep> &m_steps;
     bool m_hasSnapshots = false;
     bool m_hasApplySteps = false;
-    /// True if a server's first snapshot has left its last index unchanged. That shows that the
-    /// program gives the recorder the correct index of its first entry.
+    /// True once a server has taken its first snapshot without a change in its last log index. This
+    /// shows that the program tells the recorder correctly at which index its log begins.
     bool m_isFirstIndexRight = false;
 };
 
@@ -96,8 +96,9 @@ void SetupCheck::checkRecorderNotes()
             0);
 }
 
-/// Turns off the rules about state variables that never occur in the recording. Also reports
-/// missing `Apply` steps if the test complains about the order of applied entries.
+/// Turns off the rules that need a basic variable, such as votedFor or the log, if that variable
+/// never occurs in the recording. Also reports missing `Apply` steps if the test complains about
+/// the order of applied entries.
 void SetupCheck::checkVariables()
 {
     const auto need = [this](auto variable, unsigned premises) {
@@ -121,8 +122,8 @@ void SetupCheck::checkVariables()
             {.place = SourceCodeLocation{}});
 }
 
-/// Marks rules as only partly checked if they have to skip messages whose term or sender is not
-/// recorded.
+/// Looks for messages whose term or candidateId is not recorded. The rules that need these fields
+/// have to skip such messages, so they are marked as only partly checked.
 void SetupCheck::checkMessageTerms()
 {
     using enum RuleId;
@@ -154,8 +155,8 @@ void SetupCheck::checkMessageTerms()
             {RequestVote1, RequestVote2, OneVote, VoteCleared, VoteGranted}, "candidateId");
 }
 
-/// Marks rules as only partly checked if they apply to this run, but need a field or an optional
-/// line that the recording lacks.
+/// Looks for optional data that the recording lacks altogether, such as leaderCommit or `Apply`
+/// steps. Marks the rules that need this data as only partly checked.
 void SetupCheck::checkOptionalFields()
 {
     using enum RuleId;
@@ -212,13 +213,15 @@ void SetupCheck::checkEntries()
         return step.log && !step.log->entries.empty();
     };
     const auto startsWithEntry = [&](const RecordedStep &step) {
-        // Only an entry of term 0 can be a dummy. An entry of a later term has survived a restart
-        // in which currentTerm was lost.
+        // Look for the dummy entry that many programs keep at the start of their log. It has term
+        // 0. An entry of a later term is real: it has survived a restart in which currentTerm was
+        // lost.
         return step.kind == Kind::Start && step.term == 0 && hasEntries(step) && step.log->from == 1
                && step.log->entries.front().term == Term{};
     };
-    // Some programs count their initial entry as a real entry. It is a dummy only if a RequestVote
-    // has lastLogIndex 0.
+    // A program should not pass its dummy entry to the recorder. But some programs count their
+    // initial entry as entry 1, which is fine. So report the entry only if a RequestVote leaves it
+    // out by sending lastLogIndex 0.
     if (!hasStepWhere(startsWithEntry) || hasStepWhere([](const RecordedStep &step) {
             return step.request.kind == RequestKind::Vote && step.request.hasLastOrPrevIndex
                    && step.request.lastIndex == 0;
@@ -275,8 +278,8 @@ void SetupCheck::checkRequests(RequestKind kind, unsigned calls, unsigned handle
             handlers);
 }
 
-/// Detects wrongly recorded indexes from their changes at a snapshot. Taking a snapshot should
-/// change neither a server's last log index nor its commitIndex.
+/// Checks that the program gives the recorder correct indexes once it has a snapshot. Taking a
+/// snapshot should change neither a server's last log index nor its commitIndex.
 void SetupCheck::checkSnapshotIndexes(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;
@@ -323,8 +326,8 @@ void SetupCheck::checkSnapshotIndexes(const StepWithServerStates &section)
                       premise::kCommitIndex | premise::kLastApplied);
 }
 
-/// Reports a server that restarts with an empty state, but has its old state back in its next
-/// locked section. Such a program starts recording before it has read its disk.
+/// Reports a server that restarts with an empty state, but seems to have its old state back in its
+/// next locked section. Such a program starts recording before it has read its disk.
 void SetupCheck::checkWatchTooEarly(const StepWithServerStates &start)
 {
     if (start.before.term == 0 || start.after.term != 0 || start.after.lastIndex() > 0)
@@ -369,9 +372,10 @@ void SetupCheck::checkSections()
     }
 }
 
-/// Reports a recording that begins in the middle of a test because the program does not call
-/// Killed(). The recorder then mistakes a restart for a new cluster, and appends a number to the
-/// test's name.
+/// Detects a program that does not call the recorder's Killed() when it stops a server. The
+/// recorder then mistakes a restart for a new cluster, and begins a new recording with a number
+/// after the test's name. The sign is such a name, together with a first server that starts in a
+/// term above 0.
 void SetupCheck::checkKilledIsRecorded()
 {
     const std::string &test = m_evidence.recording.test;

@@ -14,11 +14,13 @@ namespace flotilla {
 /// A server's state from step `step` until its next change.
 struct PastState : RecordedRaftState {
     std::size_t step = 0;
-    /// The position, in the server's list of states, of the state with which it last started.
+    /// The index, in StateHistory's list for this server, of the state at the server's latest
+    /// start. Two states with different values have a restart between them.
     std::size_t positionOfStartState = 0;
 };
 
-/// Every state that the servers of a recording have had.
+/// Keeps each server's term, vote, role, commitIndex, snapshot index and log for every step of a
+/// recording.
 class StateHistory {
 public:
     explicit StateHistory(const RaftRecording &recording);
