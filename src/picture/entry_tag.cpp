@@ -16,8 +16,8 @@ namespace {
 
 /// The maximum width of a tag's text, in multiples of its font size.
 constexpr qreal kWidestTag = 5.8;
-/// The maximum width of a text that names two entries, in multiples of its font size. A wider tag
-/// would fill the link between neighbouring servers.
+/// The maximum width of a tag's text that lists two entries, in multiples of its font size. A wider
+/// tag would cover the whole link between two neighbouring servers.
 constexpr qreal kWidestEntryPair = 4.9;
 
 /// Returns a text such as "x=1" or "x=1, x=2". For more entries, or two that are too wide, the text

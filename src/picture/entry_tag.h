@@ -13,8 +13,8 @@ inline constexpr QStringView kEarlierEntries = u"… ";
 
 struct ClusterLayout;
 
-/// The shape of an AppendEntries in flight that names its entries. It is a horizontal box like a
-/// log cell, with a pointer towards the receiver.
+/// The shape in which an AppendEntries in flight is drawn when it shows its entries as text. It is
+/// a horizontal box like a log cell, with a pointer towards the receiver.
 struct EntryTag {
     QString text;   ///< Empty if the message is not drawn as a tag.
     qreal type = 0; ///< The font size, in pixels.

@@ -53,7 +53,8 @@ Histograms::Histograms(std::vector<Row> rows, qreal width, qreal barHeight, Them
     if (!ends.empty())
         m_binEdges = histogramEdges(std::ranges::min(ends), std::ranges::max(ends),
                                     static_cast<int>(width / (m_em * 0.55)));
-    // An empty column separates the unfinished runs from the others.
+    // If some runs never finished, their bar is the last one. An empty column separates it from the
+    // bars on the time axis.
     m_barSlotCount = std::max<std::size_t>(m_binEdges.size(), 6) + (hasNever ? 1 : 0);
     if (!hasNever && m_binEdges.size() > 6)
         --m_barSlotCount;
@@ -167,8 +168,8 @@ void Histograms::paintBars(QPainter &painter, std::size_t row, std::optional<Bar
     }
 }
 
-/// Paints the time axis of a row. Labels are placed from right to left, so that "no end" always
-/// gets room.
+/// Paints the time axis of a row. A label that would overlap another is left out. Labels are placed
+/// from right to left, so the rightmost one, "no end" for unfinished runs, comes first.
 void Histograms::paintAxis(QPainter &painter, std::size_t row) const
 {
     const qreal base = m_barBottomYs[row];

@@ -37,13 +37,14 @@ public:
 
     [[nodiscard]] qreal height() const { return m_rowTops.back(); }
     void paint(QPainter &painter, std::optional<Bar> hovered = {}) const;
-    /// Returns the bar whose column contains `point`, or nothing if that bar has no runs.
+    /// Returns the bar whose column contains `point`. Returns nothing if `point` is outside all
+    /// columns, or if that bar has no runs.
     [[nodiscard]] std::optional<Bar> barAt(QPointF point) const;
     /// Returns the index of the median run in a non-empty bar, or nothing for the bar of unfinished
     /// runs.
     [[nodiscard]] std::optional<std::size_t> medianRunOf(Bar bar) const;
     [[nodiscard]] QString wordsOf(Bar bar) const;
-    /// Returns all rows as text.
+    /// Returns the title and the statistics of each row as plain text.
     [[nodiscard]] QString words() const;
 
 private:

@@ -26,8 +26,8 @@ bool isWordSeparator(QChar sign)
     return sign.isSpace() || (sign.isPunct() && sign != u'%');
 }
 
-/// Returns the position of the closing quote if a few words follow a quotation, as in
-/// `"Hello" committed`. Otherwise returns nothing.
+/// Returns the position of the closing quote if `text` ends with a quotation and a few short words,
+/// as in `"Hello" committed`. Otherwise returns nothing.
 std::optional<qsizetype> endOfQuotation(const QString &text)
 {
     const qsizetype quote = text.lastIndexOf(u"\" ");
@@ -68,7 +68,8 @@ LabelMaker::LabelMaker(const QString &text, const QStringList &set, const LabelF
     for (qsizetype at = 1; at < std::min(text.size(), kLongestLabel); ++at) {
         if (!m_cutTester.splitsWord(at))
             word = at;
-        // Require more letters of a later word: a short fragment adds little, and may spell a
+        // A cut inside a word must leave a minimum number of its letters. The minimum is higher for
+        // words further into the text: there a short fragment adds little, and may spell a
         // different word.
         const qsizetype least =
             word <= 2 * kShortestWordPart ? kShortestWordPart : 2 * kShortestWordPart;
@@ -94,8 +95,9 @@ QString LabelMaker::labelFromWords(bool keepsEnd) const
 
     KeptRanges differences;
     KeptRanges all = beginning;
-    // Keeping a difference shortens the beginning, which may then no longer distinguish some other
-    // text. So recheck the remaining texts after each addition.
+    // Add the parts that distinguish this text from the others, one other text at a time. Each
+    // addition leaves less room for the text's beginning, which can make the label ambiguous again.
+    // So check all remaining texts after each addition.
     for (QStringList open = m_otherTexts; !open.isEmpty();) {
         const auto otherText = std::ranges::find_if(
             open, [&](const QString &one) { return !distinguishesFrom(all, one); });
@@ -122,8 +124,9 @@ QString LabelMaker::labelFromDifferingChars() const
             couldAbbreviate(labelOf(parts), otherText)
             && keepIfFits(parts, extendedToSafeCuts({at, at + 1})))
             differences.push_back(at);
-    // The differing character may occur elsewhere in the other text. In that case, keep its
-    // neighbours too, until the label is unambiguous.
+    // One differing character may not be enough, because `otherText` may have that character at
+    // another position. Then keep the adjacent characters too, until the label cannot stand for
+    // `otherText`.
     for (const QString &otherText : m_otherTexts)
         for (const qsizetype at : {firstDifference(otherText),
                                    m_text.size() - 1 - sharedSuffixLength(m_text, otherText)})
@@ -145,7 +148,8 @@ std::optional<LabelMaker::KeptRanges> LabelMaker::beginningAndEnd() const
     for (qsizetype from = endOfQuotation(m_text).value_or(previousWordStart(m_text.size()));
          from > 0; from = previousWordStart(from)) {
         if (isInUnspacedScript(m_text[from]) && end.empty())
-            from = previousWordStart(from); // One character is rarely a whole word.
+            // In a script such as Chinese, one character is rarely a whole word, so take two.
+            from = previousWordStart(from);
         const bool isJoined = from > 0 && QStringView(u"-_/#").contains(m_text[from - 1]);
         if (!keepIfFits(end, {isJoined ? from - 1 : from, m_text.size()}))
             break;
@@ -199,8 +203,9 @@ void LabelMaker::keepPartOfWord(KeptRanges &parts, qsizetype at) const
     while (to < word.to && keepIfFits(parts, extendedToSafeCuts({from, to + 1})))
         ++to;
     if (!m_cutTester.splitsNumber(from) && (m_text[at].isDigit() || m_text[at].isUpper()))
-        // In a name such as node12 or userName, the part from the digit or capital on is readable
-        // alone. So the text's beginning gets room before the rest of the word.
+        // In a word such as node12 or userName, the part "12" or "Name" is readable alone. So spend
+        // the remaining room on the text's beginning first, and only then on the start of this
+        // word.
         parts = withBeginning(parts);
     growToBeginning();
 }
@@ -236,8 +241,8 @@ bool LabelMaker::distinguishesFrom(const KeptRanges &parts, const QString &other
 {
     if (couldAbbreviate(labelOf(parts), otherText))
         return false;
-    // Reject a label that cuts through a short insertion, because it misleads: "Please do…" for
-    // "Please do not".
+    // This text may be `otherText` plus a few inserted words. A label that is cut within those
+    // words misleads, so reject it. An example is "Please do…" for "Please do not".
     const TextRange words = differingWords(otherText);
     const qsizetype cut = parts.empty() ? 0 : parts.front().to;
     return m_text.size() <= otherText.size()
@@ -256,8 +261,8 @@ TextRange LabelMaker::differingWords(const QString &otherText) const
     const qsizetype at = firstDifference(otherText);
     TextRange words = m_cutTester.extendedToWords(
         {at, std::max(at + 1, m_text.size() - sharedSuffixLength(m_text, otherText))});
-    // If only a separator differs, the other text has a longer word or more words here. Include the
-    // preceding word.
+    // If the difference is just a space or a punctuation mark, it would mean nothing alone. So
+    // include the word before it.
     if (isWordSeparator(m_text[at]) && words.to == at + 1)
         words.from = previousWordStart(at);
     return words;
@@ -297,8 +302,8 @@ bool LabelMaker::keepIfFits(KeptRanges &parts, TextRange added) const
     return true;
 }
 
-/// Returns `parts` merged with the range `added`. A gap of one character, or of a final full stop
-/// and quote, is closed, because an ellipsis would be no narrower.
+/// Returns `parts` merged with the range `added`. An ellipsis would save no space in a very short
+/// gap. So a gap of one character is closed, and so is a two-character ending such as `."`.
 LabelMaker::KeptRanges LabelMaker::withRange(const KeptRanges &parts, TextRange added) const
 {
     if (added.from >= added.to)

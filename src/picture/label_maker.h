@@ -12,13 +12,15 @@ namespace flotilla {
 /// characters.
 [[nodiscard]] bool couldAbbreviate(QStringView label, QStringView text);
 
-/// Shortens one text so that it fits and stays distinguishable from the other texts of a set. The
-/// methods range from the most readable label to the most fragmented label.
+/// Shortens one text so that it fits and stays distinguishable from the other texts of a set.
+/// labelFromWords() gives the more readable label. labelFromDifferingChars() is the fallback if
+/// that label is ambiguous.
 class LabelMaker {
 public:
-    /// Prepares to shorten `text` among `set`. `fits` tests whether a label fits. `fitsAlone` does
-    /// the same, but ignores other text that shares the label's space; a number that fails this
-    /// test may be cut. All arguments must outlive this object.
+    /// Prepares to shorten `text` so that it differs from the other texts in `set`. `fits` tests
+    /// whether a label fits. `fitsAlone` tests whether it would fit with no other text beside it,
+    /// such as the key before a value. A number that fails `fitsAlone` may be cut in the middle.
+    /// All arguments must outlive this object.
     LabelMaker(const QString &text, const QStringList &set, const LabelFitTest &fits,
                const LabelFitTest &fitsAlone);
 
@@ -35,7 +37,7 @@ private:
 
     [[nodiscard]] KeptRanges withRange(const KeptRanges &parts, TextRange added) const;
     [[nodiscard]] QString labelOf(const KeptRanges &parts) const;
-    /// Adds the range `added` to `parts` if the resulting label fits. Returns true if it does.
+    /// Adds the range `added` to `parts` if the resulting label fits. Returns true if it was added.
     bool keepIfFits(KeptRanges &parts, TextRange added) const;
     [[nodiscard]] bool distinguishesFromAll(const KeptRanges &parts) const;
     [[nodiscard]] bool distinguishesFrom(const KeptRanges &parts, const QString &otherText) const;
@@ -43,7 +45,8 @@ private:
     /// Returns `parts` plus as much of the text's beginning as fits. A fragment that is too short
     /// to read is not added.
     [[nodiscard]] KeptRanges withBeginning(const KeptRanges &parts) const;
-    /// Returns `parts` plus the text's beginning, and as many words around the last range as fit.
+    /// Returns `parts` plus as much as fits of the text's beginning, and then of the words around
+    /// the last range.
     [[nodiscard]] KeptRanges extendedToFillRoom(KeptRanges parts) const;
     [[nodiscard]] std::optional<KeptRanges> beginningAndEnd() const;
     void keepDifference(KeptRanges &parts, const QString &otherText) const;
@@ -63,7 +66,7 @@ private:
     const LabelFitTest &m_labelFitTest;
     const LabelFitTest &m_fitsWithoutOtherText;
     TextCuts m_cutTester;
-    /// The other texts of the set, sorted by their common prefix with the text, longest first.
+    /// The other texts of the set. Those that share the longest prefix with `m_text` come first.
     QStringList m_otherTexts;
     /// The prefix lengths at which the text can be cut readably, in ascending order.
     std::vector<qsizetype> m_readablePrefixLengths;

@@ -49,7 +49,8 @@ QString rowNote(const Situation &situation, const Annotation &answers, NodeId id
     return parts.join(QStringLiteral(" · "));
 }
 
-/// Returns the entry fates that occur in `answers`, in the order of the legend.
+/// Returns the kinds of EntryFate (safe, open and so on) that occur in `answers`, in the order in
+/// which the legend lists them.
 std::vector<EntryFate> fatesIn(const Annotation &answers)
 {
     std::vector<EntryFate> fates{EntryFate::Safe, EntryFate::Open, EntryFate::Doomed,

@@ -31,7 +31,8 @@ struct LogGrid {
 };
 
 /// Returns a grid at (0, 0) with a column for every index. If `withElectionNotes` is set, the notes
-/// also have room for each server's role, term and chance of winning an election.
+/// right of the cells also have room for each server's role and term, and for whether it can win an
+/// election.
 [[nodiscard]] LogGrid logGridOf(const Situation &situation, const Annotation &answers,
                                 const Theme &theme, qreal em, bool withElectionNotes);
 
@@ -48,12 +49,13 @@ void paintLogGrid(QPainter &painter, const Theme &theme, const LogGrid &grid,
                   const Situation &situation, const Annotation &answers,
                   const GridEditorMarks &marks, qreal legendWidth);
 
-/// Returns a picture of just the logs on white paper, for exams and papers. Of long logs, it shows
-/// only the last entries.
+/// Returns a picture of the table of logs on white paper, for exams and papers. If the longest log
+/// has too many entries, the lowest indexes are left out.
 [[nodiscard]] Picture logFigureOf(const Situation &situation, const Annotation &answers,
                                   const QFont &font);
 
-/// Draws the servers in a circle, each with its chance of winning the next election.
+/// Draws the servers in a circle. A label below a server says that it has crashed, or else what
+/// `answers` says about its election: "can win", or how many votes it can get.
 void paintElectionCircle(QPainter &painter, const Theme &theme, const QRectF &rect,
                          const Situation &situation, const Annotation &answers, NodeSet highlighted,
                          NodeSet flawed);

@@ -41,7 +41,8 @@ void Paragraph::wrap(const QFont &font)
     QTextLayout layout(text, font);
     QTextOption option;
     option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
-    // Force this direction even if the text begins with a command in a right-to-left script.
+    // Lay the paragraph out from left to right, even if it begins with a user's command in a
+    // right-to-left script.
     option.setTextDirection(Qt::LeftToRight);
     layout.setTextOption(option);
     layout.beginLayout();

@@ -14,7 +14,7 @@ bool isUnambiguous(const QString &label, const QString &text, const QStringList 
         set, [&](const QString &other) { return other != text && couldAbbreviate(label, other); });
 }
 
-/// True if `label` keeps four consecutive characters or a whole word of `text`.
+/// True if `label` equals `text`, or keeps four consecutive characters or a whole word of it.
 bool isReadable(const QString &label, const QString &text)
 {
     const TextCuts cuts(text);
@@ -27,8 +27,9 @@ bool isReadable(const QString &label, const QString &text)
               });
 }
 
-/// Returns the most readable label for `text`. Falls back to single differing characters only if
-/// another text of the set would otherwise get the same label.
+/// Returns `text` if it fits, and otherwise a shortened label, preferably made of whole words. If
+/// another text in `set` would get the same label, returns a label built around the characters that
+/// differ instead.
 QString plainestLabelOf(const QString &text, const QStringList &set, const LabelFitTest &fits,
                         const LabelFitTest &fitsAlone, bool keepsEnd)
 {
@@ -43,8 +44,8 @@ QString plainestLabelOf(const QString &text, const QStringList &set, const Label
     return std::ranges::any_of(set, isAlike) ? maker.labelFromDifferingChars() : label;
 }
 
-/// Shortens a `key=value` or `key+=value` command. The key stays distinct from the other keys, and
-/// the value stays distinct from the other values of that key.
+/// Shortens a `key=value` or `key+=value` command. Tries to keep the key distinct from the other
+/// keys, and the value distinct from the other values of that key.
 class KeyValueLabelMaker {
 public:
     KeyValueLabelMaker(const QString &text, const QStringList &set, const LabelFitTest &fits,
@@ -60,14 +61,15 @@ public:
                 m_otherKeys << other.left(length);
     }
 
-    /// Returns a label that identifies both the key and the value, or "" if no such label fits.
+    /// Returns a label that identifies both the key and the value, or "" if it finds none.
     [[nodiscard]] QString withKeyAndValue() const
     {
         const QString key = shortenedKeyFor(m_value);
         QString whole = identifiesKey(key) && m_fits(key + m_operator + m_value)
                             ? key + m_operator + m_value
                             : QString();
-        // If there are other keys, a tiny fragment of this key would not show whose value follows.
+        // `isScrap` is true if the key has been cut to a fragment that is too short to recognise.
+        // That matters only if there are other keys with which it could be confused.
         const bool isScrap =
             !m_otherKeys.isEmpty() && key.size() < kShortestKey && !isReadable(key, m_key);
         if (!whole.isEmpty() && key.size() >= kShortestKey)

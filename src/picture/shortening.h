@@ -6,25 +6,26 @@
 
 namespace flotilla {
 
-/// No label has room for this many characters, so the rest of a longer text need not be measured.
+/// The maximum length of a label, in characters. The rest of a longer text need not be measured.
 inline constexpr qsizetype kLongestLabel = 120;
 
 /// A function that returns true if the given label fits the available space.
 using LabelFitTest = std::function<bool(const QString &)>;
 
-/// Shortens `text` until it fits, while keeping it distinguishable from the other texts in `set`.
-/// The label consists of parts of the text, with an ellipsis for each gap. The order of the set
-/// does not matter.
+/// Shortens `text` until it fits, and tries to keep it distinguishable from the other texts in
+/// `set`. The label consists of parts of the text, with an ellipsis for each gap. The order of the
+/// set does not matter.
 ///
 /// If space is short, the priorities are: show each number whole or not at all, make the labels
 /// differ, keep the value of a `key=value` command, and keep the beginning. If `keepsEnd` is set,
-/// the last word is kept even if the beginning alone distinguishes the text.
+/// the function also tries to keep the last word, even if the beginning alone would distinguish
+/// the text.
 [[nodiscard]] QString shortenedAmong(const QString &text, const QStringList &set,
                                      const LabelFitTest &fits, bool keepsEnd = false);
 
-/// Returns one copy of `sentence` per element of `texts`, with that element in place of `quoted`.
-/// The result is the set among which to shorten the sentence. It is empty if `quoted` is empty or
-/// does not occur in the sentence.
+/// Returns one copy of `sentence` for each element of `texts`, with that element in place of the
+/// first occurrence of `quoted`. The result is meant as the `set` for shortenedAmong(). It is empty
+/// if `quoted` is empty or does not occur in the sentence.
 [[nodiscard]] QStringList withEachOf(const QString &sentence, const QString &quoted,
                                      QStringList texts);
 

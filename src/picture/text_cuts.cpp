@@ -15,7 +15,7 @@ bool isInUnspacedScript(QChar character)
 
 qsizetype keyLengthOf(QStringView text)
 {
-    // Skip the ellipsis and space with which an EntryTag for several entries begins.
+    // The text of an EntryTag for several entries begins with "… ". Skip that prefix.
     for (qsizetype at = text.startsWith(u"… ") ? 2 : 0;
          at < text.size() && text[at] != u' ' && text[at] != u'"'; ++at)
         if (text[at] == u'=')
@@ -31,7 +31,8 @@ QChar TextCuts::charAt(qsizetype at) const
 bool TextCuts::splitsGrapheme(qsizetype at) const
 {
     constexpr char16_t kFirstMark = 0x300;
-    // A virama joins two consonants, but Qt 6.4 reports a grapheme boundary between them.
+    // The Unicode combining class of a virama. In Indic scripts this sign joins two consonants, but
+    // Qt 6.4 reports a grapheme boundary after it.
     constexpr unsigned char kVirama = 9;
     if (at <= 0 || at >= m_text.size()
         || std::max(m_text[at - 1], m_text[at]).unicode() < kFirstMark)

@@ -27,7 +27,8 @@ public:
     /// grapheme counts as a word.
     [[nodiscard]] bool splitsWord(qsizetype at) const;
 
-    /// Returns the range, extended until neither end splits a grapheme.
+    /// Returns the range, extended until neither end splits a grapheme. Here and in the next two
+    /// functions, each end moves by at most 200 code units.
     [[nodiscard]] TextRange extendedToGraphemes(TextRange range) const;
     /// Returns the range, extended until neither end splits a number or a grapheme.
     [[nodiscard]] TextRange extendedToNumbers(TextRange range) const;
@@ -46,9 +47,11 @@ private:
     mutable std::optional<QTextBoundaryFinder> m_graphemeFinder;
 };
 
-/// True for Chinese, Japanese, Thai and other scripts without spaces between their words.
+/// True for Chinese, Japanese, Thai and a few other scripts without spaces between their words.
 [[nodiscard]] bool isInUnspacedScript(QChar character);
-/// Returns the length of the key in `key=value` or `key+=value`; 0 for any other text.
+/// Returns the length of the key in `key=value` or `key+=value`. Returns 0 for any other text, and
+/// if the key contains a space or a double quote. A leading "… " is allowed, and counts as part of
+/// the key.
 [[nodiscard]] qsizetype keyLengthOf(QStringView text);
 
 } // namespace flotilla

@@ -22,7 +22,7 @@ std::optional<LineBreak> lineBreakAt(QStringView text, const TextCuts &cuts, qsi
     const QChar before = text[at - 1];
     if (before == u' ' || before == u'…' || (isInUnspacedScript(text[at]) && before != u'"'))
         return LineBreak::BetweenWords;
-    // A quote or a comma stays with its word.
+    // Avoid a break that strands a punctuation mark, such as a comma right after a word.
     const bool isStranded = before == u'"' || before == u'(' || at + 1 == text.size()
                             || (text[at].isPunct() && !before.isPunct());
     return isStranded ? std::nullopt : std::optional(LineBreak::AtPunctuation);

@@ -7,8 +7,8 @@
 namespace flotilla {
 
 /// Returns `text` with a line feed at the best position, so that the two lines fit `firstWidth` and
-/// `secondWidth`. A `key=value` command breaks before its `=` if possible. It may break inside its
-/// key only if `text` is unshortened, that is, has no ellipsis. Returns "" if no position works.
+/// `secondWidth`. Returns "" if no position works. A `key=value` command breaks before its `=` if
+/// possible. If `text` already contains an ellipsis, it never breaks inside the key.
 [[nodiscard]] QString brokenInTwo(const QString &text, qreal firstWidth, qreal secondWidth,
                                   const std::function<qreal(QStringView)> &widthOf);
 

@@ -23,7 +23,8 @@ struct DiagramWishes {
     std::optional<Anchor> anchor;
     /// If true, the diagram scrolls as far as needed to show the current time.
     bool followsCurrentTime = true;
-    /// Hides idle messages, such as routine heartbeats (see MessageHistory).
+    /// If true, idle messages, such as routine heartbeats, are normally not drawn. MessageHistory
+    /// decides which messages are idle.
     bool hidesIdle = true;
     qreal zoom = 1;
 };
@@ -46,9 +47,10 @@ struct Diagram {
     /// One message, drawn from the sender's line towards the receiver's line.
     struct Arrow {
         MessageHistory::Arrow passage;
-        QLineF line;             ///< Ends at the point that the message has reached.
+        QLineF line;             ///< Usually ends at the message's last position on the time axis.
         bool isInFlight = false; ///< True if the message is in flight at the current time.
-        /// If false, the message is idle, and is drawn only while it is highlighted.
+        /// False for an idle message, such as a routine heartbeat, unless a link holds it back. If
+        /// false, the arrow is drawn only while it is selected or hovered.
         bool isDrawn = true;
     };
     /// A long wait between two drawn events, compressed into a grey band of fixed width.
@@ -63,9 +65,9 @@ struct Diagram {
         QString text;
         Tone tone = Tone::Quiet;
         bool hasCrown = false; ///< If true, a leader's crown is drawn left of the text.
-        qreal x = 0;           ///< The x coordinate of the event that the label describes.
-        /// The y coordinate of the event if a dotted line leads to it from the label; otherwise
-        /// empty.
+        qreal x = 0;           ///< The x coordinate of the event or span that is labelled.
+        /// The y coordinate of the event, to which a dotted line is drawn from the label. Empty if
+        /// the label has no such line.
         std::optional<qreal> y = {};
     };
 
@@ -82,7 +84,8 @@ struct Diagram {
     std::vector<StateSegment> stateSegments;
     std::vector<Arrow> arrows; ///< Sorted by message id.
     std::vector<FoldedWait> foldedWaits;
-    /// Boxes around the lanes that a partition cuts off from its largest side.
+    /// For each network partition, boxes around the lanes of the servers that are not on its
+    /// largest side.
     std::vector<QRectF> partitionBoxes;
     std::vector<QPointF> commitMarks;
     /// The points at which a server deletes conflicting entries.
@@ -96,10 +99,11 @@ struct Diagram {
     [[nodiscard]] qreal y(NodeId id) const;
     /// Returns the drawn message that is nearest to a point; nullptr if none is near.
     [[nodiscard]] const Arrow *arrowAt(QPointF point) const;
-    /// Returns the server or client whose name box contains `point`, or else the message in flight
-    /// near `point`. Returns an empty Hit if there is neither.
+    /// Returns the server or client whose name box contains `point`. Otherwise returns the message
+    /// that arrowAt() finds, if that message is in flight. Otherwise returns an empty Hit.
     [[nodiscard]] Hit hitAt(QPointF point) const;
-    /// Returns the box around a name or a message; empty for links and entries.
+    /// Returns the box around a lane's name or a message's arrow. Returns a null rectangle if
+    /// `what` is anything else, or is not in the diagram.
     [[nodiscard]] QRectF rectOf(const Hit &what) const;
     /// Returns the numbers of the first and the last visible moment.
     [[nodiscard]] std::pair<std::uint64_t, std::uint64_t> visibleMoments() const;
@@ -119,14 +123,16 @@ struct DiagramSource {
 /// Lays out the diagrams of one branch of a run, and caches the messages and notes between frames.
 class DiagramMaker {
 public:
-    /// A diagram covers between one and two times this many moments on each side of the moment in
-    /// focus, as far as the run has them. The limit bounds the cost of a frame.
+    /// Limits how much of the run a diagram covers, and so bounds the cost of a frame. A diagram is
+    /// built around the current moment, or around the anchor if the user has scrolled away. It
+    /// extends at most twice this many moments in each direction. It extends at least this many, if
+    /// there are that many to show.
     static constexpr std::uint64_t kMomentsAroundFocus = std::uint64_t{16} * Timeline::kChunk;
 
     /// Lays out the diagram in `rect`. `em` is the font size of the stage's labels, in pixels.
     [[nodiscard]] Diagram make(const DiagramSource &source, const QRectF &rect, qreal em,
                                const Theme &theme);
-    /// Returns the result of diagramNotesAt() from a cache.
+    /// Returns the result of diagramNotesAt() from a cache. Long commands are kept almost whole.
     [[nodiscard]] const std::vector<DiagramNote> &notes(const Timeline &timeline,
                                                         std::uint64_t moment);
 

@@ -23,7 +23,8 @@ public:
     {
     }
 
-    /// Adds the notes of one kind. Long texts are shortened as a set, so that they stay distinct.
+    /// Adds the notes of one kind. A long text is shortened so that it still differs from the other
+    /// notes of that kind.
     void addNotes(const std::vector<PlacedNote> &notes, DiagramNote::Kind kind)
     {
         for (const PlacedNote &placed : notes)
@@ -63,12 +64,14 @@ public:
                  x,
                  y},
                 {top - m_rowHeight * 0.6, top - m_rowHeight * 1.6},
-                // An election's label is shifted left, because the votes come before the result.
+                // Prefer the left side for an election's label. The label counts the votes, and
+                // their arrows are left of the event.
                 {note.kind == Elected ? -0.75 : 0, 0.7, -0.7});
     }
 
-    /// Labels a segment with its term. A leader gets a crown and its term. Other servers get the
-    /// term only if `spellsOut` is set, which means that colour alone must not carry information.
+    /// Labels a segment of a running server's lane with the term. A leader's label also has a
+    /// crown. Other servers get a label only if `spellsOut` is set, which means that the theme does
+    /// not rely on colours to show terms.
     void addTermLabel(const Diagram::StateSegment &segment, bool spellsOut)
     {
         const Standing &standing = segment.standing;
@@ -76,7 +79,7 @@ public:
         if (!standing.up || segment.line.x2() < m_diagram.plot.left() + m_fontSize)
             return;
         const std::tuple named{standing.server, standing.term, leads};
-        // Skip the label if the term and leadership are unchanged, as after a pause.
+        // Do not repeat the previous segment's label, for example after a pause.
         if (std::exchange(m_lastTermLabel, named) == named)
             return;
         const qreal x = std::max(segment.line.x1(), m_diagram.plot.left());
@@ -104,7 +107,8 @@ public:
             {y - m_fontSize * 1.05, y + m_fontSize * 1.05}, {1}, right);
     }
 
-    /// Labels a partition that began left of the visible range, where its note cannot be seen.
+    /// Labels the partition box `wall` as "cut off" if it begins left of the visible range and is
+    /// wide enough. The note at the start of that partition is scrolled out of view.
     void addPartitionLabel(const QRectF &wall)
     {
         if (wall.left() < m_diagram.plot.left() && wall.width() > m_fontSize * 7)
@@ -122,11 +126,11 @@ public:
     }
 
 private:
-    /// The maximum width of a label, in multiples of the font size.
+    /// The maximum width of a label's text, in multiples of the font size.
     static constexpr qreal kMostLabelWidth = 21;
 
-    /// Returns the text of a note. In the note on an election, a long server name is shortened, so
-    /// that the rest stays complete.
+    /// Returns the text of `note`. If the note announces an election's winner, a long server name
+    /// is shortened, so that the words after the name stay complete.
     [[nodiscard]] QString textOf(const DiagramNote &note)
     {
         const auto lane = std::ranges::find_if(
@@ -160,9 +164,9 @@ private:
     }
 
     /// Places `label` and adds it to the diagram, unless there is no room. Tries each y coordinate
-    /// in `heights` with each alignment in `sides`: -1 is left of the event, 0 centred and 1 right
-    /// of it. The label may also slide right as far as `slideLimit`. Prefers a position that covers
-    /// no arrow.
+    /// in `heights` with each alignment in `sides`: -1 is left of the event, 0 is centred, and 1 is
+    /// right of it. Also tries positions further right, up to the x coordinate `slideLimit`.
+    /// Prefers a position that covers neither an arrow nor a commit mark.
     void add(Diagram::Label label, std::initializer_list<qreal> heights,
              std::initializer_list<qreal> sides, qreal slideLimit = 0)
     {
@@ -228,7 +232,8 @@ private:
     QStringList m_peerTexts;
     qreal m_fontSize;
     qreal m_rowHeight;
-    /// The server, term and leadership of the last segment that addTermLabel() handled.
+    /// The server, term and "is leader" flag of the last segment that addTermLabel() considered.
+    /// Segments that are out of view or show a server that is down do not count.
     std::tuple<NodeId, Term, bool> m_lastTermLabel;
 };
 

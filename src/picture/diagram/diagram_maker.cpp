@@ -21,7 +21,7 @@ void addLanes(Diagram &diagram, const Names &names, const Theme &theme)
     for (const NodeId id : ids)
         widest = std::max(widest, metrics.horizontalAdvance(QString::fromStdString(names.of(id))));
     const qreal width = std::min(widest, em * 6) + em * 1.3;
-    // If height is scarce, the lanes take over the space of the outer label rows.
+    // If the diagram is not tall enough, keep just one row of labels above and one below the lanes.
     const bool isLow = diagram.rect.height() < em * (kDiagramLabelRowHeight * 6 + count * 1.2);
     diagram.plot =
         diagram.rect.adjusted(width + em * 0.6, em * kDiagramLabelRowHeight * (isLow ? 1.1 : 2.1),
@@ -38,8 +38,9 @@ void addLanes(Diagram &diagram, const Names &names, const Theme &theme)
     }
 }
 
-/// Scrolls the time axis to meet three goals, from lowest to highest priority: the anchor keeps its
-/// position, the current time is visible, and the plot is filled.
+/// Scrolls the time axis in three steps, each of which may override the one before. First the
+/// anchor, if there is one, is put at its x coordinate. Then the current time is brought into view,
+/// if the diagram follows it. Finally, empty space at the ends of the plot is avoided.
 void scrollIntoPlace(Diagram &diagram, const DiagramSource &source)
 {
     TimeAxis &axis = diagram.axis;
@@ -56,8 +57,9 @@ void scrollIntoPlace(Diagram &diagram, const DiagramSource &source)
     diagram.now = now + shift;
 }
 
-/// Calls `visit(left, right, value)` for each value whose time range is visible. A value applies
-/// from the moment that is its key until the next key.
+/// Calls `visit(left, right, value)` for each element of `values` whose time range is visible. The
+/// keys are moments, and a value applies from its key until the next key. `left` and `right` are
+/// the x coordinates of that range, clipped to about the visible area.
 template <typename Value, typename Visit>
 void forEachVisibleSpan(const Diagram &diagram, const std::map<std::uint64_t, Value> &values,
                         const Visit &visit)
@@ -208,7 +210,8 @@ const std::vector<DiagramNote> &DiagramMaker::notes(const Timeline &timeline, st
         return kept->second;
     if (m_notesByMoment.size() >= kMostKept)
         m_notesByMoment.clear();
-    // Allow this many characters in a note. The labels are shortened later, as a set.
+    // Raise the length limit for quoted commands, so that the notes keep them almost whole. They
+    // are shortened later, when the labels are placed and can be compared with each other.
     constexpr std::size_t kMostCompared = 4096;
     const SentenceRoom room(kMostCompared);
     return m_notesByMoment[moment] = diagramNotesAt(timeline, moment);

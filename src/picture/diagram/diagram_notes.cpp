@@ -97,8 +97,8 @@ void addClientNotes(std::vector<DiagramNote> &notes, const Timeline &timeline, s
                                                   : Text::tr("not confirmed");
         if (const auto wait = waitForAnswer(timeline, moment - 1, now.id))
             text = Text::tr("%1, %2").arg(text, lengthWords(wait->length));
-        // If the next command is already pending, its label is at the same position. So name the
-        // command that was answered.
+        // If the client has already sent its next command, both labels appear at the same position.
+        // Prefix the answer with its own command, so that the two are not confused.
         if (now.status.open)
             text = Text::tr("%1: %2").arg(commandText(earlier.command), text);
         notes.push_back({NoteKind::Client, now.id, text});
@@ -153,8 +153,9 @@ void addNote(std::vector<DiagramNote> &notes, const StoryFact &one, const Names 
         one.body);
 }
 
-/// Describes a wait for a leader. The wording allows for an old leader that still exists when the
-/// wait begins, but is paused or cut off.
+/// Returns the text for a wait for a leader, such as "163 ms without a leader". The text says
+/// "working leader" or "new leader" if a server may still be leader during the wait, for example
+/// one that is paused or cut off.
 QString waitNote(const Timeline &timeline, const Wait &wait, bool isOver)
 {
     const QString length = lengthWords(wait.length);

@@ -156,9 +156,9 @@ private:
             1 - 0.5 * m_diagram.laneSpacing / std::max(std::abs(line.dy()), m_diagram.laneSpacing));
     }
 
-    /// Draws the mark that shows a message's type. As on the stage, a diamond is a RequestVote, a
-    /// square is an AppendEntries with entries, and a reply is hollow. A refusal is a barred
-    /// circle, because a cross means a dropped message in the diagram.
+    /// Draws the mark that shows a message's type. A diamond is a RequestVote, a hollow diamond is
+    /// a granted vote, and a square is an AppendEntries with entries. A refusal is a circle with a
+    /// bar, because a cross already means a dropped message. Other messages get no mark.
     void drawMessageTypeMark(const Message &message, QPointF at, qreal half, const QColor &colour)
     {
         m_painter.setPen(pen(colour, 1.2));
@@ -178,8 +178,8 @@ private:
         }
     }
 
-    /// Draws a dotted line from a label above the lanes to its event. The line passes behind other
-    /// labels.
+    /// Draws a dotted line from a label above the lanes down to its event. Does nothing for a label
+    /// without `y`. The labels are painted later, so they cover the line.
     void drawCalloutLine(const Diagram::Label &label)
     {
         if (!label.y)
@@ -217,7 +217,7 @@ private:
     }
 
     /// If the diagram extends past the current time, marks that time with a vertical line and dims
-    /// everything after it.
+    /// what has been painted to the right of the line so far.
     void dimFuture()
     {
         const QRectF &rect = m_diagram.rect;

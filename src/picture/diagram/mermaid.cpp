@@ -13,8 +13,9 @@ namespace {
 /// The default value of Mermaid's maxTextSize.
 constexpr qsizetype kMostMermaidCharacters = 50'000;
 
-/// Escapes the characters that are special in Mermaid, HTML or Markdown. A colon is special after
-/// "wrap" and before the # of an escape, so it is kept only before a space and not after "wrap".
+/// Escapes the characters that are special in Mermaid, HTML or Markdown. A colon stays unescaped
+/// only if a space follows it and it is not part of "wrap:". Mermaid treats "wrap:" as a directive,
+/// and can also misread a colon before the # of an escape.
 QString escapedForMermaid(const QString &text)
 {
     QString escaped;
@@ -73,7 +74,8 @@ Result<QString> mermaidOf(const Timeline &timeline, std::uint64_t first, std::ui
                         Fault::BadInput};
     if (last - first > 3 * DiagramMaker::kMomentsAroundFocus)
         return tooLong;
-    // Read some earlier moments too, because they decide which messages are idle.
+    // Start reading before `first`, because whether a message counts as idle depends on the
+    // messages before it.
     const std::uint64_t from =
         first - std::min<std::uint64_t>(first - timeline.first(), Timeline::kChunk);
     MessageHistory history;
@@ -101,7 +103,8 @@ Result<QString> mermaidOf(const Timeline &timeline, std::uint64_t first, std::ui
             TimeAxis::isFolded(wait, hop))
             text += mermaidNote({}, foldedWaitWords(wait, history.countIdle(before->first, moment)),
                                 names);
-        // Messages that are dropped as soon as they are sent come after this moment's notes.
+        // A message may be sent and dropped within this one moment. List such messages after the
+        // moment's notes, and all others before them.
         QString dropped;
         for (auto [end, stop] = ends.equal_range(moment); end != stop; ++end)
             (end->second->sentMoment == moment ? dropped : text) +=

@@ -70,8 +70,9 @@ void MessageHistory::recordMoment(const Timeline &timeline, const MomentChanges 
     bool mayHaveNotes = changesLinks || moment.marks.touches(Mark::Election | Mark::Violation);
     for (const Standing &standing : changed.standings)
         mayHaveNotes = recordServerState(moment.number, standing) || mayHaveNotes;
-    // During a partition, every action is a step. A cut link may drop a client's command within the
-    // action, and then no message would show that command.
+    // During a partition, record a step for every user action. The action may submit a client
+    // command that a cut link drops at once. Without the step, the diagram would not show that
+    // command at all.
     if (mayHaveNotes || isFirst || (isAction && !m_partitionSides.rbegin()->second.empty()))
         addStep(moment.number, moment.at, true);
 
@@ -110,8 +111,9 @@ void MessageHistory::recordSent(const Passage &passage, bool isRoutine)
                               || receiver.paused || receiver.blocked;
         arrow.isIdle = isRoutine && (isHeartbeat(message) || isInVain);
     } else if (const auto *reply = std::get_if<AppendEntriesReply>(&message.body)) {
-        // Count the expected replies, because a reply does not identify its request, and a slow
-        // disk can delay it beyond the next heartbeat.
+        // A reply is drawn if it answers a drawn AppendEntries. A reply does not identify its
+        // request, and a slow disk can delay it beyond the next heartbeat. So count how many drawn
+        // requests are still unanswered.
         FollowerReplyTracking &replies = m_replyStates[linkNumber(message.to, message.from)];
         const Index highestMatchIndex = replies.highestMatchIndex.value_or(reply->matchIndex);
         arrow.isIdle = replies.awaitedReplyCount == 0 && reply->success
@@ -141,8 +143,8 @@ bool MessageHistory::recordArrivalOrDrop(const Passage &passage, bool hasEffect)
         if (isLost)
             m_idleDropMoments.push_back(passage.endMoment);
         else if (isHeartbeat(message))
-            m_replyStates[link].awaitedReplyCount =
-                0; // etcd does not reply to every AppendEntries.
+            // Stop waiting for earlier replies, because etcd does not answer every AppendEntries.
+            m_replyStates[link].awaitedReplyCount = 0;
         m_arrows.erase(passage.id);
         return false;
     }
@@ -157,7 +159,8 @@ bool MessageHistory::recordArrivalOrDrop(const Passage &passage, bool hasEffect)
     arrow.fate = passage.fate;
     arrow.ended = passage.ended;
     arrow.endMoment = passage.endMoment;
-    // If prevLogTerm is the leader's term, the follower has no conflicting entries to delete.
+    // Deleted entries get a note, so check whether this message can make the follower delete any.
+    // It cannot if prevLogTerm is the leader's own term.
     const auto *append = std::get_if<AppendEntries>(&message.body);
     const bool mayDelete =
         !isLost && append != nullptr && !isEmpty && append->prevLogTerm < message.term;

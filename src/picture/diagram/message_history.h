@@ -12,23 +12,25 @@ namespace flotilla {
 
 /// A range of a run, reduced to the messages and changes that are worth drawing.
 ///
-/// Idle messages are counted instead of drawn. They are heartbeats that change neither term nor
-/// role, the replies to those heartbeats, and a leader's retries on a link that dropped its last
-/// message. Retries to a paused or blocked server are idle until they arrive.
+/// With `hidesIdle`, some messages count as idle and are not drawn. Idle heartbeats and idle
+/// dropped messages are counted instead. Routine heartbeats that change nothing are idle, and so
+/// are their replies. A leader's routine retries are idle while the link keeps dropping them. Those
+/// to a paused or blocked server are idle until they arrive.
 class MessageHistory {
 public:
-    /// A moment at which a drawn message is sent, arrives or is dropped, or at which a server or a
-    /// link changes.
+    /// A moment that gets its own position on the time axis. Typically a drawn message is sent,
+    /// arrives or is dropped at that moment, or a server or a link changes.
     struct Step {
         Instant at;
-        /// The flight time of the message that ends at this step; 0 if no message does.
+        /// The longest flight time among the drawn messages that end at this step; 0 if none ends.
         Duration flightTime;
-        /// True if the step may change more than the messages in flight, so that it may have notes.
+        /// True if diagramNotesAt() should be asked about this step, because a server, a client or
+        /// the network may have changed.
         bool mayHaveNotes = false;
     };
     struct Arrow : Passage {
-        /// True while the message counts as idle. An arrow that is still idle when the message ends
-        /// is removed.
+        /// True while the message counts as idle. When an idle message arrives or is dropped, its
+        /// arrow is either removed or stops being idle.
         bool isIdle = false;
     };
     struct IdleMessageCounts {
@@ -36,8 +38,9 @@ public:
         int dropped = 0;
     };
 
-    /// Reads the moments [from, to). If only `to` has grown since the last call, just the new
-    /// moments are read. All calls must therefore be about the same run and branch.
+    /// Reads the moments [from, to). If `to` has grown since the last call and the other arguments
+    /// are the same, reads just the new moments. All calls must therefore be about the same run and
+    /// branch.
     void read(const Timeline &timeline, std::uint64_t from, std::uint64_t to, bool hidesIdle);
 
     /// Returns the steps, keyed by moment number. The first moment that was read is always a step.
@@ -59,7 +62,7 @@ public:
     [[nodiscard]] IdleMessageCounts countIdle(std::uint64_t from, std::uint64_t to) const;
 
 private:
-    /// Everything that one moment has changed.
+    /// The server states and messages that one moment has changed.
     struct MomentChanges {
         Moment moment;
         std::vector<Standing> standings;
@@ -69,18 +72,20 @@ private:
 
     /// Tracks the AppendEntries replies of one follower to one leader.
     struct FollowerReplyTracking {
-        int awaitedReplyCount = 0; ///< The number of drawn AppendEntries that still await a reply.
+        /// The number of drawn AppendEntries that have arrived and are not yet answered.
+        int awaitedReplyCount = 0;
         std::optional<Index> highestMatchIndex; ///< Empty before the first reply.
     };
 
     void recordMoment(const Timeline &timeline, const MomentChanges &changed);
-    /// Records a server's new state. Returns true if the change is drawn.
+    /// Records a server's new state. Returns true if its term, role or health has changed, or if it
+    /// is a leader whose commitIndex has advanced.
     bool recordServerState(std::uint64_t moment, const Standing &now);
-    /// Records a sent message. `isRoutine` means that neither an action, nor a change of state, nor
-    /// a drawn message caused it.
+    /// Records a sent message. A leader's message can be idle only if `isRoutine` is set. That
+    /// usually means that the moment has no user action, change of state or drawn arrival.
     void recordSent(const Passage &passage, bool isRoutine);
-    /// Records that a message arrived or was dropped. `hasEffect` means that its arrival changed
-    /// something. Returns true if the message is drawn.
+    /// Records that a message arrived or was dropped. `hasEffect` means that the same moment has a
+    /// change of state, a refusal or a user action. Returns true if the message is drawn.
     bool recordArrivalOrDrop(const Passage &passage, bool hasEffect);
     void addStep(std::uint64_t moment, Instant at, bool mayHaveNotes);
 

@@ -20,9 +20,11 @@ public:
         bool mayHaveNotes = false;   ///< Copied from MessageHistory::Step.
     };
 
-    /// Returns the network's mean message delay, but at least 10 ms. This delay sets the scale.
+    /// Returns the middle of the delay range that the links have in common, but at least 10 ms.
+    /// This delay sets the scale of the axis.
     [[nodiscard]] static Duration typicalMessageDelay(const LinkTable &links);
-    /// True if a wait of this length is folded.
+    /// True if `wait` is so long, compared with `messageDelay`, that the axis folds it to a fixed
+    /// width.
     [[nodiscard]] static bool isFolded(Duration wait, Duration messageDelay);
 
     TimeAxis() = default;
@@ -32,8 +34,9 @@ public:
 
     /// Returns one point per step, followed by the end point.
     [[nodiscard]] const std::vector<Point> &points() const { return m_points; }
-    /// Returns the x coordinate of the time `at`, which lies between `moment` and the next moment.
-    /// The result is clamped to the two points that enclose `moment`.
+    /// Returns the x coordinate of the time `at`. The function finds the last point at or before
+    /// `moment`, and interpolates between that point and the next one. The result never lies
+    /// outside those two points.
     [[nodiscard]] qreal x(std::uint64_t moment, Instant at) const;
     /// Returns the last point at or left of `x`, with its time interpolated to `x`. If `x` is
     /// outside the axis, returns the first or last point unchanged.

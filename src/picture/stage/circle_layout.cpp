@@ -13,11 +13,13 @@ namespace {
 
 /// The maximum radius of a server's disc, in multiples of the font size.
 constexpr qreal kLargestDisc = 4.4;
-/// The distance between the centres of servers outside the circle, in disc radii.
+/// The distance between the centres of two non-members, which stand beside the circle. The unit is
+/// the radius of a server's disc.
 constexpr qreal kNonMemberSpacing = 2.5;
 constexpr std::size_t kMostClientsWithText = 4;
 
-/// Evenly spaced points on a circle of radius 1, clockwise from the top, and their bounding box.
+/// Evenly spaced points on a circle of radius 1, in clockwise order, and their bounding box. A
+/// single point lies at the centre.
 struct UnitCircle {
     std::vector<QPointF> places;
     QPointF low;
@@ -36,8 +38,8 @@ struct UnitCircle {
         }
     }
 
-    /// Returns the smallest circle radius that leaves room for messages between the discs, in disc
-    /// radii.
+    /// Returns the smallest radius of the circle that leaves room for messages between the servers.
+    /// The unit is the radius of a server's disc.
     [[nodiscard]] qreal leastRadius(bool isEnlarged) const
     {
         const auto count = static_cast<qreal>(std::max<std::size_t>(places.size(), 2));

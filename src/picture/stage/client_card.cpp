@@ -11,8 +11,9 @@ namespace flotilla {
 
 namespace {
 
-/// True if the client's retry timer is worth showing, because the answer is overdue or will not
-/// come.
+/// True if the client's retry timer is worth showing. That needs a pending command and a running
+/// timer. In addition, the client must have waited unusually long, or still be assigned to the
+/// server that has just redirected it.
 bool isClientLate(const ClusterView &view, const ClientView &client, Instant at)
 {
     constexpr int kHopsOfCommit = 4;
@@ -24,8 +25,8 @@ bool isClientLate(const ClusterView &view, const ClientView &client, Instant at)
            || waited > view.links.commonTraits().delayMax * (kHopsOfCommit + 1);
 }
 
-/// Lists as many of the client's queued commands as fit into `room`, as in "then x=2, x=3". Returns
-/// "" if the queue is empty.
+/// Lists as many of the client's queued commands as fit into the width `room`, as in "then x=2,
+/// x=3". If none fits, returns just their number. Returns "" if the queue is empty.
 QString queueText(const Drawing &drawing, const ClientView &client, Lettering::Type type,
                   qreal room)
 {
@@ -73,8 +74,8 @@ bool fitsOnCard(const Drawing &drawing, const QLineF &row, const QString &text, 
            <= row.dx();
 }
 
-/// Returns how long the client's last command took, including a long wait in the client's queue.
-/// Returns "" if the time is unknown.
+/// Returns how long the client's last command took. That includes its wait in the client's queue,
+/// if ClientAnswer::timeQueued gives one. Returns "" if the time is unknown.
 QString answerLatencyText(const ClusterView &view, const ClientView &client)
 {
     const ClientAnswer *answer = view.lastAnswer(client);
@@ -83,8 +84,9 @@ QString answerLatencyText(const ClusterView &view, const ClientView &client)
                : QString();
 }
 
-/// Returns the title of a client's card: the retry countdown, the latency of the last command, or
-/// just the name. A narrow card omits the times, and only its timer ring shows the countdown.
+/// Returns the title of a client's card. Besides the client's name, it gives the time until a retry
+/// if the answer is late, or else the latency of the last command. A time that does not fit into
+/// `row` is left out.
 QString cardTitle(const Drawing &drawing, const ClientView &client, const QLineF &row)
 {
     const QString name = QString::fromStdString(client.name);
@@ -108,7 +110,8 @@ QString cardTitle(const Drawing &drawing, const ClientView &client, const QLineF
                : Text::tr("Client %1").arg(name);
 }
 
-/// Draws the client's pending command or last answer, and its queued commands at the right.
+/// Draws the client's pending command or last answer, and its queued commands at the right if there
+/// is room.
 void writeCommands(const Drawing &drawing, const ClientView &client, QLineF row,
                    const QString &prefix)
 {
@@ -128,7 +131,8 @@ void writeCommands(const Drawing &drawing, const ClientView &client, QLineF row,
         !took.isEmpty() && fitsOnCard(drawing, row, timed, false))
         text = timed;
     if (client.status.open && !fitsOnCard(drawing, row, text, false))
-        // Omit the server's name, because the dashed line from the card points at that server.
+        // The text is too long, so show just the command and drop the server's name. The dashed
+        // line from the card already points at that server.
         text = prefix + wholeCommandText(client.command);
     writeOnCard(drawing, client, row, text, false);
 }

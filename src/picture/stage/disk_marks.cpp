@@ -47,7 +47,7 @@ QRectF noteBoxAfter(const Drawing &drawing, const LogTable &table, const LogColu
     return box.right() <= columns.right() ? box : QRectF();
 }
 
-/// True if the entry in this column has just replaced a lost one.
+/// True if `column` is a single index at which a leader has just overwritten an entry of `server`.
 bool isReplaced(const LostEntries &lost, const ServerView &server, const LogColumn &column)
 {
     const Index at = column.first;
@@ -55,9 +55,10 @@ bool isReplaced(const LostEntries &lost, const ServerView &server, const LogColu
            && server.log.has(at);
 }
 
-/// Returns a note at the end of the row that lists the overwritten commands. It is for rows in
-/// which half a cell is not tall enough for text. Returns nothing if the row is tall, or if such a
-/// note does not apply or fit.
+/// Returns a note for the end of a log row that lists the overwritten commands, struck out. Tall
+/// rows need no such note, because they show each old command in the upper half of its cell. Also
+/// returns nothing in other cases, for example if more than three entries were overwritten or the
+/// note does not fit.
 std::optional<LogRowNote> overwrittenCommandsNote(const Drawing &drawing, const LogTable &table,
                                                   const LogColumns &columns,
                                                   const LostEntries &lost, const ServerView &server)
@@ -70,7 +71,8 @@ std::optional<LogRowNote> overwrittenCommandsNote(const Drawing &drawing, const 
         || !columns.shows(lost.firstLostIndex))
         return std::nullopt;
     LogRowNote word{Text::tr("overwritten: "), {table.type * 0.92}, {}, table.type * 0.75};
-    // If later entries follow, an arrow would point at the wrong entry. Name the index instead.
+    // The note stands at the end of the row, and its arrow points at the last entry. If that is not
+    // the overwritten entry, drop the arrow and give the index in the text.
     if (last < server.log.lastIndex()) {
         if (last != lost.firstLostIndex)
             return std::nullopt;
@@ -90,7 +92,8 @@ std::optional<LogRowNote> overwrittenCommandsNote(const Drawing &drawing, const 
     return word.box.isNull() ? std::nullopt : std::optional(word);
 }
 
-/// Returns the note "overwritten" or "lost", placed after the last missing entry and level with it.
+/// Returns the note "overwritten" for a running server, or "lost" for one that is down. The note
+/// stands right of the last entry in `lost`. Its box is null if it cannot be shown.
 LogRowNote lostEntriesNote(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                            const LostEntries &lost, const ServerView &server)
 {
@@ -142,7 +145,8 @@ QString persistenceText(EntryPlace place)
     return {};
 }
 
-/// Draws the cell of an entry that is gone or unreadable, with its text struck out.
+/// Draws the cell of an entry that is gone or unreadable, with `text` struck out. If `text` is
+/// empty, draws a cross instead.
 void drawStruckOutCell(const Drawing &drawing, const QRectF &box, const QString &text, qreal size)
 {
     const Theme &theme = drawing.theme;

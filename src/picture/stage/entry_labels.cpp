@@ -8,8 +8,9 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the nearest index before `at` whose committed command has the same prefix as the command
-/// of `entry`, but is different. Searches only a limited number of entries.
+/// Searches `committed` backwards from the index before `at` for a command that is easily confused
+/// with the command of `entry`: it begins the same way, but is not equal. Returns its index, or
+/// nothing if it finds none within 30 entries.
 std::optional<Index> earlierSimilarCommand(const Entry &entry, Index at, const Log &committed)
 {
     constexpr std::size_t kAlike = 10; // The length of the compared prefix, in bytes.
@@ -31,7 +32,8 @@ EntryLabels::EntryLabels(const Drawing &drawing, const LogTable &table, const Lo
         const LogColumn *column = columns.find(at);
         return column != nullptr && column->kind == LogColumn::Kind::Wide;
     };
-    // Include the neighbours, so that even a single wide entry shows how it differs from them.
+    // Only wide columns show labels. Collect the entries of the adjacent columns too, so that a
+    // shortened label also differs from the commands next to it.
     for (const LogColumn &column : columns.all())
         if (const Index at = column.last; isWide(at) || isWide(at.next()) || isWide(at.previous()))
             collectEntriesAt(drawing.view, at, losses);
@@ -67,8 +69,9 @@ EntryLabels::EntryLabels(const Drawing &drawing, const LogTable &table, const Lo
                 one.halfHeightLabel =
                     oneLineCellLabel(drawing.lettering, box, cell, table.type, set);
             }
-            // Use the half-height label in the other rows too, but only if the half-height cell has
-            // room for four letters and an ellipsis.
+            // An entry should read the same in all rows, so use this half-height label for its
+            // full-height cells too. Skip that if the half-height cell is too small for four
+            // letters and an ellipsis.
             cell.text = QStringLiteral("abcd…");
             if (oneLineCellLabel(drawing.lettering, box, cell, table.type, {}) == cell.text)
                 one.label = one.halfHeightLabel;

@@ -17,8 +17,8 @@ public:
     EntryLabels(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                 std::span<const LostEntries> losses);
 
-    /// Sets the text of `cell` to the entry's label. The text stays empty unless the entry's column
-    /// is wide.
+    /// Sets the text of `cell` to the label of `entry`, whose index is `at`. Only entries in wide
+    /// columns have a label; for other entries the text stays empty.
     void setCellText(LogCell &cell, Index at, const Entry &entry) const;
 
 private:

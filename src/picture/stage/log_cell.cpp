@@ -37,7 +37,8 @@ struct CellTextArea {
     QRectF box;
     qreal usualFontSize = 0;
     qreal smallFontSize = 0; ///< Used if the text does not fit in the usual size.
-    /// Used in a half-height cell, so that it can show the same text as a full cell.
+    /// The smallest font size allowed. In a half-height cell it may be less than `smallFontSize`,
+    /// so that the cell can show the same text as a full-height cell.
     qreal leastFontSize = 0;
 };
 
@@ -63,8 +64,8 @@ CellTextArea textAreaOfCell(Lettering &lettering, const QRectF &box, const LogCe
     return field;
 }
 
-/// Returns the box for the first of two lines of text. The box is right of the term, and leaves
-/// room for the matchIndex tick.
+/// Returns the box for the first line of a cell's two-line text. The box is right of the term
+/// number, and leaves room for the check mark that shows the leader's matchIndex.
 QRectF upperLineOfCell(Lettering &lettering, const QRectF &box, const LogCell &cell, qreal fontSize,
                        const CellTextArea &field)
 {
@@ -95,8 +96,8 @@ void writeTwoLines(Lettering &lettering, const CellTextArea &field, const QRectF
                    {field.smallFontSize}, ink);
 }
 
-/// Draws a cell's text centred in its area. A text that is too long gets a smaller font, and is
-/// then elided.
+/// Draws a cell's text centred in `field`. A text that is too long gets a smaller font. If that is
+/// not enough, it is elided, unless it has been shortened already.
 void writeInCell(Lettering &lettering, const CellTextArea &field, const LogCell &cell,
                  const QColor &ink)
 {
@@ -122,8 +123,8 @@ void writeTerm(Lettering &lettering, const QRectF &box, const QString &term, Let
         lettering.draw(box.center(), term, type, ink);
 }
 
-/// Draws the edges of two more sheets at the left of a stack cell. Returns the box that remains for
-/// the top sheet.
+/// Draws up to two vertical lines at the left of `box`, so that the cell looks like a stack of
+/// sheets. Returns the box that remains for the top sheet.
 QRectF drawSheetEdges(const Drawing &drawing, QRectF box, const LogCell &cell, qreal fontSize)
 {
     const qreal edge = std::max(1.0, std::round(fontSize * 0.14));
@@ -137,7 +138,8 @@ QRectF drawSheetEdges(const Drawing &drawing, QRectF box, const LogCell &cell, q
     return box;
 }
 
-/// Draws a stripe for each earlier term of the folded entries. Returns the rest of `box`.
+/// For a cell that stands for several entries, draws one stripe at the left of `box` for each term
+/// in `cell.earlierFoldedTerms`. Returns the rest of `box`.
 QRectF drawEarlierTerms(const Drawing &drawing, QRectF box, const LogCell &cell, qreal fontSize)
 {
     const qreal own = drawing.lettering.width(QString::number(cell.term.value),

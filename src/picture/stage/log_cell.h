@@ -14,8 +14,8 @@ struct LogCell {
     Shape shape = Shape::Empty;
     Term term;
     bool isCommitted = false;
-    QString text; ///< Empty in a narrow cell. The text may contain one line feed.
-    /// The earlier terms among the folded entries, oldest first.
+    QString text; ///< Empty for an entry in a narrow column. May contain one line feed.
+    /// For a cell of folded entries, the most recent of their terms before `term`, oldest first.
     std::vector<Term> earlierFoldedTerms = {};
     /// If true, the term is the cell's main content, as in exercises.
     bool isTermLarge = false;
@@ -30,18 +30,19 @@ struct LogCell {
     return height >= fontSize * 2.2;
 }
 
-/// The geometry of the matchIndex tick on a tall cell. The radius is in multiples of the font size.
-/// The centre is an offset from the cell's top right corner, in tick radii.
+/// The usual geometry of the check mark that shows the leader's matchIndex on a tall, wide cell.
+/// The radius is in multiples of the font size. The offset leads from the cell's top right corner
+/// to the mark's centre, and is in multiples of that radius.
 inline constexpr qreal kMatchIndexTickRadius = 0.54;
 inline constexpr QPointF kMatchIndexTickOffset(-1.35, 0.3);
 
 /// Returns the cell's text in one line. If the text does not fit in the smallest font, it is
-/// shortened so that it stays distinct from the other texts in `set`.
+/// shortened, if possible so that it stays distinct from the other texts in `set`.
 [[nodiscard]] QString oneLineCellLabel(Lettering &lettering, const QRectF &box, const LogCell &cell,
                                        qreal fontSize, const QStringList &set);
 
-/// Works like oneLineCellLabel(), but in a tall cell wraps the text into two lines before
-/// shortening it.
+/// Works like oneLineCellLabel(), but may wrap the text into two lines before shortening it. It
+/// wraps only in a tall cell that does not have `isTermLarge` set.
 [[nodiscard]] QString wrappedCellLabel(Lettering &lettering, const QRectF &box, const LogCell &cell,
                                        qreal fontSize, const QStringList &set);
 

@@ -10,9 +10,11 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the leader that the user hovers over or has selected, or the current leader if the
-/// options ask for its indexes. Otherwise returns nullptr. A stale leader does not count just
-/// because it is the selected server, since it often stays selected after it was cut off.
+/// Returns a leader whose disc or log row is hovered or selected. Failing that, returns the current
+/// leader if PaintOptions::showsIndexes is set, and otherwise nullptr.
+///
+/// A stale leader is ignored if it is merely the selected server. The user often selects a leader
+/// to cut it off, and it then stays selected.
 const ServerView *explicitlyChosenLeader(const Drawing &drawing)
 {
     const PaintOptions &options = drawing.options;
@@ -25,7 +27,8 @@ const ServerView *explicitlyChosenLeader(const Drawing &drawing)
     return options.showsIndexes ? drawing.view.leader() : nullptr;
 }
 
-/// True if the leader's nextIndex or matchIndex is known for some peer. A recording may lack both.
+/// True if the leader's log is shown, and its nextIndex or matchIndex is known for some peer. A
+/// recording of another program may lack both indexes.
 bool hasKnownPeerIndexes(const ServerView &leader)
 {
     const auto isKnown = [&](NodeId peer) {
@@ -62,8 +65,8 @@ public:
         drawNextIndex(leader, probe.follower);
     }
 
-    /// Draws the tick at the leader's matchIndex for `server`. In the leader's own row, the tick is
-    /// at the last entry that the leader has saved.
+    /// Draws a check mark in the row of `server`, on the entry at the leader's matchIndex for that
+    /// server. In the leader's own row, the mark is on the last entry that the leader has saved.
     void drawMatchIndex(const ServerView &leader, NodeId server) const
     {
         Index match;
@@ -92,8 +95,9 @@ private:
         return std::min(m_badgeRadius, m_columns.cell(server, *m_columns.find(at)).height() * 0.3);
     }
 
-    /// Returns the centre of a badge on a cell. If the row is not tall, the badge is on the right
-    /// edge, because on the corner it could belong to either of two rows.
+    /// Returns the centre of a badge on a cell, normally at the cell's top right corner. In a low
+    /// row, a badge at the corner could seem to belong to the row above. There it goes on the right
+    /// edge instead, unless the column is narrow.
     [[nodiscard]] QPointF badgeCentreOn(NodeId server, Index at) const
     {
         const LogColumn &column = *m_columns.find(at);
@@ -129,8 +133,9 @@ std::vector<LegendItem> drawLogDecisionMarks(const Drawing &drawing, const LogTa
     const DecisionMarkPainter painter(drawing, table, columns);
     const ServerView *asked = explicitlyChosenLeader(drawing);
     const ServerView *leader = leaderWithMatchIndexTicks(drawing, table);
-    // Omit the frames in an exercise, where they would give the answer away, and during an
-    // explanation, which draws its own frames.
+    // Frames mark the entries that Raft is comparing. Omit them in an exercise, where they would
+    // give the answer away. Also omit them while the stage explains something with frames of its
+    // own, or shows a violation with two sets of servers.
     const bool mayFrame = table.expectsNewEntries && !drawing.options.hidesOutcome
                           && drawing.options.argument.cells.empty()
                           && !showsContradictingSets(drawing);

@@ -16,14 +16,17 @@ namespace {
 // Widths, in multiples of the font size.
 constexpr qreal kNarrowColumn = 1.5;
 constexpr qreal kTightColumn = 2.9;
-/// Wide enough for the beginning and the end of a sentence.
+/// The width for a shortened command. It has room for the first and last words of a sentence.
 constexpr qreal kShortenedColumn = 6.8;
 constexpr qreal kWidestColumn = 24;
 constexpr qreal kFoldedColumn = 3.3;
 constexpr qreal kLetterWidth = 0.58;
-/// The fraction of the width that wide columns may take if old entries are folded.
+/// If old entries are folded into one column, the columns that show commands may take this fraction
+/// of the available width, before any spare width is shared out. The newest entry and those of
+/// Priority::Named may exceed it.
 constexpr qreal kWideShare = 0.65;
-/// The maximum number of entries to search for a write. A longer log is assumed to contain one.
+/// The maximum number of entries that maySetValue() examines. With more entries, it assumes that
+/// one of them writes a value.
 constexpr std::uint32_t kMostSearchedForValues = 500;
 
 qreal termWidthOf(Term term)
@@ -46,8 +49,9 @@ bool maySetValue(const Log &log, Index first)
     return false;
 }
 
-/// True if the table needs its Values column. Uncommitted writes count too, so that no column
-/// changes its width at a commit.
+/// True if the table needs its Values column, because the run has a ledger and some entry may write
+/// to the key-value store. Uncommitted writes count too, so that the columns do not change their
+/// widths when the first write commits.
 bool needsValues(const ClusterView &view)
 {
     const Log &committed = view.history.committed;
@@ -58,13 +62,15 @@ bool needsValues(const ClusterView &view)
                   }));
 }
 
-/// The width that the entries at one index need, in pixels, and their priority.
+/// The width, in pixels, that the column for one log index needs, and its priority when the table
+/// is short of width.
 struct ColumnRequest {
     enum class Priority : std::uint8_t { Named, NewestOrConflicting, Command, Noop };
 
     Index at;
     Priority priority = Priority::Noop;
-    qreal least = 0; ///< The minimum width, which shows shortened text in a small font.
+    /// The width that shows shortened text in a small font. A Plan may raise or lower it.
+    qreal least = 0;
     qreal fullWidth = 0;
     bool isCommand = false;
 };
@@ -81,8 +87,9 @@ public:
     {
     }
 
-    /// Allocates the columns, and then makes room for the entries in `focus`. The columns stay
-    /// unchanged if those entries are readable already.
+    /// Returns the columns. They are first allocated without regard to `focus`, which holds the
+    /// selected entry and the overwritten entries. If the entries from focusedIndexesUpTo() are
+    /// then not readable, the columns are allocated again in their favour.
     std::vector<LogColumn> allocate(std::optional<Index> anchor, LogWidthPriorities focus)
     {
         std::vector<LogColumn> best = allocateOnce(anchor);
@@ -95,8 +102,8 @@ public:
                        >= (m_table.termColumns > 0 ? 1 : requestFor(at, newest).least);
             }))
             return best;
-        // Try ever shorter texts until the focused entries show text, and if possible the newest
-        // entry does too.
+        // Allocate again with several widths for shortened commands, and keep the best result. What
+        // counts most is how many focused entries show text. A readable newest entry breaks a tie.
         const auto hasText = [this](Index at) { return textWidthAt(at) > 0; };
         const auto merit = [&] {
             const bool keepsNewest = hasText(newest) && m_shortenedTextWidth > kTightColumn;
@@ -120,8 +127,9 @@ private:
     using enum LogColumn::Kind;
     using Priority = ColumnRequest::Priority;
 
-    /// Returns the selected index, and the index of the last command that has just been
-    /// overwritten. More overwritten commands would crowd out the entries that come next.
+    /// Returns up to two indexes, neither above `newest`: the selected index, and the highest index
+    /// at which a command has just been overwritten. Other overwritten commands are left out,
+    /// because they would take the room of the entries that follow them.
     [[nodiscard]] std::vector<Index> focusedIndexesUpTo(Index newest) const
     {
         Index overwritten;
@@ -170,8 +178,8 @@ private:
         return m_columns;
     }
 
-    /// A candidate allocation. The indexes from `oldest` to the newest each have their own column.
-    /// Earlier indexes are folded, except for those in `wideColumns`.
+    /// One possible allocation of the columns. Each index from `oldest` on has a column of its own.
+    /// Earlier indexes share folded columns, except for those in `wideColumns`.
     struct Plan {
         std::map<Index, ColumnRequest> wideColumns;
         Index oldest{1};
@@ -196,19 +204,21 @@ private:
         };
         for (const ServerView &server : m_view.servers)
             consider(server.log);
-        // If snapshots have replaced the entry on all servers, leader_logs.db still shows it.
+        // If snapshots have replaced the entry on all servers, leader_logs.db may still show it.
         if (seen == Term{})
             consider(m_view.history.committed);
         for (const LostEntries &lost : m_focus.losses)
             consider(lost.logBeforeLoss);
-        // In a tall cell, the term shares its line with the matchIndex tick.
+        // In a tall cell the term is above the text, on one line with the check mark for
+        // matchIndex. In other cells the term is beside the text, and adds to the width.
         const bool isTall = isTallCell(m_table.cellHeight, m_table.type);
         const qreal beside = termWidthOf(highest) + 0.55;
         const qreal term = isTall ? 0 : beside;
         const qreal tight = std::max(kTightColumn, isTall ? termWidthOf(highest) + 2 : 0);
         const qreal shortened = at == m_focus.selected ? kShortenedColumn : m_shortenedTextWidth;
         const qreal least = std::max(tight, std::min(text * 0.86 + 0.8, shortened) + term);
-        // An entry that overwrites another entry gets half a cell, with its term beside its text.
+        // An index in `m_namedIndexes` may hold an overwritten entry. Its cell then has half the
+        // height, with the term beside the text. So add the term's width for these indexes.
         const bool isNamed = std::ranges::count(m_namedIndexes, at) > 0;
         const qreal fullWidth =
             std::max(least, std::min(text * 0.92 + 0.9, kWidestColumn) + (isNamed ? beside : term));
@@ -221,9 +231,10 @@ private:
                 isCommand};
     }
 
-    /// Adds the columns for an exercise, whose cells show terms. A named index gets a column even
-    /// if its entry has just been deleted, and a named command gets room for its text. Returns
-    /// false if the table is not for an exercise, or if the columns do not fit.
+    /// Adds the columns for a table whose cells mainly show terms, as in an exercise. An index in
+    /// `m_namedIndexes` gets a column even if it is a little past the end of the logs, as after a
+    /// deletion. If it holds a client's command, its column is widened for the text if there is
+    /// room. Returns false if LogTable::termColumns is 0, or if the columns do not fit.
     bool tryAddTermColumns(qreal room)
     {
         constexpr std::uint32_t kMostDeleted = 4;
@@ -280,7 +291,9 @@ private:
         return !m_columns.empty();
     }
 
-    /// Returns the requests of all indexes that could get a column, highest priority first.
+    /// Returns a ColumnRequest for each index that could get a column, highest priority first.
+    /// These are as many indexes up to `newest` as narrow columns fit into `room`, and the older
+    /// indexes in `m_namedIndexes`.
     [[nodiscard]] std::vector<ColumnRequest> requestsUpTo(Index newest, qreal room) const
     {
         std::vector<ColumnRequest> requests;
@@ -321,7 +334,8 @@ private:
                 request.at == newest || plan.oldest <= newest ? 0 : kTightColumn * m_table.type;
             const bool keepsNeighbours =
                 request.at == m_focus.selected && request.least + between + kept <= plan.spareWidth;
-            // A named entry that is much older gets a single column between two folded ranges.
+            // An entry that must be shown (Priority::Named) may lie far before `plan.oldest`. Then
+            // fold the indexes in between, rather than give each of them a narrow column.
             const bool standsAlone = request.priority == Priority::Named
                                      && between > m_foldedWidth + m_narrowWidth && !keepsNeighbours;
             const qreal cost = request.least + (standsAlone ? m_foldedWidth : between);
@@ -342,7 +356,8 @@ private:
         return plan;
     }
 
-    /// Turns a narrow column into a wide one, if there is room.
+    /// Gives the index of `request` a wide column instead of a narrow one, if `plan` has enough
+    /// spare width and does not fold that index.
     void widen(Plan &plan, const ColumnRequest &request) const
     {
         const qreal more = std::max(request.least - m_narrowWidth, 1.0);
@@ -351,8 +366,8 @@ private:
             plan.spareWidth -= more;
     }
 
-    /// Shares the spare width evenly among the wide columns, up to their full width. Named entries
-    /// get their share first.
+    /// Shares the plan's spare width evenly among its wide columns, until each has its `fullWidth`.
+    /// The columns with Priority::Named are served first, and then all columns.
     static void growShortenedColumns(Plan &plan)
     {
         for (const Priority priority : {Priority::Named, Priority::Noop}) {
@@ -371,8 +386,9 @@ private:
         }
     }
 
-    /// True if the plan `folded` is better than the unfolded plan `plain`. Showing the newest
-    /// command counts for more than showing several older commands.
+    /// True if the plan `folded`, which folds old entries into one column, is better than the plan
+    /// `plain`, which folds nothing. Showing the text of the newest command counts for more than
+    /// showing several older commands. `wanted` is the number of indexes that should show text.
     [[nodiscard]] bool isWorthFolding(const Plan &plain, const Plan &folded,
                                       std::span<const ColumnRequest> requests,
                                       std::size_t wanted) const
@@ -408,8 +424,8 @@ private:
             !(m_wasUnfolded && plan.wideColumns.contains(m_focus.selected))
             && isWorthFolding(plan, folded, requests, wanted))
             plan = std::move(folded);
-        // Grow the columns only if some text would otherwise be shortened, and not if it merely
-        // needs a smaller font.
+        // Widen the columns only if one of them is much narrower than its text needs. For a small
+        // shortfall, a smaller font is enough.
         if (std::ranges::any_of(plan.wideColumns, [&](const auto &one) {
                 return one.second.fullWidth > one.second.least + m_table.type;
             }))
@@ -452,8 +468,9 @@ private:
     const ClusterView &m_view;
     std::vector<Index> m_namedIndexes;
     LogWidthPriorities m_focus;
-    /// True if nothing was folded before the focus was applied. Selecting an entry should not then
-    /// fold its neighbours away.
+    /// True if the first allocation, which ignores `m_focus`, has no folded column. A later
+    /// allocation then avoids folding too, if the selected entry can still show its text. That way,
+    /// selecting an entry does not hide its neighbours needlessly.
     bool m_wasUnfolded = false;
     qreal m_shortenedTextWidth = kShortenedColumn;
     Index m_lastIndex;

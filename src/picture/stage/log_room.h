@@ -8,11 +8,13 @@
 namespace flotilla {
 
 /// Divides the width of `table` among the log indexes. Returns at least one column, in order from
-/// left to right, with `left` still unset. See the LogColumns constructor for `anchor` and `named`.
+/// left to right, with `left` still unset. `anchor` is the index that the user has scrolled back
+/// to; later entries are folded unless all entries fit. `named` lists the indexes that the current
+/// lesson page is about.
 ///
 /// Width goes first to the entries in `named` and `focus`, the newest entry and conflicting
 /// entries. Next come commands, newest first. Old no-ops, empty columns and an unused Values column
-/// come last. The oldest entries are folded into one column if that lets more text be shown. The
+/// come last. The oldest entries may be folded into one column so that more text can be shown. The
 /// cost does not grow with the length of the logs.
 [[nodiscard]] std::vector<LogColumn>
 allocateLogColumns(const LogTable &table, const ClusterView &view, std::optional<Index> anchor,

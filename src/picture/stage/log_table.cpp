@@ -15,7 +15,8 @@ namespace {
 // Lengths, in multiples of the font size.
 constexpr qreal kTableLineHeight = 1.45;
 constexpr qreal kLedgerGap = 0.5;
-/// From this row pitch on, rows get wider gaps, and the headings may get their own line.
+/// If rows are at least this far apart, they get wider gaps, and the headings may get a line of
+/// their own above the index numbers.
 constexpr qreal kRoomyPitch = 2.3;
 constexpr qreal kLargestPitch = 4.1;
 constexpr qreal kTableLegendHeight = 3.9;

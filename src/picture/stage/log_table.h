@@ -13,7 +13,7 @@
 namespace flotilla {
 
 /// The geometry of the log table on the stage, in pixels. The table has one row per server, and
-/// below them a row for leader_logs.db. The geometry does not depend on the entries.
+/// usually a row for leader_logs.db below them. The geometry does not depend on the entries.
 struct LogTable {
     QRectF rect;
     QRectF legend;           ///< The area of the legend; empty if the legend is not shown.
@@ -28,11 +28,11 @@ struct LogTable {
     qreal ledgerTitleY = 0;
     qreal ledgerTop = 0;
     std::size_t servers = 0;
-    /// True if entries may be appended while the table is shown, so that a column is kept free.
+    /// If true, an empty column is usually kept free for the next entry. False in exercises.
     bool expectsNewEntries = true;
-    bool hasLedger = true; ///< True if the table has the leader_logs.db row and the Values column.
-    /// In an exercise, the minimum number of columns; the cells then show their terms in a large
-    /// font. Otherwise 0.
+    bool hasLedger = true; ///< True if the leader_logs.db row and Values column may be shown.
+    /// 0 for a normal table. Otherwise the cells show their terms in a large font, as in exercises
+    /// and some lessons, and the table has at least this many columns if they fit.
     std::uint32_t termColumns = 0;
 
     /// Returns the rectangle of a server's whole row, which is as high as its cells. NodeId{}
@@ -41,12 +41,15 @@ struct LogTable {
     bool operator==(const LogTable &) const = default;
 };
 
-/// Returns the height of a table whose rows are `pitch` apart, without its legend.
+/// Returns the height of a table whose rows are `pitch` apart. It includes the row of
+/// leader_logs.db, but neither the legend nor a separate line for the headings.
 [[nodiscard]] qreal logTableHeight(std::size_t servers, qreal pitch, qreal em);
 /// Selects the optional parts of a log table.
 struct LogTableParts {
     bool ledger = true;
-    bool values = true; ///< Reserves the Values column, which an exercise may use for timeouts.
+    /// Reserves the Values column right of the logs. An exercise may show the servers' election
+    /// timeouts there instead.
+    bool values = true;
     bool legend = true;
 };
 /// Lays out a log table in `rect`. `em` is the font size of labels, and `nameWidth` is the width of
@@ -65,8 +68,8 @@ struct LogColumn {
     qreal width = 0;
 };
 
-/// The selected entry and the entries that were just lost or overwritten. They get priority when
-/// the table is short of width.
+/// The selected entry and the entries that were just lost or overwritten. When the table is short
+/// of width, the selected entry and the newest overwritten command get priority.
 struct LogWidthPriorities {
     Index selected = {};
     std::span<const LostEntries> losses = {};
@@ -75,8 +78,9 @@ struct LogWidthPriorities {
 /// The columns of a log table, from left to right, with the widths from allocateLogColumns().
 class LogColumns {
 public:
-    /// Lays out the columns for `view`. `anchor` is the newest index to show if the user has
-    /// scrolled back. `named` lists the indexes that the current lesson page is about.
+    /// Lays out the columns for `view`. `anchor` is the index that the user has scrolled back to;
+    /// later entries are folded unless all entries fit. `named` lists the indexes that the current
+    /// lesson page is about.
     LogColumns(const LogTable &table, const ClusterView &view, std::optional<Index> anchor = {},
                std::span<const Index> named = {}, LogWidthPriorities focus = {});
 
@@ -86,7 +90,7 @@ public:
     [[nodiscard]] const std::vector<LogColumn> &all() const { return m_columns; }
     /// Returns the column that contains an index, or nullptr.
     [[nodiscard]] const LogColumn *find(Index at) const;
-    /// True if this index has a column of its own.
+    /// True if the index `at` is in a column that is not folded.
     [[nodiscard]] bool shows(Index at) const;
     [[nodiscard]] bool isFolded() const;
     /// False if the log columns have taken over the space of the Values column.
@@ -102,8 +106,9 @@ public:
     /// Returns the entry at `point`. Elsewhere in a row, returns that row with index 0. Outside the
     /// rows, returns an empty Hit.
     [[nodiscard]] Hit hitAt(const ClusterView &view, QPointF point) const;
-    /// Returns the cell of `entry`, or the whole row for index 0. Returns a null rectangle if the
-    /// entry does not exist.
+    /// Returns the cell of `entry`. Returns its whole row if no column contains its index, as for
+    /// index 0. Returns a null rectangle if the server has no row, or if the index is past the end
+    /// of the row.
     [[nodiscard]] QRectF rectOf(const ClusterView &view, EntryHit entry) const;
 
 private:

@@ -234,7 +234,8 @@ private:
                              ? Text::tr("snapshot %1").arg(indexRange(Index{1}, last))
                              : QStringLiteral("…%1").arg(last.value)},
                         m_fontSize);
-        // A log that ends within a folded column fills that column's cell.
+        // Draw the commitIndex mark. If the whole log is committed and ends inside a folded column,
+        // put the mark at that column's right edge, because the last cell fills the column.
         Index known = server.status.commitIndex;
         const LogColumn *column = m_columns.find(known);
         if (column != nullptr && known == log.lastIndex())
@@ -245,8 +246,8 @@ private:
     }
 
     /// Returns the text that replaces the log of a server whose entries are unknown, such as a
-    /// watched etcd member. It gives the server's commit index, and its lag according to the
-    /// leader.
+    /// watched etcd member. The text gives the server's commit index, and how far the server is
+    /// behind the leader. It is "unknown" if there is nothing to report.
     [[nodiscard]] QString watchedMemberText(const ServerView &server) const
     {
         QStringList parts;
@@ -261,8 +262,8 @@ private:
         return parts.isEmpty() ? Text::tr("unknown") : parts.join(QStringLiteral(", "));
     }
 
-    /// Draws each server's key-value pairs. The lines of all servers are shortened as one set, so
-    /// that a stale value stands out.
+    /// Draws each server's key-value pairs. A long line is shortened, if possible so that it still
+    /// differs from the lines of the other servers. That keeps a stale value recognisable.
     void drawValues(AppliedValues &values) const
     {
         Lettering &lettering = m_drawing.lettering;
@@ -291,8 +292,9 @@ private:
         }
     }
 
-    /// Fits one server's lines of values into `room`. If the row has a spare line, a line is
-    /// wrapped if it is the only one, or if its value has no room beside its key.
+    /// Shortens one server's lines of key-value pairs to the width `room`. While the row has space
+    /// for another line, a long line may be wrapped instead. That is done if the server has just
+    /// one line, or if shortening would remove the whole value.
     [[nodiscard]] QStringList fittedValues(const QStringList &lines, const QStringList &set,
                                            Lettering::Type type, qreal room) const
     {
@@ -309,8 +311,8 @@ private:
         return fitted;
     }
 
-    /// Extends `set` with recently written key-value pairs that the table does not show, so that a
-    /// shortened key differs from their keys too.
+    /// Adds to `set` a few recently written key-value pairs that the table has no room to show. A
+    /// shortened key is then less easily mistaken for one of those hidden keys.
     void addUnshownValues(QStringList &set, AppliedValues &values) const
     {
         constexpr std::size_t kMostCompared = 4;
@@ -327,7 +329,8 @@ private:
         return std::clamp(qFloor(m_table.pitch / (m_fontSize * 1.25)), 1, 3);
     }
 
-    /// Returns as many of a server's key-value pairs as fit, in up to three lines.
+    /// Returns as many of a server's key-value pairs as fit, but at most six, in up to three lines.
+    /// The first pair is returned even if it is too long.
     [[nodiscard]] QStringList valueLines(const std::optional<ServerValues> &values,
                                          qreal room) const
     {

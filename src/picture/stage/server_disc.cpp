@@ -40,7 +40,9 @@ QString roleWord(const ClusterView &view, const ServerView &server)
         return Text::tr("not started");
     if (server.isDamaged())
         return Text::tr("damaged");
-    if (!server.up && server.disk) // The cause may be a power failure, so do not say "crashed".
+    // A server with a simulated disk may be down because of a power failure, so do not say
+    // "crashed".
+    if (!server.up && server.disk)
         return Text::tr("down");
     if (!server.up)
         return !server.traits.showsCrashes ? Text::tr("no reply") : Text::tr("crashed");
@@ -78,8 +80,9 @@ void drawNoMajorityBadge(const Drawing &drawing, QPointF centre, qreal half)
                    QPen(theme.alarm, std::max(drawing.line(1.4), half * 0.22)));
 }
 
-/// Returns the status word above a server's name. Returns "" for a leader, for a member that is
-/// down, and for a follower with nothing to report.
+/// Returns the word above a server's name, such as "paused" or "candidate", or the timeout that an
+/// exercise gives the server. Returns "" for a leader, for a member that is down, and for a
+/// follower with nothing to report.
 QString discStatusWord(const Drawing &drawing, const ServerView &server)
 {
     const ClusterView &view = drawing.view;
@@ -251,8 +254,9 @@ private:
         return std::max(7.0, type.pixels * 0.6);
     }
 
-    /// Draws the server's name. A long name is fitted to the highest position that it can have in
-    /// the disc, so that it is shortened the same way in every role.
+    /// Draws the server's name, `offsetY` radii below the centre. That position depends on the
+    /// role, and the disc is narrower further up. A long name is always fitted to the narrowest
+    /// position, so that it is shortened the same way in every role.
     void writeName(qreal offsetY, Lettering::Type type, const QColor &colour)
     {
         Lettering &lettering = m_drawing.lettering;

@@ -15,8 +15,8 @@ namespace flotilla {
 
 namespace {
 
-/// From this number of servers on, the servers of a set get badges instead of an outline, because
-/// an outline could not show clearly which servers it excludes.
+/// In a cluster with at least this many servers, an Argument::Group is shown by a badge on each of
+/// its members. An outline could not show clearly which servers it excludes.
 constexpr std::size_t kLeastServersForBadges = 9;
 
 /// A set of servers as it is drawn: a shape behind the servers, and a label.
@@ -24,13 +24,14 @@ struct DrawnSet {
     Argument::Group group;
     QPainterPath shape;
     bool isBold = true;
-    int serverSetBadgeNumber =
-        0; ///< See Label::serverSetBadgeNumber. A set that is shown by badges has no shape.
+    /// The set's number, counted from 1, if it is shown by badges on its servers; `shape` is then
+    /// empty. Otherwise 0.
+    int serverSetBadgeNumber = 0;
     bool isSide = false; ///< True if the set is one side of a partition.
 };
 
-/// Returns the configuration by which one side of a partition counts its majority: the
-/// configuration in that side's most up-to-date log (§6).
+/// Returns the configuration that decides whether `side`, one side of a partition, has a majority.
+/// It is normally taken from the most up-to-date log on that side (§6).
 Configuration membersOfSide(const ClusterView &view, NodeSet side)
 {
     const ServerView *best = nullptr;
@@ -62,8 +63,8 @@ QPainterPath shapeOfSide(const ClusterLayout &layout, NodeSet side)
     return shapeAround(layout, side, layout.discRadius * 1.2);
 }
 
-/// Returns the sets to draw: the sides of a partition if shownSides() has any, otherwise the groups
-/// of the Argument.
+/// Returns the sets of servers to draw. These are the sides of a partition if shownSides() returns
+/// any. Otherwise they are the groups in PaintOptions::argument.
 std::vector<DrawnSet> setsOf(const Drawing &drawing)
 {
     const Argument &argument = drawing.options.argument;
@@ -105,7 +106,7 @@ QSizeF labelSize(const Drawing &drawing, const QString &text, Lettering::Type ty
     return size + QSizeF(type.pixels * (serverSetBadgeNumber > 0 ? 1 + kLabelMark : 1), 0);
 }
 
-/// Breaks a text after its colon, or else near its middle.
+/// Breaks a text after its colon, or else at the first space in its second half, if there is one.
 QString inTwoLines(QString text)
 {
     const qsizetype colon = text.indexOf(QStringLiteral(": "));
@@ -114,7 +115,8 @@ QString inTwoLines(QString text)
     return text;
 }
 
-/// Returns the badge on the edge of a server's disc that shows its membership in set `serverSetBadgeNumber`.
+/// Returns a badge on the edge of the disc of `server`. The badge shows that the server belongs to
+/// the set with the number `serverSetBadgeNumber`.
 Label setBadgeOn(const ClusterLayout &layout, NodeId server, int serverSetBadgeNumber)
 {
     const qreal radius = layout.discRadius;
@@ -145,7 +147,8 @@ QRectF placeBeside(const ClusterLayout &layout, const Room &room, NodeId server,
     return {};
 }
 
-/// Places the label of each set in or beside the set's shape, where it covers the least.
+/// Finds a free position for the label of each set of servers. It prefers positions that are close
+/// to the set, outside other sets, and on the set's side of a partition wall.
 class LabelPlacer {
 public:
     LabelPlacer(const Drawing &drawing, const std::vector<DrawnSet> &sets, const Room &room)
@@ -157,7 +160,7 @@ public:
     /// Returns the best box of `size` for the label of `set`, or a null rectangle if none fits.
     [[nodiscard]] QRectF place(const DrawnSet &set, QSizeF size) const
     {
-        // If there is only one set, prefer the outside of the circle, where no messages pass.
+        // If there is only one set, prefer the outside of the circle, where few messages pass.
         QRectF best;
         set.group.servers.forEach([&](NodeId id) {
             if (m_sets.size() == 1 && best.isNull() && m_layout.has(id))
@@ -184,7 +187,8 @@ public:
         return best;
     }
 
-    /// True if a label in `box` would cover a partition wall, or lie across a wall from `set`.
+    /// True if a label in `box` would cover a partition wall, or if a wall would run between the
+    /// label and the centre of `set`.
     [[nodiscard]] bool crossesWall(const DrawnSet &set, const QRectF &box) const
     {
         return wallsCrossed(box, anchorOf(set)) > 0;
@@ -226,8 +230,8 @@ private:
         if (!m_room.fits(box))
             return kNoRoomCost;
         qreal cost = radius * 6 * static_cast<qreal>(wallsCrossed(box, anchor));
-        // Avoid the links within the set, where messages would cross the label. Without walls,
-        // links are everywhere, so this check is skipped.
+        // During a partition, avoid the links between the set's servers, where messages would cross
+        // the label. Without a partition, messages pass everywhere, so skip this check.
         bool isOnLink = false;
         set.group.servers.forEach([&](NodeId from) {
             set.group.servers.forEach([&](NodeId to) {
@@ -237,7 +241,8 @@ private:
                                          m_layout.message.across * 1.5));
             });
         });
-        // Add this cost only once, so that the wrong side of a wall always costs more.
+        // Charge for links only once, however many the label covers. Covering links must stay
+        // cheaper than lying on the wrong side of a wall.
         if (isOnLink)
             cost += radius * 3;
         for (const DrawnSet &other : m_sets)
@@ -252,8 +257,9 @@ private:
     std::vector<Wall> m_walls;
 };
 
-/// Returns the placed label of `set`. The label's box is null if there is no room, even for two
-/// lines in a smaller font. The label of a partition side shrinks rather than cover a wall.
+/// Returns the label of `set`, with its position. Tries two lines and smaller fonts until the label
+/// fits; its box is null if it never does. For a side of a partition, it also keeps trying until
+/// the label avoids the walls, and falls back to the first label that fitted.
 Label placedLabelOfSet(const Drawing &drawing, const DrawnSet &set, const LabelPlacer &placer)
 {
     const Theme &theme = drawing.theme;
@@ -321,7 +327,9 @@ void drawShapeOf(const Drawing &drawing, const Argument::Group &group, const QPa
     QPen edge(mixed(theme.termEdge(group.term), theme.paper, 0.6), drawing.line(1.2));
     if (group.isHypothetical)
         edge.setDashPattern({4, 3});
-    // The sides of a partition normally need no outline, because walls separate them.
+    // A shape normally needs no outline; for example, walls already separate the sides of a
+    // partition. Draw one if the theme does not rely on colours, if there are several groups, or if
+    // the group is hypothetical.
     const bool hasEdge =
         theme.spellsOut || drawing.options.argument.groups.size() > 1 || group.isHypothetical;
     drawing.painter.setPen(hasEdge ? edge : QPen(Qt::NoPen));
@@ -337,8 +345,9 @@ bool showsContradictingSets(const Drawing &drawing)
     return drawing.options.argument.isBroken && drawing.options.argument.groups.size() > 1;
 }
 
-/// The groups of the Argument are normally drawn instead of the partition's sides. During joint
-/// consensus the sides are drawn instead of its groups, because that phase may last a long time.
+/// If `argument` has groups of servers, they are normally drawn instead of the partition's sides.
+/// The exception is the pair of voter sets that is shown by default during joint consensus. That
+/// phase may last a long time, and should not hide a partition.
 ShownSides shownSides(const ClusterView &view, const Argument &argument)
 {
     if (!argument.groups.empty() && !(argument.isShownByDefault && argument.groups.size() > 1))

@@ -73,7 +73,8 @@ QPointF middleOfCircle(const ClusterLayout &layout)
     return sum / std::max(count, 1);
 }
 
-/// Bends each edge towards the middle of the circle where it would touch another server.
+/// Returns the polygon `hull` with extra corners, so that its edges avoid the points in `others`.
+/// An edge that comes closer to such a point than `clearance` is bent towards `middle`.
 Points bentAroundOthers(const Points &hull, const Points &others, QPointF middle, qreal clearance)
 {
     Points bent;
@@ -229,8 +230,9 @@ std::vector<Wall> wallsBetween(const ClusterLayout &layout, const std::vector<No
                 const auto &fromB = divides[b * count + third];
                 if (!fromA || !fromB || line.isNull())
                     continue;
-                // Clip the wall at the third side's two dividing lines, and keep the longer result,
-                // so that the walls meet.
+                // A third side has one dividing line with side `a` and one with side `b`. Clip the
+                // wall at each of these lines in turn, and keep the longer piece, so that the walls
+                // meet without a gap.
                 const QLineF one = clipped(line, *fromA);
                 const QLineF other = clipped(line, *fromB);
                 line = one.length() > other.length() ? one : other;

@@ -11,8 +11,8 @@ namespace flotilla {
 
 // The geometry of sets of servers in the circle.
 
-/// Returns an outline that encloses `servers` and bends around the other servers. `outlineRadius`
-/// is the distance from an enclosed server's centre to the outline, in pixels.
+/// Returns an outline that encloses `servers` and tries to bend around the other members.
+/// `outlineRadius` is the distance from an enclosed server's centre to the outline, in pixels.
 [[nodiscard]] QPainterPath shapeAround(const ClusterLayout &layout, NodeSet servers,
                                        qreal outlineRadius);
 
@@ -23,7 +23,7 @@ struct Wall {
     QLineF line; ///< Null if other walls already separate the two sides.
 };
 
-/// Returns a wall for each pair of sides that a straight line can separate.
+/// Returns a wall for each pair of sides that have a wide enough straight gap between them.
 [[nodiscard]] std::vector<Wall> wallsBetween(const ClusterLayout &layout,
                                              const std::vector<NodeSet> &sides);
 /// True if one of the walls is between these servers.

@@ -29,8 +29,8 @@ bool haveSameHistory(const ViewHistory &one, const ViewHistory &other)
            && one.queues == other.queues;
 }
 
-/// True if both views frame the same log entries as being compared. The frames depend on the
-/// messages in flight.
+/// True if Raft is comparing the same log entries in both views, for a log repair or a vote. The
+/// log table draws frames around those entries, and they depend on the messages in flight.
 bool haveSameComparedEntries(const ClusterView &one, const ClusterView &other)
 {
     const auto probesAlike = [&](const ServerView &server) {
@@ -40,8 +40,9 @@ bool haveSameComparedEntries(const ClusterView &one, const ClusterView &other)
            && entriesDecidingVotes(one) == entriesDecidingVotes(other);
 }
 
-/// Adds the boxes of the visible messages to `boxes`. Returns the geometry of the stacks of waiting
-/// messages, because labels are placed around those stacks.
+/// Adds the boxes of the visible messages to `boxes`. Returns rectangles that describe the stacks
+/// of waiting messages. If they differ between two views, the labels around the stacks may have
+/// moved too.
 std::vector<QRectF> addMessageBoxes(std::vector<QRectF> &boxes, const ClusterView &view,
                                     const ClusterLayout &layout)
 {

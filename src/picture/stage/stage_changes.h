@@ -8,8 +8,9 @@
 namespace flotilla {
 
 /// Returns the boxes that need repainting between two views that differ only in timers and messages
-/// in flight. Returns nothing if anything else may differ. Both frames must have the same
-/// StageContent, without a diagram and without highlighted messages.
+/// in flight. Returns nothing if anything else may differ, so that the whole stage must be
+/// repainted. The caller must ensure that both frames have the same StageContent, and that neither
+/// shows a diagram or a highlighted message.
 [[nodiscard]] std::optional<std::vector<QRectF>> movedBetween(const ClusterView &before,
                                                               const ClusterView &after,
                                                               const ClusterLayout &layout,

@@ -6,8 +6,8 @@
 
 namespace flotilla {
 
-/// Returns one line of text for each part of the stage that overlaps another part, is clipped, or
-/// is too small to read. The list is empty for a good layout.
+/// Checks the servers, the clients and the log table for overlaps, clipping and illegible sizes.
+/// Returns one line of text for each fault that it finds.
 [[nodiscard]] QStringList stageFaults(const StageLayout &layout, const LogColumns &columns);
 
 } // namespace flotilla

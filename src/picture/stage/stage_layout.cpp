@@ -19,7 +19,8 @@ constexpr qreal kLineHeight = 1.36;
 /// Returns the font size of labels for a stage of `size`, before any enlargement by the user.
 qreal labelSizeIn(QSizeF size, const Theme &theme)
 {
-    // A tall, narrow stage can use the same font size as a wide stage.
+    // Compare the stage with the reference size. A tall stage counts as wider than it is, because
+    // it can put the logs below the circle.
     const qreal growth =
         std::min(std::max(size.width(), size.height() * 1.4) / kReferenceStageSize.width(),
                  size.height() / kReferenceStageSize.height());
@@ -67,8 +68,9 @@ struct BodySplit {
     bool isPresented = false;
     qreal preferredTableWidth = 0; ///< In multiples of the font size.
 
-    /// Returns the ratio of actual to comfortable size for the most cramped part. The result is at
-    /// least 1 if all parts are comfortable, and is divided by 4 if a part is illegible.
+    /// Rates this split. Divides the size of the discs, the height of the rows and the width of the
+    /// table each by a comfortable value, and returns the smallest ratio. So 1 or more means that
+    /// nothing is cramped. The result is divided by 4 if the discs or rows are illegible.
     [[nodiscard]] qreal sizeScore(qreal em) const
     {
         const qreal disc =
@@ -103,8 +105,8 @@ BodySplit splitBody(const ClusterView &view, const QRectF &circle, const QRectF 
     return split;
 }
 
-/// Returns the best of several splits. Tries the logs beside the circle first, and below the circle
-/// if space is short.
+/// Returns the best of several ways to divide `body` between the circle and the logs. Tries the
+/// logs beside the circle first, and below the circle if space is short.
 BodySplit bestBodySplit(const ClusterView &view, const QRectF &body, qreal em, qreal nameWidth,
                         const StageOptions &options, bool isEnlarged)
 {
@@ -146,7 +148,8 @@ StageLayout layoutForLabelSize(const ClusterView &view, const QRectF &rect, cons
     const bool hasTwoLines = options.hasLongTitle && isNarrow;
     layout.title =
         takeStrip(room, Qt::TopEdge, layout.titleSize * kLineHeight * (hasTwoLines ? 2 : 1));
-    // On a phone, leave room for a long violation text: four lines in a smaller font.
+    // Choose the height of the detail text, in lines. A very narrow stage, as on a phone, usually
+    // gets enough for a long description of a violation: four lines in a smaller font.
     const qreal lines = room.width() < layout.readingSize * 34                          ? 3.35
                         : options.isPresented && room.width() > layout.readingSize * 60 ? 1.2
                                                                                         : 2;

@@ -11,16 +11,18 @@ inline constexpr qreal kSmallestDiscRadius = 11;
 inline constexpr qreal kSmallestRowPitch = 10;
 
 struct StageOptions {
-    /// The servers and clients that the user has moved, with positions as fractions of the circle's
-    /// rectangle.
+    /// The servers and clients that the user has dragged elsewhere. Their positions are fractions
+    /// of the width and height of ClusterLayout::rect.
     LayoutWishes wishes;
     /// Reserves a footer, for text about the selection or for the diagram's legend.
     bool hasFooter = false;
     bool isForLogs = false;    ///< Gives the logs priority over the circle, as exercises need.
     bool hidesCommits = false; ///< See PaintOptions::hidesCommits.
-    /// Presentation mode: the text gets fewer lines, so that the circle can be larger.
+    /// True in presentation mode. The footer and the headline may then get fewer lines, so that the
+    /// circle of servers can be larger.
     bool isPresented = false;
-    bool hidesLogs = false;        ///< Gives the whole body to the circle.
+    /// If true, the logs are not shown, and the circle of servers takes their space.
+    bool hidesLogs = false;
     bool hasTimeouts = false;      ///< Reserves a column for PaintOptions::timeouts.
     bool hasLongTitle = false;     ///< Gives the title two lines on a narrow stage.
     std::uint32_t termColumns = 0; ///< See LogTable::termColumns.
@@ -63,7 +65,8 @@ struct StageLayout {
 [[nodiscard]] ClusterLayout circleAloneIn(const ClusterView &view, const QRectF &rect,
                                           const Theme &theme, const LayoutWishes &wishes = {});
 
-/// True if both views get the same layout.
+/// True if both views have the same server names, members and client names. Nothing else in a view
+/// affects the stage's layout.
 [[nodiscard]] bool haveSameLayout(const ClusterView &one, const ClusterView &other);
 
 /// Returns the server, client, message, link or entry at a point.

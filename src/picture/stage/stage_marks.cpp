@@ -25,7 +25,8 @@ namespace {
 
 constexpr int kRingDegree = 16; // Qt measures arcs in sixteenths of a degree.
 constexpr int kRingSector = 15 * kRingDegree;
-// The moving end of an arc overlaps the cached part by this angle, to hide the seam.
+// A timer's arc is drawn in two parts: whole sectors from a cached image, and the moving end. The
+// parts overlap by this angle, to hide the seam.
 constexpr int kRingOverlap = 4 * kRingDegree;
 
 int remainingAngleOf(const TimerView &timer, Instant at)
@@ -48,7 +49,8 @@ QRectF changedPartOfTimerArc(const TimerView &timer, const QRectF &ring, qreal w
                + QLineF::fromPolar(ring.width() / 2, 90 - qreal(angle) / kRingDegree).p2();
     };
     const QRectF line =
-        // If the cached part of the arc changes, repaint the whole ring.
+        // The arc's whole sectors come from a cached image. If their number has changed, repaint
+        // the whole ring; otherwise repaint just the moving end.
         was / kRingSector != is / kRingSector
             ? ring
             : QRectF(pointAt(is - is % kRingSector - kRingOverlap), pointAt(std::max(was, is)))
@@ -56,7 +58,8 @@ QRectF changedPartOfTimerArc(const TimerView &timer, const QRectF &ring, qreal w
     return line.adjusted(-width, -width, width, width);
 }
 
-/// Long arcs are slow to draw, so everything but the moving end comes from a cached image.
+/// Long arcs are slow to draw. So if `drawing` has an image cache, the arc's whole sectors come
+/// from there, and only its moving end is drawn directly.
 void drawTimerRing(const Drawing &drawing, const TimerView &timer, const QRectF &ring, qreal width,
                    const QColor &colour, const QColor &track)
 {

@@ -13,9 +13,10 @@ namespace flotilla {
 
 namespace {
 
-/// Gives a long title a second line if the detail text fits into one line. Otherwise the title
-/// would shrink to the font size of the detail. Adjusts the rectangles `title` and `detail`, and
-/// returns the title's font size.
+/// Divides the headline's height between the title and the detail text, and returns the title's
+/// font size. A long title gets a second line if the detail fits into one line and there is enough
+/// height. This saves the title from shrinking to the detail's font size. Adjusts the rectangles
+/// `title` and `detail` in that case.
 qreal shareHeadlineRoom(Lettering &&lettering, const StageLayout &layout, const QString &titleText,
                         const QString &detailText, QRectF &title, QRectF &detail)
 {

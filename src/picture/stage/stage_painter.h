@@ -10,22 +10,22 @@ namespace flotilla {
 
 struct Diagram;
 
-/// Everything on the stage that does not follow from the cluster state.
+/// What StagePainter needs to know besides the cluster state, the theme and the layout.
 struct StageContent {
     Headline headline;
     QString corner; ///< The text right of the headline, such as the time.
     PaintOptions marks;
-    std::optional<Index> anchor; ///< The newest log index to show, if the user has scrolled back.
+    std::optional<Index> anchor; ///< The log index that the user has scrolled back to, if any.
     QTransform camera;           ///< Zooms and pans the circle and the logs.
     /// If not null, this diagram is drawn instead of the circle and the logs.
     const Diagram *diagram = nullptr;
-    /// A note after the headline: that playback is waiting or fast-forwarding, or a bookmark's
-    /// caption.
+    /// A note that is shown with the headline's detail text; may be empty. It gives the state of
+    /// playback, such as "Fast forward", or a bookmark's caption.
     QString pace = {};
     std::vector<Index> named = {}; ///< The log indexes that the current lesson page is about.
-    Index selected = {};           ///< The selected log index; 0 if no entry is selected.
-    /// Draws the diagram's legend in the footer. The window leaves this off, because it draws its
-    /// own text there.
+    Index selected = {};           ///< The selected log index, to keep readable; 0 for none.
+    /// If true, the diagram's legend is drawn in the footer. The main window leaves this false,
+    /// because it draws its own text in the footer.
     bool hasDiagramKey = false;
 };
 

@@ -17,51 +17,54 @@ struct Label {
     Lettering::Type type;
     QColor ink;
     QColor borderColour;
-    /// The set whose badge is drawn before the text, counted from 1; 0 for no badge. Badges replace
-    /// the outlines of sets in a large cluster.
+    /// In a large cluster, an explanation shows its sets of servers by badges. This is the number
+    /// of the set, counted from 1, whose badge is drawn before the text; 0 for no badge.
     int serverSetBadgeNumber = 0;
 };
 
 /// The sides of a partition, as they are drawn.
 struct ShownSides {
-    /// Empty if there is no partition, or while the groups of the Argument are drawn instead.
+    /// Empty if there is no partition. Also empty while the stage shows the groups of servers of an
+    /// explanation (Argument::groups) instead.
     std::vector<NodeSet> sides;
-    /// True if the sides get outlines because they replace the groups of joint consensus.
+    /// True if the sides are shown in place of the two voter sets of joint consensus. The sides are
+    /// then drawn with outlines.
     bool hasOutlines = false;
 
     bool operator==(const ShownSides &) const = default;
 };
 [[nodiscard]] ShownSides shownSides(const ClusterView &view, const Argument &argument);
 void drawSides(const Drawing &drawing);
-/// Draws the groups of the Argument behind the servers. Returns the labels of those groups or of
-/// the partition's sides, and the Argument's notes, and reserves their space in `room`. A label
-/// that does not fit is left out.
+/// Draws the groups of servers in PaintOptions::argument, unless the sides of a partition are shown
+/// instead. Returns the labels for those groups or sides, and for the notes beside servers, and
+/// reserves their space in `room`. A label that does not fit is left out.
 [[nodiscard]] std::vector<Label> drawSets(const Drawing &drawing, Room &room);
 /// True if the stage explains a violation by showing two sets of servers. Messages are then dimmed.
 [[nodiscard]] bool showsContradictingSets(const Drawing &drawing);
 void drawWalls(const Drawing &drawing, const std::vector<Wall> &walls);
-/// Draws `labels`, and a frame around each server or client that the Argument stresses.
+/// Draws `labels`, and a frame around each server or client in Argument::stressed.
 void drawLabels(const Drawing &drawing, const std::vector<Label> &labels);
 /// True if `note` is drawn inside its server's disc, and so needs no label.
 [[nodiscard]] bool isNoteInsideDisc(const Drawing &drawing, const Argument::Note &note);
 /// Returns the box of the crown above a leader whose disc is too small to contain the crown.
 /// Returns a null rectangle for other servers.
 [[nodiscard]] QRectF crownAbove(const Drawing &drawing, const ServerView &server);
-/// Returns the box of the pause and save badges on the edge of a server's disc. Returns a null
-/// rectangle if the server is down, or is neither paused nor has a slow disk.
+/// Returns the box in which the pause badge, or else the save badge, appears on the edge of a
+/// server's disc. Returns a null rectangle unless the server is up, and is paused or has a slow
+/// disk.
 [[nodiscard]] QRectF signsOnRim(const Drawing &drawing, const ServerView &server);
-/// Draws a server as a disc with its name and term inside.
+/// Draws a server as a disc with its name inside, and its term if the server is up.
 void drawServerDisc(const Drawing &drawing, const ServerView &server);
-/// Returns a box around the part of a server's timer ring that differs between two views, or a null
-/// rectangle if nothing differs.
+/// Returns a box that covers the part of a server's timer ring that differs between two views.
+/// Returns a null rectangle if the timer and the length of its arc are unchanged.
 [[nodiscard]] QRectF changedPartOfTimerRing(const ClusterLayout &layout, const Theme &theme,
                                             NodeId server, const ClusterView &before,
                                             const ClusterView &after);
 /// Draws a thin dashed line from a client to the server that it has sent its pending command to.
 void drawClientWay(const Drawing &drawing, const ClientView &client);
-/// Draws a client's card, with its pending command or its last answer.
+/// Draws a client's card. If there is room, it shows the pending command or the last outcome.
 void drawClientCard(const Drawing &drawing, const ClientView &client, const ClientPlace &place);
-/// Draws the logs, leader_logs.db and the values.
+/// Draws the servers' logs. The table may also show leader_logs.db and the key-value pairs.
 void drawLogTable(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                   AppliedValues &values, const std::vector<LostEntries> &losses);
 
@@ -84,7 +87,7 @@ void drawEntryShape(const Drawing &drawing, const QRectF &cell, Term term, bool 
 void drawPickedAnswerMark(const Drawing &drawing, QPointF centre, qreal radius);
 void drawCommitMark(const Drawing &drawing, qreal x, const QRectF &row);
 void drawMatchIndexMark(const Drawing &drawing, QPointF centre, qreal radius);
-/// Draws a light tick on a dark disc or, if `isHollow` is set, a dark tick on a light disc.
+/// Draws a tick on a disc in the theme's ink colour, or in its paper colour if `isHollow` is set.
 void drawTickBadge(const Drawing &drawing, QPointF centre, qreal radius, bool isHollow);
 /// Draws = or ≠ on a disc.
 void drawEqualityMark(const Drawing &drawing, QPointF centre, qreal radius, bool isEqual);

@@ -131,9 +131,9 @@ QString entryText(const ClusterView &view, const Entry &entry, Index at, const L
         return membershipChangeText(view, *members, at, log);
     if (!entry.command)
         return Text::tr("no-op");
-    // A run without leader_logs.db may come from another program, in which a command such as `x=1`
-    // can really set a value. So its commands do not get the quotation marks with which
-    // wholeCommandText() marks plain text.
+    // wholeCommandText() puts quotation marks around a command such as `x=1`, to show that it is
+    // plain text and sets no value. A run without leader_logs.db may come from another program,
+    // where that command can really set a value. So such a run gets no quotation marks.
     return view.history.ledger.exists() ? wholeCommandText(entry.value())
                                         : cachedLine<plainCommandLabel>(entry.value());
 }

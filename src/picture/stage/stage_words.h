@@ -14,25 +14,26 @@ namespace flotilla {
 [[nodiscard]] QString commandText(std::string_view command);
 /// Returns a whole command as one line, to be shortened by Lettering::fittedAmong().
 [[nodiscard]] QString wholeCommandText(std::string_view command);
-/// Returns the commands from which the label of a message or client must stay distinct: each
-/// client's current or last command, and the commands at the end of each log.
+/// Returns each client's current or last command, and the commands at the end of each log. When a
+/// command on a message or a client's card is shortened, it should still differ from these.
 [[nodiscard]] QStringList recentCommandTexts(const ClusterView &view);
 /// Returns the full text of an entry of `log`, such as "x=3", "+S4" or "no-op".
 [[nodiscard]] QString entryText(const ClusterView &view, const Entry &entry, Index at,
                                 const Log &log);
-/// True if an exercise can show just the entry's term and omit its command. False for client
-/// commands, for membership changes, and if a different entry has the same index and term.
+/// True if an exercise can show just the term of `entry`, without its text. False for client
+/// commands and membership changes. Also false if some server has a different entry with the same
+/// index and term.
 [[nodiscard]] bool isIdentifiedByTerm(const ClusterView &view, const Entry &entry, Index at);
-/// Returns the `most` key-value pairs that were written last, as texts such as "x=3", sorted by
-/// key. An extra item such as "2 more" counts the other pairs. Long keys and values are truncated
-/// unless `isWhole` is set.
+/// Returns up to `most` key-value pairs as texts such as "x=3", sorted by key. Prefers the pairs
+/// that were written last. If pairs are left out, an extra item such as "2 more" counts them. Long
+/// keys and values are truncated unless `isWhole` is set.
 [[nodiscard]] QStringList recentKeyValueTexts(const ServerValues &values, std::size_t most,
                                               bool isWhole = false);
-/// Returns a client's pending command, or else its last answered command, or else "". This is the
-/// command that clientStatusText() quotes.
+/// Returns a client's pending command, or else its last answered command, or else "". If the result
+/// of clientStatusText() quotes a command, it is this one.
 [[nodiscard]] QString commandOfClient(const ClusterView &view, const ClientView &client);
-/// Describes a client's pending command and the server that it was sent to, or else the client's
-/// last answer.
+/// Describes a client's pending command and the server that it was sent to. Without a pending
+/// command, describes the outcome of the last one, or returns "idle".
 [[nodiscard]] QString clientStatusText(const ClusterView &view, const ClientView &client);
 
 /// Returns the `name` of each element, for a list of ServerPlace, ClientPlace or Diagram::Lane.
