@@ -19,14 +19,15 @@ namespace flotilla::practice {
 /// `picked`; otherwise it replaces the earlier pick. Returns false, and changes nothing, if
 /// `picked` is not among possiblePicks().
 bool pick(const Question &question, Answer &answer, std::size_t part, unsigned picked);
-/// True if every single-choice part has exactly one pick, and all picks are among possiblePicks().
+/// True if `answer` has one set of picks per part of `question`, every single-choice part has
+/// exactly one pick, and all picks are among possiblePicks().
 [[nodiscard]] bool isComplete(const Question &question, const Answer &answer);
 
 /// Serializes an answer for files, independently of the language: "S2,S4", "none" or "3;5,6".
 /// Commas separate picks, and semicolons separate parts.
 [[nodiscard]] QString serializeAnswer(const Question &question, const Answer &answer);
-/// Parses the format of answerText(). Returns std::nullopt unless `text` is a complete answer to
-/// `question`.
+/// Parses the format of serializeAnswer(). Returns std::nullopt unless `text` is a complete answer
+/// to `question`.
 [[nodiscard]] std::optional<Answer> parseAnswerText(const Question &question, const QString &text);
 
 /// Formats the picks of one part for display, such as "S2, S4", "entry 3" or an option's label.

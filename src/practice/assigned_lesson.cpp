@@ -25,8 +25,9 @@ QString translatedLessonText(const QString &text)
     return QCoreApplication::translate("Lesson", text.toUtf8().constData());
 }
 
-/// Plays a lesson to its end, and returns the final state with all pages. Where the lesson waits
-/// for the reader to do a task, the lesson's own answer is applied.
+/// Plays a lesson to its end, and returns the final state with all pages. If the lesson gives the
+/// reader a task, the task's `answer` line is played instead. Returns an error if the lesson fails
+/// or does not end.
 Result<LessonStatePtr> playLessonToEnd(const Script &script)
 {
     constexpr std::uint64_t kMostEvents = 2'000'000;

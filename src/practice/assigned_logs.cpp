@@ -23,8 +23,9 @@ QRegularExpression multilineRegex(const QString &pattern)
                                            | QRegularExpression::UseUnicodePropertiesOption);
 }
 
-/// Removes trailing comments. "#1" and a cell that holds only "#" are column titles, not comments.
-/// Whole comment lines are kept, because the table itself may be written in them.
+/// Removes the "//" and "#" comments at the ends of lines, if whitespace precedes them. A "#"
+/// before a digit or a cell separator is kept, because it is a column title, as in "#1". Lines that
+/// hold just a comment are kept too, because the table of logs may be written in them.
 QString withoutLogComments(QString block)
 {
     static const auto comment = multilineRegex(uR"(\S\K\h+(?://|#(?!\d|\h*[|,;])).*)"_s);
@@ -55,7 +56,8 @@ Result<situation::ParsedSituation> readAssignedLogs(const QString &block, LogPar
         plain && edition != LogParserEdition::ReadsValuesInComments)
         return situation::ParsedSituation{*plain};
     auto reading = situation::readSituation(text);
-    // Reject logs that the parser had to alter, or students would be graded on a guess.
+    // Reject the logs if the parser had to alter them. Otherwise students would be graded on the
+    // parser's guess at what the teacher meant.
     if (reading && !reading->firstAlterationMessage.isEmpty())
         return inputError(
             AssignedLogsText::tr("write each log in full, and nothing else, before \"end\". %1")

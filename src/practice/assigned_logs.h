@@ -24,7 +24,8 @@ inline constexpr std::array kLogParserEditions{LogParserEdition::Current,
                                                LogParserEdition::DropsRemarks};
 
 /// Parses `block`, the lines between `situation` and `end` in an assignment file. Returns an error
-/// if the parser would have to skip a line or guess an entry.
+/// if the logs cannot be parsed. It is also an error if the parser has to alter them, for example
+/// by skipping a line with digits or by adding an entry.
 [[nodiscard]] Result<situation::ParsedSituation> readAssignedLogs(const QString &block,
                                                                   LogParserEdition edition);
 

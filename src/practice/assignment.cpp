@@ -123,7 +123,8 @@ std::vector<Task> Assignment::tasksForStudent(const QString &student) const
     for (std::size_t index = 0; index < own.size(); ++index) {
         if (own[index].isSameForAllStudents())
             continue;
-        // The tasks of one `role` line share a seed, so they are decisions of the same run.
+        // A `role` line in the assignment file creates several tasks. They get the same seed, so
+        // that they ask about decisions in the same simulated run.
         if (auto *role = std::get_if<RolePlayTask>(&own[index].content))
             role->seed = combine(hash, index - role->index) % kSeeds;
         else

@@ -80,24 +80,25 @@ struct Assignment {
     QString title; ///< Plain text, without markup.
     std::uint64_t seed = 1;
     HintPolicy hints = HintPolicy::CostPoints;
-    /// The tasks in file order. Per-student seeds are not set here; tasksForStudent() fills them in.
+    /// The tasks in file order. Per-student seeds are not set here; see tasksForStudent().
     std::vector<Task> tasks;
-    /// One map per element of kLogParserEditions. Each holds the situation tasks as that edition
-    /// parses them, keyed by index in `tasks`. Empty if there is no situation task.
+    /// The situation tasks as each version of the log parser reads them, with one map per element
+    /// of kLogParserEditions. A map is keyed by index in `tasks`, and omits the tasks that its
+    /// parser rejects. The vector is empty if there is no situation task.
     std::vector<std::map<std::size_t, SituationTask>> situationTasksByEdition = {};
     /// Warnings that the teacher's logs may have been misread, each with file name and line.
     QStringList warnings = {};
 
-    /// Parses the contents of an assignment file, which may use any Unicode encoding. An error
-    /// names the file and, where there is one, the faulty line.
+    /// Parses the contents of an assignment file, which must be Unicode text. An error names the
+    /// file and, where there is one, the faulty line.
     [[nodiscard]] static Result<Assignment> read(const QString &fileName, const QByteArray &bytes);
     [[nodiscard]] static Result<Assignment> load(const QString &fileName);
 
     /// Returns a hash of the title, the seed and the tasks, as twelve hexadecimal digits. Changing
     /// the points or the hint policy does not change the id.
     [[nodiscard]] QString id() const;
-    /// Returns this assignment, followed by each different assignment that an earlier release would
-    /// have parsed from the same file. See LogParserEdition.
+    /// Returns this assignment, followed by its variants. A variant is the same file as an earlier
+    /// release would have parsed it (see LogParserEdition). No two results have the same id().
     [[nodiscard]] std::vector<Assignment> parserEditionVariants() const;
     /// Returns the tasks for `student`, with the per-student seeds derived from the name.
     [[nodiscard]] std::vector<Task> tasksForStudent(const QString &student) const;

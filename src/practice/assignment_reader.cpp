@@ -72,7 +72,8 @@ public:
         while (m_nextLineIndex < m_lines.size()) {
             const QString where = m_fileName + u':' + QString::number(m_nextLineIndex + 1);
             const QString why = readLine(m_lines[m_nextLineIndex++].trimmed());
-            // An error from inside a block already starts with the file name and line.
+            // Some commands read further lines, up to `end`. An error in those lines may already
+            // start with the file name and line number.
             if (why.startsWith(m_fileName + u':'))
                 return Error{why.toStdString(), Fault::BadInput};
             if (!why.isEmpty())
@@ -258,8 +259,9 @@ private:
         return block ? addTaskForEditions(*block, line) : errorTextOf(block);
     }
 
-    /// Parses the logs in `block` with every parser edition, and adds one task. The first edition
-    /// that yields a question is used, so files written for an earlier release still open.
+    /// Parses the logs in `block` with each parser in kLogParserEditions, and adds one task. The
+    /// task comes from the first parser whose logs yield a question. Falling back on the older
+    /// parsers lets files written for an earlier release still open.
     [[nodiscard]] QString addTaskForEditions(const QString &block, qsizetype line)
     {
         std::vector<SituationTask> made;
@@ -351,7 +353,8 @@ private:
             return errorTextOf(read);
         if (read->title.isEmpty())
             read->title = m_assignment.title;
-        // The window reports predictions with the script's file name, so it must be unique.
+        // Give each lesson of the assignment a unique file name. Coursework::recordPrediction()
+        // uses that name to find the task for a student's prediction.
         read->script.fileName = QStringLiteral("%1, %2").arg(
             m_assignment.title, QString::number(m_assignment.tasks.size() + 1));
         const auto lesson = std::make_shared<const AssignedLesson>(*std::move(read));

@@ -30,8 +30,9 @@ QString storageKeyPrefixOf(const QString &assignment, const QString &student)
         .arg(assignment, QString::number(hashOf(std::string_view(key)), 16));
 }
 
-/// Returns the edition of the assignment for which `student` has the most stored items, or the
-/// current edition if nothing is stored.
+/// Finds the variant of `assignment` that `student` has been working on. Of the
+/// parserEditionVariants(), returns the one with the most items stored for this student. Returns
+/// `assignment` itself if nothing is stored.
 Assignment editionStartedBy(const Assignment &assignment, const QString &student)
 {
     const std::vector<Assignment> editions = assignment.parserEditionVariants();
@@ -141,7 +142,8 @@ QString Coursework::storageKeyPrefix() const
 void Coursework::answer(std::size_t task, const QString &text, bool isRight)
 {
     reloadFromKeptWork();
-    // The rank is the negated time, so the earliest answer wins when windows merge their work.
+    // Two windows may each store an answer to this task, and KeptWork keeps the one with the higher
+    // rank. Use the negated time as the rank, so that the earliest answer wins.
     if (!m_marks[task].isAnswered)
         storeAnswer(task, text, isRight, -QDateTime::currentMSecsSinceEpoch());
 }
@@ -200,8 +202,9 @@ bool importLegacyHandIn(const QString &key, const QByteArray &text)
     const auto read = HandIn::read(text);
     if (read.empty() || !read.front())
         return false;
-    // Imported answers have no timestamp, so they are used only for unanswered tasks. They get the
-    // lowest rank, so that a shorter solution of a puzzle can replace them.
+    // Import an answer only if the task has none yet: without a timestamp, it is unknown which
+    // answer came first. Give it the lowest rank in KeptWork, so that a shorter solution of a
+    // puzzle can replace it later.
     for (const auto &[task, answer] : read.front()->answers)
         if (const QString item = taskItemKey(key, kAnswerKeyPart, task);
             !KeptWork::instance().item(item))

@@ -12,20 +12,23 @@
 
 namespace flotilla::practice {
 
-/// One student's work on an assignment. Every answer is stored in KeptWork at once.
+/// One student's work on an assignment. The answers that count are stored in KeptWork at once.
 class Coursework {
 public:
-    /// Resumes the work stored for `student`, using the edition of the assignment in which the
-    /// student began (see Assignment::editions()). studentNameError() must accept the name.
+    /// Starts or resumes the work of `student`, whose name must pass studentNameError(). If the
+    /// student began with an earlier release, the work continues on the assignment as that release
+    /// parsed it (see Assignment::parserEditionVariants()).
     Coursework(const Assignment &assignment, const QString &student);
 
     [[nodiscard]] const Assignment &assignment() const { return m_assignment; }
     [[nodiscard]] const std::vector<Task> &tasks() const { return m_tasks; }
-    /// Returns one mark per task, as the teacher's `flotilla-cli grade` will compute it.
+    /// Returns one mark per task, with the points that the teacher's `flotilla-cli grade` will
+    /// give.
     [[nodiscard]] const std::vector<TaskMark> &marks() const { return m_marks; }
     [[nodiscard]] const HandIn &handIn() const { return m_handIn; }
 
     /// Reloads the answers and hint counts from KeptWork, to include those from other windows.
+    /// Changes nothing if a stored answer does not fit its task.
     void reloadFromKeptWork();
     /// Records the answer to a question, unless the task was already answered.
     void answer(std::size_t task, const QString &text, bool isRight);
@@ -48,8 +51,9 @@ private:
     std::vector<TaskMark> m_marks;
 };
 
-/// Imports into KeptWork the hand-in `text`, which an earlier release stored in the settings under
-/// `key`. Returns false if the hand-in is damaged.
+/// Imports the answers and hint counts of the hand-in `text` into KeptWork. An earlier release
+/// stored that hand-in in the settings under `key`. A task that already has an answer keeps it.
+/// Returns false if `text` has no hand-in, or a damaged one.
 bool importLegacyHandIn(const QString &key, const QByteArray &text);
 
 /// Returns a quiz that asks the single task with index `task`. The task must not be a puzzle or a

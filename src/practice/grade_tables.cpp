@@ -13,8 +13,8 @@ namespace flotilla::practice {
 
 namespace {
 
-/// Returns `text` as a quoted CSV cell. If the text matches `misreadPattern`, an apostrophe is
-/// prepended, so that spreadsheets do not interpret it.
+/// Returns `text` as a CSV cell, quoted unless it is empty. If the text matches `misreadPattern`,
+/// an apostrophe is prepended, so that spreadsheets treat it as plain text.
 QString csvCell(QString text, const QRegularExpression &misreadPattern)
 {
     text = text.simplified();
@@ -24,8 +24,9 @@ QString csvCell(QString text, const QRegularExpression &misreadPattern)
     return text.isEmpty() ? text : u'"' + text.replace(u'"', QStringLiteral("\"\"")) + u'"';
 }
 
-/// Returns a CSV cell for a value that the course platform matches against its own data. The value
-/// must stay as it is, so an apostrophe is added only if it looks like a formula.
+/// Returns a CSV cell for a student id, a column title or a similar key. Moodle and Canvas look
+/// such values up on import, so they should stay unchanged. A protective apostrophe is therefore
+/// prepended only if `text` looks like a spreadsheet formula.
 QString csvKeyCell(const QString &text)
 {
     static const QRegularExpression formula(QStringLiteral("^[-=+@]."));
@@ -158,8 +159,7 @@ QString reportOfTask(std::size_t task, const std::vector<GradedFile> &files)
 
 } // namespace
 
-/// A leading apostrophe stops spreadsheets from reading the text as a formula, number, date or
-/// Boolean.
+/// Prepends an apostrophe if a spreadsheet might read `text` as a formula, number, date or Boolean.
 QString csvTextCell(const QString &text)
 {
     static const QRegularExpression converted(

@@ -9,7 +9,8 @@
 
 namespace flotilla::practice {
 
-/// Returns `text` as a quoted CSV cell that spreadsheets treat as plain text.
+/// Returns `text` as a CSV cell that spreadsheets treat as plain text. Whitespace is simplified,
+/// and the cell is quoted unless it is empty.
 [[nodiscard]] QString csvTextCell(const QString &text);
 
 /// Returns the grading results as CSV for spreadsheets, with one row per element of `files`. The
@@ -24,8 +25,9 @@ struct GradebookColumn {
     /// The maximum grade, to which the points are scaled; 0 if the roster specifies no maximum.
     double maximumGrade = 0;
 };
-/// Finds the gradebook column for `assignment`. Returns an error if several columns of the roster
-/// match, or if the platform needs a maximum grade that the roster lacks.
+/// Finds the gradebook column for `assignment`. For a Canvas roster, returns an error if several
+/// columns match the assignment's title. For a Moodle worksheet, returns an error unless all
+/// students have the same positive maximum grade.
 [[nodiscard]] Result<GradebookColumn> gradebookColumnOf(const Assignment &assignment,
                                                         const Roster &roster);
 
@@ -35,8 +37,8 @@ struct GradebookColumn {
                                       const std::vector<GradedFile> &files, const Roster &roster,
                                       const GradebookColumn &column);
 
-/// Returns one summary line per task, with the number of right answers and the most common wrong
-/// answer.
+/// Returns one summary line per task, with the number of right answers and the most common mistake,
+/// if the marks describe any.
 [[nodiscard]] QStringList taskSummaryLines(const Assignment &assignment,
                                            const std::vector<GradedFile> &files);
 

@@ -28,8 +28,9 @@ GradedFile damagedFileRow(const QString &name, const Error &why)
     return {name, FileState::Damaged, QString::fromStdString(why.message)};
 }
 
-/// Returns one row per hand-in in a file, or one row that explains why the file has none. `bytes`
-/// is the start of the file; more than kMostHandInBytes means that the file was truncated.
+/// Returns one result row per hand-in in the file `name`, or one row that explains why it has none.
+/// `bytes` is the start of the file. If `bytes` is longer than kMostHandInBytes, the file counts as
+/// truncated, which may add an error row.
 GradedFiles readHandInsFromBytes(const QString &name, const Result<QByteArray> &bytes)
 {
     if (!bytes)
@@ -55,8 +56,8 @@ GradedFiles readHandInsFromBytes(const QString &name, const Result<QByteArray> &
 }
 
 /// Calls `read` for each file of a folder or zip, in natural order of `names`, and returns all
-/// rows. Hidden files are not graded. A hidden file gets an error row if it contains a hand-in or
-/// is an iCloud placeholder.
+/// rows. Skips metadata files such as .DS_Store. Other hidden files are not graded, but get an
+/// error row if they contain an intact hand-in or are iCloud placeholders.
 GradedFiles readNamedFiles(QStringList names, const QString &prefix,
                            const ProgressCallback &progress,
                            const std::function<GradedFiles(const QString &)> &read)
@@ -83,8 +84,9 @@ GradedFiles readNamedFiles(QStringList names, const QString &prefix,
     return all;
 }
 
-/// Filters the rows of one student's zip or office document: drops empty files and files without a
-/// hand-in. If nothing remains, returns one row that says so.
+/// Filters `files`, the result rows for the contents of one student's zip or office document. Drops
+/// the rows of empty files and of files without a hand-in. If no row remains, returns one row
+/// saying that `name` has no hand-in.
 GradedFiles withoutUnrelatedFiles(const QString &name, GradedFiles files)
 {
     std::erase_if(files, [](const GradedFile &file) {
@@ -191,8 +193,10 @@ void gradeHandIn(const std::vector<Assignment> &editions, GradedFile &file)
     }
 }
 
-/// Finds the student of the roster who submitted `file`, and flags mismatches. The sender that the
-/// course platform put into the path takes precedence over the name typed into the hand-in.
+/// Sets `file.rosterIndex` to the student who submitted `file`. Moodle and Canvas put the sender
+/// into the file's path; this normally takes precedence over the name typed into the hand-in. A
+/// graded file becomes NotInRoster if no student is found, and Conflict if the typed name is
+/// another student's.
 void matchToRoster(const Roster &roster, GradedFile &file)
 {
     const auto named =
@@ -215,8 +219,8 @@ void matchToRoster(const Roster &roster, GradedFile &file)
     }
 }
 
-/// Flags a hand-in as a conflict if another sender submitted an identical one, and the name inside
-/// it does not identify a student of the roster.
+/// Looks for copies among the graded hand-ins whose typed name identifies no student of the roster.
+/// Such a hand-in becomes a Conflict if another sender submitted an identical one.
 void flagCopiedHandIns(const Roster &roster, GradedFiles &files)
 {
     for (GradedFile &file : files) {

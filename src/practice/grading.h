@@ -29,11 +29,11 @@ struct GradedFile {
         Missing,              ///< A student of the roster who has no graded hand-in.
     };
 
-    QString file; ///< The path, relative to the graded folder or zip.
+    QString file; ///< The path, relative to the graded folder or zip; empty for State::Missing.
     State state = State::Graded;
     QString note = {};                ///< Explains `state`; empty for Graded and Missing.
     HandIn handIn = {};               ///< Empty or incomplete if no hand-in could be read.
-    std::vector<TaskMark> marks = {}; ///< One mark per task; empty if nothing was graded.
+    std::vector<TaskMark> marks = {}; ///< One mark per task; empty if ungraded or a Duplicate.
     /// The student's index in the roster; empty without a roster or a match.
     std::optional<std::size_t> rosterIndex = {};
 };
@@ -44,9 +44,9 @@ struct GradedFile {
 using ProgressCallback = std::function<void(const char *what, qsizetype done, qsizetype all)>;
 
 /// Grades the hand-ins at `path`, which is a file, a zip, or a folder with its subfolders. The
-/// results are ordered by file name. Skips the metadata files of file managers and, in a folder,
-/// the files in `ignored`. With a `roster`, appends a row for each student without a graded
-/// hand-in.
+/// results are ordered by file name. In a folder or zip, hidden files are not graded, and metadata
+/// files such as .DS_Store are skipped. If `path` is a folder, the files in `ignored` are skipped
+/// too. With a `roster`, a row is appended for each student without a graded hand-in.
 [[nodiscard]] Result<std::vector<GradedFile>>
 gradeHandIns(const Assignment &assignment, const QString &path, const QStringList &ignored = {},
              const Roster *roster = nullptr, const ProgressCallback &progress = {});

@@ -49,8 +49,8 @@ QByteArray withoutMailFormatting(const QByteArray &text)
     return bare;
 }
 
-/// Strips the tags from HTML or XML, and decodes numeric entities. Named entities are dropped,
-/// because no character of a hand-in needs one.
+/// Strips the tags from HTML or XML, and decodes the numeric entities of visible ASCII characters.
+/// Other entities are dropped, because the data of a hand-in does not need them.
 QByteArray withoutMarkup(const QByteArray &page)
 {
     static const QRegularExpression markup(
@@ -85,8 +85,9 @@ QByteArray handInChecksum(const QByteArray &fields)
         .left(kChecksumDigits);
 }
 
-/// Returns four texts in which to look for hand-ins: the file's text, the decoded base64 parts of a
-/// mail, and each of these two without HTML markup.
+/// Returns four texts in which to look for hand-ins. The first is the file's text. The second holds
+/// the decoded base64 parts, in case the file is a mail. The last two are the same texts without
+/// HTML markup. RTF markup is removed from all four.
 QByteArrayList candidateTextsIn(const QByteArray &bytes)
 {
     static const QRegularExpression part(
@@ -159,7 +160,8 @@ std::vector<Result<HandIn>> parseHandIns(const QByteArray &text)
 QByteArray HandIn::write(const QString &title) const
 {
     const auto numberOf = [](std::size_t task) { return QByteArray::number(qulonglong{task} + 1); };
-    // Format 2 is used only if there are hints, so that older releases can grade the other files.
+    // Write format version 2 only if the student took hints. Otherwise write version 1, which older
+    // releases can grade too.
     QByteArray text = kHandInMarker.toByteArray() + (hints.empty() ? " 1\n" : " 2\n")
                       + handInField("assignment", assignment) + handInField("student", student);
     for (const auto &[task, answer] : answers)

@@ -19,8 +19,9 @@ inline constexpr qint64 kMostHandInBytes = qint64{1024} * 1024;
 struct HandIn {
     QString assignment; ///< The Assignment::id() of the assignment.
     QString student;    ///< The name as the student typed it.
-    /// The answers, keyed by task index from 0: answerText() for a question, serializePuzzleMoves() for a
-    /// puzzle, and the option's number or kSkippedAnswer for a prediction.
+    /// The answers, keyed by task index from 0. The text is serializeAnswer() for a question, and
+    /// serializePuzzleMoves() for a puzzle. For a prediction, it is the option's number or
+    /// kSkippedAnswer.
     std::map<std::size_t, QString> answers;
     /// The number of hints taken, keyed by task index. Tasks without hints are absent.
     std::map<std::size_t, int> hints = {};
@@ -32,7 +33,8 @@ struct HandIn {
     /// Extracts the distinct hand-ins from `bytes`, which may be a hand-in file, a saved mail, a
     /// web page, RTF or a table. A damaged hand-in yields an error that does not name the file.
     [[nodiscard]] static std::vector<Result<HandIn>> read(const QByteArray &bytes);
-    /// Returns a file name that is valid on every file system, such as "Week 3 - Ada.hand-in.txt".
+    /// Returns a file name such as "Week 3 - Ada.hand-in.txt". `title` and the student's name are
+    /// shortened, and characters that a file system might reject become spaces.
     [[nodiscard]] QString fileName(const QString &title) const;
 
     bool operator==(const HandIn &) const = default;

@@ -61,8 +61,8 @@ bool readWorkLines(QByteArray content, KeptWork::Items &items)
     return lines.size() == right + 1 && lines.last() == workFileTrailer(right);
 }
 
-/// Returns the contents of a work file, or nothing if it cannot be opened. Retries, because Windows
-/// refuses to open a file while another process renames or deletes it.
+/// Returns the contents of a work file, or an empty array if it cannot be opened. Retries, because
+/// Windows refuses to open a file while another process renames or deletes it.
 QByteArray bytesOfWorkFile(const QString &name)
 {
     QFile file(name);
@@ -150,8 +150,8 @@ void KeptWork::reportDamagedFile(const QString &file)
 
 void KeptWork::read()
 {
-    // Another window may replace a file between listing and reading, so repeat until the list of
-    // files is stable.
+    // Another window may replace a file between listing and reading, so try again if the list of
+    // files has changed.
     constexpr int kMostAttempts = 100;
     for (int attempt = 0; attempt < kMostAttempts; ++attempt) {
         QStringList listed = workFiles();
@@ -169,8 +169,10 @@ void KeptWork::read()
     }
 }
 
-/// Writes all items to a new file, and then deletes the files that were merged into it. No lock is
-/// needed, because a file is never modified, and is deleted only after a new file has its items.
+/// Writes all items to a new file, and then cleans up the files that they were read from. Intact
+/// files are deleted, and damaged ones are renamed if they can be opened. Files that fail
+/// hasGeneratedName() are kept. No lock is needed: a file is never modified, and is deleted only
+/// after a new file has its items.
 Result<Done> KeptWork::write()
 {
     const Items all = items();

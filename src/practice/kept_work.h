@@ -38,19 +38,20 @@ public:
     /// equal, the text that sorts last wins. The item stays in memory until store() is called.
     /// Returns true if the item was accepted.
     bool putUnlessOutranked(const QString &key, const Item &item);
-    /// Saves the items accepted by offer(), and returns true on success. After a failure they stay
-    /// in memory for the next attempt.
+    /// Saves the items accepted by putUnlessOutranked(), and returns true on success. After a
+    /// failure they stay in memory for the next attempt.
     bool store();
     /// Returns why the last store() failed; empty if it succeeded.
     [[nodiscard]] const QString &storeError() const { return m_storeError; }
 
-    /// Returns the files that were found damaged or unreadable since the last call.
+    /// Returns the damaged or unreadable files that reportDamagedFile() has received since the last
+    /// call. Each file is returned at most once per process.
     [[nodiscard]] QStringList takeDamagedFiles();
     void reportDamagedFile(const QString &file);
 
 Q_SIGNALS:
-    /// Emitted when a damaged file is found, and when store() fails. Consecutive failures of
-    /// store() emit the signal only once.
+    /// Emitted when reportDamagedFile() is first called for a file, and when store() fails.
+    /// Consecutive failures of store() emit the signal only once.
     void storageProblemOccurred();
 
 private:

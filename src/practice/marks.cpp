@@ -18,8 +18,8 @@ QString insteadOfText(const QString &given, const QString &right)
     return QStringLiteral("\"%1\" instead of \"%2\"").arg(given, right);
 }
 
-/// Describes how the `given` picks differ from the `right` ones. The text names no specific server
-/// or index, because those differ between students.
+/// Describes how the `given` picks differ from the `right` ones. The text avoids specific servers
+/// and indexes, because those differ between students. An option's id may still name a server.
 QString mistakeInPart(const QuestionPart &part, const Picks &given, const Picks &right)
 {
     if (part.allowsMultiplePicks()) {

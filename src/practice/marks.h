@@ -16,8 +16,9 @@ struct TaskMark {
     int points = 0;
     int moves = 0; ///< The number of moves in the solution of a puzzle; otherwise 0.
     int hints = 0;
-    /// Describes a wrong answer. The same mistake gets the same text even if students had different
-    /// questions, so that mistakes can be counted across a class.
+    /// Describes a wrong answer; empty if there is nothing to describe. If students get different
+    /// questions, the text is usually generic, such as "a server too many". Equal mistakes can thus
+    /// be counted across a class.
     QString mistake = {};
 };
 

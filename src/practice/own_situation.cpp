@@ -31,7 +31,8 @@ public:
     {
     }
 
-    /// Returns why the question cannot be asked, or "" if it has one certain answer.
+    /// Returns why the question cannot be asked, or "" if it can. For example, a log may be too
+    /// long, or the analysis may be unable to decide the answer.
     [[nodiscard]] QString whyUnanswerable() const
     {
         if (logs().longestLogLength() > kLongestAskedLog)
@@ -238,8 +239,10 @@ private:
         return feedback;
     }
 
-    /// Returns the feedback on `chosen` as the last safe index. It explains the last safe entry if
-    /// `chosen` is too low, the entry after it if `chosen` is too high, and both if it is right.
+    /// Returns the feedback for a student who answered that `chosen` is the last index that is safe
+    /// to apply. If `chosen` is too low, the feedback explains the last safe entry. If it is too
+    /// high, it explains the first unsafe entry. If it is right, it explains both, where they
+    /// exist.
     [[nodiscard]] Feedback reviewCommitted(unsigned chosen) const
     {
         const unsigned safe = lastSafeIndex();

@@ -34,8 +34,8 @@ bool isProgressKey(const QString &key)
     return form.match(key).hasMatch();
 }
 
-/// Offers `number` to KeptWork, and returns true if it is better than the stored value. Move counts
-/// are negated, so that fewer moves rank higher.
+/// Puts `number` into KeptWork if it is positive and better than the value under `key`. Returns
+/// true if it did so. Move counts are negated, so that fewer moves rank higher.
 bool offerNumber(const QString &key, int number)
 {
     return number > 0

@@ -20,8 +20,8 @@ namespace flotilla::progress {
 [[nodiscard]] QString unhintedBestMovesKey(const QString &id);
 /// Returns the key that holds the fewest moves in which puzzle `id` was solved with hints.
 [[nodiscard]] QString hintedBestMovesKey(const QString &id);
-/// Returns the key for prediction `number` of `lesson`. Its value is 1 once the student has
-/// predicted correctly.
+/// Returns the key for prediction `number` of a built-in lesson. `lesson` is the lesson's file name
+/// without folder and suffix. The key's value is 1 once the student has predicted correctly.
 [[nodiscard]] QString predictionKey(const QString &lesson, int number);
 /// Returns the key that counts the decisions in "You are S2" that were right at the first attempt.
 [[nodiscard]] QString rolePlayRightCountKey();

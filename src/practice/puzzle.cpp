@@ -16,8 +16,8 @@ namespace flotilla::practice {
 
 namespace {
 
-/// Adds the servers that the condition `goal` refers to by name to `named`. Returns false if the
-/// condition depends on more than the servers' state, and so cannot be a goal.
+/// Adds to `named` the servers that the condition `goal` mentions by name. Returns false if puzzles
+/// do not support this kind of condition. The supported kinds depend only on the servers' state.
 bool addServersOfGoal(const Condition &goal, const Names &names, NodeSet &named)
 {
     if (const auto *server = std::get_if<condition::ServerIs>(&goal.what)) {

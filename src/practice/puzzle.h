@@ -19,7 +19,8 @@ struct Puzzle {
     QString title;
     QString text;
     QString textWhenSolved;
-    std::optional<int> par; ///< The number of moves in a shortest solution, if the file states it.
+    /// The length of a shortest solution, usually as the level's file states it; empty if unknown.
+    std::optional<int> par;
     search::Problem problem;
     std::vector<QString> goalConditions; ///< The goal conditions, in the scenario language.
     QString source; ///< The level's script without comments, for sharing as a link or a file.
@@ -40,7 +41,7 @@ struct PuzzleLevel {
     int par = 0;
 };
 
-/// Returns the built-in levels, easiest first.
+/// Returns the built-in levels group by group, roughly from easy to hard.
 [[nodiscard]] std::vector<PuzzleLevel> builtInPuzzleLevels();
 /// Returns a built-in level by its id.
 [[nodiscard]] Result<Puzzle> builtInPuzzle(const QString &id);

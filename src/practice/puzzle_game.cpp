@@ -15,8 +15,9 @@ namespace {
 
 constexpr std::size_t kMostHintBytes = std::size_t{256} << 20;
 
-/// True if `move` is a Vote move whose RequestVote was already delivered or held back since the
-/// candidate's last timeout.
+/// True if `move` is a Vote move that repeats one in `played`, with the same candidate and voter.
+/// Moves before the candidate's latest timeout do not count, because they belong to an earlier
+/// election.
 bool repeatsVoteRequest(const search::Move &move, const std::vector<search::Move> &played)
 {
     const search::Move timeout{search::MoveKind::Timeout, move.server};

@@ -37,8 +37,8 @@ struct PuzzleHint {
 };
 
 /// Searches for a shortest solution from the position after the moves `played`. Can run on any
-/// thread that has its own copies of the puzzle and the moves. Returns within milliseconds once
-/// `isCancelled` is set.
+/// thread that has its own copies of the puzzle and the moves. Setting `isCancelled` stops the
+/// search, usually within milliseconds.
 [[nodiscard]] PuzzleHint findHint(const Puzzle &puzzle, const std::vector<search::Move> &played,
                                   const std::atomic<bool> &isCancelled);
 
@@ -73,14 +73,14 @@ public:
         return m_stagedRun.violations;
     }
 
-    /// Returns the current cluster state. Undelivered messages are shown waiting at their
-    /// receivers.
+    /// Returns the current cluster state. Messages that a move could still deliver are shown
+    /// waiting at their receivers.
     [[nodiscard]] ClusterView view() const { return viewDuringLastMove(1); }
     /// Returns the cluster state during the last move, for animation. `share` runs from 0 (the
     /// start of the move) to 1 (the current state).
     [[nodiscard]] ClusterView viewDuringLastMove(double share) const;
-    /// Returns the played moves as a scenario that runs on real servers. If the puzzle is solved,
-    /// the scenario ends with an `expect` line for each goal.
+    /// Returns the played moves as a scenario script that real servers can run. If the puzzle is
+    /// solved, the script ends with an `expect` line for each goal.
     [[nodiscard]] QString scenario() const;
     /// Returns the played moves as a lesson script, with one page per move. The lesson ends at the
     /// first safety violation, if there is one.

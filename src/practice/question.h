@@ -104,18 +104,20 @@ struct Question {
 
     QString headline; ///< Shown above the picture.
     QString detail;   ///< Shown below the headline.
-    QString title;    ///< The title of the question's kind.
-    /// Describes the situation and asks the question. Excludes the prompts of `parts`.
+    QString title;    ///< Usually the title of the question's kind.
+    /// Describes the situation and asks the question; may be empty. Excludes the prompts of
+    /// `parts`.
     QString text;
     QStringList facts; ///< Further information needed for the answer, one line each.
     ClusterView view;
     ShownPictureDetails shown;
-    /// The log entry that the question is about, if any. Index 0 means the server itself.
+    /// The log entry or the server that the question is about, if any. A log index of 0 highlights
+    /// the server instead of one of its entries.
     std::optional<EntryLocation> highlighted;
     std::vector<QuestionPart> parts;
     Answer right;
-    /// Identifies the pitfall that the question tests. Questions of one kind have the same number
-    /// if they test the same rule or invite the same mistake.
+    /// Identifies the pitfall that the question tests. A review treats questions of one kind as
+    /// similar if they have the same number.
     unsigned pitfallId = 0;
 
     /// The kind-specific facts in machine-readable form, for questionJson().
@@ -126,13 +128,15 @@ struct Question {
 /// The feedback on an answer, as plain text in the user's language.
 struct Feedback {
     bool isRight = false;
-    QString verdict = {};   ///< A short judgement, such as "Not S4, and one is missing."
-    QString reason = {};    ///< Explains the verdict, and cites the section of the paper.
-    QString retryHint = {}; ///< A hint for the next attempt; empty if the answer is right.
+    QString verdict = {}; ///< A short judgement, such as "Not S4, and one is missing."
+    /// Explains the verdict, usually with a reference to a section of the paper.
+    QString reason = {};
+    /// A hint for the next attempt; empty if the answer is right or the question offers no hint.
+    QString retryHint = {};
     /// The label of the button that plays `scenario`, such as "Watch S4 try".
     QString watchButtonLabel = {};
     /// The script of a short lesson that refutes a wrong answer or demonstrates the right one.
-    /// Empty if there is no such lesson, or if Quiz::computeFeedbackScenario() computes it on demand.
+    /// Empty if there is no such lesson, or if it is left to Quiz::computeFeedbackScenario().
     QString scenario = {};
 };
 
@@ -143,11 +147,12 @@ struct Feedback {
 
 /// Checks `answer` and returns the feedback. The answer must satisfy isComplete().
 [[nodiscard]] Feedback judge(const Question &question, const Answer &answer);
-/// Returns feedback that reveals the right answer, with the explanation and the scenario for it.
+/// Returns feedback that reveals the right answer, with the explanation and any scenario for it.
 [[nodiscard]] Feedback solution(const Question &question);
 
 /// Returns a scenario that leads from empty logs to the state shown in the question. Returns an
-/// empty string if no such run is known, for example because the logs are impossible.
+/// empty string if no such run is known, for example because the logs are impossible. `question`
+/// must have a `questionCase`, which role-play questions lack.
 [[nodiscard]] QString historyScenarioOf(const Question &question);
 
 } // namespace flotilla::practice

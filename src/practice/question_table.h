@@ -9,8 +9,8 @@ namespace flotilla::practice {
 
 /// The cluster state of a question as a text table, for printed sheets and terminals.
 struct QuestionTable {
-    /// The heading row, followed by one row per server. Rows differ in length, because each ends
-    /// with the last entry of that server's log.
+    /// The heading row, followed by one row per server. Rows can differ in length, because a
+    /// server's row ends with the last entry of its log.
     QList<QStringList> rows;
     qsizetype firstEntryColumn = 0; ///< The column that holds log index 1.
 };

@@ -17,8 +17,8 @@ public:
     /// Returns the title of the quiz in the user's language.
     [[nodiscard]] virtual QString title() const = 0;
     [[nodiscard]] virtual std::size_t size() const = 0;
-    /// Makes the question at index `place` (from 0) the current question, and returns it. Judging,
-    /// recording and the lead-in refer to the current question.
+    /// Makes the question at index `place` (from 0) the current question, and returns it. Later
+    /// calls, such as leadInViewAt(), refer to the current question.
     [[nodiscard]] virtual Question selectQuestion(std::size_t place) = 0;
 
     [[nodiscard]] virtual Feedback judge(const Question &question, const Answer &answer) const
@@ -29,8 +29,8 @@ public:
     {
         return practice::solution(question);
     }
-    /// Computes the scenario for a Feedback that has a `watchButtonLabel` but an empty `scenario`. This
-    /// is a separate call because it can be slow.
+    /// Computes the script that shows where `answer` leads. Call this if judge() returned a
+    /// `watchButtonLabel` but an empty `scenario`. It is a separate call because it can be slow.
     [[nodiscard]] virtual QString computeFeedbackScenario(const Answer & /*answer*/) const
     {
         return {};
@@ -38,15 +38,16 @@ public:
     /// Records the user's first answer to the current question.
     virtual void recordAnswer(const Question &question, const Answer &answer, bool isRight) = 0;
 
-    /// Returns how much simulated time passes between the previous question and the current one.
-    /// This lead-in is animated before the question is asked. Returns 0 if there is no lead-in.
+    /// Returns the simulated duration of the lead-in, the part of a run that is animated before the
+    /// current question is asked. Returns 0 if there is no lead-in.
     [[nodiscard]] virtual Duration simulatedLeadInDuration() const { return {}; }
     /// Returns the cluster state during the lead-in. `share` runs from 0 (start) to 1 (end).
     [[nodiscard]] virtual ClusterView leadInViewAt(double /*share*/) const { return {}; }
     /// Returns a similar quiz with new questions, or nullptr if this quiz has no further rounds.
     [[nodiscard]] virtual std::unique_ptr<Quiz> nextRound() const { return nullptr; }
-    /// Returns a quiz of new questions that test the same pitfalls (Question::trap) as the
-    /// questions at the given indexes. Returns nullptr if this quiz offers no review.
+    /// Returns a quiz for reviewing the questions at the given indexes. Where possible, it asks new
+    /// questions that test the same pitfalls (Question::pitfallId). Returns nullptr if this quiz
+    /// offers no review.
     [[nodiscard]] virtual std::unique_ptr<Quiz>
     makeReviewRound(const std::vector<std::size_t> & /*places*/) const
     {
@@ -55,7 +56,8 @@ public:
 };
 
 /// Returns the order in which to review the wrongly answered questions, whose indexes are
-/// `mistakes`. Each index appears once, and then a second time while the round has room.
+/// `mistakes`. The result is `mistakes`, followed by a repetition of `mistakes`. The repetition is
+/// cut off when the result has eight elements, which is a full round.
 [[nodiscard]] std::vector<std::size_t> mistakeReviewOrder(const std::vector<std::size_t> &mistakes);
 
 /// Returns a quiz of eight questions of `kind`. If `kind` is empty, the quiz has one question of

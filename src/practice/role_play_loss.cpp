@@ -66,7 +66,8 @@ public:
             m_rival, rival().status.currentTerm));
         if (!replicateRivalLog())
             return {};
-        // Declare the violations as expected, so that they do not end the scenario early.
+        // Overwriting the entry violates safety. This scenario line declares violations as
+        // expected, so that they do not end the scenario early.
         m_scenarioLines += "run until violation within 1s\n";
         addPage(fillPlaceholders(
             EntryLossText::tr(
@@ -82,9 +83,10 @@ private:
         return server.log.has(m_index) && server.log.termAt(m_index) == m_term;
     }
 
-    /// Returns the servers whose committed entries conflict with the rival's log. While all rules
-    /// are enabled, a server never deletes entries up to its commitIndex, so these servers need a
-    /// restart to reset it. Returns an empty list if a rule is disabled.
+    /// Returns the servers that must restart before the rival can overwrite their logs. These are
+    /// the servers whose last committed entry the rival lacks. A server refuses to delete entries
+    /// up to its commitIndex, and a restart resets commitIndex. The list is empty if any Raft rule
+    /// is disabled, because a server with a disabled rule does not refuse.
     [[nodiscard]] std::vector<NodeId> serversToRestart() const
     {
         std::vector<NodeId> ids;

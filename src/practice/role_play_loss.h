@@ -4,9 +4,9 @@
 
 namespace flotilla::practice {
 
-/// Extends `scenario`, a lesson script that ends in a safety violation, until an entry that a
-/// server has applied is deleted from every log. Returns the script unchanged if it finds no way to
-/// cause such a loss with a single new leader.
+/// Extends `scenario`, a lesson script that ends in a safety violation, to show data being lost. In
+/// the added lines, a leader overwrites an already applied entry in every log. At most one new
+/// leader is elected for this. Returns the script unchanged if no such continuation is found.
 [[nodiscard]] QString extendToEntryLoss(const QString &scenario);
 
 } // namespace flotilla::practice

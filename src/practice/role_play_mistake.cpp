@@ -25,7 +25,7 @@ struct MistakeText {
 };
 
 constexpr std::size_t kMostContinuationFaults = 4;
-/// The number of random attempts for each number of faults.
+/// How many random sequences of faults are tried for each sequence length.
 constexpr std::uint64_t kContinuationTries = 150;
 /// The time between two faults; long enough for an election and a commit.
 constexpr Duration kContinuationFaultGap = Duration::millis(60);
@@ -35,8 +35,8 @@ struct Mistake {
     QString words;
     std::vector<Action> actions;
     bool costsOnlyTime = false;
-    /// The rule that prevents this mistake, if any. With it disabled, every server makes the
-    /// mistake.
+    /// The Raft rule to disable in a search for a run in which all servers make this mistake. If
+    /// empty, there is no such search.
     std::optional<Rule> rule = {};
 };
 
@@ -47,7 +47,8 @@ Match matchDecisionMessage(const RolePlayDecision &decision)
     return match;
 }
 
-/// Returns `actions`, wrapped in actions that disable `rules` on S2 and enable them again.
+/// Returns `actions` with two additions: a first action that disables the Raft `rules` on S2, and a
+/// last action that enables them again.
 std::vector<Action> withRulesDisabled(std::initializer_list<Rule> rules,
                                       std::vector<Action> actions)
 {
@@ -214,8 +215,9 @@ Continuation playContinuation(const EngineCheckpoint &from, std::size_t length, 
     return continuation;
 }
 
-/// Tries random continuations with more and more faults, and returns the first that violates a
-/// safety property. Returns the continuation without faults if none does, or if `isHarmless`.
+/// Looks for a continuation that violates a safety property. Tries the one without faults first,
+/// and then random ones with more and more faults. Returns the first that causes a violation, or
+/// else the one without faults. If `isHarmless`, the random ones are skipped.
 Continuation findViolatingContinuation(const EngineCheckpoint &from, bool isHarmless)
 {
     Continuation calm = playContinuation(from, 0, 0);
@@ -228,14 +230,15 @@ Continuation findViolatingContinuation(const EngineCheckpoint &from, bool isHarm
     return calm;
 }
 
-/// Returns a lesson script with the shortest run that violates safety when `rule` is disabled, or
-/// "" if the search finds no such run.
+/// Searches for a short run that violates safety when `rule` is disabled, and returns it as a
+/// lesson script. Returns "" if the search finds no such run.
 QString shortestViolationLesson(Rule rule, const QString &title)
 {
     search::ViolationSearchQuery breaking;
     breaking.broken.insert(rule);
     search::Effort effort;
-    // In a browser, no thread can start while the main thread is blocked.
+    // Search on this thread alone. In a browser, no worker thread can start while the main thread
+    // is blocked by the search.
     effort.threads = 1;
     const search::BreakingAnswer answer = search::findBreakingRun(breaking, effort);
     if (answer.outcome != search::SearchOutcome::Found)

@@ -63,9 +63,9 @@ public:
         feedback.isRight = isDeletion ? answer == question.right : decided == decision().answer;
         feedback.verdict = feedback.isRight ? tr("Right. %1").arg(feedback.verdict)
                                             : tr("Raft decides differently.");
-        // Offer a replay only if S2 can act on the wrong answer. S2 cannot commit entries that it
-        // lacks. Nor can it delete the right first entry and keep later ones, because a log has no
-        // gaps.
+        // Offer to play out a wrong answer only if S2 can act on it. S2 cannot commit entries that
+        // it lacks. For a deletion, `decided` is the first index to delete. If that index is right
+        // but the user kept later entries, S2 cannot act on that either, because a log has no gaps.
         if (decided != decision().answer
             && (isCommitDecision() ? decided <= decision().after.log.lastIndex().value : true))
             feedback.watchButtonLabel = tr("Watch where that leads");
@@ -100,8 +100,9 @@ public:
     {
         return makeRolePlayQuiz(m_seed + 1);
     }
-    /// Looks in the runs of the following seeds for new decisions with the same pitfalls. If those
-    /// runs lack a pitfall, the original decision is asked again.
+    /// For each decision in `places`, looks for a new decision that tests the same pitfall. The
+    /// search generates up to kMostRunsForTraps further runs in total. If they offer no match, the
+    /// original decision is asked again.
     [[nodiscard]] std::unique_ptr<Quiz>
     makeReviewRound(const std::vector<std::size_t> &places) const override
     {

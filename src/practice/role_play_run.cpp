@@ -17,7 +17,8 @@ namespace {
 constexpr std::size_t kRolePlayServerCount = 5;
 constexpr int kRolePlayFaultCount = 26;
 constexpr int kRolePlayCandidateRuns = 8;
-/// Longer logs would be drawn collapsed in a small window.
+/// The limit on the length of the logs. In a small GUI window, longer logs would be drawn
+/// collapsed.
 constexpr std::uint32_t kLongestRolePlayLog = 7;
 constexpr std::size_t kMostRolePlayDecisions = 10;
 
@@ -43,7 +44,8 @@ enum class DecisionCase {
     WaitsForOwnTerm,
 };
 
-/// Simulates one run with random faults, and records S2's first decision of each DecisionCase.
+/// Simulates one run with random faults. For each DecisionCase that occurs, it records the first
+/// decision of S2 that makes a suitable question.
 class RolePlayGenerator : public TraceSink {
 public:
     explicit RolePlayGenerator(std::uint64_t seed)
@@ -80,9 +82,11 @@ private:
     {
         RunSetup setup;
         setup.seed = seed;
-        // Without a no-op entry, a new leader has to deal with entries of earlier terms.
+        // Turn off the no-op entry that a new leader appends. The leader then has to decide about
+        // committing entries of earlier terms.
         setup.options.noop = false;
-        // With small batches, leaderCommit can exceed the index of the last new entry.
+        // Send few entries per AppendEntries, so that leaderCommit can exceed the index of the last
+        // new entry.
         setup.options.maxEntries = 2;
         setup.addVotersUpTo(kRolePlayServerCount);
         return setup;
@@ -251,8 +255,9 @@ private:
                                    : highestIndexOnMajority(after) > after.commitIndex
                                        ? WaitsForOwnTerm
                                        : WaitsForMajority;
-        // Skip the decision if a majority already stores the next entry and the leader just does
-        // not know it yet. The picture would contradict the answer.
+        // Skip the decision if a majority already stores the first uncommitted entry, but the
+        // leader does not know it yet. The student would see that majority in the drawn logs, while
+        // the right answer is not to commit.
         const Index next = after.commitIndex.next();
         const auto hasNext = [&](const ServerView &server) {
             return server.log.hashAt(next) == decision.after.log.hashAt(next);

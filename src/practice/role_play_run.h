@@ -27,7 +27,7 @@ struct RolePlayDecision {
     DecisionKind kind = DecisionKind::Vote;
     /// The right answer, which is what the Raft core did. See DecisionKind for the encoding.
     std::uint32_t answer = 0;
-    unsigned trap = 0; ///< The pitfall that the decision tests; see Question::trap.
+    unsigned trap = 0; ///< The pitfall that the decision tests; see Question::pitfallId.
     Verdict verdict = Verdict::Plain;
     MessagePtr message;
     std::uint32_t messageId = 0;

@@ -37,12 +37,13 @@ QString sortedNameKey(const QString &name)
 {
     QStringList words = normalizedWords(name);
     words.sort();
-    // The leading space avoids collisions with normalizedStudentName(), which contains no spaces.
+    // These keys share a hash table with the keys from normalizedStudentName(), which contain no
+    // spaces. The leading space keeps the two kinds apart.
     return u' ' + words.join(u' ');
 }
 
-/// Returns a name in the order in which its owner would write it. `parts` holds the first and the
-/// last name, or one whole name, which may have the form "Last, First, Jr."
+/// Returns a name in the order in which its owner would probably write it. `parts` holds the first
+/// and the last name, or one whole name, which may have the form "Last, First, Jr."
 QString naturalNameOf(QStringList parts)
 {
     static const QRegularExpression inverted(
@@ -136,8 +137,9 @@ void Roster::detectFormat()
 }
 
 /// True for a row that is not a student, such as a total, a repeated heading or Canvas's test
-/// student. Canvas translates the test student's name, so it is also recognised by its login, which
-/// is a hash.
+/// student. Canvas translates the test student's name, so that row is also recognised by its login,
+/// which is a hash. This check applies only if an earlier student exists and the first student's
+/// row has no hash.
 bool Roster::isNonStudentRow(const QString &name, const QStringList &row) const
 {
     static const QRegularExpression hash(QStringLiteral("^[0-9a-f]{40}$"));
@@ -218,9 +220,9 @@ Roster::Uploader Roster::uploaderOf(const QString &path, std::optional<std::size
         const auto sender = match.hasMatch() ? findStudent(name) : std::nullopt;
         return sender ? Uploader{name, sender} : Uploader{{}, typed};
     }
-    // Moodle numbers groups and participants separately, so the number alone is not enough: the
-    // name in the path or the name inside the file must match too. For an anonymous student, the
-    // path repeats the "Identifier" column.
+    // The number in the path is not enough to identify a student, because in Moodle a group can
+    // have the same number. So the student must also match the name inside the file or the name in
+    // the path. For an anonymous student, the path has the "Identifier" cell instead of a name.
     const auto letters = [](const QString &text) { return normalizedWords(text).join(QString()); };
     if (const auto place = uniqueStudent(m_studentsByPlatformId, match.captured(2))) {
         const Student &student = m_students[*place];

@@ -19,8 +19,9 @@ public:
         MoodleWorksheet, ///< Moodle's grading worksheet for one assignment.
     };
     struct Student {
-        QString name; ///< The name as written in the roster.
-        /// The name as a student would type it: "Ada Lovelace" for "Lovelace, Ada".
+        QString name; ///< The name as written in the roster, or an id if the row has no name.
+        /// The name as a student would type it: "Ada Lovelace" for "Lovelace, Ada". Names in
+        /// Chinese or Korean script keep the family name first.
         QString firstNameFirst;
         QStringList cells; ///< The student's row, with one cell per column.
     };
@@ -33,7 +34,8 @@ public:
     };
     /// The uploader of a file: a student, a group, or somebody outside the roster.
     struct Uploader {
-        /// The uploader's name from the file's path; empty if the path does not identify one.
+        /// The uploader's name from the file's path; empty if the path does not identify one. With
+        /// Format::Plain, only a student of the roster can be identified.
         QString name;
         /// The index in students() of the student who gets the points; empty if unknown.
         std::optional<std::size_t> rosterIndex;
@@ -57,11 +59,12 @@ public:
     [[nodiscard]] QString summary() const;
 
     /// Returns the index of the student whose name (in any word order), number, login or email
-    /// address is `typed`. Returns std::nullopt if no student or several students match.
+    /// address is `typed`. Returns std::nullopt if no student matches, or if several match equally
+    /// well.
     [[nodiscard]] std::optional<std::size_t> findStudent(const QString &typed) const;
     /// Determines the uploader from the `path` that Moodle or Canvas has given a file. `typed` is
-    /// the index of the student named inside the file, who is the fallback if the path has no
-    /// uploader.
+    /// the index of the student named inside the file. That student gets the points if the path
+    /// identifies no uploader, or if the uploader is that student's group.
     [[nodiscard]] Uploader uploaderOf(const QString &path, std::optional<std::size_t> typed) const;
 
 private:

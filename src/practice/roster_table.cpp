@@ -18,8 +18,8 @@ constexpr qsizetype kMostTitleRows = 20;
 constexpr const char *kWholeNameTitles =
     "(full|student|sortable)names?|students?|firstname(last|sur)name|lastnamefirstname"
     "|vollstandigername|nomcomplet|nombrecompleto|nomecompleto|(学生)?姓名|全名|学生|氏名";
-/// Titles that mean the whole name, unless only one of first and last name has a column of its own.
-/// In that case they mean the other half.
+/// Titles such as "Name", which usually mean the whole name. Next to a lone first-name column they
+/// can mean the last name, and next to a lone last-name column the first name.
 constexpr const char *kAmbiguousNameTitles = "names?|nom|nombres?|nome|naam|名字";
 constexpr const char *kFirstNameTitles =
     "(student)?(first|given|fore)(names?)?|vorname|prenom|voornaam|名";
@@ -31,8 +31,9 @@ constexpr const char *kIdTitles =
     "|matrikelnummer|(adressede)?courriel|(direccionde)?correo"
     "|identifi(er|ant|cador)|标识符|学号|用户名|邮箱";
 
-/// Matches text that is a table and not a plain list of names. One or two commas with a space after
-/// them are not enough on their own, because a name may be written as "King, Martin Luther, Jr."
+/// Matches text that looks like a table rather than a plain list of names. One or two commas, each
+/// followed by a space, do not on their own make a table. A name may be written as "King, Martin
+/// Luther, Jr."
 constexpr const char *kTableSyntaxPattern =
     "[;\\t|]|,(?! )|(?m)^(?=.*,).*(\\d{3}|@)|, [^,\\n]*, [^,\\n]*,";
 
@@ -102,10 +103,12 @@ RosterTable tableWithHeading(const QString &text, const QString &separators)
         for (qsizetype at = 0; at < std::min(rows.size(), kMostTitleRows + 1); ++at) {
             const QList<qsizetype> columns = knownColumns(rows[at]);
             const std::pair known{columns.size(), rows[at].size()};
-            // A single known title could also be a document title, a role, or part of the name
-            // "Student, Test". So it makes a heading only if its row is the first one, or lies
-            // between a one-cell row and a further row. Also, the row must have no email address,
-            // and the next row must not have known titles in the same columns.
+            // A row with just one known column title may not be the heading. The word could be the
+            // document's title, a person's role, or part of the name "Student, Test". Such a row
+            // must pass three more tests:
+            // - It is the first row, or it follows a one-cell row and is not the last row.
+            // - The next row does not have known titles in the same columns.
+            // - It contains no email address.
             const bool isOneEnough =
                 (at == 0 || (filledCellCount(rows[at - 1]) == 1 && at + 1 < rows.size()))
                 && knownColumns(rows.value(at + 1)) != columns && rows[at].filter(u"@").isEmpty();
@@ -133,7 +136,8 @@ QStringList guessHeading(const RosterRows &rows)
             return cells.filter(QRegularExpression(QLatin1StringView(pattern))).size();
         };
         const qsizetype codes = count("[\\d@]|^[A-Za-z]$");
-        // A column that mixes names and ids is unclear; it may have a heading in another language.
+        // Give up if a column mixes ids with other text. That text may be a column title in an
+        // unknown language.
         if (codes > 0 && codes < cells.size())
             return {};
         hasWholeNames = hasWholeNames || (codes < cells.size() && 2 * count(" ") >= cells.size());
@@ -150,8 +154,8 @@ QStringList guessHeading(const RosterRows &rows)
 
 RosterTable tableWithoutHeading(QString text, const QString &separators)
 {
-    // The first line is a document title if an empty line follows it, and it looks different from
-    // the lines below.
+    // Skip the first line as the document's title if an empty line follows it and it does not look
+    // like a student's row.
     constexpr const char *kNoName = "\\S .{0,99}\\d|:";
     static const QRegularExpression title(QStringLiteral("\\A([^;\\t\\n]*)[;\\t]*\\n[,;\\s]*\\n"));
     const auto top = title.match(text);

@@ -8,21 +8,24 @@ namespace flotilla::practice {
 
 /// The cells of a roster, and the columns that identify its students.
 struct RosterTable {
-    QStringList heading;              ///< The column titles; guessed if the file has no heading.
+    /// The column titles. They are guessed if the file has no heading; empty if that guess fails.
+    QStringList heading;
     QList<QStringList> rows;          ///< The non-empty rows below the heading, with trimmed cells.
-    qsizetype skippedTopRowCount = 0; ///< The number of rows skipped at the top of the file.
+    qsizetype skippedTopRowCount = 0; ///< The number of title rows skipped above the table.
     bool fileHasHeadingRow = false;
-    /// The column with the whole name, or the columns with the first and the last name.
+    /// The column with the whole name, or the columns with the first and the last name. One or both
+    /// of these may be missing.
     QList<qsizetype> nameColumns = {};
     /// The columns with student numbers, logins or email addresses.
     QList<qsizetype> studentIdColumns = {};
-    /// True if the names, or the first or last names, may be in a column with an unknown title.
+    /// True if the columns with known titles do not give the whole name, and a column with an
+    /// unknown title might hold the name or a part of it.
     bool mayHaveUnknownNameColumn = false;
 
     /// Parses `text`, detecting the separator and the heading. An error does not name the file.
     [[nodiscard]] static Result<RosterTable> read(QString text);
-    /// Returns the index of the first column with this title, ignoring case and accents, or -1 if
-    /// there is no such column.
+    /// Returns the index of the first column with this title, or -1 if there is none. The
+    /// comparison ignores case, accents, spaces and punctuation.
     [[nodiscard]] qsizetype column(const QString &title) const;
 };
 

@@ -83,10 +83,12 @@ public:
     }
 
 private:
-    /// True if m_rightOption is the right answer for the entry at `index` of `server`. With
-    /// `hasTrap`, the logs must also suggest a wrong answer: an entry that can go either way is on
-    /// a majority, an entry that can never be committed is in a longest log, and a safe entry is
-    /// missing from a longer log.
+    /// True if the entry at `index` in the log of `server` suits the question. m_rightOption must
+    /// be the right answer for it. The other conditions depend on m_rightOption:
+    /// - Safe: some server lacks the entry. With `hasTrap`, a server with a longer log lacks it.
+    /// - CanGoEitherWay: the entry is on a majority with `hasTrap`, and on a minority without.
+    /// - NeverCommitted: with `hasTrap`, no other server has a longer log.
+    /// So with `hasTrap`, the logs suggest a wrong answer.
     [[nodiscard]] bool isSuitableEntry(NodeId server, unsigned index, bool hasTrap) const
     {
         const MiniServerState &own = m_cluster[server];

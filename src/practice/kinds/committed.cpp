@@ -15,7 +15,8 @@ public:
     CommittedCase(Dice &dice, Grade grade)
     {
         const bool hasTrap = dice.isTrueWithPercentChance(valueForDifficulty(grade, 0U, 50U, 70U));
-        // Without this minimum, the right answer would usually be a very low index.
+        // The least number of committed entries. Without such a minimum, the right answer would
+        // usually be a very low index.
         const unsigned least = dice.between(1, 4);
         do {
             m_cluster = generateCluster(dice, 5, valueForDifficulty(grade, 2U, 3U, 4U), least);
@@ -76,9 +77,10 @@ private:
         return m_cluster.serversWithEntry(next).size() >= m_cluster.majority();
     }
 
-    /// True if the state suits `grade` and `hasTrap`, and the safe entries are exactly the
-    /// committed ones. The answer is then the same whether the student looks for safe or for
-    /// committed entries.
+    /// True if m_cluster makes a good question for `grade`. Among other conditions, the leader's
+    /// safe entries must be exactly its committed ones. The answer is then the same whether the
+    /// student looks for safe or for committed entries. `hasTrap` says whether the first
+    /// uncommitted entry must be on a majority, or must not be.
     [[nodiscard]] bool isSuitableState(Grade grade, bool hasTrap) const
     {
         const MiniServerState &leader = m_cluster[m_leader];

@@ -8,8 +8,8 @@
 
 namespace flotilla::practice {
 
-/// Builds a short lesson in the scenario language, starting from the state of a MiniCluster. Steps
-/// such as startElection() and propose() both add lines and update cluster().
+/// Builds a short lesson in the scenario language, starting from the state of a MiniCluster. A step
+/// such as startElection() adds lines to the scenario, and also updates cluster().
 ///
 /// Unless the caller adds lines that change these settings, messages take 10 ms, and the timeouts
 /// are so long that no timer expires on its own.
@@ -35,17 +35,18 @@ public:
     }
     /// Starts a lesson page with the text `page`, and highlights the given server, if any.
     void addPage(const QString &page, std::optional<NodeId> highlighted = {});
-    /// Adds a line that drops the messages in flight from `sender`, except those to the servers in
+    /// Makes the scenario drop the messages in flight from `sender` to the servers that are not in
     /// `reached`.
     void addDropMessagesExceptTo(NodeId sender, NodeSet reached);
     /// Adds a line that checks that the server's term and log are those of `state`.
     void addExpectTermAndLog(NodeId server, const MiniServerState &state);
 
-    /// Adds an election in which the RequestVote of `candidate` reaches the servers in `reached`.
-    /// If the candidate wins, its first heartbeats are dropped.
+    /// Adds an election in which the RequestVote of `candidate` reaches the running servers in
+    /// `reached`. If the candidate wins, its first heartbeats are dropped.
     void startElection(NodeId candidate, NodeSet reached);
-    /// Adds an election in which `candidate` reaches all servers. If the candidate loses and its
-    /// term was outdated, a second election follows, so that the result depends on the logs alone.
+    /// Adds an election in which `candidate` reaches all running servers. If the candidate loses
+    /// and its term was outdated, a second election follows. An outdated term therefore does not
+    /// decide the result.
     void addElectionWithRetry(NodeId candidate);
     void propose(NodeId leader);
     void replicate(NodeId leader, NodeSet followers);
@@ -73,8 +74,8 @@ private:
 [[nodiscard]] QString injectAppendEntriesLine(NodeId from, NodeId to, unsigned term, EntryKey prev,
                                               const EntryTerms &entries, unsigned leaderCommit);
 
-/// Plays a generated scenario and returns the final cluster state, without timers and messages in
-/// flight. The scenario must be valid and must play to its end.
+/// Plays a generated scenario and returns the final cluster state, without the messages in flight
+/// and without each ServerView::timer. The scenario must be valid and must play to its end.
 [[nodiscard]] ClusterView viewAfterScenario(const QString &scenario);
 
 } // namespace flotilla::practice

@@ -12,8 +12,9 @@ namespace flotilla::practice {
 
 using situation::idsOf;
 
-/// The seeded random number generator of one question. Do not draw in two arguments of the same
-/// call, because compilers evaluate arguments in different orders.
+/// The seeded random number generator of one question. Do not use it in two arguments of one
+/// function call. Compilers evaluate arguments in different orders, so the same seed could give
+/// different questions.
 class Dice {
 public:
     explicit Dice(std::uint64_t seed) : m_seed(seed) {}

@@ -55,8 +55,9 @@ private:
     };
     using TimeAndServer = std::pair<unsigned, NodeId>;
 
-    /// True if the next event happens at the same time and server as `event`, so that their order
-    /// could matter. Two replies with the same term are exempt.
+    /// True if the next queued event has the time and server in `key`, so that it could be handled
+    /// before or after `event`. The exception is two replies with the same term, for which the
+    /// result is false.
     [[nodiscard]] bool hasAmbiguousOrder(const TimeAndServer &key, const PendingEvent &event) const
     {
         if (m_events.empty() || m_events.begin()->first != key)
@@ -104,8 +105,9 @@ private:
              {RaceEventType::Reply, number, server, voter.term, isGranted});
     }
 
-    /// Counts the vote in `reply`, and makes the candidate the leader once it has a majority.
-    /// Returns false if a second server wins at the same time.
+    /// Handles `reply` at the candidate. A granted vote is counted if the server is still a
+    /// candidate, and a majority makes it the leader. Returns false if a second server wins at the
+    /// same time.
     bool handleVoteReply(unsigned now, const PendingEvent &reply)
     {
         ElectionRace::Election &election = m_race.elections[reply.election];

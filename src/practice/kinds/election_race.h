@@ -12,7 +12,8 @@ struct RaceTiming {
     /// The election timeout of each server, indexed by NodeId::value. Each is at least 150.
     std::vector<unsigned> electionTimeoutsMillis;
     unsigned messageDelayMillis = 0;
-    /// A server whose incoming and outgoing messages take `slowServerDelayMillis` instead of `delay`.
+    /// The server, if any, whose incoming and outgoing messages take `slowServerDelayMillis`
+    /// instead of `messageDelayMillis`.
     std::optional<NodeId> slowServer = {};
     unsigned slowServerDelayMillis = 0;
 };
@@ -36,7 +37,8 @@ struct ElectionRace {
     };
 
     /// The first leader. It is empty if the result could depend on the order of simultaneous
-    /// events, or if no server wins before a timer could expire for the second time.
+    /// events. It is also empty if no server wins before 300 ms, when a timer could expire for the
+    /// second time.
     std::optional<NodeId> winner;
     unsigned wonAtMillis = 0;
     std::vector<Election> elections;
@@ -44,7 +46,8 @@ struct ElectionRace {
 };
 
 /// Starts the election timers of all running servers at time 0, and simulates the elections until a
-/// server becomes the leader.
+/// server becomes the leader. The result is empty if there is no clear winner; see
+/// ElectionRace::winner.
 [[nodiscard]] ElectionRace runElectionRace(const MiniCluster &cluster, const RaceTiming &timing);
 
 } // namespace flotilla::practice

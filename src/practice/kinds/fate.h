@@ -32,12 +32,16 @@ public:
     [[nodiscard]] std::optional<NodeId> electableWithoutEntry() const;
     /// Returns a server that has the entry and can be elected now, if there is one.
     [[nodiscard]] std::optional<NodeId> electableWithEntry() const;
-    /// Returns a safe entry that cannot be in the same log as the examined entry, if one is found.
-    /// The examined entry can then never be committed.
+    /// Looks for a safe entry that conflicts with the examined entry, so that no log can hold both.
+    /// If one is returned, the examined entry can never be committed.
     [[nodiscard]] std::optional<EntryLocation> conflictingSafeEntry() const;
 
     // Each of these returns feedback with a reason, a button label and a scenario named `title`.
-    // The corresponding query above, in the same order, must have returned a value.
+    // Call one only if its query above returns a value:
+    // - explainSafe() needs indexProvingSafety();
+    // - explainCanBeLost() needs electableWithoutEntry();
+    // - explainCanBeCommitted() needs electableWithEntry();
+    // - explainNeverCommitted() needs conflictingSafeEntry().
     [[nodiscard]] Feedback explainSafe(const QString &title) const;
     [[nodiscard]] Feedback explainCanBeLost(const QString &title) const;
     [[nodiscard]] Feedback explainCanBeCommitted(const QString &title) const;

@@ -99,8 +99,8 @@ private:
     unsigned m_rightOption;
     Variable m_lostVariable;
     Loss m_loss;
-    /// The loss of the same variable in another state, where it is unsafe. It is set only if the
-    /// right answer is SafeInThisState.
+    /// Another cluster state, in which losing m_lostVariable does violate safety. It is set only if
+    /// the right answer is SafeInThisState.
     std::optional<Loss> m_unsafeExample;
 };
 

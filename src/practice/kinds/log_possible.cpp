@@ -45,9 +45,9 @@ std::optional<SkippedMajorityEntry> findSkippedMajorityEntry(const MiniCluster &
     return latest;
 }
 
-/// Returns the result of findSkippedMajorityEntry() if it proves that the logs are impossible. That
-/// is the case if the cluster's highest term directly follows the entry's term, because then no
-/// leader of a term in between can have replicated the entry.
+/// Returns the result of findSkippedMajorityEntry() if the cluster's highest term is the entry's
+/// term plus one; otherwise returns nothing. Such a result proves that the logs are impossible.
+/// Figure 8 needs a term between those two, and here there is none.
 std::optional<SkippedMajorityEntry> electionFlawOf(const MiniCluster &cluster)
 {
     const std::optional<SkippedMajorityEntry> skipped = findSkippedMajorityEntry(cluster);
@@ -123,9 +123,9 @@ public:
     }
 
 private:
-    /// Changes the log or the term of a random server in m_shownState, so that the state has the
-    /// flaw that m_rightOption names, if any. For BadElection, all servers also move to a new term.
-    /// Returns false if the random choices do not allow that change.
+    /// Gives m_shownState the flaw that m_rightOption names, if any, by changing the log or the
+    /// term of a random server. For BadElection, all servers also move to a new term. Returns false
+    /// if the random choices do not allow that flaw; m_shownState must then be discarded.
     bool introduceFlaw(Dice &dice, bool lowersTerm)
     {
         m_changedServer = dice.randomServerOf(m_reachableState.all());
@@ -192,8 +192,9 @@ private:
                 .scenario = historyScenario(question)};
     }
 
-    /// Returns feedback whose scenario begins in `start`. In it, the leader in m_leadership sends
-    /// `entries` to the changed server, which does not end up in the state of the question.
+    /// Returns feedback with a scenario that begins in the state `start`. In the scenario,
+    /// m_leadership.leader sends `entries` to m_changedServer. The result shows that this message
+    /// does not produce the impossible state of the question.
     [[nodiscard]] Feedback explainByAppendEntries(const QString &title, const MiniCluster &start,
                                                   EntryKey prev, const EntryTerms &entries) const
     {
@@ -282,7 +283,8 @@ private:
     MiniCluster m_reachableState;
     MiniCluster m_shownState;
     NodeId m_changedServer;
-    /// The leader whose term introduceFlaw() uses for a flaw in the terms or in log matching.
+    /// A randomly chosen former leader. introduceFlaw() uses its term to build a BadTerms or
+    /// BadLogMatching flaw.
     MiniCluster::LeaderOfTerm m_leadership;
 };
 

@@ -29,10 +29,12 @@ NodeSet Loss::votersForLeader(const MiniCluster &cluster)
     });
 }
 
-/// Elects a new leader, and chooses a rival candidate and the voter that will forget its vote.
-/// Returns false if the resulting state does not match m_lossViolatesSafety. The loss is safe if the leader's
-/// other voters are still a majority, because they will not vote for another server in the leader's
-/// term or in an earlier one.
+/// Elects a new leader, and chooses one of its voters to forget the vote. Also chooses a rival
+/// candidate, for which that voter can then vote in the same term. Returns false if there is no
+/// such rival, or if the outcome does not match m_lossViolatesSafety.
+///
+/// The loss is safe if the leader's other voters are still a majority. They will not vote for
+/// another server in the leader's term or in an earlier one.
 bool Loss::generateVoteLoss(Dice &dice)
 {
     m_cluster.crashAndRestart(m_leader);
@@ -53,9 +55,11 @@ bool Loss::generateVoteLoss(Dice &dice)
            && (m_lossViolatesSafety ? votes.size() >= later.majority() : isBlocked);
 }
 
-/// Chooses a rival candidate and the follower that will lose its log. Returns false if the
-/// resulting state does not match m_lossViolatesSafety. The follower must hold exactly the committed entries,
-/// so that the leader's outdated matchIndex for it cannot commit anything more.
+/// Chooses the follower that will lose its log, and a rival candidate. Returns false if the state
+/// is unsuitable, or if the outcome does not match m_lossViolatesSafety.
+///
+/// The follower must hold exactly the committed entries. After the loss, the leader's matchIndex
+/// still counts the follower's lost entries, and this must not commit any further entry.
 bool Loss::generateLogLoss(Dice &dice)
 {
     const unsigned leaderCommitIndex = m_cluster[m_leader].commitIndex;
@@ -156,8 +160,9 @@ Feedback Loss::explainVoteLoss(const QString &title, const QString &firstPage) c
                  votersForLeader(clusterAfterRestart()))});
     feedback.watchButtonLabel = watchElectionLabel(m_rivalCandidate);
     Demo demo(m_cluster, title);
-    // Start the run before turning the rule off. If the rule were turned off during set-up, the
-    // preset vote and term would stay on the disk, and survive the crash.
+    // Start the run before the next line turns off the persistence of the vote or the term. If that
+    // happened during set-up, the preset vote and term would stay on the disk, and survive the
+    // crash.
     demo.addLine("run 1us");
     demo.addLine(m_lostVariable == Variable::VotedFor ? "set %1 rule.persistVote=off"
                                                       : "set %1 rule.persistTerm=off",
@@ -186,8 +191,8 @@ Feedback Loss::explainLogLoss(const QString &title, const QString &firstPage) co
                                 m_rivalCandidate)
              : tr("That is still a majority, which votes for no server without it (§5.4).")});
     feedback.watchButtonLabel = watchElectionLabel(m_rivalCandidate);
-    // Turn the safety monitor off, because it would end the run at once if a committed entry is on
-    // a minority.
+    // Turn the safety checks off. The committed entry may now be on a minority of the servers, and
+    // the checks would then end the run at once.
     Demo demo(later, title, QStringLiteral("invariants=off"));
     demo.addPage(firstPage, m_crashingServer);
     demo.addElectionWithRetry(m_rivalCandidate);
@@ -199,8 +204,9 @@ Feedback Loss::explainLogLoss(const QString &title, const QString &firstPage) co
     return feedback;
 }
 
-/// Adds the steps in which the newly elected rival overwrites the committed `entry`. A server does
-/// not delete entries up to its commitIndex, so the servers that would have to are restarted first.
+/// Adds the steps in which the newly elected m_rivalCandidate overwrites the committed `entry`. A
+/// server with all rules on refuses to delete entries up to its commitIndex. The steps therefore
+/// first restart the servers that would refuse, which resets their commitIndex.
 void Loss::addEntryOverwriteSteps(Demo &demo, EntryKey entry, const QString &reason) const
 {
     const MiniServerState rival = demo.cluster()[m_rivalCandidate];

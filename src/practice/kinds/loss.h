@@ -50,7 +50,8 @@ private:
     MiniCluster m_cluster;
     NodeId m_leader;
     NodeId m_crashingServer;
-    NodeId m_rivalCandidate; ///< The server that starts an election after the loss.
+    /// The server that starts an election after the loss. Unused for a volatile variable.
+    NodeId m_rivalCandidate;
 };
 
 } // namespace flotilla::practice

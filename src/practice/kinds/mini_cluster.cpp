@@ -213,7 +213,8 @@ void replicateToRandomFollowers(MiniCluster &cluster, Dice &dice, NodeId leader,
 }
 
 /// Plays one leader's term at random. The leader may first replicate entries of earlier terms, as
-/// in Figure 8. Then it appends and replicates one or two bursts of new entries.
+/// in Figure 8. Then it appends one or two bursts of new entries, as far as kMostLogEntries allows.
+/// After each burst, it replicates its log to some random followers, possibly to none.
 void simulateLeaderTerm(MiniCluster &cluster, Dice &dice, NodeId leader, unsigned leastCommitted)
 {
     const auto followers = static_cast<unsigned>(cluster.size() - 1);

@@ -43,7 +43,8 @@ struct MiniServerState {
     [[nodiscard]] unsigned commonPrefixLength(const MiniServerState &other) const;
     /// Returns the index of the last entry of term `entryTerm`, or 0 if the log has no such entry.
     [[nodiscard]] unsigned lastIndexOf(unsigned entryTerm) const;
-    /// Adopts `seenTerm` and becomes a follower, if that term is higher than its own (§5.1).
+    /// If `seenTerm` is higher than `term`, adopts it, clears the vote and becomes a follower
+    /// (§5.1).
     void adoptTermIfHigher(unsigned seenTerm);
     /// Deletes conflicting entries and appends the new ones (Figure 2, AppendEntries rules 3 and
     /// 4).
@@ -51,6 +52,7 @@ struct MiniServerState {
 };
 
 /// A simplified Raft cluster, which records the steps that led to its state from empty logs.
+/// Changes made through operator[] are not recorded.
 ///
 /// Each step is a whole exchange, such as an election, so no message is ever in flight. Leaders
 /// append no no-op. This is fast enough to generate thousands of states for one question. Demo
@@ -78,7 +80,7 @@ public:
     [[nodiscard]] std::size_t size() const { return m_servers.size(); }
     [[nodiscard]] std::size_t majority() const { return majorityOf(size()); }
     [[nodiscard]] NodeSet all() const { return NodeSet::first(size()); }
-    /// Returns the servers whose Replica satisfies `condition`.
+    /// Returns the servers whose MiniServerState satisfies `condition`.
     template <typename Condition>
     [[nodiscard]] NodeSet where(const Condition &condition) const
     {
@@ -134,9 +136,9 @@ private:
 [[nodiscard]] std::string commandTextOf(EntryKey entry);
 
 /// Generates a random cluster state in which `leaders` leaders have been elected in succession.
-/// Each leader replicates its log to random followers. The last leader still leads; the others have
-/// crashed and restarted. The first leader commits at least `leastCommitted` entries. No log is
-/// longer than kMostLogEntries.
+/// Each leader replicates its log to some random followers, possibly to none. The last leader still
+/// leads; the others have crashed and restarted. No log is longer than kMostLogEntries. Within that
+/// limit, the first leader commits at least `leastCommitted` entries.
 [[nodiscard]] MiniCluster generateCluster(Dice &dice, unsigned servers, unsigned leaders,
                                           unsigned leastCommitted = 1);
 inline constexpr unsigned kMostLogEntries = 8;

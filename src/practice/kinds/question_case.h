@@ -9,7 +9,7 @@
 namespace flotilla::practice {
 
 /// The Raft situation that one question asks about. Each kind of question derives a class, whose
-/// constructor generates a random situation.
+/// constructor usually generates a random situation.
 class QuestionCase {
 public:
     QuestionCase() = default;
@@ -19,8 +19,8 @@ public:
 
     /// Fills in the texts, the picture, the parts and the right answer of `question`.
     virtual void fillQuestion(Question &question) const = 0;
-    /// Returns the feedback for a complete answer. If the answer is right, judge() replaces the
-    /// verdict.
+    /// Returns the feedback for `answer`, which must be complete. For a right answer, the returned
+    /// verdict is ignored: judge() replaces it with "Right."
     [[nodiscard]] virtual Feedback feedbackFor(const Question &question,
                                                const Answer &answer) const = 0;
     /// Returns a scenario that leads from empty logs to the state in the question, or "" if there

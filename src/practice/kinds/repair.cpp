@@ -175,8 +175,9 @@ private:
 
     [[nodiscard]] QString repairScenario(const Question &question) const
     {
-        // A preset leader starts with nextIndex just after its log. So preset the log without the
-        // new entry, and append that entry in the scenario.
+        // The leader's nextIndex must point at its newest entry. But a scenario's "preset" line
+        // sets nextIndex to just after the end of the log. So preset the log without the newest
+        // entry, and then append that entry.
         MiniCluster elected = m_cluster;
         elected[m_leader].log.pop_back();
         Demo demo(elected, question.title);

@@ -27,8 +27,8 @@ protected:
     [[nodiscard]] bool hasStaleTerm() const { return m_messageTerm < receiverBefore().term; }
 
     [[nodiscard]] virtual MessageBody messageBody() const = 0;
-    /// Adds the facts and the further parts to `question`. Adds the fields of this message type to
-    /// `message`, the JSON description of the message.
+    /// Adds the facts to `question`, and the parts that follow those for the reply and currentTerm.
+    /// Adds the fields of this message type to `message`, the JSON description of the message.
     virtual void fillMessageDetails(Question &question, QJsonObject &message) const = 0;
     /// Explains why the receiver accepts or rejects a message whose term is not stale.
     [[nodiscard]] virtual QString reasonForReply() const = 0;

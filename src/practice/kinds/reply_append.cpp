@@ -188,8 +188,12 @@ private:
                    : Verdict::Appended;
     }
 
-    /// True if the message makes a good question: a single rule decides the reply, and applying a
-    /// wrong rule would give a different log.
+    /// True if the generated AppendEntries makes a good question:
+    /// - It carries entries, and breaks at most one rule.
+    /// - If it is accepted without changing the log, wrongly truncating the log would lose entries.
+    /// - If the question asks for commitIndex, leaderCommit or the receiver's commitIndex is above
+    ///   0.
+    /// - There are at least three different logs to offer as options.
     [[nodiscard]] bool isInstructive() const
     {
         return !m_entries.empty() && (!hasStaleTerm() || receiverBefore().has(m_prevLogEntry))

@@ -131,8 +131,9 @@ private:
                               receiverBefore().votedFor.has_value(), receiverBefore().logEnd()});
     }
 
-    /// True if a single rule decides the reply. Above the easy grade, if that rule is the
-    /// comparison of the logs, their lengths must also suggest the wrong reply.
+    /// True if the generated RequestVote makes a good question. If the vote is refused for a stale
+    /// term or an earlier vote, the candidate's log must be acceptable. Otherwise the logs decide
+    /// the reply. Above the easy grade, their lengths must then suggest the wrong reply.
     [[nodiscard]] bool isInstructive(Grade grade) const
     {
         if (verdict() == Verdict::Granted)

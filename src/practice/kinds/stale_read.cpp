@@ -10,8 +10,9 @@ namespace {
 class StaleReadCase : public QuestionCase {
     Q_DECLARE_TR_FUNCTIONS(StaleReadCase)
 
-    /// The two precautions that §8 requires before a read, as bit flags. The index of each answer
-    /// option is the bit mask of the precautions that the option says are missing.
+    /// The two precautions that §8 requires before a read, as bit flags. The index of an answer
+    /// option is a mask of these flags. For example, option 0 says that no precaution is missing,
+    /// and option 3 that both are.
     enum Precaution : unsigned { ConfirmLeadership = 1, CommitInOwnTerm = 2 };
 
 public:
@@ -144,9 +145,9 @@ private:
         demo.addLine("run until client C1 done within 100ms");
     }
 
-    /// Returns a Demo that plays up to just before the read. In it, followers learn of a commit
-    /// only with the next entry, so the new leader does not know that the last write of x is
-    /// committed until it commits an entry of its own.
+    /// Returns a Demo that plays up to just before the read. In this run, followers learn of a
+    /// commit only when they receive the next entry. So the new leader does not know at first that
+    /// the last write of x is committed. It learns this when it commits an entry of its own.
     [[nodiscard]] Demo demoUpToRead(const QString &title, const QString &options = {}) const
     {
         Demo demo(m_emptyCluster, title, QStringLiteral("read=index ") + options);

@@ -134,9 +134,9 @@ private:
         return hasQuorum(one) || (!hasQuorum(other) && one.size() >= other.size()) ? one : other;
     }
 
-    /// Returns a server whose crash takes the quorum away from bestPartitionSide(). If there is no
-    /// such server, returns the first leader if it is on that side, or else the side's first
-    /// server.
+    /// Returns a server whose crash would leave bestPartitionSide() without a quorum. If there is
+    /// no such server, returns m_firstLeader, provided that it is on that side. Otherwise returns
+    /// the side's first server.
     [[nodiscard]] NodeId mostCriticalServer() const
     {
         const NodeSet group = bestPartitionSide();
@@ -154,8 +154,10 @@ private:
                                                                            : AnotherCrashCanStop;
     }
 
-    /// True if a shortcut gives the wrong answer: just counting the running servers, or just
-    /// checking whether the first leader is in bestPartitionSide().
+    /// True if a careless student is likely to answer wrongly. For CannotCommit and
+    /// AnotherCrashCanStop, simply counting servers makes the cluster look healthier than it is.
+    /// For SurvivesAnotherCrash, the leader of term 1 has crashed or is cut off, which makes the
+    /// cluster look worse.
     [[nodiscard]] bool isMisleading() const
     {
         const NodeSet counted = isJoint() ? bestPartitionSide() : all() - m_crashedServers;
