@@ -137,9 +137,9 @@ Result<Done> Cluster::useFiles(std::shared_ptr<DataFolder> files, bool mayBeEdit
     return done;
 }
 
-/// Prepares the folder's databases for being rewritten. Preserves those that other programs have
-/// changed, moves the files of lost servers aside, and deletes the files of servers that this
-/// branch does not have.
+/// Prepares the folder's databases for being rewritten. A database that another program has changed
+/// is preserved under a new name. So is the file of a server that is marked as lost. The files of
+/// servers that the current branch does not have are discarded.
 Result<Done> Cluster::makeRoom(bool mayBeEdited)
 {
     const RunDirectory &directory = folder()->directory();
@@ -167,9 +167,9 @@ Result<Done> Cluster::makeRoom(bool mayBeEdited)
     return keepIfChanged(ledgerFile(), *change);
 }
 
-/// Prepares the closed file of the server `id` for being rewritten. Discards the file if `isWiped`,
-/// and otherwise preserves any changes by other programs. With `isComplete`, missing rows at the
-/// end of the file count as such a change.
+/// Prepares the closed file of the server `id` for being rewritten. Discards the file if `isWiped`.
+/// Otherwise, if another program has changed the file, preserves it under a new name. `isComplete`
+/// says that the file should have all its rows, so missing rows at its end also count as a change.
 Result<Done> Cluster::makeRoomFor(NodeId id, bool isWiped, bool isComplete)
 {
     const QString file = folder()->directory().serverFile(names(), id);
@@ -262,7 +262,8 @@ Result<Done> Cluster::mendFolder()
 }
 
 /// Checks the file of each server that is up, and rewrites the file if another program has changed
-/// it. A crashed server is skipped: its file is its only state, and is checked at the restart.
+/// it. A crashed server is skipped, because it has no state in memory to write. Its file is checked
+/// when it restarts.
 Result<Done> Cluster::mendServerFiles()
 {
     for (const NodeId id : names().serverIds())
@@ -297,8 +298,9 @@ Result<Done> Cluster::beginLedger()
     return rewriteLedger();
 }
 
-/// Returns sentences about the entries of a resumed run that its ledger lacks: how many rows cannot
-/// be restored, and whether the next leader adds the others. Returns "" if there is nothing to say.
+/// Returns sentences for the user about rows that are missing from the ledger of a resumed run.
+/// They say how many rows cannot be restored, and whether the next leader will add the remaining
+/// ones. Returns "" if there is nothing to say.
 QString Cluster::lackingRowsWords() const
 {
     const auto lackingBefore = [this](Index end) {
@@ -307,7 +309,8 @@ QString Cluster::lackingRowsWords() const
             count += ledger().has(at) ? 0U : 1U;
         return count;
     };
-    // For each server that is up: the number of rows that stay missing if it becomes the leader.
+    // A new leader adds missing ledger rows from its log, but cannot add those that its snapshot
+    // has replaced. `missing` has the number of such rows for each server that is up.
     std::vector<std::uint32_t> missing;
     Index last;
     for (const ServerView &each : servers())
@@ -334,8 +337,9 @@ QString Cluster::missingRowsWords(const QString &count)
                  .arg(count);
 }
 
-/// Preserves `file` if another program has changed it. A missing file counts as deleted only if its
-/// WrittenMark shows that a row was saved, since otherwise the file may never have existed.
+/// Preserves `file` under a new name if `change` says that another program has changed it. A
+/// missing file whose WrittenMark is absent or 0 is ignored, because the file may never have
+/// existed.
 Result<Done> Cluster::keepIfChanged(const QString &file, FileChange change)
 {
     const bool isNew = change == FileChange::Deleted && WrittenMark(file).read() == 0U;

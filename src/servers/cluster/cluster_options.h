@@ -37,22 +37,24 @@ struct ClusterOptions {
     bool simulated = !kHasRealServers;
     Durability durability = Durability::Full;
     bool stores = true; ///< If false, the cluster starts without files, as in benchmarks.
-    bool oracle = true; ///< If true, every turn is compared with the reference simulation.
+    bool oracle = true; ///< If true, the run is compared with the reference simulation.
     /// If true, the run's history is kept, so that the user can go back in time.
     bool timeline = true;
-    /// If true, an endpoint waits for the bytes of exactly the message that it is asked to handle.
-    /// Only the test that shows why this is necessary turns it off.
+    /// If true, an endpoint that is asked to handle a message first waits until that message has
+    /// arrived on its socket. This keeps the run deterministic. Only a test of determinism turns it
+    /// off.
     bool waitsForBytes = true;
     /// Whether frames carry checksums. Only the benchmark that measures their cost omits them.
     Checksums checksums = Checksums::Made;
-    /// A number that is sent in every frame. Each branch of a run has its own epoch.
+    /// A number that the endpoints send in their frames. It is raised when the servers are started
+    /// from a checkpoint, as for a branch switch.
     std::uint32_t epoch = 1;
     /// How long to wait for a thread's answer. After that the thread counts as stuck, and the run
     /// ends with an error.
     std::chrono::milliseconds patience = std::chrono::minutes(1);
     Grant grant = Grant::Window;
-    /// True for an interactive run in the window. The run then continues in memory if its files
-    /// fail, and an Observation is recorded for each event.
+    /// True for an interactive run, as in Flotilla's main window. The run then continues in memory
+    /// if its files cannot be written, and an Observation is recorded for each event.
     bool isWatched = false;
     /// The DataFolder for `dataFolder`, if the caller has already opened it; otherwise null.
     std::shared_ptr<DataFolder> openFolder = {};

@@ -125,9 +125,10 @@ void FolderHistory::noteOtherHistory(const QString &folder)
                .arg(QDir::toNativeSeparators(folder));
 }
 
-/// Chooses between the current and the pending journal after the program ended with a write
-/// pending, as during a branch switch. The ledger decides, because a switch rewrites it in one
-/// transaction: the pending journal wins if it matches the ledger and the current journal does not.
+/// Recovers a folder in which the pending file was left behind, as after a kill during a branch
+/// switch. The pending file may hold the journal of the new branch. It replaces the current journal
+/// if it matches the ledger and the current journal does not. The ledger can decide this, because a
+/// switch rewrites the ledger in one transaction.
 Result<Done> FolderHistory::recoverBranchSwitch()
 {
     const std::vector<LedgerRow> held = intactLedgerRows();
@@ -153,9 +154,10 @@ Result<Done> FolderHistory::recoverBranchSwitch()
     return containsAllRows(m_stateToWrite->state.ledger, held) ? Done{} : backUpStoredRun();
 }
 
-/// Converts a folder of an earlier version to the current layout, in which the databases are in the
-/// run's directory. In those versions the window wrote to a branch folder, while the command line
-/// wrote to the directory itself. If the program is killed halfway, the conversion can be repeated.
+/// Converts a data folder of an earlier Flotilla version, so that the databases are directly in the
+/// run's directory. In earlier versions the GUI wrote them to a subfolder (a branch folder), while
+/// the command line wrote them to the directory itself. If the program is killed halfway, the
+/// conversion can be repeated.
 Result<Done> FolderHistory::migrateBranchFolders()
 {
     const RunDirectory live(directory().latestServerFolder());

@@ -27,21 +27,24 @@ public:
     /// True if settleFiles() has work to do: `directory` has a pending file
     /// (RunDirectory::pendingFile()) or branch folders of an earlier version.
     [[nodiscard]] static bool isUnsettled(const RunDirectory &directory);
-    /// Advances `state`, without further actions, until its ledger contains all the given rows, and
-    /// returns the result. This is needed because a journal lacks the last moments before the
-    /// program was killed. Returns nothing if the rows belong to another history.
+    /// Runs the simulation from `state`, without further actions, until its ledger contains all
+    /// `rows`, and returns the new state. This is needed because the journal of a killed program
+    /// may end before its ledger does. Returns nothing if the simulation fails or does not produce
+    /// these rows.
     [[nodiscard]] static std::optional<EngineCheckpoint>
     advanceToIncludeRows(const EngineCheckpoint &state, const std::vector<LedgerRow> &rows);
 
     /// Prepares the folder for a run that replays the journal and continues from its end.
     [[nodiscard]] Result<Done> prepareForReplay();
-    /// Prepares the folder for a run that starts from the servers' files. If these files may differ
-    /// from the journal, rewrites them with the state at the journal's end.
+    /// Prepares the folder for a run that starts from the servers' files. If a pending file shows
+    /// that these files may differ from the journal, rewrites them with the state at the journal's
+    /// end. They stay as they are if the journal cannot be replayed.
     [[nodiscard]] Result<Done> settleFiles();
     /// Copies the stored run to a new folder earlier-N before another run replaces it, and adds a
     /// note for the user.
     [[nodiscard]] Result<Done> backUpStoredRun();
-    /// Returns the rows of leader_logs.db whose checksums are valid.
+    /// Returns the rows of leader_logs.db whose checksums are valid. Returns no rows if the file
+    /// belongs to another cluster.
     [[nodiscard]] std::vector<LedgerRow> intactLedgerRows() const;
     /// Returns the messages for the user that the other functions have collected.
     [[nodiscard]] const QStringList &notes() const { return m_notesForUser; }
@@ -55,8 +58,8 @@ private:
     void noteOtherHistory(const QString &folder);
 
     std::shared_ptr<DataFolder> m_folder;
-    /// The state at the end of the journal, which still has to be written to the databases. Empty
-    /// if no write is pending, or if the journal cannot be replayed.
+    /// The state at the end of the journal, which settleFiles() writes to the databases. Empty if
+    /// there was no pending file, or if the journal cannot be replayed.
     std::optional<EngineCheckpoint> m_stateToWrite;
     QStringList m_notesForUser;
 };

@@ -63,8 +63,7 @@ void LiveCluster::noteStart()
     for (const act::Disk &disk : folder->disks())
         (void)engine().act(disk); // If the cluster is broken, the next request reports that.
     storeRunMetadata();
-    // The call is queued, because the code that starts a run connects to the signals only
-    // afterwards.
+    // Queue the call, so that reportFolderFindings() emits its signals after the start is complete.
     if (!folder->lost().empty() || !folder->notes().isEmpty())
         QMetaObject::invokeMethod(this, &LiveCluster::reportFolderFindings, Qt::QueuedConnection);
 }

@@ -22,7 +22,7 @@ class DataFolder;
 /// and checkpoints for going back in time and for branching. Subclasses differ in where the servers
 /// handle their events.
 ///
-/// It is created, used and destroyed in the session's thread.
+/// It is created, used and destroyed in one thread, usually the session's.
 class LiveCluster : public QObject {
     Q_OBJECT
 
@@ -41,9 +41,9 @@ public:
     /// Fails if the run has no checkpoints.
     [[nodiscard]] Result<EngineCheckpoint> checkpointAt(const RunPlace &place);
     [[nodiscard]] const Checkpoints &checkpoints() const { return m_checkpoints; }
-    /// Returns the folder of the run's files, or "" if the run has no folder.
+    /// Returns the path of the data folder, or "" while this cluster uses none.
     [[nodiscard]] QString dataFolder() const;
-    /// Returns the path of leader_logs.db, or "" if the run has no such file.
+    /// Returns the path of leader_logs.db, or "" while this cluster uses no such file.
     [[nodiscard]] virtual QString ledgerFile() const { return {}; }
     [[nodiscard]] virtual DeterminismReport determinism() const { return {}; }
     /// Returns a warning about a connection whose send queue is growing because the receiver reads
@@ -59,16 +59,20 @@ Q_SIGNALS:
     /// Emitted after an action was applied. That action is then the last item of
     /// Engine::recording().
     void actionRecorded();
-    /// Emitted when `server` cannot write its file. The engine treats the server as crashed.
+    /// Emitted when `server` has failed to save, and the engine has crashed it for that reason.
+    /// With ClusterOptions::isWatched, a failed save makes the run continue in memory instead, and
+    /// this signal is not emitted.
     void saveFailureMet(const QString &server, const QString &why);
-    /// Emitted when a server that could not write its file has been restarted successfully.
+    /// Emitted when restartWhoCanSave() has restarted `server` successfully.
     void saveFailureMended(const QString &server);
-    /// Emitted when a run is resumed and a server's file cannot be read. The server stays down.
+    /// Emitted after a run was resumed, for each server whose file is missing or unusable. That
+    /// server begins the run as crashed.
     void memoryLost(flotilla::NodeId server, const QString &why);
     /// Emitted with a message for the user about the data folder, for example when a changed file
     /// was rewritten or the disk options cannot be stored.
     void folderNoteRaised(const QString &what);
-    /// Emitted when pressure() changes.
+    /// Emitted when a connection reports that its send queue has grown or shrunk, so pressure() may
+    /// have changed.
     void pressed();
     /// Emitted when an unauthenticated connection to a server was refused, at most once per second.
     void strangerMet(flotilla::NodeId server, const QString &why);
@@ -80,16 +84,18 @@ protected:
     /// state of the servers into `setup`.
     [[nodiscard]] static Result<std::shared_ptr<DataFolder>>
     openFolder(const ClusterOptions &options, RunSetup &setup);
-    /// Returns the data folder, or nullptr if the run writes nothing to disk.
+    /// Returns the data folder, or nullptr while this cluster uses none.
     [[nodiscard]] DataFolder *folder() const { return m_folder.get(); }
     void setFolder(std::shared_ptr<DataFolder> folder) { m_folder = std::move(folder); }
-    /// Writes the list of servers and the disk options to the data folder, if there is one.
+    /// Writes the list of servers and the disk options to the data folder. Does nothing if there is
+    /// no folder, or only a temporary one.
     void storeRunMetadata();
     void addCheckpoint(EngineCheckpoint checkpoint);
     /// Discards all checkpoints, so that checkpointAt() fails.
     void forgetCheckpoints() { m_checkpoints = {}; }
-    /// Restores the disk options of a resumed run by applying them as actions, and writes the run's
-    /// metadata. Subclasses call this after a new engine has started.
+    /// Restores the disk options of a resumed run by applying them as actions, and calls
+    /// storeRunMetadata(). Does nothing without a data folder. Subclasses call this after a new
+    /// engine has started.
     void noteStart();
     /// Emits actionRecorded(), and updates the stored disk options or list of servers if `action`
     /// has changed them. Subclasses call this after each action.

@@ -9,9 +9,9 @@
 
 namespace flotilla {
 
-/// A LiveCluster that runs the reference simulation. All servers handle their events in the
-/// session's thread, without sockets or databases. The data folder holds only files about the run
-/// as a whole, such as the journal.
+/// A LiveCluster that runs the reference simulation. All servers handle their events in one thread,
+/// without sockets or databases. The data folder is used for files about the run as a whole, such
+/// as the journal.
 class SimulatedCluster final : public LiveCluster, public PureEngine {
 public:
     static Result<std::unique_ptr<SimulatedCluster>> make(RunSetup setup,

@@ -19,8 +19,8 @@ namespace flotilla {
 
 namespace {
 
-/// The names of the files and folders in a run's directory. resources/docs/data-folder.md describes
-/// them.
+/// The names of the files and folders in a run's directory. The manual describes most of them, in
+/// resources/docs/data-folder.md.
 namespace stored_name {
 constexpr QLatin1StringView kLock("flotilla.lock");
 constexpr QLatin1StringView kRunIni("run.ini");
@@ -63,10 +63,10 @@ int placeholderNumberIn(const QString &name, QLatin1StringView pattern)
 
 /// True if `file` is the database of `server`, and not a copy or an unrelated file with that name.
 ///
-/// A server in the member list `list` always counts. The list may lack the newest server, so an
-/// unlisted file counts if it has a -mark file and names the right owner. Without a list, the owner
-/// stored in the file decides. If that owner cannot be read either, an empty file or a -mark file
-/// is enough.
+/// A server in the member list `list` always counts. The list may lack the newest server. So an
+/// unlisted file counts if it has a -mark file, and stores this server and the list's cluster as
+/// its owner. Without a list, the stored owner alone decides. If the owner cannot be read either,
+/// an empty file or a -mark file is enough. An unlisted name with a space never counts.
 bool isDatabaseOf(const std::string &server, const QString &file,
                   const std::optional<MemberList> &list)
 {
@@ -96,8 +96,8 @@ QString unusedSetAsideName(const QString &database)
     }
 }
 
-/// Returns the existing files of `databases`, including their companion files, and the servers.txt
-/// and disks.txt of `folder`.
+/// Returns the existing files of `databases`, including their companion files except -shm, and the
+/// servers.txt and disks.txt of `folder`.
 QFileInfoList filesToCopy(const RunDirectory &folder, const QStringList &databases)
 {
     QFileInfoList files{QFileInfo(QDir(folder.path()), stored_name::kMemberList),
@@ -192,7 +192,9 @@ QString RunDirectory::serverFile(const Names &names, NodeId server) const
     const QString hash = QString::number(static_cast<std::uint32_t>(hashOf(own)), 16);
     // The result cannot collide with another server's file, because no server name contains a ~.
     const QString distinct = stored_name::kServer.arg(name + u'~' + hash);
-    // Existing files take precedence, since a resumed run may name its servers in another order.
+    // Among names that differ only in letter case, the first server gets the file name without a
+    // hash. But a server keeps a file that already exists, because a resumed run may list its
+    // servers in another order.
     const QStringList existing = QDir(m_path).entryList(QDir::Files);
     const bool isFirst = similar - all.begin() > server.value;
     return filePath(
@@ -236,10 +238,12 @@ QString RunDirectory::lockedDatabase() const
 
 QStringList RunDirectory::branchFolders() const
 {
+    // Branch folders came only from the GUI, which would have left run.ini or a journal here.
     if (!lastPlayed().isValid() && !QFileInfo::exists(journalFile()))
-        return {}; // Only the window created branch folders, and it never ran here.
-    // A branch folder has databases, unless the servers were simulated. Unlike a user's copy of a
-    // run, it has no run.ini.
+        return {};
+    // A subfolder branch-N is a branch folder if it has servers' databases or a member list. With
+    // simulated servers it has neither, so it also counts if it holds no foreign files. A subfolder
+    // with a run.ini is a user's copy of a run, and does not count.
     const auto isBranchFolder = [this](const QString &name) {
         const RunDirectory branch(filePath(name));
         return numberOfBranchFolder(name) > 0 && !branch.lastPlayed().isValid()
@@ -267,15 +271,17 @@ Result<QString> RunDirectory::moveBranchFolders(const QString &earlier) const
     return to.path();
 }
 
-/// Picks the newest branch folder that run.ini names or in which all servers were started. run.ini
-/// alone is not reliable: the folder that it names may be outdated, deleted or from another run.
+/// Picks the newest branch folder that qualifies, or else this directory. A folder qualifies if its
+/// servers were started, or if run.ini names it. The name in run.ini is not enough on its own,
+/// because it may be outdated, or refer to a deleted folder or to another run.
 QString RunDirectory::latestServerFolder() const
 {
     const QString noted = QSettings(filePath(stored_name::kRunIni), QSettings::IniFormat)
                               .value(run_ini::kBranchFolderKey)
                               .toString();
-    // The member list and the ledger are both written after the servers have started. The oldest
-    // versions wrote no member list.
+    // A member list or a non-empty ledger shows that the servers were started, because both are
+    // written afterwards. The ledger is checked too, because the oldest versions of Flotilla wrote
+    // no member list.
     const auto wasStarted = [](const RunDirectory &branch) {
         return branch.memberList() || QFileInfo(branch.ledgerFile()).size() > 0;
     };
@@ -293,8 +299,9 @@ std::optional<PastRun> RunDirectory::describe() const
     auto stored = findSetup(live, ini.value(run_ini::kSetup).toString());
     if (!stored)
         return std::nullopt;
-    // A run with committed entries was played, even if its end time is lost. A damaged -mark file
-    // of the ledger also counts as a sign of commits.
+    // An end time of 0 would mean that the run was never played. So if the ledger's -mark file
+    // shows commits, the end time is at least 1 µs, even if the stored time is lost. A damaged
+    // -mark file also counts as a sign of commits.
     const bool hasCommitted = WrittenMark(live.ledgerFile()).read().value_or(1) > 0;
     const QDateTime played = lastPlayed();
     return PastRun{m_path,
@@ -375,8 +382,9 @@ QStringList RunDirectory::recordFileNames() const
                                                 WrittenMark(stored_name::kJournal).fileName(),
                                                 stored_name::kRunIni, stored_name::kBranchesIni},
                                                QDir::Files);
+    // A left-N.flotilla without a journal's end time may be a user's scenario, and is skipped.
     for (const auto &[id, file] : branchJournals())
-        if (endOfJournalFile(file)) // Otherwise the file is a user's scenario with such a name.
+        if (endOfJournalFile(file))
             names << QFileInfo(file).fileName();
     return names;
 }
@@ -423,8 +431,8 @@ std::optional<RunSetup> RunDirectory::setupIfNothingHappened() const
     auto journal = readJournal();
     if (!journal || journal->run.end.turnsFirst > 0)
         return std::nullopt;
-    // A journal stores the initial network and disk options as actions, so these actions do not
-    // count.
+    // A journal stores the initial network and disk options as actions. So actions of these two
+    // kinds do not show that anything has happened in the run.
     const Recording &actions = journal->run.actions;
     for (std::size_t i = 0; i < actions.size(); ++i)
         if (!std::holds_alternative<act::Net>(actions[i].action)
@@ -490,7 +498,9 @@ Result<Done> RunDirectory::copyServerFilesFrom(const RunDirectory &from) const
             return fileError(
                 QStringLiteral("%1 cannot be replaced; close the program that has it open")
                     .arg(file));
-    for (const QString &file : from.serverFiles()) // A user's file may already have that name.
+    // Move aside any file here that has the name of a database to be copied. It may be a user's
+    // file.
+    for (const QString &file : from.serverFiles())
         if (const auto aside = moveDatabaseAside(filePath(QFileInfo(file).fileName())); !aside)
             return aside.error();
     return copyFilesInto(QDir(m_path), filesToCopy(from, from.serverFiles()));

@@ -28,7 +28,9 @@ namespace flotilla {
 /// databases.
 struct StoredSetup {
     RunSetup setup;
-    bool isGuess = false; ///< True if some servers are known only from the names of their files.
+    /// True if a server has a file, but is missing from the recorded setup, or if there is no such
+    /// setup. That setup comes from run.ini or the journal.
+    bool isGuess = false;
 };
 
 /// The description of a stored run, for listing and opening it.
@@ -42,14 +44,15 @@ struct PastRun {
     bool guessesServers;
     Instant end;   ///< The virtual time that the run has reached; 0 if it was never played.
     QString title; ///< Empty if the run has no title.
-    /// When run.ini was last written; invalid if the window has never opened the run.
+    /// When run.ini was last written. Invalid if there is no run.ini, as for a run that the GUI has
+    /// never opened.
     QDateTime lastPlayed;
     std::vector<RunBookmark> bookmarks;
 };
 
 /// The view settings that the window restores when it reopens a run.
 struct StoredView {
-    /// The playback speed; empty if the user has not chosen a speed.
+    /// The playback speed; empty if no speed is stored.
     std::optional<double> speed = {};
     /// The positions of the servers and clients that the user has dragged; see LayoutWishes::moved.
     std::vector<std::pair<NodeId, QPointF>> moved = {};
@@ -60,12 +63,12 @@ struct JournalledRun {
     RunRecord run;
     /// True if the last block of the file was incomplete, and was ignored.
     bool endIsMissing = false;
-    /// True if the journal was written before the latest corrections to Flotilla's Raft, so a
-    /// replay may differ.
+    /// True if the journal is of an older revision of Flotilla's Raft than kRaftRevision. A replay
+    /// may then differ from the recorded run.
     bool isOfEarlierRaft = false;
 };
 
-/// The directory of a stored run. This class knows the names of all files in the directory, and
+/// The directory of a stored run. This class knows the names of the files in the directory, and
 /// reads and writes the small files. It holds only a path; DataFolder locks the directory while a
 /// run uses it.
 ///
@@ -112,15 +115,18 @@ public:
 
     /// Returns the content of servers.txt; empty if it is missing or damaged.
     [[nodiscard]] std::optional<MemberList> memberList() const;
-    /// Replaces servers.txt. A failure is ignored, since each server's file has a copy.
+    /// Replaces servers.txt. A failure is ignored, because the list has other sources, such as the
+    /// copies in the servers' files.
     void setMemberList(const MemberList &list) const;
 
-    /// Replaces branches.ini. Then deletes the left-N.flotilla journals of deleted branches and of
-    /// the branch that is now current. If branches.ini cannot be written, returns the error and
-    /// deletes nothing.
+    /// Replaces branches.ini, but does not create it for a single branch. Then deletes or renames
+    /// the left-N.flotilla journals of deleted branches and of the branch that is now current. If
+    /// branches.ini cannot be written, returns the error and keeps the journals.
     [[nodiscard]] std::optional<Error> setBranches(const Branches &branches) const;
-    /// Recovers from a kill during a branch switch. If the journal of the branch that was being
-    /// left differs from the current journal, gives it a new branch number, so that it is kept.
+    /// Keeps the branch that was being left when a kill interrupted a branch switch. branches.ini
+    /// still calls that branch N current, although its journal was already saved as
+    /// left-N.flotilla. If that file differs from the current journal, it is renamed to an unused
+    /// branch number.
     void preserveOutgoingBranch() const;
     /// Returns the names of the branch folders, oldest first.
     [[nodiscard]] QStringList branchFolders() const;
@@ -168,16 +174,18 @@ public:
     [[nodiscard]] QString lockFile() const { return filePath(lockName()); }
     /// Returns the path of the current branch's journal.
     [[nodiscard]] QString journalFile() const;
-    /// Returns the path of a marker file that exists while the databases may differ from the
-    /// journal. During a branch switch, the file holds the journal of the new branch.
+    /// Returns the path of a marker file. If it exists, the databases may differ from the journal.
+    /// During a branch switch, the file holds the journal of the new branch.
     [[nodiscard]] QString pendingFile() const;
-    /// Returns the path of a branch's journal while another branch is the current one.
+    /// Returns the path left-N.flotilla, which holds the journal of `branch` while that branch is
+    /// not the current one.
     [[nodiscard]] QString journalFile(int branch) const;
-    /// Returns the path of a server's database. If several server names differ only in letter case,
-    /// all except the first get a suffix, because many file systems ignore case.
+    /// Returns the path of a server's database. Many file systems ignore letter case. So if server
+    /// names differ only in case, one server gets the plain file name, and the others get a suffix.
     [[nodiscard]] QString serverFile(const Names &names, NodeId server) const;
     /// Returns the names of the servers that have a database here, or the -mark or -wal file of a
-    /// lost database. A user's copy or an unrelated file with a matching name does not count.
+    /// lost database. A user's copy or an unrelated file does not usually count, unless servers.txt
+    /// lists a server of that name.
     [[nodiscard]] std::vector<std::string> serversWithFiles() const;
 
 private:
@@ -189,8 +197,9 @@ private:
                                                       const std::function<void(QSettings &)> &edit);
     [[nodiscard]] std::map<int, QString> branchJournals() const;
     [[nodiscard]] QStringList recordFileNames() const;
-    /// Returns the recorded setup if nothing has happened in the run: no time has passed, and there
-    /// are no branches, no bookmarks, and no actions except network and disk settings. Otherwise
+    /// Returns the journal's setup if nothing has happened in the run. That means that no time has
+    /// passed, no event was handled, and there are no other branches and no bookmarks. Network and
+    /// disk settings are the only actions allowed. Otherwise, or if the journal cannot be read,
     /// returns nothing.
     [[nodiscard]] std::optional<RunSetup> setupIfNothingHappened() const;
     [[nodiscard]] QDir makeEarlierFolder() const;

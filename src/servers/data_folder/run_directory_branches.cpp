@@ -23,8 +23,9 @@ constexpr QLatin1StringView kIsUndo("isUndo");
 constexpr QLatin1StringView kParting("parting");
 } // namespace branches_ini
 
-/// Returns the time of the first action in `branch` that differs from the actions in `current`.
-/// Returns 0 if there is no such action.
+/// Returns the time of the first action in `branch` that does not match the action at the same
+/// position in `current`. Actions are compared by their kind and when they happened, and not by
+/// their arguments. Returns 0 if all actions of `branch` match.
 Instant firstDivergingActionTime(const Recording &branch, const Recording &current)
 {
     std::size_t same = 0;
@@ -35,8 +36,8 @@ Instant firstDivergingActionTime(const Recording &branch, const Recording &curre
     return same < branch.size() ? branch[same].at : Instant{};
 }
 
-/// Adds to `past` the branches that have a journal but are missing from branches.ini. They become
-/// children of the current branch.
+/// Adds to `past` the branches that have a readable journal in `journals`, but are missing from
+/// branches.ini. The current branch becomes their parent branch.
 void addUnlistedBranches(const RunDirectory &directory, const std::map<int, QString> &journals,
                          PastBranches &past)
 {
@@ -75,8 +76,9 @@ std::set<int> branchesListedIn(QSettings &ini)
     return ids;
 }
 
-/// Deletes a branch's journal if branches.ini listed the branch and the file is intact. Any other
-/// file of that name is renamed instead, because it may be a user's file.
+/// Deletes the branch journal `file` if it is intact and `isListed` is true, which says that the
+/// run is known to have had this branch. Otherwise renames the file, because it may be a user's
+/// file.
 void discardBranchJournal(const QString &file, bool isListed)
 {
     if (!QFile::exists(file))
@@ -134,7 +136,8 @@ PastBranches RunDirectory::readBranches() const
     PastBranches past;
     QSettings ini(branchesFile(), QSettings::IniFormat);
     past.facts.current = ini.value(branches_ini::kCurrent, 1).toInt();
-    // Maps each unreadable branch to its parent, which adopts the unreadable branch's children.
+    // A branch whose journal is unreadable is skipped. This maps its id to the id of its parent
+    // branch, which becomes the parent of the skipped branch's children.
     std::map<int, int> parentOfUnreadable;
     const int count = ini.beginReadArray(branches_ini::kBranches);
     for (int i = 0; i < count; ++i) {

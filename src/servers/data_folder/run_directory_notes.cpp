@@ -95,7 +95,8 @@ std::vector<RunBookmark> RunDirectory::bookmarks() const
     std::vector<RunBookmark> all;
     const int count = ini.beginReadArray(run_notes::kBookmarks);
     // If the run has several branches, a bookmark without a stored branch may belong to any of
-    // them, so its caption may not fit the current branch.
+    // them. Its caption may not fit the current branch. So by default, such a bookmark is shown
+    // only as a flag on the timeline.
     const bool isBranchUnknown = count > 0 && !branchJournals().empty();
     for (int i = 0; i < count; ++i) {
         ini.setArrayIndex(i);

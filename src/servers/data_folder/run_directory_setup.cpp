@@ -106,7 +106,8 @@ std::optional<StoredSetup> RunDirectory::findSetup(const RunDirectory &files,
         members = MemberList::of({}, setup->names(), setup->voters).servers;
     for (const MemberList::Member &member : withFiles)
         if (!serverNamed(members, member.name))
-            // This server was created during the run, so it is not an initial voter.
+            // A server that has a file but is not listed was probably created during the run. So it
+            // is added as a non-voter.
             members.push_back({member.name, false});
     if (members.empty() || members.size() > kMaxServers)
         return std::nullopt;

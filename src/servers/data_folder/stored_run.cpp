@@ -43,7 +43,8 @@ QString mostFrequentCluster(const QStringList &clusters)
 }
 
 /// Returns the latest member list of `cluster`, choosing among `list` and the copies in `stores`. A
-/// member list only grows, so the longest is the latest.
+/// run only adds servers to its list, so the longest list is the latest. Returns nothing if no list
+/// belongs to `cluster`.
 std::optional<MemberList> longestMemberList(std::optional<MemberList> list,
                                             const OpenedStores &stores, const QString &cluster)
 {
@@ -57,8 +58,8 @@ std::optional<MemberList> longestMemberList(std::optional<MemberList> list,
     return list;
 }
 
-/// Returns `state` without the log entries that its snapshot covers. A journal's setup can only
-/// express entries that follow the snapshot.
+/// Returns `state` without the log entries that its snapshot covers. The state becomes part of the
+/// run's setup, and a journal cannot store such entries in a setup.
 PersistentState trimmedToSnapshot(PersistentState state)
 {
     if (Log &log = state.log; log.snapshot())
@@ -127,9 +128,10 @@ private:
         return mostFrequentCluster(clusters);
     }
 
-    /// Fails unless the setup names exactly the stored run's servers. A folder of an earlier
-    /// version has no member list. There the setup must name every server that has a file, but may
-    /// name more servers, whose files may be lost.
+    /// Fails if the setup's servers do not match those of the stored run. With a member list, the
+    /// setup must name exactly the servers that are listed or have a file. Without one, as in a
+    /// folder of an earlier version, it must name every server that has a file, and there must be
+    /// at least one. It may then name further servers, whose files may be lost.
     [[nodiscard]] Result<Done> checkServerNames() const
     {
         std::vector<std::string> known = m_folder.serversWithFiles();
@@ -196,8 +198,9 @@ private:
         return named;
     }
 
-    /// Adds a note that lists the voters, if they are uncertain or differ from what the caller
-    /// expected. `named` holds the voters of the caller's setup.
+    /// Adds a note for the user that lists the current voters, in two cases. Either the member list
+    /// is missing and the voters are uncertain, or `named` matches neither the current nor the
+    /// initial voters. `named` holds the voters that the caller's setup asked for.
     void noteUnexpectedVoters(NodeSet named)
     {
         const NodeSet voters = activeConfigurationOf(serverWithNewestLog()).allVoters();
@@ -210,10 +213,10 @@ private:
                 << QStringLiteral("the run continues with its own voters: %1").arg(namesOf(voters));
     }
 
-    /// Restores votes that an earlier version may have failed to save. That version wrote no member
-    /// list into a server's file, and did not save a vote for a server that was created later. If
-    /// such a server may have been a candidate in the file's term, the vote counts as given to that
-    /// server.
+    /// Restores votes that an earlier version of Flotilla may have lost. That version did not save
+    /// a vote for a server that was created after the voter. Its files are recognized by having no
+    /// member list. If such a file has no vote, and a newer server may have been a candidate in the
+    /// file's term, the vote counts as given to that newer server.
     void addMissingVotes()
     {
         std::vector<ServerSetup> &servers = m_run.setup.servers;
@@ -300,7 +303,7 @@ private:
     }
 
     /// Reads the intact rows of the ledger. A missing or changed ledger is not an error, because
-    /// the servers' logs also have the committed entries.
+    /// the servers' logs and snapshots also cover the committed entries.
     [[nodiscard]] Result<Done> readLedger()
     {
         const auto change = LedgerFile::changeOf(m_folder.ledgerFile(), m_run.cluster);
@@ -313,9 +316,9 @@ private:
         return Done{};
     }
 
-    /// Drops ledger rows that may come from another run. Such rows can have valid checksums if they
-    /// follow a changed row. If any row contradicts the newest log, only the rows that this log
-    /// confirms are kept.
+    /// Drops ledger rows that may come from another run. In a changed file, such rows can have
+    /// valid checksums. If the most up-to-date log has each row's entry or has compacted it, all
+    /// rows stay. Otherwise only the rows whose entries are in that log stay.
     void dropForeignRows()
     {
         const Log &log = serverWithNewestLog().state.log;
@@ -341,8 +344,9 @@ private:
         return votersWithoutMajority(activeConfigurationOf(candidate), votes);
     }
 
-    /// Fails if so many files are lost that no server can win an election, each by the
-    /// configuration in its own log.
+    /// Fails if so many servers' files are lost that no server can win an election. Each candidate
+    /// counts votes by the configuration in its own log. The check passes if a server with a lost
+    /// file has `rule.refuseDamaged=off`.
     [[nodiscard]] Result<Done> checkLeaderIsElectable() const
     {
         for (const ServerSetup &server : m_run.setup.servers)
@@ -400,9 +404,9 @@ private:
             .arg(RunDirectory::ledgerName(), unknown);
     }
 
-    /// Gives each server whose file is lost the highest term of all servers. The lost server cannot
-    /// have voted for a surviving server in a higher term, because a candidate saves its term and
-    /// vote before it requests votes.
+    /// Sets the term of each server whose file is lost to the highest term of all servers. This
+    /// covers every term in which the server may have voted for a server whose file has survived. A
+    /// candidate saves its term before it requests votes, so its file has at least that term.
     void setTermsOfLostServers()
     {
         Term highest;
@@ -413,8 +417,8 @@ private:
                 server.state.currentTerm = highest;
     }
 
-    /// Reads what is left of each unusable file. With `rule.refuseDamaged=off`, the server starts
-    /// from that state.
+    /// Reads what is left of each unusable file. With `rule.refuseDamaged=off`, the server can be
+    /// restarted from that state.
     void salvageLostFiles()
     {
         for (const StoredRun::Lost &lost : m_run.lost) {

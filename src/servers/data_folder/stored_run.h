@@ -32,15 +32,17 @@ struct StoredRun {
     FileChange ledgerChange = {};
 };
 
-/// Reads the files of the servers that `setup` names. A missing, empty, damaged or foreign file is
-/// tolerated as long as the other servers can elect a leader. The stored voters override the voters
-/// in `setup`.
+/// Reads the files of the servers that `setup` names. A missing, empty, damaged or foreign file
+/// counts as lost. That is tolerated as long as the other servers can elect a leader, or if the
+/// file's server has `rule.refuseDamaged=off`. The stored voters override the voters in `setup`.
 ///
-/// Fails if `setup` names other servers than the stored run or presets their state, if a majority's
-/// files are lost, or if a file cannot be written now (Database::isObstructed()).
+/// Fails if `setup` omits a server of the stored run, adds one to a stored member list, or presets
+/// a server's term or log. Also fails if too many files are lost, or if a file cannot be used
+/// because it is locked or unwritable (Database::isObstructed()).
 ///
-/// `isGuess` says that the servers in `setup` were guessed from file names. The function then also
-/// fails if the logs contain a configuration and no file lists the servers.
+/// If a log contains a configuration, `setup` must also name the servers in their stored order.
+/// `isGuess` says that its servers were guessed from file names. Such a guess is then refused,
+/// unless a file lists the servers.
 [[nodiscard]] Result<StoredRun> readStoredRun(const RunDirectory &folder, RunSetup setup,
                                               Durability durability, bool isGuess = false);
 

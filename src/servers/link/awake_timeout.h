@@ -34,7 +34,8 @@ Q_SIGNALS:
     void expired();
 
 private:
-    /// Keeps running for one tick after stop(), so that it need not be started for every wait.
+    /// Calls tick(). After stop() the timer keeps running until its next tick, so that frequent
+    /// short waits need not start it each time.
     QTimer m_timer;
     bool m_isCounting = false;
     int m_ticks = 0;

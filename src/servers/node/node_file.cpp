@@ -4,9 +4,10 @@
 
 namespace flotilla {
 
-/// Opens the server's file, and returns the state that it holds. The state `disk` is written to the
-/// file beforehand if `first` is true. It is also written after a failed save, which may have
-/// reached the file although the engine discarded it. A server without a file gets `disk` back.
+/// Opens the server's file, and returns the state that it holds. If `first` is true, the state
+/// `disk` is written to the file beforehand. The same happens if the last save failed: the engine
+/// may have discarded that save, although it reached the file. If the server uses no file, returns
+/// `disk`.
 Result<PersistentState> Node::openStore(const PersistentState &disk, bool first, const Names &names,
                                         FileUse use)
 {
@@ -42,8 +43,8 @@ Result<PersistentState> Node::openStore(const PersistentState &disk, bool first,
 
 void Node::replaceFile(const PersistentState &state, const FileDamage &damage, const Names &names)
 {
-    // If there is damage to apply, the file may already be damaged and impossible to open, so it is
-    // emptied first.
+    // If `damage` is to be applied, earlier damage may have made the file impossible to open. So
+    // the file is emptied first (FileUse::Renew).
     report::FileAnswer replaced{
         writeFile(state, damage, names, damage.any() ? FileUse::Renew : FileUse::Write)};
     m_store.reset();
@@ -87,7 +88,8 @@ void Node::checkFile(const PersistentState &saved)
                 m_store->load([this](std::string_view name) { return m_names.find(name); });
             return state && *state == saved;
         });
-        // If the file is locked, the next save reports that.
+        // outsideChange() fails if the file is locked. That is ignored here, because the next save
+        // reports it.
         m_fileChange = change ? *change : FileChange::None;
         if (m_fileChange == FileChange::None)
             m_store->database().flush();
@@ -97,9 +99,9 @@ void Node::checkFile(const PersistentState &saved)
     tell(report::FileAnswer{Done{}, m_fileChange});
 }
 
-/// Commits all state that the turns of one request have saved, in one transaction. This happens
-/// before their messages are sent, because a server must persist its state before it responds
-/// (Figure 2, State).
+/// Writes the state that the events in `turns` have saved to the server's file, in one transaction.
+/// This happens before the messages of these events are sent, because a server must persist its
+/// state before it responds (Figure 2, State).
 Result<Done> Node::save(const Turns &turns)
 {
     std::optional<SaveOrder> order;

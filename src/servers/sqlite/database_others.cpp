@@ -16,8 +16,8 @@ QString sqlTableListOf(const FileKind &kind)
     return QStringLiteral("('owner', '%1')").arg(kind.tables.join(QStringLiteral("', '")));
 }
 
-/// True if `file` is a regular, non-empty file. Opening an empty database would make SQLite delete
-/// the write-ahead log beside it.
+/// True if `file` is a regular, non-empty file and not a symbolic link. An empty database is not
+/// safe to open, because SQLite would delete the write-ahead log beside it.
 bool isSafeToOpen(const QString &file)
 {
     const QFileInfo info(file);
@@ -107,9 +107,10 @@ QStringList Database::addedIndexes(const FileKind &kind) const
                  + sqlTableListOf(kind));
 }
 
-/// Returns an error that names the UNIQUE index, added by another program, that rejected a row.
-/// Returns nothing if no such index matches SQLite's message `sqliteSays`. That message lists the
-/// index's columns, and names the index itself only if the index is on an expression.
+/// Looks for a UNIQUE index that another program has added and that has rejected a row. Returns an
+/// error that names the index, or nothing if no index matches SQLite's error message `sqliteSays`.
+/// For an index on an expression, that message has the index's name. For other indexes it lists the
+/// columns.
 std::optional<Error> Database::refusalByIndex(const QString &sqliteSays) const
 {
     const QStringList names = texts(

@@ -61,7 +61,9 @@ Result<FileChange> Database::outsideChange(const std::function<bool()> &isAsWrit
 {
     const FileStamp now = FileStamp::of(m_file);
     if (!now.isSameFile(m_stamp)) {
-        flush(); // Empty the write-ahead log, which belongs to the old file.
+        // The file was deleted or replaced. Empty the write-ahead log, whose pages belong to the
+        // old file.
+        flush();
         return now.exists ? FileChange::Replaced : FileChange::Deleted;
     }
     if (m_logStamp.exists && !stampOfWalFile(m_file).isSameFile(m_logStamp))
