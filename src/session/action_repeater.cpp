@@ -15,11 +15,11 @@ namespace flotilla {
 
 namespace {
 
-/// True if `action` targets individual messages. It cannot be repeated, because the same ids belong
-/// to other messages in another branch.
+/// True if `action` injects a server's message, or selects messages in flight by id or with a
+/// maximum count. Such an action cannot be repeated, because another branch has other messages.
 bool targetsSingleMessages(const Action &action)
 {
-    // An injected message from a client is an external client's command, which can be repeated.
+    // An injected message from a client, such as an external client's command, can be repeated.
     if (const auto *inject = std::get_if<act::Inject>(&action))
         return !inject->message.from.isClient();
     return std::visit(
@@ -48,8 +48,9 @@ bool alignsAllTimers(const Action &action)
     return timers != nullptr && timers->align && timers->servers.empty();
 }
 
-/// Returns `action` with its client ids mapped to the branch, where an added client shifts the ids
-/// of later ones. Returns nothing if the action would reach an endpoint of another name.
+/// Returns `action` with each client id of the parent branch replaced by the id that the same
+/// client has in the live branch. The ids can differ if one branch has added a client. Returns
+/// nothing if an id would still refer to endpoints with different names in the two branches.
 std::optional<Action> withClientIdsMapped(const Names &inBranch, const Action &action,
                                           const Names &inParent)
 {
@@ -91,8 +92,9 @@ Role plainRoleOf(const ServerView &server)
     return seeksVotes(server.status.role) ? Role::Candidate : server.status.role;
 }
 
-/// Returns a server of `action` whose role differs from its role in the parent. If there are
-/// several, the parent's leader is preferred.
+/// Finds a server that `action` names, and whose role in `engine` differs from its role in
+/// `parent`, the state of the parent branch. Servers that are down in either branch are ignored.
+/// Among several such servers, one that leads in `parent` is preferred.
 std::optional<RepeatReport::RoleMismatch> roleMismatchIn(const Action &action, const Engine &engine,
                                                          const ClusterView &parent)
 {
@@ -133,7 +135,7 @@ ActionRepeater::ActionRepeater(BackendCheckpointPtr parent, const BranchDiff &di
         const RecordedAction &done = m_parentEndState.recording[number];
         if (branch.isUndo && done.at == branch.parting
             && actionText(done.action, m_parentEndState.names) == branch.cause.toStdString()) {
-            // The branch exists to leave out this action.
+            // The user has undone this action in the live branch, so do not bring it back.
             skip(number, SkipReason::OverwritesBranchSetting);
             continue;
         }
@@ -171,8 +173,8 @@ void ActionRepeater::repeat(Engine &engine, std::size_t number)
     if (!action)
         return skip(number, SkipReason::Inapplicable);
     catchUpOnEvents(engine, {number, done.at, done.turnsFirst});
-    // There can be thousands of commands, so compute the parent's state only for those that name a
-    // server.
+    // Computing the parent branch's state is slow, and a run can have thousands of commands. So
+    // skip it for a command that is not submitted at a specific server.
     const auto *submit = std::get_if<act::Submit>(&done.action);
     const auto inParent =
         submit != nullptr && !submit->at ? std::nullopt : parentStateBefore(number);
@@ -194,7 +196,8 @@ void ActionRepeater::repeatOrdinaryAction(Engine &engine, std::size_t number, Ac
     if (const Command *command = externalCommandOf(action)) {
         if (const auto call = callIn(command->text); !call || call->kind != Call::Kind::Get)
             m_externalWrites.emplace(command->client, command->op);
-        // The client had found the leader, and would find this branch's leader too.
+        // If the client sent its command to the leader of the parent branch, send it to the leader
+        // of this branch.
         NodeId &asked = std::get<act::Inject>(action).message.to;
         const ServerView *found = inParent ? leaderAmong(inParent->servers) : nullptr;
         if (const ServerView *leader = leaderAmong(engine.servers());
@@ -213,9 +216,9 @@ void ActionRepeater::repeatOrdinaryAction(Engine &engine, std::size_t number, Ac
         m_report.roleMismatches.push_back(*role);
 }
 
-/// Repeats a click that causes a split vote. Such a click may first deliver the heartbeats in
-/// flight, and then aligns the election timers. The parent's delivery is skipped. At the parent's
-/// action that aligns the timers, the whole click is rebuilt for this branch.
+/// Repeats the click "cause a split vote". It is recorded as an optional Deliver of the heartbeats
+/// in flight, followed by a Timers action that aligns the election timers. The recorded Deliver is
+/// ignored. At the Timers action, both actions are built anew from this branch's state.
 bool ActionRepeater::repeatSplitVote(Engine &engine, std::size_t number,
                                      const ClusterView &inParent)
 {
@@ -241,8 +244,9 @@ bool ActionRepeater::repeatSplitVote(Engine &engine, std::size_t number,
     return true;
 }
 
-/// Repeats the drop that belongs to a crash. A click that crashes a leader right after it got a
-/// command also drops the AppendEntries that it has just sent.
+/// Repeats a Drop that is part of a crash. A click that crashes a leader right after it has
+/// received a command also drops the AppendEntries that the leader has just sent. Those messages
+/// have other ids in this branch, so they are looked up again.
 bool ActionRepeater::repeatDropAfterCrash(Engine &engine, std::size_t number,
                                           const ClusterView &inParent)
 {
@@ -266,8 +270,9 @@ bool ActionRepeater::repeatMemberChange(Engine &engine, std::size_t number,
     const auto *reconfig = std::get_if<act::Reconfig>(&action);
     if (!change && reconfig == nullptr)
         return false;
-    // A scenario may ask a deposed leader on purpose, or withdraw a waiting change. Repeat such an
-    // action literally, if its server has the same configuration in both branches.
+    // A scenario may send a `reconfig` to a deposed leader on purpose, or use one to withdraw a
+    // waiting change. Apply such an action unchanged, but only if the addressed server has the same
+    // configuration in both branches.
     if (!change || (reconfig != nullptr && reconfig->server != leaderAmong(inParent.servers)->id)) {
         if (engine.server(reconfig->server).members != inParent.server(reconfig->server)->members
             || !apply(engine, action))

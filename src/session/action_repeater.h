@@ -14,9 +14,10 @@ namespace flotilla {
 
 class BranchDiff;
 
-/// Repeats the later actions of a branch's parent in that branch, at the same times and on the same
-/// servers. A recording does not say which actions belonged to one click, so this is inferred from
-/// the parent's state before each action.
+/// Repeats in a branch the actions that its parent branch made after the fork, as far as possible
+/// at the same times and on the same servers. One click of the user can consist of several actions,
+/// and a recording does not group them. So clicks are recognised from the parent branch's state
+/// before each action.
 class ActionRepeater {
 public:
     /// Prepares to repeat the actions of `parent`. `live` is the engine of the branch, and `driver`
@@ -37,23 +38,25 @@ public:
 private:
     using SkipReason = RepeatReport::SkipReason;
 
-    /// Counts the events that precede a place and have the same time. Places must be passed in
-    /// ascending order.
+    /// Counts the events that have happened before a RunPlace, but at the same virtual time.
+    /// Successive calls must pass their places in ascending order.
     class SameTimeEventCounter {
     public:
         [[nodiscard]] std::uint64_t countBefore(const RunPlace &place, const Recording &actions);
 
     private:
-        /// The position up to which the actions have been read. Its `turnsFirst` is the sum over
-        /// all actions read that happened at its time `at`.
+        /// Remembers how many actions have been read, and the time `at` of the last call. Here,
+        /// RunPlace::turnsFirst holds the number of events at that time before the last action
+        /// read.
         RunPlace m_countedUpTo;
     };
 
-    // In the following functions, `number` is the index of an action in the parent's recording, and
-    // `inParent` is the parent's state before that action.
+    // In the following functions, `number` is the index of an action in the recording of the parent
+    // branch. `inParent` is the state of that branch just before the action.
 
     void repeat(Engine &engine, std::size_t number);
-    // The next four functions return false if the action is not of the kind that they handle.
+    // Each of the next four functions handles one special case. It returns true if it has dealt
+    // with the action, and false if the case does not apply.
     bool repeatSplitVote(Engine &engine, std::size_t number, const ClusterView &inParent);
     bool repeatDropAfterCrash(Engine &engine, std::size_t number, const ClusterView &inParent);
     bool repeatMemberChange(Engine &engine, std::size_t number, const ClusterView &inParent);
@@ -64,26 +67,29 @@ private:
     /// Advances the membership changes, and adds their outcomes to the report.
     void advanceMemberChanges(Engine &engine);
     void finish(Engine &engine);
-    /// Applies and counts an action. Returns false if it is refused.
+    /// Applies `action` and counts it as repeated. Returns false if the engine does not record it,
+    /// because it is refused or would be ignored.
     bool apply(Engine &engine, const Action &action);
     void skip(std::size_t number, SkipReason reason);
-    /// Handles events of the current time until the branch has had as many as the parent had before
-    /// `place`.
+    /// Handles events at the time of `place`, until this branch has had as many at that time as the
+    /// parent branch had before `place`, or has no more. Does nothing if `engine` is at another
+    /// time.
     void catchUpOnEvents(Engine &engine, const RunPlace &place);
 
-    /// Returns the parent's state before an action, or nothing if its timeline does not reach back
-    /// that far.
+    /// Returns the parent branch's state before its action `number`, or nothing if its timeline
+    /// does not reach back that far.
     [[nodiscard]] std::optional<ClusterView> parentStateBefore(std::size_t number) const;
-    /// Returns the servers of `leaving` that kept running in the parent after the action had
-    /// removed them from the cluster. That happens in a scenario, where removed servers are not
-    /// stopped automatically.
+    /// Returns the servers of `leaving` that kept running in the parent branch after its action
+    /// `number` had removed them from the cluster. This happens in scenarios, which do not stop a
+    /// removed server automatically.
     [[nodiscard]] NodeSet removedServersRunningInParent(std::size_t number, NodeSet leaving) const;
 
     BackendCheckpointPtr m_parentCheckpoint;
-    const EngineState &m_parentEndState; ///< The state at the end of the parent.
+    const EngineState &m_parentEndState; ///< The state at the end of the parent branch.
     Driver m_driver;
     Instant m_endTime;
-    std::vector<Action> m_branchOnlyActions; ///< The actions that only the branch has.
+    /// The actions that this branch has and its parent branch lacks.
+    std::vector<Action> m_branchOnlyActions;
     std::vector<RecordedAction> m_actionsToRepeat;
     /// For each of m_actionsToRepeat, its index in the parent's recording.
     std::vector<std::size_t> m_actionIndexesInParent;
@@ -92,10 +98,11 @@ private:
     std::span<const RecordedAction> m_pendingActions;
     SameTimeEventCounter m_parentEventCounter;
     SameTimeEventCounter m_branchEventCounter;
-    /// Servers that the parent stopped after their removal, but that are still members in the
-    /// branch, each with the index of the parent's action.
+    /// The servers that the parent branch stopped after their removal, but that are still members
+    /// in this branch. Each maps to the index of its Crash action in the parent's recording.
     std::map<NodeId, std::size_t> m_deferredServerStops;
-    /// Removed servers that the driver has stopped before the parent's action for that was due.
+    /// The removed servers that the driver has already stopped. When the parent branch's Crash
+    /// action for such a server is due, it only counts as repeated.
     NodeSet m_serversStoppedEarly;
     /// The client and the operation number of each repeated write of an external client.
     std::set<std::pair<std::string, std::uint64_t>> m_externalWrites;

@@ -9,7 +9,7 @@ namespace flotilla {
 class Backend;
 
 /// Creates a back end without starting it, or returns why `source` does not suit that back end. A
-/// factory is fast and starts nothing, so it also serves to validate a source.
+/// factory is fast, so it can also be called just to validate a source.
 using BackendFactory = Result<std::unique_ptr<Backend>> (*)(const RunSource &source);
 
 /// Returns the factories of all back ends, by their name in RunSource::engine. Tests may add their

@@ -8,7 +8,8 @@ namespace flotilla {
 
 namespace {
 
-/// True if `entry` is a command that is not in `seen` yet. Adds a client's command to `seen`.
+/// True if `entry` is a command, unless it is a client's retry that is already in `seen`. Adds the
+/// client and the operation number of a client's command to `seen`.
 template <typename Seen>
 bool isUnseenCommand(const Entry &entry, Seen &seen)
 {

@@ -15,9 +15,9 @@ namespace flotilla {
 struct BackendCheckpoint;
 class Engine;
 
-/// Finds the commands and actions that an inactive branch has and the live branch lacks. Commands
-/// are compared by text, and actions by scenario line and time. So work that was done separately in
-/// both branches does not count as a difference.
+/// Finds the committed commands and the actions that an inactive branch has and the live branch
+/// lacks. Commands are compared by text, and actions by scenario line and time. So a command or an
+/// action that was added separately to both branches does not count as a difference.
 class BranchDiff {
 public:
     BranchDiff(const BackendCheckpoint &left, const Engine &live);

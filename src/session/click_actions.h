@@ -11,8 +11,9 @@
 
 namespace flotilla {
 
-/// Returns the actions that make all voters become candidates at the same time, or an error that
-/// says what prevents a split vote.
+/// Returns the actions that align the election timers, so that the running voters become candidates
+/// at the same time. Returns an error if a working leader or an election in progress prevents a
+/// split vote.
 [[nodiscard]] Result<std::vector<Action>> splitVoteActions(const ClusterView &view,
                                                            const std::vector<RaftOptions> &options);
 

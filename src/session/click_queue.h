@@ -9,7 +9,7 @@
 namespace flotilla {
 
 /// Holds the user's actions while the back end is busy, and knows which of them belong to the same
-/// click. The actions of one click are refused together, and one Undo takes them back.
+/// click. One Undo takes back the actions of one click.
 class ClickQueue {
 public:
     /// A request to make the server `name` a voter. It has a name and no id, because an earlier
@@ -28,8 +28,8 @@ public:
     /// Removes the waiting actions of the last click.
     void dropLastClick();
     /// Removes all waiting actions. Call this when the run switches to another state, as for Undo,
-    /// because the actions were meant for the old state. With `resumesClick`, actions that are then
-    /// joined to the last click are undone together with that click.
+    /// because the actions were meant for the old state. Pass true for `resumesClick` after a Redo:
+    /// a later action that is marked as part of the restored click then gets no Undo of its own.
     void clear(bool resumesClick);
 
     [[nodiscard]] bool isEmpty() const { return m_waitingActions.empty(); }
@@ -44,14 +44,14 @@ public:
 private:
     struct QueuedItem {
         Item item;
-        bool isInPreviousClick =
-            false; ///< True if it belongs to the same click as the action before it.
+        /// True if `item` belongs to the same click as the item that was added before it.
+        bool isInPreviousClick = false;
     };
 
     std::deque<QueuedItem> m_waitingActions;
     bool m_nextJoinsLastClick = false;
-    bool m_isClickRefused = false; ///< True if the last click could not start its branch.
-    /// True if claimUndoPoint() has been called for the current click.
+    bool m_isClickRefused = false; ///< True from refuseClick() until the next click begins.
+    /// True if the current click has an Undo point, from claimUndoPoint() or from clear(true).
     bool m_hasUndoPoint = false;
 };
 

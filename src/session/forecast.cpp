@@ -7,7 +7,7 @@ namespace flotilla {
 namespace {
 
 constexpr std::uint64_t kEventsAtOnce = 48;
-/// The length of a step in which nothing happens.
+/// The least virtual time that a step covers if the forecast finds no story step to show.
 constexpr Duration kEmptyStepLength = Duration::millis(50);
 
 } // namespace

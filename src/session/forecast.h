@@ -12,20 +12,22 @@
 namespace flotilla {
 
 /// Runs a copy of the reference simulation ahead of the real run, with copies of the script and the
-/// autopilot. The result sets the pace of each story step, and tells which servers will join the
-/// step. The simulated state is never drawn or written to files.
+/// autopilot. It finds out when the next story step ends, which sets the playing speed. It also
+/// lets a caption name servers that will act later in the same step. The simulated state is never
+/// drawn or written to files.
 class Forecast {
 public:
     Forecast(const BackendCheckpoint &from, Driver driver);
 
-    /// Returns the end of the next step after `from`, simulating as far as needed. See
+    /// Returns the end of the next step after `from`, simulating ahead up to a limit. See
     /// nextStepEnd() for the parameters.
     [[nodiscard]] StepEnd stepEndAfter(StoryPlace from, Gait gait, IdleHeartbeatPacing rounds,
                                        bool showsStep);
     /// Returns the lesson's fast-forwards that the simulation has reached so far.
     [[nodiscard]] std::span<const FastForward> fastForwards();
-    /// Returns the first script bookmark after `from` at which Step stops, among those that the
-    /// simulation has reached.
+    /// Returns the point of the script's first bookmark after `from`, if the simulation has reached
+    /// one. Bookmarks that are only flags on the timeline are ignored, because Step does not stop
+    /// there.
     [[nodiscard]] std::optional<BranchPoint> bookmarkStopAfter(const BranchPoint &from);
     /// Returns the timeline as far as it has been simulated.
     [[nodiscard]] const Timeline &timeline() const { return m_timeline; }

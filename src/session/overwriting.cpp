@@ -6,7 +6,7 @@ namespace flotilla {
 
 namespace {
 
-/// True if the two lists have a server in common. An empty list means all servers.
+/// True if the two lists have a server in common. An empty list stands for all servers.
 bool shareServers(const std::vector<NodeId> &one, const std::vector<NodeId> &other)
 {
     return one.empty() || other.empty() || std::ranges::find_first_of(one, other) != one.end();
@@ -64,7 +64,8 @@ bool overwritesOnLinks(const Action &later, const Action &change)
         return link != nullptr && setDifferentValues(link->change, own->change);
     }
     const auto *own = std::get_if<act::NetLink>(&change);
-    if (own == nullptr || link == nullptr) // `net` with options resets every link.
+    // A `net` action that changes a setting also resets the settings of each single link.
+    if (own == nullptr || link == nullptr)
         return own != nullptr && all != nullptr && all->change != TraitsChange{};
     const bool isSame = link->from == own->from && link->to == own->to;
     const bool isBack = link->from == own->to && link->to == own->from;

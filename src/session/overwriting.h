@@ -4,7 +4,8 @@
 
 namespace flotilla {
 
-/// True if the action `later` gives another value to a setting that the action `change` has set.
+/// True if the action `later` would change or reset a Raft, disk or network setting that the action
+/// `change` has made.
 [[nodiscard]] bool overwritesSetting(const Action &later, const Action &change);
 
 } // namespace flotilla

@@ -7,12 +7,13 @@ namespace flotilla {
 
 namespace {
 
-/// The virtual time that is run in one piece. It is short, so that a frame ends on time.
+/// The most virtual time that is run in one piece. The frame's deadline is checked between pieces,
+/// so they must be short.
 constexpr double kSliceMicros = 5'000;
 /// The most wall-clock time that counts for one frame, so that virtual time does not jump after the
 /// computer has slept.
 constexpr double kMostWallMicros = 100'000;
-/// The budget at infinite speed: more virtual time than can pass in one frame.
+/// The virtual time that is due in each frame at infinite speed. It is more than a frame can run.
 constexpr double kMostBudgetMicros = 1e12;
 
 } // namespace
@@ -24,7 +25,7 @@ void Pacer::setSpeed(double speed, bool isSuggested)
     m_speed = speed;
     if (playsSteps())
         m_speed = m_userSpeed < 1 ? m_userSpeed : kNormalSpeed;
-    m_dueVirtualMicros = 0; // The budget was computed for the old speed.
+    m_dueVirtualMicros = 0; // The virtual time still due was computed for the old speed.
 }
 
 void Pacer::setFollowing(bool follows)

@@ -16,18 +16,20 @@ public:
     /// Returns the ratio of virtual time to wall-clock time; infinity means as fast as possible.
     /// While playsSteps() is true, stepSpeedFactor() applies instead.
     [[nodiscard]] double speed() const { return m_speed; }
-    /// True if Play should follow the story step by step, which it does at speeds below 1.
+    /// True if the option to play the story step by step is on. Whether steps are played also
+    /// depends on the speed; see playsSteps().
     [[nodiscard]] bool isFollowingStory() const { return m_isFollowingStory; }
     /// True if Play goes through the steps of the story, each at its own speed.
     [[nodiscard]] bool playsSteps() const { return m_isFollowingStory && m_speed < 1; }
     /// Returns how many times faster than normal a step is played.
     [[nodiscard]] double stepSpeedFactor() const { return std::min(m_speed, 1.0) / kNormalSpeed; }
     /// Sets the speed. `isSuggested` marks a speed that the user has not chosen, such as a
-    /// script's. Story steps then keep the user's pace.
+    /// script's. While isFollowingStory() is true, a suggested speed below 1 is replaced by the
+    /// user's own speed, or by kNormalSpeed if the user's speed is 1 or more.
     void setSpeed(double speed, bool isSuggested = false);
     void setFollowing(bool follows);
-    /// Returns to the speed that the user has chosen, if isFollowingStory() is true. Called when another
-    /// run begins.
+    /// Returns to the speed that the user has chosen, if isFollowingStory() is true. Called when
+    /// another run begins.
     void restoreUserSpeed();
     /// Restarts the wall-clock timer and clears the budget of virtual time. Returns the seconds
     /// since the last frame or restart.

@@ -7,7 +7,8 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the first `count` actions of a recording, each as a click of its own.
+/// Returns Undo entries for the first `count` actions of a recording. Each action counts as a click
+/// of its own.
 std::vector<UserAction> asUndoableActions(std::size_t count)
 {
     std::vector<UserAction> actions(count);
@@ -27,8 +28,9 @@ bool isFirstActionOfBranch(const BranchFacts &branch, const Engine &engine, std:
     return branch.parent != 0 && !branch.isUndo && fits(place) && (place == 0 || !fits(place - 1));
 }
 
-/// Returns the action that best describes the click which begins at index `place`. That is the
-/// second action if the first one only prepares it.
+/// Returns the action that best describes the click that begins at index `place` of `done`. This is
+/// normally the click's first action. It is the second if the first only prepares it, as adding a
+/// client prepares a Submit.
 const Action &mainActionOfClick(const Recording &done, std::size_t place)
 {
     const Action &first = done[place].action;
@@ -43,8 +45,8 @@ const Action &mainActionOfClick(const Recording &done, std::size_t place)
     return prepares ? second : first;
 }
 
-/// Returns how many commands, beyond the first, were submitted at the time of the action at index
-/// `place`.
+/// Counts the commands from index `place` on that were submitted at the same time as the action at
+/// `place`. Returns that count minus one, or 0 if there are none.
 std::size_t furtherCommandsAt(const Recording &done, std::size_t place)
 {
     std::size_t commands = 0;
@@ -226,7 +228,8 @@ void RunHistory::commitUndo(const RunSwitch::Undo &undo, SessionCheckpoint left,
     if (undo.removesBranch) {
         m_branches.goTo(undo.branch.parent, left);
         m_branches.remove(undo.branch.id);
-    } else if (undo.renamesBranch) { // Otherwise its title would name the undone action.
+    } else if (undo.renamesBranch) {
+        // The branch stays, but its title should now say that the action was undone.
         BranchFacts without = undo.branch;
         without.cause = undo.action;
         without.isUndo = true;

@@ -34,10 +34,12 @@ public:
     [[nodiscard]] BackendCheckpointPtr parentEndCheckpoint() const;
     [[nodiscard]] bool canUndo() const { return !m_undoableActions.empty(); }
     [[nodiscard]] bool canRedo() const { return !m_redoStack.empty(); }
-    /// True if the last click began with the action at index `place` of the recording.
+    /// True if the click that Undo would take back began with the action at index `place` of the
+    /// recording.
     [[nodiscard]] bool isFirstActionOfLastClick(std::size_t place) const;
 
-    /// Returns the current state of the run, from which its branch can continue later.
+    /// Returns the current state of the run, from which its branch can continue later. Without
+    /// Capabilities::repeats, the result holds only the timeline, for viewing.
     [[nodiscard]] Result<SessionCheckpoint> currentState(Backend &backend,
                                                          const Driver &driver) const;
     /// Returns the state at `place` in the current branch, with a driver that has no script and no
@@ -63,9 +65,10 @@ public:
     [[nodiscard]] Result<RunSwitch> planUndo(Backend &backend, const Driver &driver) const;
     /// Plans to restore the state before the last Undo. Requires canRedo().
     [[nodiscard]] RunSwitch planRedo() const;
-    /// Plans a Repeat by simulating the parent's later actions in the current branch. Requires
-    /// parentEndCheckpoint(). The plan's BranchArrival has the RepeatReport. Its point is `shown`, or the
-    /// same time in the new timeline if the repeated actions have changed that point.
+    /// Plans a Repeat: simulates the later actions of the parent branch in the current branch.
+    /// Requires parentEndCheckpoint(). The plan's BranchArrival holds the RepeatReport and the
+    /// point that the window should show. That point is `shown` if no repeated action precedes it,
+    /// and otherwise the last moment up to the same time in the new timeline.
     [[nodiscard]] Result<RunSwitch> planRepeat(Backend &backend, const Driver &driver,
                                                const BranchPoint &shown) const;
     /// Records a switch that `backend` has carried out. `left` is the state before the switch.
@@ -76,7 +79,8 @@ public:
     /// Returns the BranchArrival of a switch that was committed since the last call, if there is
     /// one.
     [[nodiscard]] std::optional<BranchArrival> takeBranchArrival();
-    /// Adds the branches, the marks, and what Undo, Redo and Repeat would do to the snapshot `now`.
+    /// Fills in the fields of `now` that describe the branches, the marks, and what Undo, Redo and
+    /// Repeat would do.
     void addToSnapshot(const Backend &backend, Snapshot &now);
 
 private:
@@ -103,7 +107,8 @@ private:
     void addParentDiffToSnapshot(const Engine &engine, Snapshot &now);
 
     std::vector<UserAction> m_undoableActions;
-    /// The latest Undo is last. A new action or a branch switch clears the stack.
+    /// The states that Redo can restore, with the latest Undo last. A new action or a branch switch
+    /// clears the stack.
     std::vector<RedoEntry> m_redoStack;
     BranchTree m_branches;
     std::vector<Mark> m_marks;

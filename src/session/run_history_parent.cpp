@@ -1,5 +1,5 @@
-// The part of RunHistory that compares a branch with its parent, returns to the parent, and repeats
-// the parent's later actions.
+// The part of RunHistory that deals with the parent branch: it compares the current branch with the
+// parent, returns to the parent, and repeats the parent's later actions.
 
 #include "session/action_repeater.h"
 #include "session/run_history.h"
@@ -14,8 +14,9 @@ RunPlace placeAfterLastAction(const Engine &engine)
     return {done.size(), done.empty() ? Instant{} : done.back().at, 0};
 }
 
-/// Returns the place at which `child` forked from its parent. The recordings may agree beyond that
-/// place, if the child began with the same action that its parent has there.
+/// Returns the place at which `child` forked from its parent branch. This is normally the last
+/// place that the two recordings share. But they may agree for longer, if the child began by
+/// repeating an action of the parent. The time stored in `child` is used then.
 RunPlace beginningOfChild(const BranchFacts &child, const BranchDiff &diff, const Engine &live)
 {
     return diff.parting().at > child.parting ? firstPlaceAt(child.parting, live.recording())

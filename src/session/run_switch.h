@@ -9,24 +9,27 @@
 
 namespace flotilla {
 
-/// A plan to continue a run from another state. It holds copies, because restoring that state
-/// destroys the engine. RunHistory makes the plan, and commits it when the restore has succeeded.
+/// A plan to continue a run from another state. It holds copies of its data, because restoring that
+/// state destroys the current engine. RunHistory makes the plan, and commits it when the restore
+/// has succeeded.
 struct RunSwitch {
     struct NewBranch {
         BranchFacts facts;
     };
     struct OtherBranch {
         int id = 0;
-        /// True if the window should show the point at which the previous branch forked.
+        /// True if the window should show the point at which the branch that is being left forked
+        /// from the branch `id`.
         bool showsForkPoint = false;
     };
     struct Undo {
         BranchFacts branch; ///< The current branch before the Undo.
-        QString action;     ///< The action that is taken back, in the scenario language.
+        QString action;     ///< The undone action as a scenario line, or a description of a Repeat.
         Instant at;         ///< The time of the action.
         /// The point before the action; empty if the timeline no longer reaches back that far.
         std::optional<BranchPoint> point;
-        /// The number of other commands that were submitted at the same time as the action.
+        /// The number of commands that the click submitted at the time `at`, not counting the
+        /// first.
         std::size_t furtherCommands = 0;
         /// True if the Undo removes the branch, which began with the action.
         bool removesBranch = false;

@@ -23,8 +23,8 @@ struct ScriptedBranch {
     Instant playTo;
 };
 
-/// A wait for a leader or a reply in the session's run, prepared to be replayed with other random
-/// values.
+/// Holds what is needed to replay a part of the session's run with other random values. That part
+/// is a wait for a leader or for a reply.
 struct SessionReruns {
     SessionCheckpointPtr from;
     Reruns reruns;

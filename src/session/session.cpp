@@ -14,12 +14,13 @@ namespace flotilla {
 namespace {
 
 constexpr std::chrono::milliseconds kWindowFrameInterval{16};
-/// The frame interval without a window, where frames serve external clients. It is of the same
-/// order as the network's lowest latency.
+/// The frame interval of a non-interactive run. Commands of external clients are picked up once per
+/// frame, so the interval is about as short as the simulated network's lowest latency.
 constexpr std::chrono::milliseconds kHeadlessFrameInterval{5};
 /// How often finishScript() polls a real-time back end.
 constexpr std::chrono::milliseconds kScriptPollInterval{2};
-/// The virtual time that execute() lets pass between two checks for an interruption.
+/// The virtual time that execute() lets pass after the next event, before it checks for an
+/// interruption.
 constexpr Duration kInterruptibleSlice = Duration::millis(100);
 
 } // namespace
@@ -138,7 +139,8 @@ void Session::connectBackend(Backend *backend)
     const auto isCurrent = [this, known = QPointer(backend)] {
         return m_run && m_run->backend.get() == known;
     };
-    // Most signals are handled after the current request, so that they follow its snapshot.
+    // `later` handles a signal through post(). A request that is being carried out thus finishes
+    // first. Signals of a back end that is no longer current are dropped.
     const auto later = [=, this]<typename... Values>(void (Backend::*signal)(Values...),
                                                      auto slot) {
         connect(backend, signal, this, [=, this](Values... values) {
@@ -283,7 +285,8 @@ void Session::update()
     if (!backend())
         return;
     SessionRun &run = *m_run;
-    // With a wall clock, the back end's changed() signal starts the frames.
+    // A back end that follows the wall clock needs no regular frames. Its changed() signal starts
+    // the frame timer.
     const bool isPolled = run.can().clock == Capabilities::Clock::Wall;
     if (!(m_isPlaying && !isPolled) && !m_isPlayingOneStoryStep
         && run.backend->phase() != Backend::Phase::Busy)
@@ -308,7 +311,8 @@ void Session::update()
         first.undoneAt = undo->point;
     if (const auto &point = first.undoneAt;
         point && (point->at < run.now() || point->moment + 1 < first.timeline.end())) {
-        // The Undo notice belongs to that point of the history, not to the live state.
+        // The window will show the past point of the undone action, with the Undo notice from
+        // `first`. Remove the notice from the live state.
         run.setNotice({});
         m_isSnapshotStale = true;
     }

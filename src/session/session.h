@@ -27,8 +27,8 @@ struct SessionRun;
 /// the branches, and sends a Snapshot of the state to the window.
 ///
 /// A back end may run the event loop while it works. Requests that arrive meanwhile wait, and keep
-/// their order. The next snapshot is delayed until the window has shown the previous one, but the
-/// run itself does not wait for the window.
+/// their order. The next snapshot is normally delayed until the window has shown the previous one,
+/// but the run itself does not wait for the window.
 class Session : public QObject {
     Q_OBJECT
 
@@ -38,23 +38,23 @@ public:
 
     /// Runs `call` at once, or queues it if an earlier posted call is still running.
     void post(std::function<void()> call);
-    /// Adds a sink for the events of all runs that are opened later. The sink must outlive the
+    /// Adds a sink for events to the back ends that are created later. The sink must outlive the
     /// session.
     void addSink(TraceSink *sink) { m_sinks.push_back(sink); }
-    /// Sets the function that is called with each line of a script as it begins.
+    /// Sets the function that is called with each line of a new run's script as the line begins.
     void setScriptListener(Runner::Listener listener) { m_scriptListener = std::move(listener); }
 
     // The following functions block until their work is done. Call them while the back end is idle,
     // or through post().
 
-    /// Replaces the current run with a new one. The new run is paused, unless its back end follows
-    /// the wall clock or a lesson has yet to reach its first page. A real-time back end may still
-    /// be starting when this returns.
+    /// Replaces the current run with a new one. The new run is normally paused. It plays if its
+    /// back end follows the wall clock, or if a lesson needs more time to reach its first page. A
+    /// real-time back end may still be starting when this returns.
     Result<Done> start(const RunSource &source);
     /// Plays the run's script to its end, as fast as possible.
     [[nodiscard]] ScriptResult finishScript();
-    /// Plays one line of a scenario in virtual time. `isInterrupted` is polled meanwhile; if it
-    /// returns true, the line ends with an error.
+    /// Plays one line of a scenario in virtual time. If the line lets time pass, `isInterrupted` is
+    /// polled meanwhile. If it returns true, the line ends with an error.
     Result<ActionResult> execute(const Statement &statement,
                                  const std::function<bool()> &isInterrupted = {});
     /// Returns the back end of the current run, or nullptr if there is no run or it is still
@@ -63,47 +63,52 @@ public:
 
     // The following functions are requests. Their results arrive as signals.
 
-    /// Opens a run as start() does, and emits opened() or failed().
+    /// Opens a run as start() does. Emits failed() on an error, or opened() once an interactive run
+    /// has started.
     void open(const RunSource &source);
     /// Ends all runs, and emits closed().
     void close();
     void play();
     void pause();
-    /// Sets whether the user is choosing something, for example in a menu. Play and Step let no
-    /// virtual time pass meanwhile.
+    /// Sets whether the user is choosing something, for example in a menu. Meanwhile, Play does not
+    /// advance a run in virtual time.
     void setUserChoosing(bool isChoosing);
-    /// Handles one event.
+    /// Pauses, and handles one event. Does nothing with a wall clock, or while a file is locked.
     void step();
     /// Plays one step of the story, and pauses. A second call during the step finishes it at once.
-    /// Without Capabilities::repeats, the run continues until the cluster is quiet (see
-    /// Snapshot::aheadFrom).
+    /// A back end without Capabilities::repeats instead runs until the cluster is quiet, for a
+    /// limited time (see Snapshot::aheadFrom). Does nothing with a wall clock, or while a file is
+    /// locked.
     void playStoryStep();
-    /// Finishes the step that is playing, if there is one.
+    /// Finishes at once the step that playStoryStep() is playing, if there is one. Does nothing
+    /// without Capabilities::repeats, or while a file is locked.
     void finishStoryStep();
     /// Sets the ratio of run time to wall-clock time, from 1/1000 to infinity. A real-time back end
-    /// is limited to 1.
+    /// is limited to 1. Does nothing with a wall clock.
     void setSpeed(double speed);
-    /// Sets a speed that the user has not chosen. Unlike setSpeed(), this leaves the pace of story
-    /// steps unchanged.
+    /// Sets a speed that the user has not chosen. If Play then goes through story steps, they keep
+    /// the user's pace, or get the normal pace if the user's speed is 1 or more.
     void suggestSpeed(double speed);
-    /// Sets whether Play goes through the story step by step. A speed below 1 then sets the pace of
-    /// the steps, and kNormalSpeed is the normal pace.
+    /// Sets whether Play goes through the story step by step. This needs Capabilities::repeats and
+    /// a speed below 1. The speed then sets the pace of the steps, and kNormalSpeed is the normal
+    /// pace.
     void setFollowing(bool follows);
-    /// Plays as fast as possible until `stop` is met, and pauses. Emits refused() if it is not met
-    /// within its time limit.
+    /// Plays as fast as possible until `stop` is met, and pauses. Emits refused() if its time limit
+    /// passes first. Other causes, such as a safety violation, can pause the run earlier.
     void runTo(const StopCondition &stop);
     /// Plays a lesson as fast as possible up to its next page. Does nothing while the run is
     /// paused.
     void skipToNextPage();
-    /// Cancels runTo() and pauses. Does nothing if no stop condition is active.
+    /// Cancels runTo() and pauses. Does not pause Play if no stop condition is active.
     void cancel();
     void setAutopilot(const Autopilot &autopilot);
-    /// Solves the current task of a lesson for the reader, and plays on. With `isStep`, it pauses
-    /// after one step of the story.
+    /// Solves the current task of a lesson for the reader, and plays on. With `isStep` and
+    /// Capabilities::repeats, it pauses after one step of the story.
     void solveTask(bool isStep = false);
     /// Applies an action of the user as soon as the back end is not busy.
     void act(const Action &action);
-    /// Makes the server of this name a voter, as soon as a leader can do that.
+    /// Makes the server `name` a voter, as soon as a leader can add it. Does nothing if the server
+    /// does not exist, or if it must be running to be added and is down.
     void addVoter(const QString &name);
     /// Makes the next action a part of the same click as the last one, so that one Undo takes back
     /// both.
@@ -111,23 +116,25 @@ public:
     void request(const BackendRequest &request);
     /// Confirms that the window has shown the last snapshot.
     void shown();
-    /// Emits syncAnswered(), after a snapshot that has the effects of all earlier requests.
+    /// Emits syncAnswered() after the earlier requests. If a snapshot is waiting for the window, it
+    /// is sent first.
     void answerSyncRequest();
 
-    /// Goes back to the time before the user's last action. If that action started the current
-    /// branch, and the branch has no name and no children, the branch is removed. Its parent is
-    /// then live again, and Snapshot::undoneAt has the point of the action.
+    /// Takes back the user's last click, and returns to the time before it. If the click started
+    /// the current branch, the branch is removed too, unless it has a name or children. After such
+    /// a removal the parent branch is live, and Snapshot::undoneAt has the point of the click.
     void undo();
     /// Restores the state before the last undo(), unless the user has acted or switched branches
     /// since.
     void redo();
-    /// Starts a new branch at `point` of the history, and applies `action` in it. The script does
-    /// not continue in the new branch. With `plays`, the run plays on after the action.
+    /// Starts a new branch at `point` of the history, and applies `action` in it. This needs
+    /// Capabilities::repeats. The script does not continue in the new branch. With `plays`, the run
+    /// plays on after the action.
     void branchAt(const BranchPoint &point, const Action &action, bool plays = false);
-    /// Emits checkpointTaken() with the current state.
+    /// Emits checkpointTaken() with the current state, or refused() if no checkpoint can be taken.
     void takeCheckpoint();
     /// Prepares to replay `wait`, a wait for a leader or a reply in the current branch, with other
-    /// random values. Emits rerunsPrepared().
+    /// random values. Emits rerunsPrepared() if the wait can be replayed.
     void prepareReruns(const Wait &wait);
     /// Starts a new branch, and plays the script of `branch` in it.
     void playBranch(const ScriptedBranch &branch);
@@ -135,10 +142,12 @@ public:
     /// Switches to the parent of the current branch. Snapshot::arrival then has the point at which
     /// the branch forked.
     void returnToParent();
-    /// Replays the current branch from its last action, and adds the actions that its parent made
-    /// later. One undo() takes all of them back. The window is to stay at the point `shown`.
+    /// Replays the current branch from its last action, and adds the later actions of its parent
+    /// branch that can be repeated. One undo() takes all of them back. `shown` is the point of the
+    /// history that the window shows, and should still show afterwards.
     void repeatLaterActions(const BranchPoint &shown);
-    /// Deletes a branch with all its descendants.
+    /// Deletes a branch with all its descendants. Emits refused() instead if the current branch is
+    /// among them.
     void removeBranch(int id);
     void nameBranch(int id, const QString &name);
     /// Saves the current state as a mark, which is a checkpoint that goBackToMark() can return to.
@@ -148,8 +157,9 @@ public:
 
 Q_SIGNALS:
     void opened(const flotilla::Snapshot &snapshot);
-    /// Emitted when another branch has become live, and after undo(), redo() and
-    /// repeatLaterActions(). The feed of the snapshot lists the events from the beginning again.
+    /// Emitted when the run has switched to another branch, or when undo(), redo() or
+    /// repeatLaterActions() has replaced its state. The snapshot's feed lists the events from the
+    /// beginning again.
     void branched(const flotilla::Snapshot &snapshot);
     void snapshotTaken(const flotilla::Snapshot &snapshot);
     /// Emitted when a stop condition of Kind::Condition is met at the time `at`. `after` is the run
@@ -157,20 +167,24 @@ Q_SIGNALS:
     void reached(flotilla::Instant at, flotilla::Duration after);
     void checkpointTaken(const flotilla::SessionCheckpointPtr &checkpoint);
     void rerunsPrepared(const flotilla::SessionReruns &reruns);
-    /// Emitted if a request cannot be carried out, and for warnings of the back end.
+    /// Emitted with a message for the user, such as why a request was refused, or a warning of the
+    /// back end.
     void refused(const QString &message);
-    /// Emitted if Play or Step is refused because a lesson's task needs an action of the reader.
+    /// Emitted when play() or playStoryStep() does not start, because the reader must first act on
+    /// a lesson's task.
     void taskNeedsAction();
     /// Emitted if repeatLaterActions() has to skip every action, and so changes nothing.
     void nothingRepeated(const flotilla::RepeatReport &report);
-    /// Emitted if a membership change is lost, or cannot begin without a further action.
+    /// Emitted if a membership change of the user is lost, or is blocked because the leader's log
+    /// has no entry of its own term.
     void memberChangeFailed(const flotilla::MemberChangeOutcome &outcome,
                             const flotilla::Names &names);
     /// Emitted if the run cannot start or continue.
     void failed(const QString &message);
     void syncAnswered();
     void closed();
-    // These signals forward the Backend signals of the same names.
+    // These signals forward the Backend signals of the same names. The session also emits logged()
+    // and staysDown() for problems that it finds itself.
     void openingProgressed(int percent);
     void logged(const QString &line, bool isError);
     void staysDown(flotilla::NodeId server, const QString &name, const QString &why);
@@ -179,7 +193,7 @@ Q_SIGNALS:
     void recorded(const flotilla::RunRecord &run);
 
 private:
-    /// The signal that brings the next snapshot.
+    /// Selects the signal for the next snapshot: snapshotTaken(), branched() or opened().
     enum class SnapshotSignal { Update, Branched, Opened };
     struct ActiveStopCondition {
         StopCondition condition;
@@ -218,7 +232,7 @@ private:
     void handleMemberChangeOutcomes(SessionRun &run);
 
     // session_time.cpp
-    /// Returns true if time can pass. For a finished trace, emits refused() and returns false.
+    /// Returns true unless the run is a finished trace. For such a trace, emits refused().
     [[nodiscard]] bool checkCanPlay(const SessionRun &run);
     void setPlaying(bool playing);
     void changeSpeed(SessionRun &run, double speed, bool isSuggested);
@@ -256,7 +270,7 @@ private:
 
     // session_branches.cpp
     /// Pauses, and restores the state that RunHistory has planned. If the plan is an error or the
-    /// restore fails, emits refused(), leaves the run unchanged and returns false.
+    /// restore fails, emits refused(), keeps the current state and returns false.
     bool switchTo(SessionRun &run, const Result<RunSwitch> &plan);
     /// Emits refused(), because the back end cannot continue from a point of the history.
     void refuseBranching(const SessionRun &run);
@@ -269,16 +283,17 @@ private:
     std::vector<std::unique_ptr<SessionRun>> m_suspendedRuns;
     std::deque<std::function<void()>> m_postedCalls;
     bool m_isInPostedCall = false;
-    QTimer *m_frameTimer; ///< Runs only while there is something to do.
+    QTimer *m_frameTimer; ///< Triggers the frames. It is stopped while the session is idle.
     Pacer m_pacer;
     bool m_isPlaying = false;
     bool m_isUserChoosing = false;
-    bool m_isPlayingOneStoryStep = false; ///< True while Step plays a single step of the story.
+    bool m_isPlayingOneStoryStep = false; ///< True while Step plays a story step or runs ahead.
     /// The stop condition that the run is playing to; empty if there is none.
     std::optional<ActiveStopCondition> m_activeStopCondition;
     SnapshotSignal m_nextSnapshotSignal = SnapshotSignal::Update;
-    bool m_isSnapshotShown = true;  ///< True if the window has shown the last snapshot.
-    bool m_isSnapshotStale = false; ///< True if the run has changed since the last snapshot.
+    bool m_isSnapshotShown = true; ///< True if the window has shown the last snapshot.
+    /// True if a snapshot is due, but waits until the window has shown the last one.
+    bool m_isSnapshotStale = false;
 };
 
 } // namespace flotilla

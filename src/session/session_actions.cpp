@@ -65,8 +65,9 @@ void Session::requestVoter(SessionRun &run, const std::string &name)
 {
     const std::vector<ServerView> &servers = run.backend->state().servers;
     const auto server = std::ranges::find(servers, name, &ServerView::name);
-    // Give up if the action that should have created or restarted the server was refused. An etcd
-    // member may still be down, because it starts after it has been added.
+    // The server is missing or down if the preceding action, which creates or restarts it, was
+    // refused. Give up in that case. An etcd member may be down, because it starts only after it
+    // has been added.
     if (server == servers.end() || (!server->up && !server->traits.startsAfterAdding))
         return;
     const Driver before = run.driver;
@@ -98,7 +99,7 @@ void Session::applyAction(SessionRun &run, const Action &action, const Driver &d
         run.resyncStepClock();
     const std::size_t stepsBefore = run.backend->timeline().story().stepCount();
     const auto done = run.backend->applyAs(Author::User, action);
-    // A refused action is not recorded.
+    // Only an action that the engine has recorded can be undone.
     if (recorded() > undo.recordingIndex && run.clicks.claimUndoPoint())
         run.history.addAction(undo);
     // While a script plays, it is up to the script to stop the servers that a change removes.
@@ -109,11 +110,13 @@ void Session::applyAction(SessionRun &run, const Action &action, const Driver &d
     const bool isFatal = !done && done.error().fault == Fault::Environment && !startsServer(action);
     if (!done && !isFatal)
         refuseAction(run, action, done.error());
-    // A reader who has done a task wants to see the effect.
+    // A lesson may want time to run now to show the effect, for example because the action solves
+    // its task.
     if ((done || recorded() > undo.recordingIndex) && run.driver.takeAction(*run.backend))
         setPlaying(true);
     handleAdvanceResult(run, isFatal ? Result<Done>(done.error()) : Done{});
-    if (m_isPlayingOneStoryStep) // The action counts as a step of its own.
+    // An action ends the story step that Step is playing, because it counts as a step of its own.
+    if (m_isPlayingOneStoryStep)
         setPlaying(false);
     if (!m_isPlaying)
         m_pacer.restart();
@@ -152,8 +155,9 @@ void Session::handleMemberChangeOutcomes(SessionRun &run)
     for (const MemberChangeOutcome &outcome : run.driver.members().takeOutcomes()) {
         if (outcome.kind == Kind::Lost || outcome.kind == Kind::Blocked)
             Q_EMIT memberChangeFailed(outcome, run.backend->state().names);
-        // Make the delayed change undoable, because its click has no other action. Skip this while
-        // a script plays, because the Undo would end the script.
+        // The change had to wait for a leader, so its click has recorded no action until now. Add
+        // the Undo entry for that click. Skip this while a script plays, because an Undo would end
+        // the script.
         if (outcome.kind == Kind::Sent && outcome.origin == MemberChanges::Origin::WholeClick
             && run.can().repeats && run.driver.script() == nullptr)
             run.history.addAction({outcome.actionIndex, {}});

@@ -1,5 +1,6 @@
-// Implements Step for back ends that have no forecast. The run goes ahead until the cluster is
-// quiet, and the window then steps through the recorded history.
+// Implements Step for back ends whose next events cannot be simulated in advance, such as etcd. The
+// run goes ahead until the cluster is quiet, and the window then steps through the recorded
+// history.
 
 #include "model/story/run_story.h"
 #include "model/working_leader.h"
@@ -12,11 +13,13 @@ namespace flotilla {
 
 namespace {
 
-/// A cluster counts as quiet after this many heartbeat intervals without a step of the story.
+/// A cluster counts as quiet once isSettled() holds and this many heartbeat intervals have passed
+/// without a step of the story.
 constexpr int kQuietHeartbeats = 3;
 /// A cluster that does not become quiet is paused after this many maximum election timeouts.
 constexpr int kMostAheadElectionTimeouts = 2;
-/// The virtual time that passes in one frame while the run goes ahead.
+/// The virtual time that passes in one frame while the run goes ahead. Not used for real-time back
+/// ends.
 constexpr Duration kAheadSlice = Duration::millis(50);
 
 /// True if there is a working leader, the members that it reaches have committed its whole log, and
@@ -58,8 +61,9 @@ void Session::beginRunAhead(SessionRun &run)
     m_isPlayingOneStoryStep = true;
 }
 
-/// Lets the run go ahead for one frame, and pauses once the cluster is quiet. It does not pause
-/// during an action, because real servers time out requests by the wall clock.
+/// Lets the run go ahead for one frame, and pauses once the cluster is quiet or the time limit is
+/// reached. It does not pause during an action, because the request timeouts of real servers keep
+/// running during a pause.
 void Session::runAhead(SessionRun &run)
 {
     if (!run.can().isRealTime())

@@ -10,8 +10,8 @@ namespace flotilla {
 
 namespace {
 
-/// Tries `action` in the reference simulation, so that no branch is created for an action that
-/// would be refused.
+/// Tries `action` in the reference simulation, so that no branch is created for an action that the
+/// engine would refuse without recording it.
 Result<Done> tryInSimulation(const Action &action, const EngineCheckpoint &checkpoint)
 {
     PureEngine there(checkpoint);
@@ -52,7 +52,8 @@ bool Session::switchTo(SessionRun &run, const Result<RunSwitch> &plan)
     run.clicks.clear(std::holds_alternative<RunSwitch::Redo>(plan->kind));
     run.history.commit(*plan, *std::move(left), *run.backend);
     m_nextSnapshotSignal = SnapshotSignal::Branched;
-    // A back end that is still starting, as etcd is here, begins the run when it emits started().
+    // etcd is still restarting its members at this point. For such a back end, beginRun() is called
+    // when it emits started().
     if (backend() != nullptr)
         beginRun(run);
     return true;
@@ -70,7 +71,7 @@ void Session::refuseBranching(const SessionRun &run)
 void Session::undo()
 {
     postForCurrentRun([this](SessionRun &run) {
-        // If the last click is still waiting in the queue, it is enough to drop it from there.
+        // If the last click still waits for a locked file, it is enough to drop it from the queue.
         if (run.waitsForLockedFile() && !run.clicks.isEmpty())
             run.clicks.dropLastClick();
         else if (run.history.canUndo())
@@ -89,16 +90,20 @@ void Session::redo()
 void Session::branchAt(const BranchPoint &point, const Action &action, bool plays)
 {
     postForCurrentRun([this, point, action, plays](SessionRun &run) {
-        if (!run.can().takes(act::Crash{})) // The back end refuses the action and gives the reason.
+        // A back end that cannot even crash a server is read-only. Pass the action on, so that the
+        // back end refuses it with its own message.
+        if (!run.can().takes(act::Crash{}))
             return act(action);
-        run.clicks.refuseClick(); // Drop the rest of the click if the branch fails to start.
+        // Mark the click as refused, so that an early return drops its remaining actions. On
+        // success, clicks.add() below clears the mark.
+        run.clicks.refuseClick();
         if (!run.can().repeats)
             return refuseBranching(run);
         setPlaying(false);
         const Engine &engine = *run.backend->engine();
         const Timeline timeline = run.backend->timeline();
         if (point.moment < timeline.first() || point.moment >= timeline.end())
-            return; // The point belongs to an earlier run.
+            return; // The point is not in the current timeline.
         const RunPlace place = placeOf(timeline, engine.recording().size(), point);
         const auto there = run.history.stateAt(place, *run.backend, run.driver);
         if (const auto tried =
@@ -134,11 +139,11 @@ void Session::prepareReruns(const Wait &wait)
         const std::uint64_t last = wait.end.value_or(timeline.end() - 1);
         if (!run.can().repeats || wait.cause < timeline.first()
             || std::max(wait.cause, last) >= timeline.end())
-            return; // The wait belongs to an earlier run.
+            return; // The wait cannot be replayed, or is not in the current timeline.
         const Recording &done = run.backend->engine()->recording();
         RunPlace start = placeOf(timeline, done.size(), {wait.cause, wait.from});
-        // Start before the command is submitted, because the random delay of its first message is
-        // chosen when that message is sent.
+        // If the wait began with a submitted command, start the reruns just before that Submit
+        // action. The action sends the first message, and thereby draws its random delay.
         const bool isSent = wait.client.isClient() && start.actions > 0
                             && timeline.moment(wait.cause).marks.contains(Mark::Act)
                             && std::holds_alternative<act::Submit>(done[start.actions - 1].action);

@@ -17,8 +17,8 @@ struct UserAction {
     std::size_t recordingIndex = 0; ///< The index of the action in the engine's recording.
     /// The driver that Undo restores; null if none was saved.
     std::shared_ptr<const Driver> driverBefore;
-    /// If the action was a Repeat of the parent's actions, the state of the branch before it.
-    /// Otherwise null.
+    /// If this entry stands for Session::repeatLaterActions(), the state of the branch before that
+    /// call. Otherwise null.
     SessionCheckpointPtr checkpointBeforeRepeat = {};
 };
 

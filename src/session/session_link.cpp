@@ -108,7 +108,8 @@ void SessionLink::enableSyncRequests()
     awaits(&SessionLink::goBackToMarkRequested, true);
 }
 
-/// Only one sync request is pending at a time, so a thousand pasted commands cost two snapshots.
+/// At most one sync request is pending. Calls in the meantime are merged into one further request,
+/// so a thousand pasted commands need only two round trips to the session.
 void SessionLink::awaitAnswer()
 {
     if (!m_isSyncEnabled || m_isOpeningRun)

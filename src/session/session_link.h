@@ -21,10 +21,10 @@
 namespace flotilla {
 
 /// The window's interface to a Session. Widgets emit its request signals and connect to its result
-/// signals. Requests are answered only after a SessionThread has connected them.
+/// signals. The requests have no effect until SessionThread::serve() has connected them.
 ///
-/// It also holds the window's only copy of the run's state. Widgets connect to the signals about
-/// the shown run, such as frameChanged(), and call shown() between these signals.
+/// It also holds the snapshots that the window works with. Widgets connect to signals such as
+/// frameChanged(), and call shown() to read the state at other times.
 class SessionLink : public QObject {
     Q_OBJECT
 
@@ -32,37 +32,39 @@ public:
     explicit SessionLink(QObject *parent = nullptr);
 
     /// Requests a user's action at the time that the window shows. If that time is in the history,
-    /// the action starts a branch. At or after Snapshot::aheadFrom, it goes to the live run
-    /// instead.
+    /// the action normally starts a branch. The exception is the part of the history that Step has
+    /// run ahead, from Snapshot::aheadFrom on. An action there goes to the live run.
     void act(const Action &action);
     /// Requests that the server `name` becomes a voter as soon as a leader can add it.
-    /// `preparation` creates or restarts the server in the same click. If it is empty, the request
-    /// goes to the live run.
+    /// `preparation` creates or restarts the server in the same click, and may start a branch as in
+    /// act(). Without `preparation`, the request goes to the live run.
     void addVoter(const QString &name, const std::optional<Action> &preparation);
     /// Requests several actions as one click, so that one Undo takes them all back.
     void actAll(const std::vector<Action> &actions);
     void undo();
     void redo();
-    /// Requests Session::repeatLaterActions(), and keeps the window at the point that it shows.
+    /// Requests Session::repeatLaterActions() with the point that the window shows. Does nothing
+    /// unless Snapshot::hasLaterActions is true.
     void repeatLaterActions();
     /// Sets whether another run is being opened. Actions are dropped meanwhile, because they were
     /// meant for the old run.
     void setOpening(bool isOpening);
 
-    /// Enables awaitAnswer(), and calls it after the requests to act, play, pause or step, and
-    /// after those that replace the history, such as Undo or a branch switch. Call this once the
-    /// requests are connected to a session.
+    /// Enables awaitAnswer(), and connects it to requests such as actions, Play, Step, Undo and
+    /// branch switches. Call this once the requests are connected to a session.
     void enableSyncRequests();
-    /// True from a call of awaitAnswer() until shown() reflects the effect of the requests so far,
-    /// or until the sync timeout expires. User input should wait meanwhile.
+    /// True while the link waits for the session's answer (see awaitAnswer()), at most until the
+    /// sync timeout expires. User input should wait meanwhile.
     [[nodiscard]] bool isBehind() const { return m_syncTimeout.isActive(); }
-    /// Makes isBehind() true until the session has carried out all requests so far.
+    /// Makes isBehind() true until the session has handled the requests so far. An action may then
+    /// still wait for a busy back end. Does nothing before enableSyncRequests(), or while a run is
+    /// being opened. After a timeout, isBehind() stays false until the overdue answer arrives.
     void awaitAnswer();
     void handleSyncAnswer();
     /// Sets how long isBehind() stays true without an answer.
     void setSyncTimeout(std::chrono::milliseconds timeout) { m_syncTimeout.setInterval(timeout); }
 
-    /// Returns the last snapshot of the session, without its feed.
+    /// Returns the last snapshot of the session that the window has accepted, without its feed.
     [[nodiscard]] const Snapshot &live() const { return m_liveSnapshot; }
     /// Returns the state that the window shows, without its feed: the live run, or a time in its
     /// history. The view is null if there is no run.
@@ -120,12 +122,12 @@ Q_SIGNALS:
     void glideToMomentRequested(quint64 moment, flotilla::Instant at);
     /// Asks to show the moment that the trace event `seq` belongs to.
     void lookRequested(flotilla::Instant at, quint64 seq);
-    /// Asks the "Why?" panel to replay `wait` with other random values, to see whether its length
-    /// was typical.
+    /// Asks the "Why?" panel to replay `wait`, a wait for a leader or a reply, with other random
+    /// values. This shows whether the wait was unusually long or short.
     void luckRequested(const flotilla::Wait &wait);
 
-    /// Emitted by a widget that refuses the user's input. The message is shown until the next
-    /// action, or until `isResolved` returns true. `isResolved` may be empty.
+    /// Emitted by a widget that refuses the user's input. The message is shown at most until the
+    /// next action, or until `isResolved` returns true. `isResolved` may be empty.
     void inputRefused(const QString &message, const std::function<bool()> &isResolved = {});
 
     // Results. These forward the Session signals of the same names.
@@ -146,11 +148,10 @@ Q_SIGNALS:
     void saved(const QString &file);
     void recorded(const flotilla::RunRecord &run);
     void openingProgressed(int percent);
-    /// Emitted when isBehind() has become false.
+    /// Emitted when the wait for the session's answer has ended, and isBehind() is false.
     void caughtUp();
 
-    // Signals about the shown run. Slots are called in the order in which the window's parts were
-    // created.
+    // Signals about the shown run. Slots are called in the order in which they were connected.
     /// Emitted before the first frame of another run or branch, and after an Undo. The history
     /// shown so far is no longer valid. The view of `next` is null if the run could not start.
     void aboutToSwitch(const flotilla::Snapshot &next, bool isOtherRun);
@@ -164,9 +165,10 @@ Q_SIGNALS:
     void textsChanged(const flotilla::Snapshot &shown);
 
 private:
-    /// Runs `request` at once, or after a pending Undo, Redo or branch switch, which replaces the
-    /// history that the request refers to. The window delays keyboard and mouse input itself, but
-    /// screen readers and native menus bypass that delay.
+    /// Runs `request` at once, or defers it while an Undo, Redo or branch switch is pending,
+    /// because those replace the history that it refers to. Drops it while another run is being
+    /// opened. The window already delays keyboard and mouse input, but screen readers and native
+    /// menus bypass that delay.
     void callAfterHistorySwitch(std::function<void()> request);
     void requestClick(const std::vector<Action> &actions);
     void finishSync();
@@ -178,8 +180,8 @@ private:
     bool m_isSyncEnabled = false;
     bool m_isSyncPending = false;    ///< True while syncRequested() is unanswered.
     bool m_needsAnotherSync = false; ///< True if a request has followed the pending sync.
-    bool m_isHistorySwitchPending =
-        false; ///< True while an unanswered request replaces the history.
+    /// True while isBehind() waits for a request that replaces the history, such as Undo.
+    bool m_isHistorySwitchPending = false;
     QTimer m_syncTimeout;
     std::deque<std::function<void()>> m_deferredRequests;
 };

@@ -25,7 +25,8 @@ struct SessionRun {
     std::unique_ptr<Backend> backend;
     std::weak_ptr<const void> token;
     bool isInteractive = true;
-    /// The requested run and its script; empty once the back end has started.
+    /// The requested NewRun with its script, until beginRun() takes it. Empty for other kinds of
+    /// run.
     std::optional<NewRun> pendingNewRun;
 
     StepClock stepClock;
@@ -38,13 +39,15 @@ struct SessionRun {
     Player player; ///< Plays the lines given to Session::execute().
     ClickQueue clicks;
     RunHistory history;
-    /// The copy of the recorded actions that the last snapshot got.
+    /// A copy of the engine's recorded actions, which snapshots share until an action is added.
     std::shared_ptr<const Recording> recordedActions;
-    /// The script's bookmark at which the planned Step ends; empty if it ends elsewhere.
+    /// The script's bookmark at which a single Step is planned to end, unless a fast-forward moves
+    /// that end. Empty if no such bookmark is planned.
     std::optional<BranchPoint> bookmarkEndingStep;
     double realTimeSpeed = 1;
     std::size_t seenViolationCount = 0;
-    /// The time since the last disk error; valid while that error stalls a non-interactive run.
+    /// Measures the time since the last disk error. It is valid only while such an error stalls a
+    /// non-interactive run.
     QElapsedTimer sinceDiskError;
 
     [[nodiscard]] const Capabilities &can() const { return backend->can(); }
@@ -93,7 +96,8 @@ struct SessionRun {
         if (backend->engine())
             stepClockPlace = backend->engine()->place();
     }
-    /// Shows the latest step if the run has advanced or changed without `stepClock`.
+    /// Calls showLatestStep() if the engine is no longer at `stepClockPlace`, for example after
+    /// playing at a constant speed.
     void resyncStepClock()
     {
         if (backend->engine() && backend->engine()->place() != stepClockPlace)

@@ -11,7 +11,8 @@ namespace flotilla {
 
 namespace {
 
-/// True while further servers may still join `step`, for example by granting their votes too.
+/// True if other servers may soon do the same as the server in `step`, for example grant their
+/// votes too. The story would add that to the same step.
 bool canServersStillJoin(const Timeline &timeline, const StoryStep &step)
 {
     const StoryFact &titleFact = step.titleFact();
@@ -21,9 +22,10 @@ bool canServersStillJoin(const Timeline &timeline, const StoryStep &step)
     return isOfSeveral && timeline.frontier() - step.last().at < kStepStaysOpenFor;
 }
 
-/// Returns the caption for a single command that waits in its client's queue, or an empty caption.
-/// While steps are playing, the command gets a caption only if the queue is stuck. Without a
-/// working leader it gets none, so the headline keeps showing that cause.
+/// Returns a caption saying that `submit` waits in its client's queue, or an empty caption. Only
+/// the first action of a click gets this caption, and not in a lesson. During step-by-step play, it
+/// appears only if the client's current command has an unknown outcome. Without a working leader it
+/// is omitted, so that the headline keeps reporting the missing leader.
 News newsIfCommandIsQueued(SessionRun &run, const act::Submit &submit, bool isPlayingInStorySteps)
 {
     const bool beginsClick =
@@ -75,8 +77,8 @@ void Session::beginStoryStep(SessionRun &run)
     m_isPlayingOneStoryStep = true;
 }
 
-/// True if Play goes step by step and not at a constant speed. A lesson's fast-forward counts as a
-/// step, even if the user has chosen a constant speed.
+/// True if Play goes step by step and not at a constant speed. This needs Capabilities::repeats. A
+/// lesson's fast-forward is played as a step, even if the user has chosen a constant speed.
 bool Session::isInStoryStepMode(SessionRun &run) const
 {
     const Lesson *lesson = run.driver.lesson();
@@ -107,8 +109,8 @@ void Session::planStoryStep(SessionRun &run)
             ? IdleHeartbeatPacing::PassAsOne
             : IdleHeartbeatPacing::StopAtEach;
     const StoryPlace from = run.currentStoryPlace(past);
-    // No step plays faster than real time, because real time is what the next higher setting of the
-    // speed slider gives.
+    // Limit the step to real time, unless it is a fast-forward. Otherwise a speed setting below 1
+    // could play faster than the setting 1.
     const double fastest = 1 / m_pacer.stepSpeedFactor();
     if (!run.forecast)
         return run.stepClock.aim(
@@ -131,7 +133,8 @@ void Session::planStoryStep(SessionRun &run)
                       gait, fastest);
 }
 
-/// Plays story steps for `seconds` of wall-clock time.
+/// Plays story steps for up to `seconds` of wall-clock time. It stops earlier, for example, if the
+/// run pauses.
 void Session::advanceInStorySteps(SessionRun &run, double seconds)
 {
     QElapsedTimer work;
@@ -153,8 +156,8 @@ void Session::advanceInStorySteps(SessionRun &run, double seconds)
 }
 
 /// Advances the run to the end of a step. Events and actions at exactly that time are handled one
-/// by one, because each may be a step of its own. `end` is a copy, because the step clock may
-/// discard its own meanwhile.
+/// by one, because each may be a step of its own. `end` is passed by value, because the step clock
+/// may discard the original during this call.
 // NOLINTNEXTLINE(performance-unnecessary-value-param)
 void Session::advanceToStoryStepEnd(SessionRun &run, StepEnd end, bool hadPendingViolation)
 {
@@ -173,7 +176,8 @@ void Session::advanceToStoryStepEnd(SessionRun &run, StepEnd end, bool hadPendin
     if ((isQuiet || end.text == StepEnd::Text::TellsPage) && canGoOn())
         handleAdvanceResult(run, run.driver.advance(*run.backend, std::max(place.at, run.now())));
     const std::size_t steps = run.backend->timeline().story().stepCount();
-    if (steps < run.stepClock.steps()) // The run has not reached the forecast step.
+    // The run has fewer steps than the forecast predicted, so the caption is ahead of the run.
+    if (steps < run.stepClock.steps())
         run.showLatestStep();
     if (m_isPlaying && hadPendingViolation && !run.hasUncaptionedViolation())
         pauseForViolation(run);
@@ -181,8 +185,9 @@ void Session::advanceToStoryStepEnd(SessionRun &run, StepEnd end, bool hadPendin
         setPlaying(false);
 }
 
-/// Shows the caption for an action of the user. During Play, the steps that the action has caused
-/// are shown from the first one on. An action that the story omits gets a caption of its own.
+/// Shows the caption for an action of the user. During step-by-step play, it shows the first story
+/// step that the action has caused, and otherwise the latest step. An action that the story does
+/// not mention may get a caption of its own.
 void Session::showActionCaption(SessionRun &run, const Action &action, std::size_t stepsBefore)
 {
     const Timeline past = run.backend->timeline();
@@ -193,7 +198,8 @@ void Session::showActionCaption(SessionRun &run, const Action &action, std::size
     News own;
     if (const auto *submit = std::get_if<act::Submit>(&action))
         own = newsIfCommandIsQueued(run, *submit, isPlayingInStorySteps(run));
-    else if (!std::holds_alternative<act::Drop>(action) // A drop may be part of a crash.
+    // A Drop gets no caption of its own, because it may be part of a click that crashes a server.
+    else if (!std::holds_alternative<act::Drop>(action)
              && !hasCaptionedFactAt(past, past.end() - 1))
         own = newsOfAction(actionText(action, past.names()));
     const bool isUntold = !own.title.empty();
@@ -225,7 +231,8 @@ News Session::newsFor(const Snapshot &now) const
         return {.steps = past.story().stepCount()};
     if (run.backend->engine() != nullptr)
         return run.stepClock.news(past, how);
-    // Without a forecast, a caption appears only when its step is complete.
+    // This back end has no forecast. While it plays, other servers may still add to the latest
+    // step, for example with their votes. Show the previous step until they no longer can.
     StoryPlace place = placeAfter(past, now.moment(), run.now());
     auto step = stepShownAt(past, place);
     if (step && m_isPlaying && canServersStillJoin(past, *step))

@@ -10,8 +10,9 @@ namespace {
 
 /// How often a non-interactive run retries after a disk error.
 constexpr qint64 kDiskRetryMillis = 1000;
-/// The most events that are handled before the window shows a newly opened lesson. This is enough
-/// to reach any page of the built-in lessons.
+/// The most events that playToFirstPage() handles at once for an interactive run in virtual time.
+/// The limit is meant to suffice for each page of the built-in lessons. Further events are played
+/// in frames.
 constexpr std::uint64_t kMostEventsBeforeOpening = 1000;
 
 } // namespace
@@ -159,7 +160,8 @@ void Session::setAutopilot(const Autopilot &autopilot)
 void Session::runTo(const StopCondition &stop)
 {
     postForCurrentRun([this, stop](SessionRun &run) {
-        // A back end that is only polled has no events to count.
+        // A stop condition without `isMet` counts events. A back end that follows the wall clock
+        // only polls its cluster, and has no such events.
         if (!checkCanPlay(run) || (!stop.isMet && run.can().clock == Capabilities::Clock::Wall))
             return;
         m_activeStopCondition = {stop, run.now(), run.eventCounter.countOf(stop)};
@@ -180,8 +182,8 @@ void Session::skipToNextPage()
     });
 }
 
-/// Runs as fast as possible to the lesson's next page. The stop condition is never met, because the
-/// page itself pauses the run.
+/// Makes the run play as fast as possible up to the lesson's next page. It sets a stop condition
+/// that is never met, and relies on the page to pause the run.
 void Session::runFastToNextPage(const SessionRun &run)
 {
     const StopCondition stop{.kind = StopCondition::Kind::Condition,
@@ -197,7 +199,8 @@ void Session::playToFirstPage(SessionRun &run)
 {
     const bool isRealTime = run.can().isRealTime();
     std::uint64_t events = run.isInteractive && !isRealTime ? kMostEventsBeforeOpening : kAllEvents;
-    setPlaying(m_isPlaying || isRealTime); // In real time, the skipped pages may need time to pass.
+    // A real-time run must play, because the pages before the first one to be shown may take time.
+    setPlaying(m_isPlaying || isRealTime);
     handleAdvanceResult(run, run.driver.advance(*run.backend, Instant::never(), events));
     setPlaying((m_isPlaying || events == 0) && run.driver.script());
     if (m_isPlaying && events == 0)
@@ -262,8 +265,9 @@ void Session::advanceAtConstantSpeed(SessionRun &run)
 /// Handles events one at a time, so that the run pauses right after the awaited event.
 void Session::advanceToStopCondition(SessionRun &run)
 {
-    // Work on a copy: a violation clears m_activeStopCondition, but may be the very condition that is
-    // awaited.
+    // Copy the stop condition, because a safety violation pauses the run and clears
+    // m_activeStopCondition. The condition must still be reported as met if it was waiting for that
+    // violation.
     const ActiveStopCondition stop = *m_activeStopCondition;
     const Instant deadline = stop.since + stop.condition.within;
     QElapsedTimer work;
@@ -295,7 +299,8 @@ void Session::advanceToStopCondition(SessionRun &run)
 }
 
 /// Advances the script and checks the stop condition of a real-time run, whose events happen
-/// between frames. The script also advances in a pause, to keep up with the user's single steps.
+/// between frames. The script also advances in a pause, to keep up with the user's single steps,
+/// unless a lesson's page waits for the reader.
 void Session::advanceInRealTime(SessionRun &run)
 {
     const std::optional<ActiveStopCondition> stop = m_activeStopCondition;
@@ -331,8 +336,9 @@ void Session::observeRealTimeEvent(SessionRun &run)
         m_frameTimer->start();
 }
 
-/// Plays the script up to `until`. It turns the pages of a lesson, but does not solve its tasks. A
-/// failing line is not reported, because the user is about to see the result.
+/// Plays the script up to `until`; does nothing in real time. It turns the pages of a lesson, but
+/// does not solve a task that waits for the reader. A failing line emits no signal, but an error of
+/// the environment, such as a disk error, does.
 void Session::playScriptTo(SessionRun &run, Instant until)
 {
     const auto place = [&run] {
@@ -377,8 +383,8 @@ void Session::handleAdvanceResult(SessionRun &run, const Result<Done> &result)
     run.stepClock.showNotice({}); // The page describes the state, so hide the step's caption.
 }
 
-/// Pauses at a safety violation. A lesson that has been waiting for the violation moves on to its
-/// next page, without letting time pass.
+/// Pauses at a safety violation. In virtual time, it also advances a lesson without letting time
+/// pass, so that a lesson that has been waiting for the violation shows its next page.
 void Session::pauseForViolation(SessionRun &run)
 {
     run.showLatestStep();

@@ -20,9 +20,9 @@ struct LeftBehind {
     bool operator==(const LeftBehind &) const = default;
 };
 
-/// The result of repeating the later actions of a branch's parent.
+/// The result of repeating, in one branch, the later actions of its parent branch.
 struct RepeatReport {
-    /// A repeated action whose server had a different role than in the parent.
+    /// A repeated action that names a server whose role differs between the two branches.
     struct RoleMismatch {
         Instant at;
         std::string action; ///< The action, in the scenario language.
@@ -31,7 +31,7 @@ struct RepeatReport {
         Role branchRole = Role::Follower;
     };
 
-    /// Why an action of the parent was not repeated.
+    /// Why an action of the parent branch was not repeated.
     enum class SkipReason {
         TimeAlreadyPassed,
         TargetsMessage,

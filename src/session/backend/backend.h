@@ -22,7 +22,7 @@ namespace flotilla {
 
 struct RunSource;
 
-/// A state that a back end can continue from. Each back end derives its own checkpoint type.
+/// A state that a back end can continue from. A back end can derive its own checkpoint type.
 struct BackendCheckpoint {
     virtual ~BackendCheckpoint() = default;
 
@@ -58,14 +58,16 @@ public:
     explicit Backend(const Capabilities &capabilities) : m_capabilities(capabilities) {}
 
     [[nodiscard]] const Capabilities &can() const { return m_capabilities; }
-    /// Adds a sink for all events. Call this before start(). The sink must outlive the back end.
+    /// Adds a sink for the run's events. Call this before start(). The sink must outlive the back
+    /// end. A back end that only shows a run, such as a file, ignores its sinks.
     void addSink(TraceSink *sink) { m_sinks.push_back(sink); }
 
-    /// Starts the run, or resumes it after suspend(). The next report has all lines of the event
-    /// list.
+    /// Starts the run, or resumes it after suspend(). The feed of the next report then repeats the
+    /// run's earlier lines, as far as they were kept.
     virtual Result<Done> start() = 0;
     virtual Result<ActionResult> apply(const Action &action) = 0;
-    /// Applies `action` as apply() does, and attributes it to `author` and not to a script.
+    /// Calls apply(), during which author() returns `author`. During a plain apply(), the author is
+    /// the script.
     Result<ActionResult> applyAs(Author author, const Action &action)
     {
         const QScopedValueRollback scope(m_author, author);
@@ -74,31 +76,33 @@ public:
     /// Handles all events before `until`, and moves the clock to that time. A real-time back end
     /// only lets its clock run.
     virtual Result<Done> run(Instant until) = 0;
-    /// Handles the next event. Returns false if no event is due before the time `before`.
+    /// Handles the next event. Returns false if no event is due before the time `before`. A
+    /// real-time back end ignores `before`, and takes a step of its own kind, or none at all.
     virtual Result<bool> step(Instant before) = 0;
     [[nodiscard]] virtual ClusterState state() const = 0;
     [[nodiscard]] virtual Timeline timeline() = 0;
-    /// Completes `report`, whose capabilities and timeline are already set. The default
-    /// implementation reports the state at the end of the timeline.
+    /// Fills in `report`. The caller has already set its capabilities and its timeline. The default
+    /// implementation reports the state at the end of that timeline.
     virtual void report(BackendReport &report);
 
     [[nodiscard]] virtual Phase phase() const { return Phase::Ready; }
-    /// True while an action, such as a membership change, still needs time to complete, although
-    /// the cluster may look idle.
+    /// True while an action, such as an etcd membership change, still needs time to complete,
+    /// although the cluster may look idle.
     [[nodiscard]] virtual bool hasActionInProgress() const { return false; }
     /// Returns the engine of the run, or nullptr without Capabilities::repeats.
     [[nodiscard]] virtual const Engine *engine() const { return nullptr; }
     /// Sets the ratio of run time to wall-clock time, which is 0 in a pause. The session of an
-    /// interactive run calls this after each request and frame.
+    /// interactive run calls this whenever it updates the window.
     virtual void setSpeed(double) {}
-    /// Does periodic housekeeping. Called between events while the run plays.
+    /// Does periodic housekeeping. Called between events while a run plays in virtual time.
     virtual void maintain() {}
     /// Repairs run files that other programs have changed, and retries files that could not be
-    /// written. Returns true if the report has changed.
+    /// written. Returns true if the caller should make a new report, for example because the files
+    /// work again.
     virtual bool checkFiles() { return false; }
     [[nodiscard]] virtual RealParts realParts() const { return {}; }
-    /// Releases what another run may need, such as files and ports. Called when another run is
-    /// opened and this run is kept for later.
+    /// Called when another run is opened and this run is kept for later. The back end pauses, and
+    /// may release what the other run needs, such as files and ports.
     virtual void suspend() {}
     virtual Result<Done> handle(const BackendRequest &) { return Done{}; }
 
@@ -108,23 +112,24 @@ public:
     /// Continues from a checkpoint that this back end has made, with a new trace. The phase may be
     /// Starting afterwards.
     virtual Result<Done> restore(const BackendCheckpoint &checkpoint);
-    /// Runs the reference simulation from this back end's checkpoint `from`, calling `playNext`
-    /// until it returns false. Returns the resulting state. The live run is not changed.
+    /// Runs the reference simulation from `from`, a checkpoint that this back end has made. Calls
+    /// `playNext` until it returns false, and returns the resulting state. The live run is not
+    /// changed. The default implementation returns an error.
     [[nodiscard]] virtual Result<BackendCheckpointPtr>
     simulate(const BackendCheckpoint &from, const std::function<bool(Engine &)> &playNext);
-    /// Returns the loaded history of a PrePlayedScenario or a RecordedRun on the first call after start().
-    /// Returns nothing in all other cases.
+    /// Returns the actions and branches that start() has loaded from a PrePlayedScenario or a
+    /// RecordedRun. Returns nothing on later calls, and for other kinds of run.
     [[nodiscard]] virtual std::optional<LoadedHistory> takeLoadedHistory() { return std::nullopt; }
 
 Q_SIGNALS:
     void started();
     /// Emitted periodically while start() replays a long run.
     void openingProgressed(int percent);
-    /// Emitted if the run cannot start or continue.
+    /// Emitted if a start fails after start() or restore() has returned (see Phase::Starting).
     void failed(const QString &message);
-    /// Emitted after each event that happens in real time, and when the report has changed for an
-    /// outside reason, such as a rejected connection. A connected slot may call setSpeed(), but
-    /// must not change the back end in any other way.
+    /// Emitted when a real-time back end has recorded an event or polled its cluster. Also emitted
+    /// when the report changes for an outside reason, such as a rejected connection. A connected
+    /// slot may call setSpeed(), but must not change the back end in any other way.
     void changed();
     /// Emitted when checkFiles() should be called, also while the run is paused.
     void fileCheckDue();
@@ -133,7 +138,8 @@ Q_SIGNALS:
     /// Emitted with a line for standard error. If `isError` is true, the command should end with
     /// the exit code for disk errors.
     void logged(const QString &line, bool isError = false);
-    /// Emitted when a server cannot start, because its file is lost or damaged.
+    /// Emitted when a run is resumed from a folder in which the file of `server` is lost or
+    /// damaged. That server stays down.
     void staysDown(flotilla::NodeId server, const QString &name, const QString &why);
     /// Emitted with output for the Terminal panel or the command line.
     void printed(const QString &text);
@@ -151,8 +157,8 @@ private:
     Author m_author = Author::Script;
 };
 
-/// True if `action` starts a server. If such an action fails, the server stays down and the run
-/// continues.
+/// True if `action` is a Restart or a CreateServer. If such an action fails, the server stays down
+/// and the run usually continues.
 [[nodiscard]] inline bool startsServer(const Action &action)
 {
     return std::holds_alternative<act::Restart>(action)

@@ -27,9 +27,12 @@ struct Diagnosis;
 struct ScriptPlayOutcome {
     struct Failure {
         enum class Kind {
-            Skipped,  ///< The line has failed without changing the run.
-            Failed,   ///< The line is an unmet `expect`, or has failed after it had begun.
-            TimedOut, ///< The line has waited for a condition that was never met.
+            /// The line has failed without changing the run, and is no `expect` or `run until`.
+            Skipped,
+            /// The line is an unmet `expect`, a `run until` that has failed at once, or another
+            /// line that has changed the run before it failed.
+            Failed,
+            TimedOut, ///< The line is a `run until` that has failed after time had passed.
         };
 
         int line = 0;
@@ -41,7 +44,8 @@ struct ScriptPlayOutcome {
 
     QList<RunBookmark> bookmarks;
     std::vector<Failure> failures;
-    /// True if `explore` wrote the failing lines on purpose, to show what the cluster fails to do.
+    /// True if the failures appear to be intended: the command `explore` writes such lines to show
+    /// what the cluster fails to do.
     bool isExploreFinding = false;
 };
 
@@ -62,9 +66,9 @@ struct Capabilities {
     /// True if the run is deterministic: its setup and actions determine all events. It can then be
     /// saved as a scenario, undone and searched, and Backend::engine() is not null.
     bool repeats = false;
-    bool files = true;  ///< True if the run has a folder or a file.
-    bool ports = false; ///< True if external clients can connect (request::TakeClients).
-    /// True if the reference simulation repeats each event and compares the resulting state.
+    bool files = true;  ///< False for simulated servers, which have no database files.
+    bool ports = false; ///< True if request::TakeClients is supported.
+    /// True if the reference simulation can repeat each event and compare the resulting state.
     bool reference = false;
     /// True if request::HoldMessage and request::HoldLink are supported.
     bool canHoldMessages = false;
@@ -91,13 +95,17 @@ struct BackendReport {
     /// The output of the servers' processes in this branch, in order. Null without
     /// Capabilities::hasTerminal.
     std::shared_ptr<const std::vector<std::shared_ptr<const OutputLine>>> output;
-    QString nextEvent; ///< Describes the next event; "" if no event is scheduled.
-    /// The scheduled events in order, followed by the messages that wait for the user.
+    QString nextEvent; ///< Describes the next event, for display; "" if there is none to describe.
+    /// The next scheduled events in order, followed by the messages that wait for the user or for a
+    /// paused server. The length of the list is limited.
     std::vector<Coming> upNext;
-    std::uint64_t turns = 0; ///< The number of events so far.
-    /// The number of actions so far, whether by the user, a scenario or the autopilot.
+    /// The number of events so far; 0 for a run that is read from a file. Without
+    /// Capabilities::repeats, it is only an approximation.
+    std::uint64_t turns = 0;
+    /// The number of actions so far, whether by the user, a scenario or the autopilot; 0 without
+    /// Capabilities::repeats.
     std::uint64_t acts = 0;
-    std::uint64_t runHash = 0; ///< A hash of all events so far.
+    std::uint64_t runHash = 0; ///< A hash of all events so far; 0 without Capabilities::repeats.
     std::uint64_t seed = 1;
     std::uint64_t ledgerRows = 0;
     std::vector<RaftOptions> options; ///< The options of each server, indexed by its id.
@@ -106,14 +114,17 @@ struct BackendReport {
     /// The findings about a recording of another Raft implementation; null for other runs.
     std::shared_ptr<const Diagnosis> diagnosis;
     DeterminismReport determinism;
-    QString ledgerFile; ///< The path of leader_logs.db; "" if the run has no files.
+    QString ledgerFile; ///< The path of leader_logs.db; "" if the run does not use that file.
     QString dataFolder;
     QString traceFile; ///< The trace or recording that the run is read from, or "".
     QString pressure;  ///< Describes a connection under back pressure; "" if there is none.
-    /// Text for the status line that says how this back end differs from the built-in servers.
+    /// Describes the back end for the status line, such as etcd's version and options; "" for the
+    /// built-in servers and for files.
     QString engineWords;
-    QString clientCommand; ///< A command line with which a client can connect to the cluster.
-    /// The first server's port for external clients; 0 if it is closed.
+    /// A command line with which a client can connect to the cluster; "" if the back end offers
+    /// none.
+    QString clientCommand;
+    /// The first server's port that request::TakeClients has opened; 0 if there is none.
     std::uint16_t clientPort = 0;
     /// The links whose messages are held, as pairs of sender and receiver.
     std::vector<std::pair<NodeId, NodeId>> heldLinks;
@@ -121,7 +132,8 @@ struct BackendReport {
     std::vector<NodeId> externalClientIds;
     RealParts real;
     Observations observations;
-    /// Says why the files lack a part of the run, and what to do; "" if there is no problem.
+    /// Says why the servers of an interactive run cannot use their files; "" if there is no such
+    /// problem.
     QString filesProblem;
 
     [[nodiscard]] bool isInLedgerFile(Index at) const { return real.isInLedgerFile(at); }

@@ -43,8 +43,8 @@ struct TakeClients {
     bool isOpen = true;
     std::uint16_t firstPort = 0; ///< The first server's port; 0 chooses any free ports.
 };
-/// Stores the list of branches with the run. The session sends this request whenever the list
-/// changes.
+/// Stores the list of branches with the run. The session of an interactive run sends this request
+/// whenever the list changes.
 struct StoreBranches {
     BranchesPtr branches;
 };

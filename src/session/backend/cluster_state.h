@@ -29,10 +29,10 @@ struct ClusterState {
     std::uint64_t sentCount = 0;
     std::size_t inFlightCount = 0;
     std::function<std::vector<MessageView>()> inFlight = [] { return std::vector<MessageView>(); };
-    /// Returns the command in the ledger row at an index. If this function is empty, the committed
-    /// log entries serve as the ledger.
+    /// Returns the command in the ledger row at an index, or nothing if there is no such row. If
+    /// this std::function is empty, conditions read the committed log entries instead.
     std::function<std::optional<std::string>(Index)> ledgerText = {};
-    /// Returns true if a rule is disabled on a server.
+    /// Returns true if one of Raft's rules has been switched off on a server.
     std::function<bool(NodeId, Rule)> breaks = [](NodeId, Rule) { return false; };
     /// Returns the last saved log index of a server that has no DiskView. If this function is
     /// empty, all entries count as saved.
@@ -44,8 +44,9 @@ struct ClusterState {
 [[nodiscard]] ClusterState stateOf(const Engine &engine);
 /// Returns the state after the events of a trace so far.
 [[nodiscard]] ClusterState stateOf(const TraceFold &trace, Instant now);
-/// Returns the state after `moment` of the history. It lacks the number of messages sent, the
-/// disabled rules, and the names of violated properties.
+/// Returns the state after `moment` of `timeline`; `view` is the view of that moment. The result
+/// lacks the number of messages sent, the Raft rules that are switched off, and the names of
+/// violated properties.
 [[nodiscard]] ClusterState stateOf(const Timeline &timeline, const Moment &moment,
                                    const ClusterView &view);
 

@@ -14,14 +14,15 @@ namespace flotilla {
 
 namespace {
 
-/// The back end for a run that is read from a file. Reports always show the whole run, while a
-/// script moves through it from the start.
+/// The back end for a run that is read from a file. report() shows the end of the run, with its
+/// whole history. state() shows the position that run() and step() have reached, so a script can
+/// move through the run from its start.
 class FileBackend final : public Backend {
     Q_DECLARE_TR_FUNCTIONS(FileBackend)
 
 public:
-    /// `servers` are the server names that the script uses, which the file must match. start()
-    /// reads the file, unless `run` already has the trace.
+    /// `servers` are the server names that the script uses. start() fails unless the file's list of
+    /// servers begins with them. start() reads the file only if `run` has no trace yet.
     FileBackend(TraceRun run, std::vector<std::string> servers)
         : Backend({.clock = Capabilities::Clock::Finished,
                    .safety = Capabilities::Safety::None,

@@ -14,7 +14,9 @@ namespace flotilla {
 /// The result of checking one test in a recording of another Raft implementation.
 struct RecordedTest {
     QString file;
-    QString name;    ///< The test's name, or the file's base name if the recording names no test.
+    /// The test's name, or the file's base name if the recording names no test. A repeated name may
+    /// get a suffix, such as "#2".
+    QString name;
     QString problem; ///< Why the file cannot be read; "" if it was read.
     Diagnosis diagnosis;
     std::uint64_t lineCount = 0;
@@ -23,14 +25,16 @@ struct RecordedTest {
     bool isCutOff = false;
 };
 
-/// Returns the recordings (*.raft) in `folder` and its subfolders, in natural order of their names.
+/// Returns the recordings (*.raft) in `folder` and its subfolders, in natural order of their paths.
+/// Skips files that the operating system has added.
 [[nodiscard]] QStringList recordingFilesIn(const QString &folder);
 
 /// Reads and checks one recording, which may consist of one file per machine of a cluster. Returns
-/// a result for each test in it.
+/// a result for each test in it, or a single result with a `problem` if it cannot be read.
 [[nodiscard]] QList<RecordedTest> checkRecording(const QStringList &files);
 
-/// Sorts `tests` so that failed tests come first, and then by the severity of their worst finding.
+/// Sorts `tests`: failed tests come first, and the severity of the worst finding decides within
+/// each group. Among equals, unreadable files come first.
 void sortByVerdict(QList<RecordedTest> &tests);
 
 } // namespace flotilla

@@ -25,7 +25,7 @@ struct NewRun {
     /// The page, counted from 1, at which a reader begins the script as a lesson. With 0, the
     /// script is played without pauses.
     std::size_t firstPage = 0;
-    Instant playTo = {}; ///< The script is played up to this time before the run is shown.
+    Instant playTo = {}; ///< The script is played at least to this time before the run is shown.
 };
 
 /// A scenario that is played to its end before it is shown. A failing line does not stop it.
@@ -38,7 +38,8 @@ struct RecordedRun {
     RunRecord record;
     PastBranches branches = {};
     bool isStored = false; ///< True if the record comes from the run's data folder.
-    /// True if that stored record was written before the latest corrections to Flotilla's Raft.
+    /// True if the record was stored by an earlier revision of Flotilla's Raft, so the replay may
+    /// take another course.
     bool isOfEarlierRaft = false;
 };
 
@@ -63,15 +64,17 @@ struct RunSource {
     QString engine = kBuiltInEngine;
     QVariantMap settings = {}; ///< Settings for the chosen back end, whose header lists the keys.
     ClusterOptions options = {};
-    /// The folder to which the run's journal is written; "" if the run is not stored.
+    /// The folder to which the run's journal is written. With "", no journal is written, unless the
+    /// run is resumed from a folder that already has one.
     QString journalFolder = {};
     /// True if the run is shown in the window. Otherwise it keeps no history by default, sends no
-    /// Snapshot, and continues after a violation.
+    /// Snapshot, and is not paused at a violation.
     bool isInteractive = true;
-    /// When another run replaces this one, the session keeps it suspended as long as a copy of this
-    /// token exists.
+    /// Keeps the run resumable. When another run replaces this one, the session suspends this run,
+    /// and keeps it as long as the caller holds a copy of the token.
     std::shared_ptr<const void> token = {};
-    /// True if the run replaces a run in the same folder that has not been played yet.
+    /// True if the data folder holds an earlier run that has not been played yet. The new run may
+    /// then overwrite it without a backup.
     bool replacesUnplayed = false;
 
     /// Returns the source of a run that plays `script` on the back end that the script names.

@@ -65,7 +65,8 @@ void BuiltInBackend::suspend()
 {
     appendToJournal();
     m_suspendedState = checkpoint({});
-    // There is no checkpoint if the reference simulation was abandoned. Then replay the whole run.
+    // checkpoint() needs the reference simulation, and fails if that has been abandoned. In that
+    // case, rebuild the state by replaying the whole run.
     if (!*m_suspendedState)
         if (auto again = replay(m_initialSetup, engine()->recording(), engine()->place()))
             m_suspendedState = {std::make_shared<const BuiltInCheckpoint>(std::move(again->state))};
@@ -145,8 +146,9 @@ void BuiltInBackend::maintain()
     const bool isCheckDue = m_nextFileCheck.hasExpired();
     if (isCheckDue)
         checkFiles();
-    // Each action is written at once, so the journal never becomes due under a steady load. An
-    // endless run must still discard its past, and does so with each file check.
+    // An endless run discards its past after writing the journal. But each action is written at
+    // once and restarts the journal's timer, so isDue() stays false under a steady load. An endless
+    // run therefore also writes and discards at each file check.
     if (!m_journal.isDue() && !(isCheckDue && discardsJournaledPast()))
         return;
     appendToJournal();
@@ -170,7 +172,8 @@ Result<Done> BuiltInBackend::handle(const BackendRequest &request)
     if (const auto *stored = std::get_if<request::StoreBranches>(&request)) {
         m_branchId = stored->branches->current;
         m_journal.setBranches(*stored->branches);
-        updatePendingMarkerFile(); // This is the last step of a branch switch.
+        // A branch switch ends with this request, so pending.flotilla may no longer be needed.
+        updatePendingMarkerFile();
     }
     return Done{};
 }

@@ -24,12 +24,13 @@ class FolderHistory;
 /// The back end of Flotilla's own servers, real or simulated, with their journal and their ports
 /// for external clients.
 ///
-/// Each branch gets new servers with a new epoch. They start without files, and then take over the
-/// files of the previous branch. If the files of an interactive run cannot be written, the servers
-/// continue without them until they work again.
+/// Each switch to a branch starts new servers with a new epoch, a number that makes them reject the
+/// frames of the old servers. The new servers start without files, and then take over the old
+/// servers' files. If the files of an interactive run cannot be written, the servers continue
+/// without them until they work again. But time waits while another program has locked a file.
 ///
-/// In RunSource::settings, "endless" (bool) lets the engine discard the past that the journal has
-/// stored, and "story" (bool) keeps the timeline of a non-interactive run.
+/// RunSource::settings has two bool keys. With "endless", the engine discards old actions once the
+/// journal has stored them. With "story", a non-interactive run keeps its timeline.
 class BuiltInBackend final : public EngineBackend {
     Q_OBJECT
 
@@ -84,7 +85,7 @@ private:
     [[nodiscard]] Cluster *realCluster() const;
     Result<Done> startNewRun(const NewRun &plan);
     /// Starts servers with new files, or with the folder's existing files if the run is resumed. An
-    /// earlier record in the folder is moved aside.
+    /// earlier record in the journal's folder is moved aside, unless nothing happened in it.
     Result<Done> startFromSetup(RunSetup setup);
     /// Starts servers that take over the files of a run that has not been played yet.
     Result<Done> startInPlaceOfUnplayedRun(RunSetup setup);
@@ -103,8 +104,8 @@ private:
     /// fails.
     void attachFiles();
     void recordFilesProblem(const QString &why);
-    /// Creates or deletes pending.flotilla, which marks that the databases may differ from the
-    /// journal.
+    /// Creates or deletes pending.flotilla. That file tells the next start that the databases may
+    /// differ from the journal.
     void updatePendingMarkerFile();
     void requestFileCheckIfDue();
     void repairJournalIfChanged();
@@ -117,8 +118,8 @@ private:
     /// Returns a callback that emits openingProgressed(), and that aborts the replay when the
     /// program quits.
     [[nodiscard]] ReplayProgressCallback makeProgressCallback();
-    /// Keeps a copy of the run that is stored in the folder, before a run from elsewhere replaces
-    /// it.
+    /// Backs up the run that is stored in the data folder, because a run from another source is
+    /// about to replace it. Makes no copy if RunSource::replacesUnplayed is set.
     Result<Done> backUpOtherRun(FolderHistory &history);
     Result<Done> startRecordedRun(RecordedRun run);
     Result<Done> prepareFolder(FolderHistory &history, RecordedRun &run);
@@ -131,21 +132,23 @@ private:
     /// The open data folder; null while the run is suspended, and if the run has no folder.
     std::shared_ptr<DataFolder> m_folder;
     Journal m_journal;
-    bool m_didJournalWriteSucceed = true; ///< False while the last write to the journal has failed.
+    bool m_didJournalWriteSucceed = true; ///< If false, a recent write to the journal failed.
     int m_branchId = 1;
     std::optional<LoadedHistory> m_loadedHistory;
     std::shared_ptr<const ScriptPlayOutcome> m_scriptPlayOutcome;
     std::optional<FilesProblem> m_filesProblem;
     QTimer m_fileCheckTimer;
-    /// The folder's stamp (see folderStampOf()) before the last check.
+    /// The result of folderStampOf() when requestFileCheckIfDue() last computed it.
     std::size_t m_lastFolderStamp = 0;
     QDeadlineTimer m_nextFileCheck;
     /// The pause before the files are tried again. It doubles after each disk error, up to a limit.
     std::chrono::seconds m_fileRetryDelay{1};
-    bool m_isStarting = false; ///< True while new servers start, which runs the event loop.
+    /// True while new servers start from a checkpoint. The event loop runs meanwhile, and file
+    /// checks must wait.
+    bool m_isStarting = false;
     bool m_isFileCheckFailing = false;
     std::optional<Result<BackendCheckpointPtr>> m_suspendedState;
-    std::unique_ptr<ClientPorts> m_clientPorts; ///< Null until the ports are first opened.
+    std::unique_ptr<ClientPorts> m_clientPorts; ///< Null until opened, and again after suspend().
     bool m_acceptsExternalClients = false;
     /// The current servers; null while the run is suspended. Declared last, because they use the
     /// members above.

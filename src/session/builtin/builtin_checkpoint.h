@@ -9,7 +9,7 @@
 
 namespace flotilla {
 
-/// Everything that new built-in servers need to continue a run.
+/// The state from which new built-in servers continue a run.
 struct BuiltInCheckpoint : BackendCheckpoint {
     /// Engine checkpoints from earlier in the branch, from which past states are recomputed.
     Checkpoints earlierCheckpoints;

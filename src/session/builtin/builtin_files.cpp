@@ -19,8 +19,8 @@ constexpr std::chrono::seconds kFileCheckInterval{1};
 constexpr std::chrono::seconds kIdleFileCheckInterval{10};
 constexpr std::chrono::seconds kLongestRetryPause{8};
 
-/// Returns a hash that changes when the run advances, when leader_logs.db is written, and when a
-/// file in the folder is added or deleted.
+/// Returns a hash that changes when the run has an event or an action, when leader_logs.db is
+/// written, and when a file in the folder is added or deleted.
 std::size_t folderStampOf(const DataFolder &folder, const Engine &run)
 {
     const QString ledger = folder.directory().ledgerFile();
@@ -118,8 +118,8 @@ bool BuiltInBackend::checkFiles()
 {
     if (phase() == Phase::Busy && Database::isLocked(m_filesProblem->lockedFile))
         return false;
-    // An interactive run can wait longer, because requestFileCheckIfDue() asks for a check as soon
-    // as something changes.
+    // An interactive run needs the regular check less often, because requestFileCheckIfDue() asks
+    // for an extra check when the run or its folder changes.
     m_nextFileCheck.setRemainingTime(m_source.isInteractive ? kIdleFileCheckInterval
                                                             : kFileCheckInterval);
     if (!realCluster() || !m_folder || phase() == Phase::Broken)
@@ -153,7 +153,8 @@ void BuiltInBackend::repairJournalIfChanged()
     const RunDirectory directory(m_source.journalFolder);
     const QString name = QFileInfo(directory.journalFile()).fileName();
     m_journal.open(discardsJournaledPast() ? RunDirectory() : directory, m_initialSetup);
-    if (discardsJournaledPast()) // An endless run has discarded the actions needed to rewrite the journal.
+    // An endless run cannot rewrite the journal, because it has discarded its old actions.
+    if (discardsJournaledPast())
         return reportFolderNote(
             tr("%1 was changed or deleted, so the run is no longer recorded. The "
                "databases are still written.")
@@ -186,7 +187,7 @@ RealParts BuiltInBackend::realParts() const
     if (m_filesProblem) {
         real.files = m_filesProblem->lockedFile.isEmpty() ? Files::Unwritable : Files::Locked;
         real.lastIndexInLedgerFile = m_filesProblem->lastInLedger;
-    } else if (cluster->hasUnwrittenRows()) { // This happens only without a window.
+    } else if (cluster->hasUnwrittenRows()) { // This is usually a non-interactive run.
         real.files = Files::Unwritable;
         real.lastIndexInLedgerFile = lastRowInFile(*m_folder, *cluster);
     } else if (m_folder) {

@@ -24,8 +24,8 @@ bool isQuitting()
 
 } // namespace
 
-/// Resumes a suspended run. If another program has continued the run in its folder meanwhile, a
-/// copy of that version is kept.
+/// Resumes a suspended run. If leader_logs.db has rows that `checkpoint` lacks, another program has
+/// used the folder meanwhile. The folder's run is then backed up first.
 Result<Done> BuiltInBackend::resumeSuspendedRun(const BuiltInCheckpoint &checkpoint)
 {
     if (auto opened = openFolder(true); !opened)
@@ -103,7 +103,8 @@ Result<Done> BuiltInBackend::prepareFolder(FolderHistory &history, RecordedRun &
         return settled;
     if (!QFile::exists(directory.pendingFile()))
         return Done{};
-    // Read the journal again, because prepareForReplay() may have chosen another branch's.
+    // Read the journal again, because prepareForReplay() may have replaced it with the journal of
+    // another branch.
     auto journal = directory.readJournal();
     if (!journal)
         return journal.error();
@@ -126,7 +127,8 @@ Result<Done> BuiltInBackend::startWithServerFiles()
 
 Result<Done> BuiltInBackend::replayRecordedRun(FolderHistory &history, const RecordedRun &run)
 {
-    // The first deviation of the current branch, or else of another branch.
+    // The first point at which a replay may differ from its record. The current branch is replayed
+    // first, so its deviation takes precedence over those of the other branches.
     std::optional<ReplayDeviation> deviation;
     const auto replays = static_cast<double>(run.branches.left.size() + 1);
     double replaysDone = 0;
@@ -137,8 +139,9 @@ Result<Done> BuiltInBackend::replayRecordedRun(FolderHistory &history, const Rec
         auto played = replay(run.record.begun, actions, end, run.record.revision, onProgress);
         if (!played)
             return played.error();
-        // If an action or event was omitted after a correction took effect, report the correction
-        // as the cause.
+        // A record from an earlier revision of Raft may replay differently because of a later
+        // correction to Raft. Report the correction as the cause, unless the replay had already
+        // omitted a recorded action or event before that time.
         auto &[state, omission, correction] = *played;
         const bool isCorrected =
             run.isOfEarlierRaft && correction && (!omission || correction->at <= omission->at);
@@ -199,8 +202,8 @@ Result<BackendCheckpointPtr> BuiltInBackend::simulate(const BackendCheckpoint &f
     return {std::make_shared<const BuiltInCheckpoint>(*std::move(state))};
 }
 
-/// Warns that the replay may differ from the record. If an older revision of Raft recorded the run,
-/// also preserves the old files.
+/// Warns that the replay may differ from the record. If an earlier revision of Raft recorded the
+/// run, also copies the old files. If that copy fails, the run continues without its folder.
 Result<Done> BuiltInBackend::handleDeviation(const ReplayDeviation &deviation, bool isOfEarlierRaft)
 {
     const QString seconds = QString::fromStdString(inSeconds(deviation.at));

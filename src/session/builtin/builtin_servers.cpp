@@ -21,8 +21,8 @@ Result<std::unique_ptr<LiveCluster>> asLiveCluster(Result<std::unique_ptr<Made>>
     return std::unique_ptr<LiveCluster>(*std::move(made));
 }
 
-/// Removes the network settings from `setup` and returns them as an action, because a record can
-/// store them only as an action. Returns nothing for the default settings.
+/// Removes the network settings from `setup`, and returns an action that applies them. The journal
+/// cannot store them as part of a setup. Returns nothing for the default settings.
 std::optional<act::Net> extractNetworkAction(RunSetup &setup)
 {
     const LinkTraits network = setup.links.commonTraits();
@@ -56,8 +56,9 @@ Result<Done> BuiltInBackend::startNewRun(const NewRun &plan)
     if (auto settled = kHasRealServers ? history.settleFiles() : Done{}; !settled)
         return settled;
     reportFolderNote(history.notes().join(u' '));
+    // Keep the folder's journal up to date, so that the window can continue this run later.
     if (m_source.journalFolder.isEmpty() && QFileInfo::exists(directory.journalFile()))
-        m_source.journalFolder = directory.path(); // The window will continue this record later.
+        m_source.journalFolder = directory.path();
     return mayGetOtherServers && !plan.script ? startWithServerFiles() : startFromSetup(plan.setup);
 }
 
@@ -92,8 +93,8 @@ Result<Done> BuiltInBackend::startFromSetup(RunSetup setup)
     return setNetwork(network);
 }
 
-/// The databases are rewritten in place, as for a branch switch, so a program that has one of them
-/// open sees the new run.
+/// The database files that the new run also uses are overwritten and not deleted. So another
+/// program that has one of them open sees the new run.
 Result<Done> BuiltInBackend::startInPlaceOfUnplayedRun(RunSetup setup)
 {
     const auto network = extractNetworkAction(setup);
@@ -178,7 +179,8 @@ void BuiltInBackend::connectCluster(LiveCluster *cluster)
         if (const QString words = cluster->pressure(); !words.isEmpty())
             Q_EMIT logged(words);
     });
-    // The window shows only the last message, so each message repeats the earlier reasons.
+    // The window shows only the last staysDown() message. If several servers have lost their files,
+    // each message therefore also lists the reasons of the earlier ones.
     connect(cluster, &LiveCluster::memoryLost, this,
             [this, cluster, before = QString()](NodeId server, const QString &why) mutable {
                 const QString name = QString::fromStdString(cluster->engine().names().of(server));
@@ -230,8 +232,9 @@ Result<Done> BuiltInBackend::restore(const BackendCheckpoint &checkpoint)
 {
     if (!m_filesProblem)
         checkFiles();
+    // Another run may have taken over the folder. Do not overwrite its journal.
     if (m_filesProblem && QFileInfo::exists(m_folder->directory().journalFile()))
-        if (const auto own = m_folder->reclaim(); !own) // The journal may belong to another run.
+        if (const auto own = m_folder->reclaim(); !own)
             return own.error();
     auto servers = startServersFrom(static_cast<const BuiltInCheckpoint &>(checkpoint));
     if (!servers)

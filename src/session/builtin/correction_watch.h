@@ -16,8 +16,8 @@ struct ReplayDeviation {
 };
 
 /// Watches the replay of a run that was recorded with an earlier revision of Flotilla's Raft. It
-/// finds the first event at which a later correction to Raft may change the run. The changelog
-/// lists these corrections.
+/// finds the first event at which a later correction to Raft may change the run. See
+/// resources/docs/upgrading.md for these corrections.
 class CorrectionWatch final : public TraceSink {
     Q_DECLARE_TR_FUNCTIONS(CorrectionWatch)
 
@@ -39,13 +39,15 @@ public:
 private:
     void checkMessageToLeader(const Event &event, const Message &message);
     [[nodiscard]] bool usesLeases() const;
-    /// Records the first deviation, if the run is older than the revision `correctedIn`, which
-    /// introduced the correction.
+    /// Records a deviation at the current time. `correctedIn` is the revision of Raft that
+    /// introduced the correction. Does nothing if the run was recorded with that revision or a
+    /// later one, or if a deviation has already been recorded.
     void recordDeviation(int correctedIn, const QString &why);
 
     const Engine &m_engine;
     int m_recordedRaftRevision;
-    /// True if a lease may be shorter than the leader's options say.
+    /// True once the replay has shown a sign that a leader's read lease may be shorter than its
+    /// options say, such as a change of the read option.
     bool m_mayLeaseBeShorter = false;
     bool m_wasPipelineTurnedOff = false;
     std::optional<ReplayDeviation> m_deviation;

@@ -14,7 +14,8 @@ namespace flotilla {
 
 namespace {
 
-/// The number of slices into which a replay is divided. A checkpoint may be taken after each slice.
+/// The number of slices into which a long replay is divided. A checkpoint may be taken after each
+/// slice.
 constexpr std::int64_t kReplaySlices = 1000;
 
 void addCheckpointIfDue(PureEngine &engine, BuiltInCheckpoint &state)
@@ -192,8 +193,8 @@ private:
                                     const RunPlace &before) const
     {
         Failure failure{statement.number, statement.text, QString::fromStdString(error.message)};
-        // One `step` can pass the times of several `at` lines. Give them all the same reason, so
-        // that they are reported together.
+        // An earlier line, such as `step`, can move the clock past the times of several `at` lines.
+        // Give all these lines the same reason, so that they are reported together.
         if (const auto *at = statement.as<line::At>(); at && at->instant < m_engine.now())
             failure.why = tr("earlier lines have already taken the run past that time");
         if (statement.is<line::RunUntil>() && m_engine.now() > before.at) {
@@ -205,8 +206,8 @@ private:
         return failure;
     }
 
-    /// True if the failures are the ones that `explore` has put there on purpose. It ends a file
-    /// with the waits and expectations that its run fails to meet.
+    /// True if the failures appear to be intended. The command `explore` ends the scenarios that it
+    /// writes with the `run until` and `expect` lines that its run has failed to meet.
     [[nodiscard]] bool isExploreFinding() const
     {
         const std::vector<Failure> &failures = m_result.lines.failures;

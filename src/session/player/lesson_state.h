@@ -15,7 +15,7 @@
 
 namespace flotilla {
 
-/// The state of a lesson: the pages shown so far, and what the lesson is waiting for.
+/// The state of a lesson: the pages reached so far, and what the lesson is waiting for.
 struct LessonState {
     /// A question from an `ask` line, which asks the reader to predict what will happen.
     struct Question {
@@ -34,7 +34,7 @@ struct LessonState {
         QString text;
         QStringList looks;   ///< What the page highlights, such as "S1", "S1-S2" or "log".
         QString task;        ///< The text of the reader's task; "" if the page has none.
-        bool isDone = false; ///< True if the task is done.
+        bool isDone = false; ///< True if the task counts as solved by the reader.
         // When the page was shown, as a time and as a moment of the timeline.
         Instant at;
         std::uint64_t moment = 0;
@@ -61,11 +61,10 @@ struct LessonState {
     Waits waits = Waits::No;
     bool isTaskUnderWay = false; ///< True if the task needs only time, and no further action.
     bool isOver = false;
-    /// The moment at which the reader's run stopped matching the last page shown; empty while it
-    /// matches.
+    /// The moment at which the reader's run left the lesson: the last page was no longer true, or
+    /// its task could no longer be done. Empty if that has not happened.
     std::optional<std::uint64_t> strayedAt;
-    /// Describes how the reader's run differed from the lesson's own run at `strayedAt`; may be
-    /// empty.
+    /// Tells the reader why the run left the lesson at `strayedAt`; may be empty.
     QString difference;
     QString trouble; ///< Why the lesson could not continue as written; "" if it could.
 };

@@ -20,7 +20,8 @@ struct MemberChange {
     /// Returns the change that makes one server a voter.
     [[nodiscard]] static MemberChange adding(NodeId server) { return {only(server), {}, {}}; }
     /// Returns the change that `action` makes if the servers are in the state `before`. Returns
-    /// nothing if the action is no membership change, or only withdraws a waiting change.
+    /// nothing if the action is no membership change. Also returns nothing for a `reconfig` that
+    /// lists the current members, which at most withdraws a waiting change.
     [[nodiscard]] static std::optional<MemberChange> of(const Action &action,
                                                         const std::vector<ServerView> &before);
     /// Returns the action that asks `leader` for this change. Returns nothing if the leader has
@@ -36,20 +37,23 @@ struct MemberChange {
 /// Reports what has happened to a membership change that MemberChanges tracks.
 struct MemberChangeOutcome {
     enum class Kind {
-        Sent,     ///< A leader has accepted the change, which had been waiting.
-        Blocked,  ///< The leader must commit an entry of its term first, and has no such entry.
-        Unneeded, ///< The leader has these members already, or no voter would be left.
+        Sent, ///< A leader has accepted the change.
+        /// The change still waits. The leader must first commit an entry of its own term, but its
+        /// log has no such entry. MemberChanges::dropUnsentChanges() also returns this kind.
+        Blocked,
+        Unneeded, ///< The change is dropped, because MemberChange::actionFor() returns nothing.
         Lost,     ///< A leader had accepted the change, but it will never be committed.
         Stopped,  ///< The removal of `server` is committed, and that server has been stopped.
     };
     /// Who requested the change.
     enum class Origin {
-        PartOfClick, ///< The user, with a click that has an action in the run's recording.
-        WholeClick,  ///< The user, with a click that has no other action.
+        /// The user, with a click that has already recorded an action, which Undo can take back.
+        PartOfClick,
+        WholeClick, ///< The user, with a click that records no action until the change is sent.
         /// ActionRepeater, which repeats an action of the parent branch.
         Repeat,
-        /// The change was already in progress. It is reported only when a removed server is
-        /// stopped.
+        /// Nobody: the leader was already carrying out the change. Its only outcome is
+        /// Kind::Stopped.
         AlreadyInProgress,
     };
 
@@ -62,9 +66,10 @@ struct MemberChangeOutcome {
     NodeId server = {};
     /// For Kind::Lost, the term of the leader that had accepted the change.
     Term term = {};
-    /// For Kind::Lost, the term of the leader that has committed an entry without the change.
+    /// For Kind::Lost, the term of the leader whose commit has shown that the change is lost.
     Term lostInTerm = {};
-    std::size_t actionIndex = 0; ///< For Kind::Sent, the index of the action in the recording.
+    /// For Kind::Sent from MemberChanges::takeOutcomes(), the index of the action in the recording.
+    std::size_t actionIndex = 0;
 };
 
 } // namespace flotilla

@@ -64,10 +64,13 @@ MemberChangeOutcome MemberChanges::TrackedChange::outcome(MemberChangeOutcome::K
 void MemberChanges::request(const MemberChange &change, NodeSet serversToStop, Origin origin,
                             const Backend &backend)
 {
+    // Do not add a change that equals the last waiting one. A branch can inherit a waiting change
+    // from its parent branch, and then repeat the parent's action for it. Only the origin is
+    // updated then.
     if (m_unfinishedChanges.empty() || m_unfinishedChanges.back().sent
         || m_unfinishedChanges.back().change != change)
         m_unfinishedChanges.push_back({change, serversToStop, origin, currentPlaceOf(backend)});
-    else if (origin == Origin::Repeat) // The branch has inherited the request that it now repeats.
+    else if (origin == Origin::Repeat)
         m_unfinishedChanges.back().origin = origin;
 }
 
@@ -181,11 +184,12 @@ void MemberChanges::markSent(std::vector<TrackedChange>::iterator entry, const S
 {
     const RunPlace now = currentPlaceOf(backend);
     entry->sent = {now, leader.id, leader.status.currentTerm, leader.status.commitIndex};
-    // If the action is the whole click, rewinding to before it must remove the request too.
+    // The action just sent is the only one of its click, so Undo rewinds to just before it. Move
+    // the request to this place, so that rewoundTo() drops it and it is not sent again.
     if (entry->origin == Origin::WholeClick)
         entry->requested = now;
-    // If this change removes a server that an earlier change adds, the user has withdrawn the
-    // earlier change. Close it, so that it is not reported as lost.
+    // Removing a server withdraws each earlier change that adds it. Close those earlier changes, so
+    // that they are not reported as lost.
     for (auto earlier = m_unfinishedChanges.begin(); earlier != entry; ++earlier)
         if (!((earlier->change.voters | earlier->change.learners) & entry->change.leaving).empty())
             earlier->closed = now;

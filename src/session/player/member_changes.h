@@ -8,30 +8,31 @@
 
 namespace flotilla {
 
-/// Returns the servers that are not in the newest configuration that a running server knows to be
-/// committed.
+/// Returns the servers that are missing from the committed configuration. It uses the newest
+/// configuration entry that a running server has committed, and returns an empty set if there is
+/// none.
 [[nodiscard]] NodeSet removedServersAmong(const std::vector<ServerView> &servers);
 
 /// Tracks membership changes from their request until they are committed or lost.
 ///
-/// A change waits until a leader can accept it, and is sent once. It is lost if a leader commits an
-/// entry of its own term without having the change. A removed server does not learn of its removal,
-/// and would start elections for ever (dissertation, 4.2.3). So it can be stopped as soon as the
-/// removal is committed.
+/// A change waits until a leader can accept it, and is sent once. It is lost if a leader that lacks
+/// it commits an entry of its own term. A removed server may never learn of its removal, and then
+/// starts elections for ever (dissertation, 4.2.3). So this class can stop such a server as soon as
+/// the removal is committed.
 ///
-/// This class is a value type, so a branch or a forecast continues with a copy. For the same
-/// reason, outcomes are data and not signals. A back end without an engine completes a change
-/// itself, so there a change is tracked only until it is sent.
+/// This class is a value type, so a branch or a forecast continues with a copy. A copyable class
+/// cannot have signals, so takeOutcomes() returns what has happened. A back end without an Engine,
+/// such as etcd, completes a change itself. There, a change is tracked only until it is sent.
 class MemberChanges {
 public:
     using Origin = MemberChangeOutcome::Origin;
 
-    /// Adds a change that waits for a leader. `serversToStop` are stopped once the change is
-    /// committed.
+    /// Adds a change that waits for a leader, unless it equals the last waiting change.
+    /// `serversToStop` are stopped once the change is committed.
     void request(const MemberChange &change, NodeSet serversToStop, Origin origin,
                  const Backend &backend);
-    /// Tracks a change that the caller has just sent to `leader`, which is the leader's state
-    /// before that action. An equal change that was waiting counts as sent.
+    /// Tracks a change that the caller has just sent to a leader. `leader` is that server's state
+    /// before it got the change. If an equal change was waiting, it now counts as sent.
     void trackSentChange(const MemberChange &change, NodeSet serversToStop,
                          const ServerView &leader, const Backend &backend);
     /// Arranges for `server` to be stopped if the change in progress at `leader` removes it.
@@ -42,11 +43,13 @@ public:
     std::vector<MemberChangeOutcome> dropUnsentChanges(Origin origin);
 
     [[nodiscard]] bool isIdle() const { return m_unfinishedChanges.empty(); }
-    /// Returns the changes that a leader has accepted, and that are neither committed nor lost.
+    /// Returns the changes that a leader has accepted, and that are still being tracked. Changes
+    /// with Origin::AlreadyInProgress are left out.
     [[nodiscard]] std::vector<MemberChangeOutcome> uncommitted() const;
     /// Returns the action for the first waiting change, if the leader would accept it now.
     [[nodiscard]] std::optional<Action> dueAction(const Backend &backend) const;
-    /// Returns the changes as they were at an earlier place of the run.
+    /// Returns the changes as they were at an earlier place of the run. This does not undo
+    /// cancelServerStops() or dropUnsentChanges().
     [[nodiscard]] MemberChanges rewoundTo(const RunPlace &place) const;
 
     /// Stops removed servers, closes changes that are committed or lost, and sends waiting changes
@@ -60,7 +63,8 @@ private:
         RunPlace place; ///< The place right after the action.
         NodeId leader;
         Term term;
-        /// The leader's commitIndex at that place. The log entries of the change come after it.
+        /// The leader's commitIndex when it got the change. The log entries of the change have
+        /// higher indexes.
         Index commitIndex;
     };
     struct TrackedChange {
@@ -80,9 +84,10 @@ private:
                   const Backend &backend);
     Result<Done> closeIfDecided(TrackedChange &entry, const SubmissionToLeader &sent,
                                 Backend &backend);
-    /// Sends the first waiting change to the leader. Returns false if no change could be sent.
+    /// Sends the first waiting change to the leader, after closing the unneeded changes at the head
+    /// of the queue. Returns false if no change could be sent.
     Result<bool> sendNext(Backend &backend);
-    /// Moves the entries that have been closed from m_open to m_closed.
+    /// Moves the closed changes from m_unfinishedChanges to m_finishedChanges.
     void archiveFinishedChanges();
 
     /// The changes that are waiting or uncommitted, in the order of their requests.

@@ -24,8 +24,9 @@ bool isNamedIn(const QString &text, const QString &name)
         QStringLiteral("(?<![A-Za-z0-9])%1(?![A-Za-z0-9])").arg(QRegularExpression::escape(name))));
 }
 
-/// Returns the facts as clauses of a sentence, the most visible ones first. Only the first
-/// `servers` servers are described.
+/// Returns the facts as clauses for a message to the reader. The Raft rules come first, and then
+/// the servers' facts, from whether they run down to their commitIndex. Only the first `servers`
+/// servers are described.
 std::vector<std::string> clausesOf(const PageFacts &facts, std::size_t servers)
 {
     std::vector<std::string> all;
@@ -156,7 +157,8 @@ std::vector<RehearsedPage> rehearsePages(const Script &script)
     if (!engine.start())
         return pages;
     EngineBackend backend(engine);
-    // While a task is open, the recording index of its first action.
+    // The recording index at which the actions that solve the current task begin; empty outside a
+    // task.
     std::optional<std::size_t> firstAnswer;
     const auto endTask = [&] {
         const auto first = std::exchange(firstAnswer, std::nullopt);

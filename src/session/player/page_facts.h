@@ -15,7 +15,7 @@ class Engine;
 
 /// The facts about a cluster that the text of a lesson page may rely on.
 struct PageFacts {
-    /// The part of a server's state that only an action can change.
+    /// The part of a server's state that faults such as a crash, a pause or a cut link change.
     struct Setting {
         bool up = true;
         bool paused = false;
@@ -38,21 +38,22 @@ struct PageFacts {
     QStringList waitingClients = {};
 
     [[nodiscard]] static PageFacts of(const Engine &engine);
-    /// Returns the names of all servers as one text, for comparisons that should cover every
-    /// server.
+    /// Returns the names of all servers, separated by spaces. Pass this as the `text` of a
+    /// comparison below to make it cover every server.
     [[nodiscard]] QString serverNamesText() const;
-    /// True if `other` is so similar to these facts that the page text `text` is assumed to be true
-    /// of both. Followers that the text does not name may differ in their terms and logs, and
-    /// servers that it does not name may swap roles.
+    /// True if a page with the text `text` is assumed to fit `other` as well as these facts.
+    /// Servers that the text does not name may swap roles. Unless they lead, they may also differ
+    /// in their terms and logs.
     [[nodiscard]] bool isEquivalentForPageText(const PageFacts &other, const QString &text) const;
     /// True if each server that is also in `other` has the same role and term there.
     [[nodiscard]] bool hasSameRolesAs(const PageFacts &other) const;
-    /// True if the disabled rules are as in `one` or `other`, and each server that `text` names is
-    /// up, down or paused as in one of them.
+    /// True if two things hold. The same Raft rules are switched off as in `one` or in `other`. And
+    /// each server that `text` names is up, down or paused as it is in `one` or in `other`.
     [[nodiscard]] bool hasFaultStateOfEither(const PageFacts &one, const PageFacts &other,
                                              const QString &text) const;
-    /// Returns a message about the most visible fact that matches neither `one` nor `other`.
-    /// Returns "" if there is no such fact.
+    /// Returns a message about the first fact that matches neither `one` nor `other`, or "" if
+    /// there is none. It compares the Raft rules, and then the servers' faults, roles, logs and
+    /// commit indexes.
     [[nodiscard]] QString describeDifference(const PageFacts &one, const PageFacts &other,
                                              Instant now) const;
 };

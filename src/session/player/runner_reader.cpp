@@ -117,8 +117,8 @@ bool Runner::takeAction(Backend &backend)
                         .arg(actionWords(
                             actionText(engine.recording().back().action, engine.names()))));
     }
-    return m_isOnCourse
-           || m_ending == Ending::Held; // After the last page, the reader is free to play.
+    // Let time run if that finishes the task, or if the lesson is over and the reader plays freely.
+    return m_isOnCourse || m_ending == Ending::Held;
 }
 
 bool Runner::needsAction(Backend &backend) const

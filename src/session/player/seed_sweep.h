@@ -30,7 +30,8 @@ struct SeedSweep {
     std::vector<Samples> measures; ///< The samples for each of `measureNames`.
     /// For each outcome except Held, the error of the lowest seed with that outcome.
     std::map<Outcome, std::string> errors;
-    std::vector<Unchecked> unchecked; ///< The unchecked properties of the lowest seed that had any.
+    /// The safety properties that could not be checked, from the first run that had any.
+    std::vector<Unchecked> unchecked;
 };
 
 } // namespace flotilla

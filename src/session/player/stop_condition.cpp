@@ -47,8 +47,9 @@ Result<StopCondition> StopCondition::parse(const QString &text, const Names &nam
     StopCondition stop{Kind::Condition};
     stop.within = until->within.value_or(stop.within);
     stop.text = text.simplified();
-    // The wait begins at the first evaluation, which may be on a state from the history. All copies
-    // of the StopCondition share that beginning.
+    // Some conditions are relative to the state in which the wait began. beginWait() records that
+    // state at the first evaluation, which may be on a state from the history. All copies of the
+    // StopCondition share the result.
     const auto begun = std::make_shared<std::optional<Condition>>();
     stop.isMet = [begun, condition = until->condition](const ClusterState &state) {
         if (!*begun)

@@ -18,7 +18,7 @@ namespace flotilla {
 struct StopCondition {
     enum class Kind {
         Message,   ///< A server or a client receives a message.
-        Election,  ///< An election timeout expires, or a server becomes leader.
+        Election,  ///< A server becomes a candidate or a leader. A pre-vote does not count.
         Commit,    ///< An entry is committed for the first time.
         Endpoint,  ///< The server or client `endpoint` has an event.
         Condition, ///< `isMet` returns true, which may be the case at once.
@@ -31,16 +31,17 @@ struct StopCondition {
     // The remaining fields apply only to Kind::Condition.
     QString text = {};
     std::function<bool(const ClusterState &)> isMet = {};
-    /// True if `isMet` can be evaluated on the history, because a timeline has all that it reads.
+    /// True if `isMet` can also be evaluated on past states, because a timeline stores all the data
+    /// that the condition needs.
     bool appliesToHistory = false;
     /// The time to stop at, if the condition is a time. It overrides `within`.
     std::optional<Instant> at = {};
 
-    /// Parses a condition as written after `run until`, or a time. An error suggests the nearest
-    /// known word.
+    /// Parses a condition as written after `run until`, or a time. The error for a misspelt word
+    /// may suggest a known word.
     [[nodiscard]] static Result<StopCondition> parse(const QString &text, const Names &names);
-    /// Returns a message which says that the condition was not met within its limit of virtual
-    /// time, with the reason if that is known.
+    /// Returns the message for a condition that was not met before `within` had passed. It may
+    /// include a reason.
     [[nodiscard]] QString whyNotMet(const ClusterState &state) const;
 };
 
