@@ -38,8 +38,8 @@ void DiskTurn::take(RaftInput input)
     saveChanges();
 }
 
-/// Handles the server's earliest timed event. If several are due at the same time, the end of a
-/// save comes first, then the flush, then Raft's timer.
+/// Handles the server's earliest timed event: the end of a save, a flush of the disk cache, or
+/// Raft's timer. If several are due at the same time, this is also their order of priority.
 void DiskTurn::handleTimer()
 {
     const Instant due = m_disk.nextEvent(m_raft.nextTimer() - (m_localTime - m_now));
@@ -74,8 +74,9 @@ void DiskTurn::saveImmediately(const Saved &saved)
     m_report.before.emplace_back(what::SaveEnd{{refreshDiskView()}, true});
 }
 
-/// Saves the changes that Raft has asked to save; on a slow disk it only begins the save. Changes
-/// made while a save is in progress wait, and are saved together after that save.
+/// Saves the changes that Raft has asked to save; on a slow disk it only begins the save. Does
+/// nothing if saves are left to the `persist` action. Also does nothing during a save, because new
+/// changes wait until that save ends.
 void DiskTurn::saveChanges()
 {
     if (!m_effects.save || m_raft.options().persist != Persist::Implicit || m_disk.isSaving())

@@ -12,10 +12,12 @@ namespace flotilla {
 
 /// The disk events of one server's turn, and the state of its disk afterwards.
 struct DiskReport {
-    std::vector<EventBody> before; ///< Events to record before the turn's notes.
-    std::vector<EventBody> after;  ///< Events to record after the notes, before the messages.
-    VirtualDiskPtr disk;           ///< A copy of the disk after the turn.
-    DiskRef view;                  ///< A description of `disk`, for events and views.
+    std::vector<EventBody> before; ///< Events to record before the Raft core's notes.
+    /// Events to record after the Raft core's notes, but before the messages that the turn sends.
+    std::vector<EventBody> after;
+    VirtualDiskPtr disk; ///< A copy of the disk after the turn.
+    /// A description of `disk`, for events and views. Empty if VirtualDisk::isNeeded() is false.
+    DiskRef view;
 };
 
 /// Runs one turn of a server that has a VirtualDisk: steps the Raft core, and begins and ends the

@@ -85,8 +85,8 @@ void Engine::changeDisk(NodeId id, const VirtualDisk &disk)
         tell(id, &server.status, what::DiskChange{{server.disk}});
 }
 
-/// Stores the disk that a turn has reported, and records the disk events that precede the turn's
-/// notes. These events carry the server's status from before the turn.
+/// Stores the disk in `report`, and records the events in `report.before`. These events precede the
+/// Raft core's own events, so they carry the server's status from before the turn.
 void Engine::recordDisk(NodeId id, const DiskReport &report)
 {
     keepDisk(id, report.disk, report.view);
@@ -94,8 +94,9 @@ void Engine::recordDisk(NodeId id, const DiskReport &report)
         tell(id, &m_run.servers[id.value].status, event);
 }
 
-/// Flushes the disk cache of each crashed server that has a request in `m_orders`. A cache outlives
-/// a crash, but a crashed server has no endpoint, so the engine handles that turn itself.
+/// Handles the pending turns (`m_orders`) of crashed servers, and removes them from the list. Such
+/// a turn is a flush of the disk cache, which outlives a crash. The engine does the flush itself,
+/// because the server is not running.
 void Engine::flushWhileDown()
 {
     const auto isDown = [this](const Order &order) {
@@ -196,8 +197,8 @@ Result<Done> Engine::losePower(const ServerView &before)
     return losesCache ? doubtAcknowledgements() : Done{};
 }
 
-/// Warns all leaders that followers may have lost acknowledged entries. Otherwise a leader treats a
-/// rejection below matchIndex as a stale message, and never repairs that follower's log.
+/// Tells each leader that its followers may have lost entries that they have acknowledged. A leader
+/// normally keeps nextIndex above matchIndex, so it would never send those entries again.
 Result<Done> Engine::doubtAcknowledgements()
 {
     for (const ServerView &server : m_run.servers)

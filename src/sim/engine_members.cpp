@@ -106,15 +106,16 @@ std::optional<Error> Engine::whyNotChanged(const act::Learner &learner) const
     return whyNotChanged(*leader, wanted.voters, wanted.learners);
 }
 
-/// Detects a membership change that the leader would ignore because it is transferring leadership.
-/// act() does not refuse such an action, since stored runs may contain one.
+/// Returns an error if `action` is a valid membership change that the leader would ignore because
+/// it is transferring leadership. act() still accepts such an action, because saved runs may
+/// contain one.
 std::optional<Error> Engine::whyIgnored(const Action &action) const
 {
     const auto *reconfig = std::get_if<act::Reconfig>(&action);
     if ((!reconfig && !std::holds_alternative<act::Learner>(action)) || whyNot(action))
         return std::nullopt;
     const ServerView &leader = reconfig ? server(reconfig->server) : *leaderAmong(m_run.servers);
-    if (leader.changesMembers // Then the action cancels the pending change.
+    if (leader.changesMembers // During a change, a valid action cancels that change.
         || m_run.now + leader.clockOffset >= m_run.plans[leader.id.value].handsOverUntil)
         return std::nullopt;
     return Error{phrase("Engine", "%1 is handing its leadership over and changes no members; "
@@ -129,7 +130,7 @@ Result<ActionResult> Engine::changeMembers(NodeId leader, NodeSet voters, NodeSe
     const Term term = server.status.currentTerm;
     if (auto done = input(leader, ChangeMembers{voters, learners}); !done)
         return done.error();
-    if (server.log.lastIndex() < at) // The change waits for a learner to catch up.
+    if (server.log.lastIndex() < at) // For example, the change waits for a learner.
         return ActionResult{};
     return ActionResult{at, term};
 }

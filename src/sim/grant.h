@@ -2,8 +2,9 @@
 
 namespace flotilla {
 
-/// How the engine schedules turns: one event at a time (Step), or in scheduling windows whose
-/// events all endpoints handle in parallel (Window). Both give the same trace.
+/// How the engine schedules events. Step handles one event at a time. Window lets the endpoints
+/// work in parallel on all events of a short time range, in which they cannot affect each other.
+/// Both give the same trace. The engine uses Step anyway while a server has a blocking disk.
 enum class Grant { Step, Window };
 
 } // namespace flotilla

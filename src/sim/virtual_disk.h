@@ -20,14 +20,14 @@ namespace flotilla {
 /// outlives a crash of the server.
 ///
 /// A persistent state passes through three stages: the save in progress, the cache (saved()), and
-/// the disk itself (flushed()). The server's real file holds saved(), because a program that reads
-/// a file also sees the data in the cache.
+/// the disk itself (flushed()). If the server has a real file, that file holds saved(), because a
+/// program that reads a file also sees the data in the cache.
 class VirtualDisk {
 public:
     using State = std::shared_ptr<const PersistentState>;
 
-    /// Creates a disk that holds `state`. The duration of each save is a hash of `seed`, `server`
-    /// and the time at which the save begins.
+    /// Creates a disk that holds `state`. The duration of each save is derived from a hash of
+    /// `seed`, `server` and the time at which the save begins.
     VirtualDisk(std::uint64_t seed, NodeId server, PersistentState state);
 
     [[nodiscard]] const DiskOptions &options() const { return m_options; }
@@ -50,8 +50,8 @@ public:
     }
     /// Returns when the cache is flushed next, or Instant::never() if it holds nothing new.
     [[nodiscard]] Instant nextFlush() const { return m_nextFlushTime; }
-    /// Returns the earliest of saveEndTime(), nextFlush() and `raftTimer`. Ignores `raftTimer` while
-    /// the server is blocked by a save.
+    /// Returns the earliest of saveEndTime(), nextFlush() and `raftTimer`. Ignores `raftTimer`
+    /// while the server is blocked by a save.
     [[nodiscard]] Instant nextEvent(Instant raftTimer) const;
 
     /// Starts to save `state`. `logFrom` is the lowest log index that has changed since the last
@@ -64,7 +64,8 @@ public:
     void flush();
 
     /// Updates the disk's record of the server's log and of the messages that wait for a save. Call
-    /// it after either may have changed. `coveredBySave` is the result of Raft::coveredBySave().
+    /// it after either may have changed. If some of the `waiting` messages need a further save,
+    /// `coveredBySave` is the number of those that need only the save in progress.
     void trackLogAndWaitingMessages(const Log &log, const std::vector<MessagePtr> &waiting,
                                     std::optional<std::uint32_t> coveredBySave, Instant now);
 
@@ -72,8 +73,8 @@ public:
     void crash();
     /// Simulates a power failure of a crashed server: discards everything that is not flushed.
     void loseCache();
-    /// Replaces the file of a crashed server with `state` and `damage`, and leaves nothing to
-    /// flush.
+    /// Replaces the content of a crashed server's file with `state`, and records `damage` as the
+    /// file's damage. The new state counts as flushed.
     void replace(PersistentState state, const FileDamage &damage = {});
     [[nodiscard]] const FileDamage &damage() const { return m_damage; }
     /// Returns the state from before the file was damaged, or saved() if the file is undamaged.
@@ -104,8 +105,8 @@ private:
         Instant begin;
         Instant end;
     };
-    /// Messages that wait for the same save. The batch stores counts instead of the messages,
-    /// because the disk is copied for each event.
+    /// Messages that wait for the same save. The batch stores only the first message and counts of
+    /// the others. This keeps it cheap to copy the disk, which happens in each turn.
     struct MessageBatch {
         MessagePtr first;
         std::size_t count = 0;

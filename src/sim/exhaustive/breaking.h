@@ -9,8 +9,9 @@
 
 namespace flotilla::search {
 
-/// If ViolationSearchQuery::late is empty, runs of up to this many moves may hold back one message at a
-/// time. Longer runs hold back no message, because late messages multiply the number of states.
+/// The move limit for runs that hold back a message, if ViolationSearchQuery::late is empty. The
+/// search tries longer runs only without held-back messages, because such messages multiply the
+/// number of states.
 inline constexpr std::uint32_t kMostMovesWithLateMessage = 8;
 
 /// The parameters of a search for a shortest run that starts from empty logs and violates a safety
@@ -28,8 +29,9 @@ struct BreakingAnswer : ShortestRunResult {
 };
 
 /// Searches for a shortest run that violates a safety property. If `breaking.late` is empty, it
-/// first tries short runs with a late message, then longer runs without. The reported number of
-/// states covers both searches.
+/// first tries short runs that may hold back one message at a time. If that search stops at
+/// kMostMovesWithLateMessage, a second search tries longer runs that hold back none, as far as
+/// `effort` allows. The reported number of states covers both searches.
 [[nodiscard]] BreakingAnswer findBreakingRun(const ViolationSearchQuery &breaking,
                                              const Effort &effort = {});
 

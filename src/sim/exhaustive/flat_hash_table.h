@@ -31,7 +31,7 @@ public:
         ++m_keyCount;
         return true;
     }
-    /// Prefetches the memory that find() and insert() will read for `key`.
+    /// Prefetches the first slot that find() and insert() read for `key`, if the compiler can.
     void prefetch([[maybe_unused]] std::uint64_t key) const
     {
 #ifdef __GNUC__

@@ -14,8 +14,8 @@ namespace flotilla::search {
 
 using HistoryId = std::uint32_t; ///< An index in a HistoryTable; 0 is the empty history.
 
-/// The past leaders and commits of a run. The safety properties need them, but the servers may
-/// forget them.
+/// The past leaders and commits of a run. They are needed to check the safety properties, and
+/// cannot be read from the servers' current state.
 struct SafetyHistory {
     /// For each server, a bit mask of the terms in which it has been leader.
     std::array<std::uint64_t, kMostServers> termsLedMasks{};
@@ -38,12 +38,14 @@ public:
 
     [[nodiscard]] const SafetyHistory &operator[](HistoryId id) const { return m_histories[id]; }
     /// Returns the history `before`, extended by the fact that `server` leads its current term.
-    /// Returns nothing if that history is not cached yet and `access` is Read.
+    /// Returns `before` itself if the table does not track leaders. Returns nothing if the result
+    /// is not cached yet and `access` is Read.
     [[nodiscard]] std::optional<HistoryId> withLeaderRecorded(HistoryId before, std::size_t server,
                                                               const ServerState &state,
                                                               TableAccess access);
     /// Returns the history `before`, extended by the entries that a server in `state` knows to be
-    /// committed. Returns nothing if that history is not cached yet and `access` is Read.
+    /// committed. Adds nothing if they contradict earlier commits. Returns std::nullopt if the
+    /// result is not cached yet and `access` is Read.
     [[nodiscard]] std::optional<HistoryId>
     withCommitRecorded(HistoryId before, const ServerState &state, TableAccess access);
 

@@ -22,8 +22,8 @@ enum class MoveKind : std::uint8_t {
 };
 inline constexpr std::size_t kMoveKindCount = 6;
 
-/// Which message of a Vote or Append move is held back until a Release move delivers it. Such a
-/// message is called late.
+/// Selects the message that a Vote or Append move holds back. A held-back message is also called a
+/// late message. It arrives only if a Release move delivers it.
 enum class HeldBackMessage : std::uint8_t { None, Request, Reply };
 
 /// One step of a searched run, such as an election timeout, or a request together with its reply. A
@@ -34,7 +34,8 @@ struct Move {
     NodeId peer = {}; ///< The receiver, for Vote, Append and Release moves.
     HeldBackMessage late =
         HeldBackMessage::None; ///< The message that a Vote or Append move holds back.
-    /// For a Release move, the index among the late messages, oldest first.
+    /// For a Release move, the index of the message to deliver. The held-back messages are numbered
+    /// oldest first.
     std::uint8_t lateMessageIndex = 0;
 
     bool operator==(const Move &) const = default;
@@ -45,7 +46,7 @@ struct Move {
 /// Returns the move in a few English words, such as "vote S1 S2" or "append S1 S3 late=reply".
 [[nodiscard]] std::string moveText(const Move &move, const Names &names);
 /// Returns the command text of the entry that a Command move appends. The text does not name the
-/// leader, so that servers stay interchangeable.
+/// leader, so the search can merge states that differ only in the names of servers.
 [[nodiscard]] std::string commandText(Term term, Index index);
 
 } // namespace flotilla::search

@@ -22,7 +22,8 @@ public:
     void undo();
     [[nodiscard]] const std::vector<Move> &playedMoves() const { return m_playedMoves; }
     [[nodiscard]] bool isAtGoal() { return m_space.isGoal(m_states.back()); }
-    /// True if `move`, which must be possible, would change a server or the held-back messages.
+    /// True if `move` would change the state of the cluster, which includes the held-back messages.
+    /// The move must be one of possibleMoves().
     [[nodiscard]] bool wouldChangeState(const Move &move);
     /// Returns the held-back message that `release`, a possible Release move, would deliver. The
     /// message's sender and receiver are not meaningful; read them from the move.

@@ -97,7 +97,8 @@ std::string describeExchangeOutcome(const Move &move, const std::vector<ServerVi
     return words;
 }
 
-/// Describes how a server's role and commitIndex have changed. Each sentence begins with a space.
+/// Reports if a server has become leader, has stepped down, or has raised its commitIndex. Each
+/// sentence begins with a space.
 std::string describeRoleAndCommitChange(const ServerView &before, const ServerView &after)
 {
     const bool led = before.status.role == Role::Leader;

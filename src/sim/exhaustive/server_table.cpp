@@ -61,7 +61,7 @@ struct ServerTable::CoreHost {
     PersistentState disk;
     MessagePtr voteRequest;
     NodeSet voteRequestDroppedTo;
-    /// The index of the first server that has the same options.
+    /// The lowest index of a server whose options equal this server's.
     std::size_t firstWithSameOptions = 0;
 };
 

@@ -16,15 +16,15 @@ using ServerStateId = std::uint32_t;
 using InternedMessageId = std::uint32_t; ///< 0 means no message.
 using InternedLogId = std::uint32_t;
 
-/// An input to one server. Peer ids are relative to that server: 1 is the next server in the
-/// cluster.
+/// An input to one server. `peer` is an offset from that server's index: 1 means the next server in
+/// the cluster, and the last server is followed by the first.
 struct ServerInput {
     enum class Kind : std::uint8_t {
         Timeout,
         Command,
         Reboot,
         Heartbeat, ///< The resulting transition carries the AppendEntries for `peer`.
-        Receive,   ///< `message` arrives from `peer`. The resulting transition carries the reply.
+        Receive,   ///< `message` arrives from `peer`. The resulting transition carries any reply.
         DropVoteRequest, ///< The RequestVote in flight to `peer` is dropped.
     };
     Kind kind = Kind::Timeout;
@@ -42,8 +42,9 @@ struct ServerTransition {
 
 /// One state of a server, reduced to what the search reads.
 struct ServerState {
-    /// Element 0 is a hash of the server's own variables; element i is a hash of its variables
-    /// about peer i. `voteRequestDroppedTo` is not included.
+    /// Element 0 is a hash of the server's own variables, such as its term and log. Element i is a
+    /// hash of what it stores about peer i, such as nextIndex and matchIndex.
+    /// `voteRequestDroppedTo` is not included.
     std::array<std::uint64_t, kMostServers> hashes{};
     InternedLogId log = 0;
     InternedMessageId voteRequest = 0; ///< A candidate's RequestVote; 0 in other roles.
@@ -54,7 +55,7 @@ struct ServerState {
     std::uint8_t commitIndex = 0;
     bool leads = false;
     /// The state and the input from which this state was first reached. An initial state has no
-    /// parent, and stores the index of its server in `parentInput.peer`.
+    /// parent, and `parentInput.peer` is the index of the first server that starts in it.
     ServerStateId parentState = 0;
     ServerInput parentInput;
 };
@@ -62,8 +63,8 @@ struct ServerState {
 /// Stores each distinct state of a single server that a search has reached, and caches how the real
 /// Raft core responds to each input.
 ///
-/// The core runs once for each pair of state and input, always as server 0. The table keeps no Raft
-/// objects: it rebuilds a server by replaying the inputs that first led to its state.
+/// The core always runs with id 0, and its peers are numbered relative to it. The table keeps no
+/// Raft objects: it rebuilds a server by replaying the inputs that first led to its state.
 class ServerTable {
 public:
     explicit ServerTable(const RunSetup &setup);

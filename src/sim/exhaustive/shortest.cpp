@@ -28,9 +28,9 @@ struct VisitedKey {
     std::uint64_t key = 0;
 };
 
-/// True if the search can skip `move` because it changes nothing that matters. A reboot that leaves
-/// its server unchanged only drops RequestVotes in flight, and a run can just as well leave those
-/// undelivered.
+/// True if the search can skip `move` because it changes nothing that matters. A reboot is skipped
+/// if it leaves its server and the held-back messages unchanged. At most, such a reboot drops
+/// RequestVotes in flight, and a run can simply leave those undelivered.
 bool isRedundantMove(const PackedState &before, const Move &move, const PackedState &after)
 {
     if (move.kind != MoveKind::Reboot)
@@ -82,8 +82,9 @@ private:
         return std::nullopt;
     }
 
-    /// Marks a queued state as skipped if the search has already visited the same state without
-    /// dropped RequestVotes. That visited state allows every run that the queued state allows.
+    /// Marks the queued states that need not be expanded. In such a state a reboot has dropped
+    /// RequestVotes, and the search has already reached the same state with those requests still in
+    /// flight. That state allows all the same runs.
     void skipDominatedStates()
     {
         for (PackedState &state : m_queue)
@@ -120,10 +121,12 @@ private:
     }
 
     /// Replaces `slice` with the unvisited successors of the queued states from `first` up to
-    /// `end`. Several threads may call this at the same time.
+    /// `end`. A move that needs write access to the tables is added unplayed, with key 0. Several
+    /// threads may call this at the same time.
     void expand(std::size_t first, std::size_t end, std::vector<Successor> &slice)
     {
-        // Work on a local vector, because adjacent slices share a cache line.
+        // Work on a local vector to avoid false sharing: other threads fill the neighbouring
+        // elements of `m_slices`.
         std::vector<Successor> found = std::move(slice);
         std::vector<Move> moves;
         found.clear();
@@ -185,7 +188,7 @@ private:
         return m_space.isGoal(next.state);
     }
 
-    /// Returns the peak memory use, in bytes, while `more` states are added.
+    /// Estimates the peak memory use, in bytes, while `more` states are added.
     [[nodiscard]] std::size_t peakBytesAfterAdding(std::size_t more) const
     {
         return m_space.bytes() + m_visitedKeys.bytes() * (m_visitedKeys.wouldGrowWith(more) ? 3 : 1)
@@ -214,7 +217,8 @@ private:
     FlatHashTable<VisitedKey> m_visitedKeys;
     std::deque<PackedState> m_queue;   ///< The states that are still to be expanded.
     std::uint32_t m_expandedCount = 0; ///< The discovery index of the first state in `m_queue`.
-    /// For each state in order of discovery, the index of its parent and of the move from there.
+    /// For each state in order of discovery, the index of the state from which it was reached.
+    /// `m_moveIndexes` holds the index of the move that led there.
     std::deque<std::uint32_t> m_parents;
     std::deque<std::uint8_t> m_moveIndexes;
     std::vector<std::vector<Successor>> m_slices;

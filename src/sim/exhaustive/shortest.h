@@ -13,8 +13,8 @@ namespace flotilla::search {
 /// How far a search has come.
 struct Progress {
     std::uint64_t states = 0;  ///< The number of distinct states reached.
-    std::uint32_t depth = 0;   ///< No run of this many moves or fewer reaches the goal.
-    std::size_t peakBytes = 0; ///< The peak memory use of the search's tables.
+    std::uint32_t depth = 0;   ///< All runs of up to this many moves have been covered.
+    std::size_t peakBytes = 0; ///< The estimated peak memory use of the search's tables.
 };
 
 /// The resources that a search may use before it gives up. `memoryLimit` is in bytes.
@@ -23,7 +23,8 @@ struct Effort {
     std::uint64_t states = UINT32_MAX / 2; ///< The search stops soon after this many states.
     std::uint32_t moveLimit = UINT32_MAX;  ///< Runs with more moves are not tried.
     unsigned threads = 0;                  ///< 0 means one per hardware thread.
-    /// Called every few milliseconds in the searching thread. Returning false cancels the search.
+    /// Called in the searching thread before each batch of states, typically every few
+    /// milliseconds. Returning false cancels the search.
     std::function<bool(const Progress &)> goOn = {};
 };
 

@@ -12,15 +12,15 @@ namespace flotilla::search {
 
 namespace {
 
-/// Actions run before the events of the same timestamp. So an action on the messages that an event
-/// sends has to wait this long after the event.
+/// How long to wait after an event before acting on the messages that it has sent. An action with
+/// the event's own timestamp would run before the event.
 constexpr Duration kDelayAfterEvent = Duration::millis(1);
 /// An arrival time after the end of any staged run, for messages that stay in flight.
 constexpr Instant kFarFuture = Instant{} + Duration::seconds(3600);
 
 /// Returns the problem's set-up with timers that do not expire during the moves. With
-/// UndeliveredPolicy::Dropped no further move will be added, so the timers only just outlast the
-/// moves and the cluster can continue normally afterwards.
+/// UndeliveredPolicy::Dropped the list of moves is final. The timers are then set to expire some
+/// time after the last move, so that the cluster goes on by itself.
 RunSetup makeStagedSetup(const Problem &problem, std::size_t moves, UndeliveredPolicy undelivered)
 {
     constexpr Duration kShortestHeartbeat = Duration::millis(500);
@@ -212,8 +212,8 @@ private:
         return arrivals;
     }
 
-    /// Drops the RequestVotes of `server` that were kept in flight for an election that is now
-    /// over.
+    /// Drops the RequestVotes of `server` that no move delivers and that were kept in flight. Call
+    /// it when the server's election is over.
     void dropUnusedVoteRequests(NodeId server)
     {
         for (const MessageView &waiting : m_engine.inFlight())
@@ -224,8 +224,8 @@ private:
                 perform(act::Drop{selectorFor(waiting)});
     }
 
-    /// Returns a selector for `wanted`: its sender, receiver and type, and also its id if these are
-    /// ambiguous.
+    /// Returns a selector that matches `wanted` by sender, receiver and type. If that would also
+    /// match another message in flight, the selector includes the message id.
     [[nodiscard]] Match selectorFor(const MessageView &wanted) const
     {
         const Message &message = *wanted.message;

@@ -13,10 +13,11 @@
 namespace flotilla::search {
 
 /// The network delay of a staged run. A request arrives this long after its move begins, and the
-/// reply takes as long again.
+/// reply takes as long again, unless the move holds one of them back.
 inline constexpr Duration kMessageDelay = Duration::millis(10);
 inline constexpr Duration kMoveLength = kMessageDelay * 3;
-/// The longest run that can be staged. It ends before any timer set by optionsDrivenOnlyByMoves() expires.
+/// The highest number of moves that stage() accepts. A run of that length still ends before the
+/// timers of optionsDrivenOnlyByMoves() expire.
 inline constexpr std::size_t kMostMoves = 999;
 
 /// Returns the time at which the move with this index begins, and the previous move ends.

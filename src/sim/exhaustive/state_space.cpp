@@ -24,9 +24,9 @@ constexpr HashMatrix kPositionFactors = [] {
     return factors;
 }();
 
-/// Returns a hash of the matrix that does not depend on how the servers are numbered: the minimum
-/// over permutations of the servers. The servers are first sorted by a signature that is
-/// independent of their numbers, so only servers with equal signatures have to be permuted.
+/// Returns a hash of the matrix that does not depend on how the servers are numbered. It sorts the
+/// servers by a signature that is independent of their numbers. It then tries every order of the
+/// servers with equal signatures, and returns the lowest hash.
 std::uint64_t canonicalHashOf(const HashMatrix &hashes, std::size_t size)
 {
     std::array<std::uint64_t, kMostServers> signatures{};
@@ -115,7 +115,8 @@ StateSpace::StateSpace(Problem problem)
     }
 }
 
-/// True if swapping the two servers changes neither the allowed moves nor the goal.
+/// True if the problem treats the two servers alike: the goal singles out neither, they may make
+/// the same moves, and their links to the other servers are cut alike.
 bool StateSpace::areInterchangeable(NodeId one, NodeId other) const
 {
     bool alike = !m_problem.goal.distinguishedServers.contains(one)
@@ -214,8 +215,8 @@ const ServerTransition *StateSpace::applyInput(PackedState &state, std::size_t s
     return history ? transition : nullptr;
 }
 
-/// Delivers `message` and then its reply, but holds back the part that `late` selects. Returns
-/// false if `access` is Read and a new table entry is needed.
+/// Delivers `message` and then its reply, if there is one. If `late` selects one of the two, that
+/// message is held back instead. Returns false if `access` is Read and a new table entry is needed.
 bool StateSpace::deliverWithReply(PackedState &state, LateMessage message, HeldBackMessage late,
                                   TableAccess access)
 {

@@ -12,7 +12,7 @@
 
 namespace flotilla::search {
 
-/// A message that is held back until a Release move delivers it.
+/// A message that is held back, so that a later Release move can deliver it.
 struct LateMessage {
     InternedMessageId message : 26 = 0; ///< 0 means that the slot is free.
     std::uint32_t from : 3 = 0;
@@ -46,8 +46,8 @@ public:
     /// Returns a hash, never 0, that is the same for states that differ only in the names of
     /// interchangeable servers.
     [[nodiscard]] std::uint64_t keyOf(const PackedState &state) const { return keyOf(state, true); }
-    /// Returns the key that `state` would have if no candidate's RequestVote had been dropped, or 0
-    /// if no request was dropped. That variant allows every run that `state` allows.
+    /// Returns the key that `state` would have if the RequestVotes that reboots have dropped were
+    /// still in flight. Returns 0 if no current candidate has lost a request in this way.
     [[nodiscard]] std::uint64_t keyIgnoringDroppedRequests(const PackedState &state) const;
     /// True if `state` satisfies the goal. It may add to the tables, so no other thread may use
     /// them during the call.
@@ -68,7 +68,8 @@ private:
     bool deliverWithReply(PackedState &state, LateMessage message, HeldBackMessage late,
                           TableAccess access);
     bool reboot(PackedState &state, std::size_t server, TableAccess access);
-    /// Returns the id of `peer` relative to `server`, as ServerTable uses it: 1 is the next server.
+    /// Returns the offset from `server` to `peer`, modulo the number of servers. ServerTable
+    /// identifies peers by this offset.
     [[nodiscard]] std::uint8_t relativePeerId(std::size_t server, std::size_t peer) const
     {
         return static_cast<std::uint8_t>(peer >= server ? peer - server

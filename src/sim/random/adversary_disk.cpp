@@ -7,9 +7,9 @@
 
 namespace flotilla::explore {
 
-/// Chooses the disk options and the weights of the disk faults at random. It uses a separate
-/// generator, and enables faults only if the plan or its starting state calls for them. So the runs
-/// of a plan without disk faults do not depend on this function.
+/// Chooses the disk options, and how likely each kind of disk fault is. A fault is enabled only if
+/// `plan` or its starting state calls for it. The function has its own random generator, so it does
+/// not disturb the adversary's other random choices.
 void Adversary::drawDisks(const Plan &plan)
 {
     const auto startsDamaged = [](const RaftOptions &options) {
@@ -32,8 +32,7 @@ void Adversary::drawDisks(const Plan &plan)
     m_disks.push_back({{}, {std::pair(Duration{most.micros / 4}, most), dice.chance(0.3)}});
 }
 
-/// Returns an action that gives a random server a new save delay, from zero to longer than an
-/// election timeout.
+/// Returns an action that gives a random server a new save delay, from zero to 500 ms.
 Action Adversary::slowDisk()
 {
     const NodeId server = anyServer();
@@ -42,7 +41,7 @@ Action Adversary::slowDisk()
 }
 
 /// Returns a power failure: sometimes of all servers, otherwise of one server, preferably one that
-/// is saving. Returns nothing if crashing that one server would leave too many servers down.
+/// is saving. Returns nothing if the chosen server is up and too many others are down already.
 std::optional<Action> Adversary::powerFailure(const Engine &engine)
 {
     if (m_dice.chance(0.15))
@@ -56,8 +55,8 @@ std::optional<Action> Adversary::powerFailure(const Engine &engine)
     return act::PowerFail{{chosen}};
 }
 
-/// Returns an action that damages the file of a crashed server, or nothing if no server qualifies.
-/// The server must have rule.refuseDamaged=off, because otherwise it would simply stay down.
+/// Returns an action that damages the intact file of a crashed server, or nothing if no server
+/// qualifies. The server must have rule.refuseDamaged=off, or else it would refuse to restart.
 std::optional<Action> Adversary::damage(const Engine &engine)
 {
     using How = act::Damage::How;

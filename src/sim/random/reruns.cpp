@@ -19,8 +19,9 @@ void setIfChanged(Place &place, const Value &from, const Value &to)
         place = to;
 }
 
-/// Returns the change that turns `from` into `to`. It covers all disabled rules, but of the other
-/// options only those that affect how long an election or a command takes.
+/// Returns a change that sets some options from their values in `from` to those in `to`. It covers
+/// which of Raft's rules are disabled, and the main options that affect how long an election or a
+/// command takes.
 OptionsChange timingOptionsDiff(const RaftOptions &from, const RaftOptions &to)
 {
     OptionsChange change;
@@ -43,8 +44,8 @@ OptionsChange timingOptionsDiff(const RaftOptions &from, const RaftOptions &to)
     return change;
 }
 
-/// Returns the recorded `timers` actions that set an election timer which is still running. Each
-/// action is narrowed to the servers that still have that timer.
+/// Returns the recorded `timers` actions whose effect lasts: an election timer that the action has
+/// set is still running. Each returned action lists only the servers with such a timer.
 std::vector<RecordedAction> activeTimerActions(const EngineState &state)
 {
     std::vector<const ServerView *> waiting;
@@ -72,8 +73,9 @@ std::vector<RecordedAction> activeTimerActions(const EngineState &state)
     return found;
 }
 
-/// Detects the end of a Wait: the client's command is finished, or a working leader of a higher
-/// term exists.
+/// Detects the end of a Wait. A client's wait ends when its command is answered or given up. A wait
+/// for a leader ends when there is a working leader. If one was working at the start, the new
+/// leader must have a higher term.
 class WaitEndDetector {
 public:
     /// Starts to watch `engine`, which must be just past the event that began the wait. `client` is
@@ -167,8 +169,9 @@ Duration Reruns::timeLimit(const RerunSettings &newSettings) const
 
 bool Reruns::areComparableToOriginal() const
 {
-    // A rerun repeats `timers` actions when the wait begins. Timers that the user has spread at an
-    // earlier time would then expire later than in the original run.
+    // A rerun repeats earlier `timers` actions at the start of the wait. An action that spreads the
+    // election timers counts from the current time. So if it originally ran before the wait, the
+    // timers expire later in the rerun than they did in the original run.
     return areSettingsUnchanged
            && std::ranges::all_of(
                activeTimerActions(startCheckpoint->state), [this](const RecordedAction &done) {
@@ -179,8 +182,8 @@ bool Reruns::areComparableToOriginal() const
 std::optional<Duration> Reruns::play(Engine &engine, const RerunSettings &newSettings,
                                      std::size_t runNumber, const StopPredicate &isStopped) const
 {
-    // A rerun can take another course, in which the engine refuses an action. Such an action is
-    // skipped.
+    // The results of act() are ignored. A rerun can differ from the original run, so the engine may
+    // refuse a recorded action; the rerun then goes on without it.
     for (const Action &change : settings.actionsToChangeTo(newSettings))
         (void)engine.act(change);
     (void)engine.act(act::Reseed{runNumber + 1});

@@ -17,17 +17,19 @@ struct EngineCheckpoint;
 
 /// Advances `engine` by one step while replaying the recorded actions of another run at their
 /// original times. Handles the next event or, if an action is due first, removes that action from
-/// `pending` and passes it to `act`. Returns false when the run has reached `end`.
+/// `pending` and passes it to `act`. Returns false if the engine fails, or if nothing is left to do
+/// up to `end`.
 bool replayNextStep(Engine &engine, std::span<const RecordedAction> &pending, Instant end,
                     const std::function<void(const RecordedAction &)> &act);
 
 /// The server options and network settings for the reruns of a Wait.
 struct RerunSettings {
     std::vector<RaftOptions> servers;
-    LinkTraits links; ///< The traits of all links that have no traits of their own.
+    LinkTraits links; ///< The delay, loss and so on of links without their own settings.
 
-    /// Returns the `set` and `net` actions that change these settings to `other`. Of the server
-    /// options, only the rules and those that affect the length of a wait are changed.
+    /// Returns the `set` and `net` actions that change these settings to `other`. The `set` actions
+    /// cover which of Raft's rules are disabled, and the main options that affect the length of a
+    /// wait.
     [[nodiscard]] std::vector<Action> actionsToChangeTo(const RerunSettings &other) const;
     bool operator==(const RerunSettings &) const = default;
 };
@@ -48,14 +50,17 @@ struct Reruns {
 
     /// Returns how long a rerun may wait before it counts as never ending.
     [[nodiscard]] Duration timeLimit(const RerunSettings &newSettings) const;
-    /// True if reruns with `settings` differ from the original wait only in their random values.
+    /// True if reruns with unchanged `settings` can be compared with the original wait. That is not
+    /// so if a `set` action occurred during the wait, or if a `timers` action before the wait has
+    /// spread election timers that are still running.
     [[nodiscard]] bool areComparableToOriginal() const;
 
-    /// Called before each event, from any thread. If it returns true, the reruns are cancelled and
-    /// their results are meaningless.
+    /// Polled during the reruns, possibly from several threads at once. If it returns true, the
+    /// reruns are cancelled and their results are meaningless.
     using StopPredicate = std::function<bool()>;
     /// Plays rerun `runNumber` (counted from 0) on `engine`, which must be at `startCheckpoint`.
-    /// Returns the length of the wait, or nothing if it exceeds timeLimit() or the client gives up.
+    /// Returns the length of the wait. Returns nothing if the wait exceeds timeLimit(), the client
+    /// gives up, the engine fails, or `isStopped` cancels the rerun.
     std::optional<Duration> play(Engine &engine, const RerunSettings &newSettings,
                                  std::size_t runNumber, const StopPredicate &isStopped = {}) const;
     /// Plays `count` reruns, numbered from `first`, in parallel on all cores.

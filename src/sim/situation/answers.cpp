@@ -116,7 +116,8 @@ std::string headlineOf(const Verdicts &verdicts)
 {
     if (verdicts.enablingThirdServer)
         return phrase("Situation", "Not with two servers. With a third, these logs can exist.");
-    // People often show only a part of their cluster, and every majority depends on its size.
+    // For one or two servers, the headline usually names the cluster size. Users often enter only
+    // some of their servers, and the answer depends on how many there are.
     const std::size_t servers = verdicts.situation.rows.size();
     if (verdicts.isImpossible())
         return servers == 2 && !findTermFlaw(verdicts.situation)

@@ -20,8 +20,9 @@ Situation withFieldCleared(Situation situation, std::optional<Value> Row::*value
     return situation;
 }
 
-/// Restores the field `value` row by row, and returns the first server whose value makes the
-/// situation impossible. Returns nothing if the searches find no such server.
+/// Finds the server whose field `value` makes the situation impossible. It clears the field in all
+/// rows, restores it row by row, and searches for a history each time. Returns the first server for
+/// which no history exists, or nothing if the searches find no such server.
 template <typename Value>
 std::optional<NodeId> findFirstImpossibleRow(const Situation &situation,
                                              std::optional<Value> Row::*value, SearchBudget &budget,
@@ -157,8 +158,9 @@ Reason explainLostElection(const Situation &situation, const LogTree &tree,
             others};
 }
 
-/// Finds the election that cannot be won. It first lets the leaders win with their own vote alone.
-/// It then requires a majority for one election after another, until no history remains.
+/// Looks for an election that cannot be won, and explains it. It first lets each leader win with
+/// its own vote alone. It then requires a majority for one election after another, until no history
+/// remains. If even the first search finds no history, it tries to blame a given vote instead.
 std::optional<Reason> blameElection(const Situation &situation, SearchBudget &budget)
 {
     RuleRelaxation relaxation;

@@ -5,8 +5,8 @@
 
 namespace flotilla::situation {
 
-/// The default budget of one search, which takes less than a second. Work is counted in steps
-/// instead of time, so that every machine gives the same answer.
+/// The default budget of one search, which typically lasts less than a second. Work is counted in
+/// steps instead of time, so that every machine gives the same answer.
 inline constexpr std::uint64_t kDefaultSearchSteps = 100'000'000;
 
 /// Counts the steps that a search may still take.

@@ -10,7 +10,7 @@ namespace {
 
 constexpr Duration kTravelTime = Duration::millis(10);
 /// How long the run advances to deliver a message. It is a little longer than kTravelTime, because
-/// actions run before the events of the same timestamp.
+/// the engine stops before the events that are due exactly at the end time.
 constexpr Duration kDeliveryStepTime = Duration::millis(11);
 constexpr Duration kHoldDuration = Duration::seconds(3600);
 
@@ -59,8 +59,9 @@ void Director::reboot(NodeId server)
     perform(act::Restart{{server}});
 }
 
-/// Turns `leader` into a follower, normally by a reboot. A reboot would drop messages in flight to
-/// the leader. If there are any, a failed quorum check makes the leader step down instead.
+/// Turns `leader` into a follower, normally by a reboot. But a reboot would drop the messages in
+/// flight to the leader. If there are any, the function briefly enables checkQuorum and advances
+/// the leader's clock, so that the leader steps down by itself.
 void Director::stepDown(NodeId leader)
 {
     if (std::ranges::none_of(m_engine.inFlight(), [leader](const MessageView &one) {
@@ -129,8 +130,9 @@ void Director::replicate(NodeId leader, PerServer<std::uint32_t> upTo, AckHandli
         return std::min(previous(id).value + most, last);
     };
     while (leads(leader)) {
-        // The followers that get this round's AppendEntries. The next loop adds those that will
-        // reject it; those that accept it are added further down.
+        // The followers that receive the AppendEntries of this round. The loop below adds the
+        // followers that will reject it. Followers from `accepting` are added later, if the message
+        // ends at the right index for them.
         NodeSet reached;
         std::vector<NodeId> accepting;
         for (const NodeId id : followers) {

@@ -43,7 +43,7 @@ public:
         bool deliversReplies = false;
     };
     /// Lets `candidate` time out until it reaches `term`, then routes the election's messages as
-    /// `routing` specifies. If the server is a leader, it steps down first.
+    /// `routing` specifies. If `candidate` leads an earlier term, it steps down first.
     void startElection(NodeId candidate, std::uint32_t term, const ElectionMessageRouting &routing);
     /// Makes `leader` send heartbeats, and holds them for deliverHeldRequest().
     void holdHeartbeats(NodeId leader);
@@ -56,9 +56,10 @@ public:
 
     /// How the followers' successful AppendEntries replies are routed.
     enum class AckHandling { Dropped, Delivered, Held };
-    /// Makes each follower accept an AppendEntries that ends at its index in `upTo`. A follower
-    /// whose index is 0 gets no message. If the leader knows that a follower already has that
-    /// entry, the follower gets either no message or a message that leaves its log unchanged.
+    /// Makes `leader` send AppendEntries until each follower has the leader's log up to the
+    /// follower's index in `upTo`. Index 0 means that the follower gets no message. A follower that
+    /// already has these entries may still get a message, but its log stays unchanged. Stops early
+    /// if the leader steps down.
     void replicate(NodeId leader, PerServer<std::uint32_t> upTo, AckHandling acks);
     /// Delivers to `leader` the held replies that acknowledge exactly `index`.
     void deliverHeldAcks(NodeId leader, std::uint32_t index);
@@ -73,8 +74,8 @@ private:
     void deliverMatching(const MessageFilter &wanted);
     void stepDown(NodeId leader);
     void runOneMessageDelay();
-    /// Returns a selector for exactly the `wanted` messages: by senders and receivers, or by ids if
-    /// that would match other messages too.
+    /// Returns a selector for exactly the `wanted` messages. It names their senders and receivers.
+    /// If that would match other messages in flight too, it names the message ids instead.
     [[nodiscard]] Match selectorFor(const std::vector<MessageView> &wanted) const;
 
     PureEngine m_engine;

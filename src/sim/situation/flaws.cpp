@@ -190,7 +190,7 @@ std::optional<Reason> findAllFlawsWithoutSearch(Situation situation)
         all.servers = all.servers | flaw->servers;
         flawed = flawed | rows;
         Row &last = situation[idsOf(rows).back()];
-        last = Row{last.name}; // An empty row contradicts no other row.
+        last = Row{last.name}; // Clear one row, so that the next pass finds a different flaw.
     }
     if (texts.size() > 1)
         texts.insert(texts.begin(), phrase("Situation", "The rows of %1 contradict Raft's rules.")

@@ -21,8 +21,8 @@ struct Reason {
 /// server's currentTerm. A hole counts as term 0.
 [[nodiscard]] std::optional<CellPosition> findTermFlaw(const Situation &situation);
 
-/// A violation of Log Matching: two logs have entries of the same term, so both must begin like the
-/// log of that term's leader, but they differ.
+/// A violation of Log Matching. Two logs have entries of the same term, so up to those entries both
+/// must be copies of the log of that term's leader. But the two logs differ in that range.
 struct LogMatchingFlaw {
     NodeId one;
     NodeId other;
@@ -32,14 +32,15 @@ struct LogMatchingFlaw {
 };
 [[nodiscard]] std::optional<LogMatchingFlaw> findLogMatchingFlaw(const Situation &situation);
 
-/// Returns the first contradiction that shows in one or two rows, without a search. Returns nothing
-/// if the rows have no such contradiction.
+/// Checks single rows and pairs of rows for simple contradictions, and returns the first that it
+/// finds. If it returns nothing, the situation may still be impossible.
 [[nodiscard]] std::optional<Reason> findFlawWithoutSearch(const Situation &situation);
-/// Returns the contradictions that findFlawWithoutSearch() finds, combined in one Reason. After each
-/// contradiction, it clears one of the rows involved and looks again.
+/// Returns the contradictions that findFlawWithoutSearch() finds, combined in one Reason, or
+/// nothing if there is none. After each contradiction, it clears one of the rows involved and looks
+/// again.
 [[nodiscard]] std::optional<Reason> findAllFlawsWithoutSearch(Situation situation);
-/// Explains why `situation` is impossible. Call it after searchHistoryLeadingTo() has found that no history
-/// exists.
+/// Explains why `situation` is impossible. Call it after searchHistoryLeadingTo() has found that no
+/// history exists. If it finds no specific cause, it returns a general sentence about elections.
 [[nodiscard]] Reason findCauseOfImpossibility(const Situation &situation, SearchBudget &budget);
 
 /// Returns the names of `servers` as a list in the user's language, such as "S1, S2 and S3".

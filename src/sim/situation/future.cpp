@@ -12,9 +12,10 @@ namespace {
 /// The cost of one state, in the steps of a SearchBudget.
 constexpr std::uint64_t kStepsPerState = 200;
 
-/// Searches for later leaders. A leader can make a follower's log less up to date, by replacing the
-/// first conflicting entry and sending no more. The search tries such steps, states with the least
-/// up-to-date logs first, until no further leader could have or lack a new prefix.
+/// Searches for the logs that later leaders can have. In each step, a leader sends a follower the
+/// first entry that the follower lacks, and no more. That can truncate the follower's log, and so
+/// change who can be elected. States with the least up-to-date logs are expanded first. The search
+/// ends early when coverageUpperBound() shows that nothing new can be found.
 class FutureSearch {
 public:
     FutureSearch(const Situation &situation, const LogTree &tree,
@@ -62,7 +63,8 @@ private:
         std::size_t parent = 0;
         PartialReplication replication;
     };
-    /// For a group of leaders, the prefixes that occur in some of their logs and in all of them.
+    /// For a group of leaders, the log prefixes that at least one of them has, and those that all
+    /// of them have.
     struct PrefixCoverage {
         LogSet inSomeLog = 0;
         LogSet inEveryLog = ~LogSet{0};
@@ -74,7 +76,8 @@ private:
         }
     };
 
-    /// True if `coverage` has or lacks a prefix in a way that no leader found so far does.
+    /// True if `coverage` shows something new: a prefix that none of the leaders found so far has,
+    /// or the lack of a prefix that all of them have.
     [[nodiscard]] bool addsCoverage(const PrefixCoverage &coverage) const
     {
         return (coverage.inSomeLog & ~m_covered.inSomeLog) != 0
@@ -101,8 +104,9 @@ private:
         return lacking & (~lacking + 1);
     }
 
-    /// Returns an upper bound on the coverage of all leaders that can follow `state`. The bound
-    /// assumes that each server keeps every log that it has ever had, and can choose among them.
+    /// Returns the PrefixCoverage of all leaders that might be elected after `state`. It may
+    /// include too many leaders, because it assumes that a server keeps every log that it has ever
+    /// had, and can choose among them.
     [[nodiscard]] PrefixCoverage coverageUpperBound(const State &state) const
     {
         PerServer<LogSet> had;
@@ -152,9 +156,10 @@ private:
         return replications;
     }
 
-    /// Returns `state` after `replication`. The situation's own leaders must act before any
-    /// election, and in the order of their terms, because acting later could only reach fewer
-    /// servers.
+    /// Returns `state` after `replication`. The search lets the situation's current leaders act
+    /// before any election, and in the order of their terms; acting later would gain them nothing.
+    /// So an election ends the reach of all current leaders. A replication by a current leader ends
+    /// the reach of the other leaders that it can itself reach.
     [[nodiscard]] State afterReplication(State state, const PartialReplication &replication) const
     {
         state.logs[replication.follower] = replication.prefix;
@@ -167,8 +172,9 @@ private:
         return state;
     }
 
-    /// Queues the state at index `place`, and records its electable servers that add coverage.
-    /// Returns false if an equivalent state was visited before.
+    /// Queues the state at index `place`. Each server that can be elected in that state is recorded
+    /// as a future leader, if its log passes addsCoverage(). Returns false, and does nothing, if an
+    /// equivalent state was visited before.
     bool visit(std::size_t place)
     {
         const State &state = m_states[place];
@@ -220,7 +226,8 @@ private:
                && futureLeader.log >= lowestElectableLog(state.logs);
     }
 
-    /// Returns `futureLeader` without the replications that its election does not need.
+    /// Tries to leave out each replication of `futureLeader`, from the last to the first. Returns
+    /// the leader with the replications that could not be left out.
     [[nodiscard]] FutureLeader withoutNeedlessSteps(FutureLeader futureLeader) const
     {
         for (std::size_t i = futureLeader.replications.size(); i-- > 0;) {

@@ -29,16 +29,17 @@ struct FutureLeadersResult {
     /// entry that a later leader can lack, one example lacks it. Examples may be missing if the
     /// budget runs out.
     std::vector<FutureLeader> futureLeaders;
-    /// Prefixes that a later leader might have, although no example has them. searchFutureLeaders() leaves
-    /// this set empty unless its budget runs out.
+    /// Log prefixes for which it is undecided whether a later leader can have them.
+    /// searchFutureLeaders() leaves this set empty unless its budget runs out.
     LogSet undecidedIfKeptPrefixes = 0;
-    /// Prefixes that a later leader might lack, although all examples have them. searchFutureLeaders()
-    /// leaves this set empty unless its budget runs out.
+    /// Log prefixes for which it is undecided whether a later leader can lack them.
+    /// searchFutureLeaders() leaves this set empty unless its budget runs out.
     LogSet undecidedIfLostPrefixes = 0;
 };
 
 /// Searches for the logs that later leaders can have. For each current leader, `reachableFollowers`
-/// holds the servers that still accept its entries, because their term is not higher.
+/// holds the servers that still accept its entries, because their term is not higher. The set may
+/// be left empty for a leader that can be elected again.
 [[nodiscard]] FutureLeadersResult searchFutureLeaders(const Situation &situation,
                                                       const LogTree &tree,
                                                       const PerServer<NodeSet> &reachableFollowers,

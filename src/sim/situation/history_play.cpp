@@ -28,7 +28,8 @@ public:
             const LogSet wanted = record.after.allowedLogs[id];
             const LogSet offered =
                 wanted & tree.prefixes(record.finalLog) & ~tree.prefixes(logs[id]);
-            // Entries that a follower keeps until the end are sent as early as possible.
+            // The prefixes of the follower's final log. They are sent as early as possible, unless
+            // the situation gives a commitIndex.
             const LogSet lasting = isCommitGiven() ? 0 : tree.prefixes(tree.rankOf(situation[id]));
             const LogSet newPrefixes =
                 (wanted & logBit(logs[id])) == 0 ? offered : offered & lasting;
@@ -72,8 +73,8 @@ public:
             [&](NodeId id) { m_director.startElection(id, m_record.term, {}); });
     }
 
-    /// Makes `leader` step down without a restart, if it still leads. Another server of
-    /// `serversReachingNextTerm` advances to `term`, and rejects the leader's heartbeat.
+    /// Makes `leader` step down without a restart, if it still leads. To do so, another server from
+    /// the set `serversReachingNextTerm` advances to `term`, and rejects the leader's heartbeat.
     static void depose(Director &director, NodeId leader, std::uint32_t term,
                        NodeSet serversReachingNextTerm)
     {
@@ -158,9 +159,9 @@ private:
         m_director.startElection(candidate, m_record.term, routing);
     }
 
-    /// Delivers the held RequestVote of `candidate` to `voter`. First the leader replaces the
-    /// voter's log, so that the vote is granted. The new log is the longest prefix of the voter's
-    /// final log that is not more up to date than the candidate's log.
+    /// Delivers the held RequestVote of `candidate` to `voter`. The voter's log was too up to date
+    /// to grant the vote, so the term's leader first overwrites it. The leader sends the longest
+    /// prefix of the voter's final log that still allows the vote.
     void playLateVote(NodeId voter, NodeId candidate)
     {
         const LogRank theirs = mostUpToDateLogIn(m_record.before.allowedLogs[candidate]);
@@ -191,9 +192,10 @@ private:
         sendCommitIndex(m_situation.all());
     }
 
-    /// Commits this term's entries in stages. A follower that must end with a lower commitIndex
-    /// than the leader gets all its entries while the leader's commitIndex is still that low. The
-    /// follower's acknowledgements of later entries are held until the later stages.
+    /// Raises the leader's commitIndex in stages, because some followers must end the term with a
+    /// lower commitIndex than the leader. Such a follower gets all its entries in an early stage,
+    /// while the leader's commitIndex is still low. If the leader needs that follower's
+    /// acknowledgements to commit more, they are held back until a later stage.
     void commitInStages()
     {
         const std::uint32_t goal = m_tree.length(m_record.committedPrefix);
@@ -234,7 +236,7 @@ private:
         }
     }
 
-    /// Appends entries until the leader's log has this length.
+    /// Makes the leader append entries until its log has at least `length` entries.
     void proposeUpTo(std::uint32_t length)
     {
         for (Index at = m_director[m_leader].log.lastIndex().next(); at.value <= length;
@@ -270,7 +272,8 @@ private:
         m_director.replicate(m_leader, upTo, acks);
     }
 
-    /// Sends `followers` the commitIndex that they are to learn in this term.
+    /// Tries to bring `followers` to the commitIndex that they are to learn in this term. A
+    /// follower whose commitIndex is too high may be rebooted first.
     void sendCommitIndex(NodeSet followers)
     {
         PerServer<std::uint32_t> upTo;
@@ -311,8 +314,9 @@ private:
     std::vector<std::pair<NodeId, NodeId>> m_lateVotes;
 };
 
-/// Plays the last steps to the situation. Reboots the servers that must not lead or must have
-/// commitIndex 0, and crashes the servers that are marked as crashed.
+/// Plays the last steps to the situation. Of the servers that stay up, it reboots those that still
+/// lead but should not, and the followers whose commitIndex has to return to 0. Then crashes the
+/// servers that the situation marks as crashed.
 void playEnd(Director &director, const Situation &situation)
 {
     director.dropHeldMessages();

@@ -18,8 +18,8 @@ LogTree::LogTree(const Situation &situation, const Cells &vanishedLog) : m_logEn
     rows.push_back({{}, vanishedLog});
     for (const Row &row : rows)
         for (std::uint32_t index = 1; index <= row.length(); ++index) {
-            // A server that has not voted may have rejected a candidate whose log was just one
-            // entry shorter, so the tree needs that prefix too.
+            // For a server that has voted for nobody, also keep its log without the last entry. The
+            // server may have rejected a candidate with exactly that log.
             const bool wasRejected = row.votedFor == kVotedForNobody && index + 1 == row.length();
             if (row.termAt(index) != row.termAt(index + 1) || index == row.commitIndex
                 || wasRejected)

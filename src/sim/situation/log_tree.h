@@ -39,10 +39,10 @@ inline constexpr std::size_t kMostTreeLogs = 64;
 /// Returns the logs of a set, the most up-to-date first.
 [[nodiscard]] std::vector<LogRank> ranksIn(LogSet logSet);
 
-/// The logs of a situation and their prefixes, ranked by how up to date they are. The tree keeps
-/// the prefixes that end at the end of a log, before a change of term, or at a commitIndex. For a
-/// server that has voted for nobody, it also keeps the log without its last entry. The searches
-/// need no other prefixes, because the next longer prefix can do everything that they can.
+/// The logs of a situation and some of their prefixes, ranked by how up to date they are. The tree
+/// holds the empty log, each whole log, and the prefixes that end before a change of term or at a
+/// commitIndex. For a server that has voted for nobody, it also holds the log without its last
+/// entry. The searches represent any other prefix by its shortest extension in the tree.
 class LogTree {
 public:
     /// Builds the tree from the logs of `situation`, which must satisfy Log Matching. `vanishedLog`

@@ -30,7 +30,8 @@ struct TermRange {
     std::vector<TriedConstraints> attempts = {};
 };
 
-/// Splits the terms into ranges around the terms that the situation mentions, latest range first.
+/// Splits the terms into ranges around the terms that `situation` or `tree` mentions, latest range
+/// first.
 std::vector<TermRange> splitIntoTermRanges(const Situation &situation, const LogTree &tree)
 {
     std::set<std::uint32_t> named;
@@ -53,8 +54,8 @@ std::vector<TermRange> splitIntoTermRanges(const Situation &situation, const Log
     return termRanges;
 }
 
-/// True if each set in `hard` is a subset of a different set in `easy`. The matching is greedy, so
-/// it may return false although such a pairing exists.
+/// Tries to pair each set in `hard` with its own superset in `easy`, and returns true on success.
+/// The matching is greedy, so it may fail although such a pairing exists.
 bool fitIntoSupersets(const std::vector<LogSet> &hard, const std::vector<LogSet> &easy)
 {
     std::uint32_t taken = 0;
@@ -69,8 +70,8 @@ bool fitIntoSupersets(const std::vector<LogSet> &hard, const std::vector<LogSet>
     return true;
 }
 
-/// True if any history that meets the constraints `hard` can be turned into a history that meets
-/// the constraints `easy`.
+/// Compares two sets of constraints. If the result is true, a history that meets `hard` can be
+/// turned into one that meets `easy`. The check is conservative, so false proves nothing.
 bool isAtLeastAsEasy(const TermRange::TriedConstraints &easy,
                      const TermRange::TriedConstraints &hard, NodeSet all)
 {
@@ -109,17 +110,17 @@ public:
     }
 
 private:
-    /// A node of the breadth-first search within one range. `next` is the queue index of the
-    /// following term, from which the search undid this term.
+    /// A node of the breadth-first search within one range of terms. `next` is the queue index of
+    /// the parent node. The search goes backwards in time, so the parent holds the next later term.
     struct QueuedTerm {
         TermRecord record;
         std::size_t next = 0;
         std::uint32_t depth = 0;
     };
 
-    /// True if the term ranges from index `place` on can lead from empty logs to `constraints`. The
-    /// recursion is as deep as the number of ranges: at most two per log in the tree and per
-    /// server.
+    /// Searches backwards from `constraints` to empty logs, through the term ranges from index
+    /// `place` on. Returns true if it finds a way. It recurses once per range; there are at most
+    /// two ranges for each log in the tree and each server.
     bool canReachStart(std::size_t place, const Constraints &constraints)
     {
         if (place == m_termRanges.size())
@@ -173,8 +174,9 @@ private:
         return false;
     }
 
-    /// Returns constraints that are at least as easy to meet as any that result from undoing terms
-    /// of `range`, however many. If even these cannot be met, the search can skip the range.
+    /// Returns an optimistic version of `constraints`: it allows every log that the servers could
+    /// have had before any number of terms of `range`. If no history meets even the result, the
+    /// search need not try the terms of the range one by one.
     Constraints loosenConstraints(const Constraints &constraints, const TermRange &range)
     {
         Constraints loose;
@@ -193,7 +195,8 @@ private:
         return loose;
     }
 
-    /// Returns the ways to undo one term of `range`, those with the loosest constraints first.
+    /// Returns the ways to undo one term of `range`. Those without a leader come first. Within each
+    /// group, looser constraints come first.
     std::vector<TermRecord> sortedUndoResults(const Constraints &after, const TermRange &range)
     {
         const std::vector<TermRecord> records =
@@ -214,8 +217,8 @@ private:
         return sorted;
     }
 
-    /// Records `constraints` as tried in `range`. Returns false, and records nothing, if the search
-    /// has already tried constraints that are at least as easy to meet.
+    /// Records `constraints` as tried in `range`. Returns false, and records nothing, if
+    /// isAtLeastAsEasy() shows that an earlier attempt covers them.
     bool recordIfNew(TermRange &range, const Constraints &constraints, std::uint32_t termsLeft)
     {
         TermRange::TriedConstraints next{constraints, termsLeft,
@@ -254,8 +257,9 @@ Reachability searchTree(const Situation &situation, LogTree tree, SearchBudget &
     return budget.isSpent() ? Reachability{} : Reachability{false};
 }
 
-/// Returns candidates for a log that has been overwritten everywhere. Each is a log of `tree` plus
-/// one entry, of a term up to `highestTerm`.
+/// Returns guesses for a log that a server once had, but whose last entry has since been
+/// overwritten on all servers. Each guess is a log of `tree` plus one entry, of a term up to
+/// `highestTerm`.
 std::vector<Cells> vanishedLogs(const LogTree &tree, std::uint32_t highestTerm)
 {
     std::vector<Cells> logs;
@@ -278,7 +282,8 @@ Reachability searchHistoryLeadingTo(const Situation &situation, SearchBudget &bu
     if (reachability.isPossible != false)
         return reachability;
 
-    // A vote can be the only trace of an entry that was overwritten everywhere.
+    // A given vote may be explainable only by an entry that has since been overwritten on all
+    // servers. So if the votes may be the obstacle, retry with one such entry added.
     Situation withoutVotes = situation;
     std::uint32_t highestTerm = 0;
     for (Row &row : withoutVotes.rows)

@@ -21,9 +21,9 @@ struct Reachability {
     std::optional<History> history = {};
 };
 
-/// Searches backwards, term by term, for a history that leads to `situation`. It finds a history
-/// whose last term is as low as possible. The situation must not have a flaw that findFlawWithoutSearch()
-/// detects.
+/// Searches backwards, term by term, for a history that leads to `situation`. It prefers a history
+/// whose last term is as low as possible. Call it only if findFlawWithoutSearch() finds no flaw in
+/// the situation.
 [[nodiscard]] Reachability searchHistoryLeadingTo(const Situation &situation, SearchBudget &budget,
                                                   const RuleRelaxation &relaxation = {});
 

@@ -29,8 +29,9 @@ RunSetup emptySetup(const Situation &situation, const RaftOptions &options)
     return setup;
 }
 
-/// Returns a set-up whose presets are the state at the end of the history. All its servers are up,
-/// so the caller has to crash those that the situation marks as crashed.
+/// Returns a set-up whose servers start with the terms, votes and logs that the history in
+/// `verdicts` ends with. All servers are up, so the caller has to crash those that the situation
+/// marks as crashed.
 RunSetup presetSetup(const Verdicts &verdicts, const RaftOptions &options)
 {
     RunSetup setup = emptySetup(verdicts.situation, options);
@@ -69,7 +70,7 @@ Demonstration finishDemonstration(Director &director, const RunSetup &setup,
     set.change.replicate = live.replicate;
     set.change.maxEntries = live.maxEntries;
     director.perform(set);
-    director.startPage(lastPage); // As the last line, this page pauses the run.
+    director.startPage(lastPage); // A page at the end of a lesson pauses the run.
     return {setup, director.lessonLines(), director.servers()};
 }
 

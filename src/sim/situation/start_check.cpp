@@ -40,8 +40,9 @@ std::optional<std::string> whyUnreachable(const RunSetup &setup)
         row.leads = server.preset.leader;
         start.rows.push_back(std::move(row));
     }
-    // A preset without a vote counts as votedFor=none only where the unused vote could elect a
-    // second leader of the term. Elsewhere the vote stays unspecified.
+    // A set-up without a vote can mean "has not voted" or "not specified". Assume "has not voted"
+    // only where the free vote might help to elect a second leader: the server's term has had a
+    // leader, and some server is still in an earlier term.
     for (Row &row : start.rows) {
         const NodeSet behind = start.where([&](const Row &other) { return other.term < row.term; });
         const NodeSet witnesses = start.where([&](const Row &other) {

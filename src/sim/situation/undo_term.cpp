@@ -124,8 +124,8 @@ void TermUndoer::chooseLeader(const TermRecord &record)
     }
 }
 
-/// Tries each commitIndex that the leader can have at the end of the term. A leader either passes
-/// on the commitIndex that it had before, or commits an entry of its own term (§5.4.2).
+/// Tries the relevant values for the leader's commitIndex at the end of the term. A leader either
+/// keeps the commitIndex that it had before, or commits an entry of its own term (§5.4.2).
 void TermUndoer::chooseCommit(const TermRecord &record)
 {
     const NodeId leader = *record.leader;
@@ -212,9 +212,9 @@ void TermUndoer::undoVotes(const TermRecord &record, NodeSet remainingServers)
         undoVote(record, server, remainingServers - only(server));
 }
 
-/// Tries each way in which `voter` can have cast its given vote. The candidate's log must have been
-/// at least as up to date as the voter's, either before or while the term's leader changed the
-/// voter's log.
+/// Tries each way in which `voter` can have cast the vote that the situation gives. At the time of
+/// the vote, the candidate's log must have been at least as up to date as the voter's. The vote may
+/// come before or after the term's leader has overwritten part of the voter's log.
 void TermUndoer::undoVote(const TermRecord &record, NodeId voter, NodeSet remainingServers)
 {
     const NodeId candidate = *m_situation[voter].votedFor;
@@ -241,8 +241,9 @@ void TermUndoer::undoVote(const TermRecord &record, NodeId voter, NodeSet remain
     }
 }
 
-/// Tries each way in which `server` can have learned of the term without voting: from the term's
-/// leader, from a RequestVote that it rejects, or from the reply to an old RequestVote of its own.
+/// Tries each way in which `server` can have learned of the term without voting. If the term has a
+/// leader, the server hears from it. Otherwise the server either rejects a RequestVote, or gets a
+/// late reply to a RequestVote that it sent in an earlier term.
 void TermUndoer::undoNoVote(const TermRecord &record, NodeId server, NodeSet remainingServers)
 {
     if (record.leader)
@@ -261,8 +262,8 @@ void TermUndoer::undoNoVote(const TermRecord &record, NodeId server, NodeSet rem
     }
 }
 
-/// Chooses the leader's voters: a majority whose logs were not more up to date than the leader's
-/// (§5.4.1).
+/// Chooses the servers that vote for the leader, normally a majority. Their logs must not have been
+/// more up to date than the leader's (§5.4.1).
 void TermUndoer::undoElection(TermRecord record)
 {
     if (!record.leader)
@@ -318,9 +319,10 @@ bool TermUndoer::mayVoteFor(const TermRecord &record, NodeId voter, NodeId candi
            || m_situation[voter].votedFor == candidate;
 }
 
-/// True if `server` can be the leader of the term. A leader steps down either by a restart, which
-/// resets its commitIndex, or by learning of the next term from another server. In the second case
-/// it cannot be a candidate in that next term.
+/// True if `server` can be the leader of the term. It must not have voted for anyone else. A server
+/// that has to keep its commitIndex cannot step down by a restart. It must then remain the leader
+/// to the end, or learn of the next term from another server. In the second case it cannot be a
+/// candidate in that next term.
 bool TermUndoer::mayLead(const TermRecord &record, NodeId server) const
 {
     if (!mayVoteFor(record, server, server))
@@ -334,8 +336,8 @@ bool TermUndoer::mayLead(const TermRecord &record, NodeId server) const
            && record.after.serversReachingNextTerm.size() > 1;
 }
 
-/// True if two servers that take part in the term can swap roles, in this term and all earlier
-/// ones.
+/// True if the search can treat two servers alike, in this term and all earlier ones. They must
+/// have the same allowed logs, need no commitIndex, and occur in no vote that the situation gives.
 bool TermUndoer::areInterchangeable(const TermRecord &record, NodeId one, NodeId other) const
 {
     const NodeSet both = only(one) | only(other);

@@ -24,13 +24,16 @@ private:
 
 /// Adjusts Raft's rules for a search, mainly to find out why a situation is impossible.
 struct RuleRelaxation {
-    /// Maps a term to the number of votes that its leader needs, instead of a majority.
+    /// Maps a term that the situation mentions to the number of votes that its leader needs,
+    /// instead of a majority.
     std::map<std::uint32_t, std::size_t> votesNeededInTerm = {};
-    /// Maps a leader whose term the situation omits to the number of votes that it needs.
+    /// The number of votes that a server needs to win its final term, instead of a majority. Used
+    /// for leaders whose term the situation does not give.
     std::map<NodeId, std::size_t> votesNeededByLeader = {};
     /// If true, a server that the situation does not mark as a leader may still be a leader.
     bool allowsUnmarkedLeader = false;
-    /// If true, a short AppendEntries may give a follower only part of its leader's commitIndex.
+    /// If true, a follower may learn only part of its leader's commitIndex. That happens when an
+    /// AppendEntries ends below leaderCommit (Figure 2).
     bool allowsPartialCommitByAppend = true;
 };
 
@@ -40,14 +43,14 @@ struct Constraints {
     PerServer<LogSet> allowedLogs; ///< For each server, the logs that it may have.
     /// For each server, a prefix that it must know to be committed.
     PerServer<LogRank> knownCommittedPrefixes;
-    /// The servers that must not know more than `knownCommittedPrefixes`, because no later restart resets
-    /// their commitIndex.
+    /// The servers whose commitIndex must not go beyond `knownCommittedPrefixes`, because no later
+    /// restart resets it.
     NodeSet serversWithExactCommit;
     NodeSet serversReachingNextTerm; ///< The servers that reach the next term.
     /// The servers that start an election in the next term, and must keep their commitIndex.
     NodeSet nextTermCandidates;
-    /// The servers that must have been candidates before, so that the reply to their old
-    /// RequestVote can bring them into a later term.
+    /// The servers that must have been candidates in some term up to this point. Each of them
+    /// learns of a later term from a delayed reply to its RequestVote.
     NodeSet mustHaveBeenCandidates;
 };
 
@@ -56,16 +59,18 @@ struct TermRecord {
     Constraints before;
     Constraints after;
     std::uint32_t term = 0;
-    NodeSet serversWithThisFinalTerm; ///< The servers whose final currentTerm is this term.
+    /// The servers whose final currentTerm is this term. A server is left out if the situation
+    /// gives neither its currentTerm nor a fact about that term.
+    NodeSet serversWithThisFinalTerm;
     std::optional<NodeId> leader;
     LogRank logAtElection = 0; ///< The leader's log when it is elected.
     LogRank finalLog = 0;      ///< The leader's log at the end of the term.
     /// The prefix that the leader knows to be committed at the end of the term.
     LogRank committedPrefix = 0;
-    NodeSet voters; ///< The servers that vote for the leader, including the leader itself.
-    NodeSet losers; ///< The candidates that do not win.
-    /// For each server that ends in this term without a vote, the candidate from which it learned
-    /// of the term. Set only if the term has no leader.
+    NodeSet voters; ///< Just enough servers to elect the leader, including the leader itself.
+    NodeSet losers; ///< The losing candidates that are needed to explain the given votes.
+    /// For each server that the situation gives as having voted for nobody in this term, the
+    /// candidate from which it learned of the term. Set only if the term has no leader.
     PerServer<NodeId> learnedTermFrom;
 };
 
@@ -79,15 +84,16 @@ public:
 
     /// Returns the constraints after the last term, which come from the situation itself.
     [[nodiscard]] Constraints finalConstraints() const;
-    /// True if a new cluster in term 0 meets `constraints`. The logs are not checked: the
-    /// constraints must already allow only empty logs.
+    /// True if a new cluster in term 0 meets `constraints`. It does not check the logs, so the
+    /// caller must have undone all terms that have entries.
     [[nodiscard]] bool isMetByInitialState(const Constraints &constraints) const;
-    /// Returns the servers whose only constraint in earlier terms is their set of allowed logs.
-    /// These servers can swap roles with each other.
+    /// Returns the servers that reach the next term, and whose only other constraint is their set
+    /// of allowed logs. These servers can swap roles with each other in earlier terms.
     [[nodiscard]] NodeSet interchangeableServers(const Constraints &constraints) const;
-    /// Returns the ways in which `term` can lead to the constraints `after`; the list is incomplete
-    /// if the budget runs out. `isMentioned` is true if the situation mentions `term`. Otherwise
-    /// `term` represents any term from there up to the next mentioned term.
+    /// Returns the relevant ways in which `term` can lead to the constraints `after`; the list is
+    /// incomplete if the budget runs out. `isMentioned` is true if `term` occurs in a log of the
+    /// tree, or as a currentTerm in the situation. Otherwise `term` stands for any term in the gap
+    /// that begins with it.
     [[nodiscard]] std::vector<TermRecord> undo(const Constraints &after, std::uint32_t term,
                                                bool isMentioned);
 
@@ -116,10 +122,12 @@ private:
     NodeSet m_serversWithGivenVote;
     NodeSet
         m_serversNamedInVotes; ///< The voters and candidates of the votes that the situation gives.
-    /// The servers whose currentTerm is not given, although a fact about their last term is: a
-    /// vote, leadership, or a commitIndex at a crash.
+    /// The servers for which the situation gives no currentTerm, but does give a fact about that
+    /// term: a vote, leadership, or the commitIndex at a crash. The search must choose their final
+    /// term.
     NodeSet m_serversWithUnknownLastTerm;
-    /// The other servers whose currentTerm is not given. They can take part in every term.
+    /// The servers for which the situation gives neither a currentTerm nor a fact about that term.
+    /// They can take part in every term.
     NodeSet m_serversFreeInEveryTerm;
 
     // The members below describe the term that undo() is working on.

@@ -45,9 +45,10 @@ std::uint32_t highestTermAfter(const History &history, NodeId id)
     return term;
 }
 
-/// Returns, for each running leader, the servers that still accept its entries. The set is empty
-/// for a leader that can be elected again, since that leader can do the same in its next term. If
-/// `history` is null, terms that the situation omits are chosen in the leader's favour.
+/// Returns, for each running leader, the servers that still accept its entries. The set is left
+/// empty for a leader that can be elected again, because it can send the same entries in a later
+/// term. The servers' terms come from `history`. If that is null, they come from the situation, and
+/// missing terms are chosen so that the leader reaches as many servers as possible.
 PerServer<NodeSet> reachableFollowersOf(const Situation &situation, const History *history)
 {
     const auto termOf = [&](NodeId id, std::uint32_t otherwise) {
@@ -82,7 +83,9 @@ void judgeEntries(Verdicts &verdicts, const LogTree &tree, const SearchBudget &b
     const PerServer<NodeSet> reachableFollowers =
         history ? reachableFollowersOf(situation, history) : PerServer<NodeSet>();
     FutureLeadersResult future = search(reachableFollowers);
-    if (widest != reachableFollowers) { // Other terms may let an old leader reach more servers.
+    // The situation may omit the servers' terms. With other terms than those of `history`, a leader
+    // may reach more servers. Outcomes that need such terms count as undecided.
+    if (widest != reachableFollowers) {
         const FutureLeadersResult wider = search(widest);
         future.undecidedIfKeptPrefixes |= wider.undecidedIfKeptPrefixes;
         future.undecidedIfLostPrefixes |= wider.undecidedIfLostPrefixes;
@@ -117,9 +120,10 @@ void judgeEntries(Verdicts &verdicts, const LogTree &tree, const SearchBudget &b
     });
 }
 
-/// Looks for a third server that makes two impossible logs possible, because people often show only
-/// a leader and one follower. It tries an empty log, which can vote for any candidate, and a copy
-/// of each log, which completes a majority for that log's entries.
+/// For an impossible situation of two servers, looks for a third server that makes it possible.
+/// Users often enter only a leader and one follower. The third server is tried with an empty log,
+/// so that it can vote for anyone. It is then tried with a copy of each log, which puts that log's
+/// entries on a majority.
 void addThirdServer(Verdicts &verdicts, const SearchBudget &budget)
 {
     const Situation &two = verdicts.situation;
@@ -175,7 +179,9 @@ Result<Verdicts> judgeReachability(const Situation &situation, const SearchBudge
         verdicts.lowerBoundOfHighestTerm = history->terms.empty() ? 0 : history->terms.back().term;
     if (verdicts.reachability.history
         && !situation.where([](const Row &row) { return row.commitIndex > 0U; }).empty()) {
-        RuleRelaxation playable; // Prefer a history that Flotilla's own servers can play.
+        // Prefer a history in which no shortened AppendEntries gives a follower only part of the
+        // leader's commitIndex. Flotilla's own leaders cannot always send such a message.
+        RuleRelaxation playable;
         playable.allowsPartialCommitByAppend = false;
         if (auto history = searchHistoryLeadingTo(situation, own, playable).history)
             verdicts.reachability.history = std::move(history);

@@ -29,18 +29,19 @@ struct Verdicts {
     Reachability reachability = {};
     Reason flaw = {};
     /// For an impossible situation of two servers, a third server that would make it possible.
+    /// Empty if judge() has found none.
     std::optional<Row> enablingThirdServer = {};
-    /// The least value that the cluster's highest currentTerm can have. Set only if a history was
-    /// found and no row gives its term.
+    /// A term that at least one server must have reached. Set only if a history was found and no
+    /// row gives a currentTerm.
     std::optional<std::uint32_t> lowerBoundOfHighestTerm = {};
     NodeSet electable = {};
     std::vector<JudgedEntry> entries = {}; ///< Sorted by index, then by term.
     std::vector<FutureLeader> futureLeaders = {};
-    /// True if a search ran out of budget, so a larger budget may decide more.
+    /// True if the search for an answer ran out of budget, so a larger budget may decide more.
     bool ranOutOfBudget = false;
 
     [[nodiscard]] bool isImpossible() const { return reachability.isPossible == false; }
-    /// Returns nullptr if the entry has no verdict.
+    /// Returns the element of `entries` with this `key`, or nullptr if there is none.
     [[nodiscard]] const JudgedEntry *find(EntryKey key) const;
 };
 
