@@ -119,10 +119,9 @@ private:
         return logs;
     }
 
-    /// Returns the configuration that `leader` may append next, to end a joint configuration or to
-    /// make a single-server change. Otherwise returns its current configuration. The leader may
-    /// append even if it reaches no majority now. The acknowledgements of a joint configuration may
-    /// already be in flight, and a single-server change can begin without any.
+    /// Returns the configuration that `leader` may append next, or its current one if no change is
+    /// under way. The leader may append even if it reaches no majority now. The acknowledgements of
+    /// a joint configuration may already be in flight, and a change can begin without any.
     [[nodiscard]] Configuration nextConfigurationOf(NodeId leader) const
     {
         const Configuration &members = m_logs.at(leader.value).members;
@@ -132,9 +131,10 @@ private:
         });
         if (members.isJoint())
             return isQuorum(leader, members, holders) ? Configuration{members.next} : members;
-        if (optionsOf(leader).membership == Membership::Single)
-            return {finalVotersOf(leader, members), {}, members.learners};
-        return members;
+        const NodeSet voters = finalVotersOf(leader, members);
+        if (voters == members.voters || optionsOf(leader).membership == Membership::Single)
+            return {voters, {}, members.learners};
+        return {members.voters, voters, members.learners};
     }
 
     /// Returns `logs` as they are after `leader` has appended the configuration `members`, and its
@@ -144,6 +144,7 @@ private:
     {
         ElectoralLog longer = m_logs.at(leader.value);
         longer.members = members;
+        longer.candidates = longer.candidates | members.allVoters();
         longer.end = endOf(termOf(leader), server(leader).status.lastLogIndex.next());
         const NodeSet followers =
             reachableSupportersOf(server(leader), m_cluster.servers, m_cluster.links)
