@@ -53,6 +53,17 @@ act::CreateServer parseCreateAction(const ActionLine &line, const Names &names)
     return create;
 }
 
+/// Reads the leader and the voters of a `reconfig`. Its learners are not needed.
+act::Reconfig parseReconfigAction(const ActionLine &line, NodeId leader, const Names &names)
+{
+    act::Reconfig reconfig{leader, {}, std::nullopt};
+    const std::string voters = ',' + line.option("voters") + ',';
+    for (const NodeId id : names.serverIds())
+        if (voters.find(',' + names.of(id) + ',') != std::string::npos)
+            reconfig.voters.push_back(id);
+    return reconfig;
+}
+
 /// Returns a default-constructed action of the type that `verb` names. The commands listed here are
 /// those whose type is needed, but not their arguments. Returns std::nullopt for other verbs.
 std::optional<Action> emptyActionForVerb(std::string_view verb)
@@ -92,6 +103,10 @@ std::optional<Action> actionInTrace(std::string_view text, const Names &names)
         return act::NetLink{*first, *second, parseLinkTraits(line), line.words.back() == "oneway"};
     if (line.verb == "transfer" && first && second && first->isServer() && second->isServer())
         return act::Transfer{*first, *second};
+    if (line.verb == "reconfig" && first && first->isServer())
+        return parseReconfigAction(line, *first, names);
+    if (line.verb == "learner" && line.word(0) == "promote" && second && second->isServer())
+        return act::Learner{act::Learner::How::Promote, *second};
     if (auto kind = emptyActionForVerb(line.verb))
         return kind;
     if (line.verb == "heal" && (first || line.words.empty()))
