@@ -94,10 +94,9 @@ class Cluster:
 
     def is_electable(self, server: str) -> bool:
         """True if it reaches a majority by all rules, among the servers whose logs are not ahead of its own."""
-        if "upToDate" in set().union(*self.rules_off.values()):
-            return self.has_true_majority(server)
         ends = {one: (state["lastLogTerm"], state["lastLogIndex"]) for one, state in self.states.items()}
-        willing = {one for one in self.contacts(server) if ends[one] <= ends[server]}
+        lenient = {one for one, off in self.rules_off.items() if "upToDate" in off}
+        willing = {one for one in self.contacts(server) if ends[one] <= ends[server] or one in lenient}
         config = self.last_entry(self.states[server]).config
         return self.has_true_majority(server) and all(len(willing & voters) * 2 > len(voters) for voters in config)
 
