@@ -13,8 +13,8 @@ namespace {
 
 using namespace flotilla;
 
-/// Returns the trace of a scenario, or an error message if the scenario cannot be played. Tests
-/// compare this trace with the trace from the desktop build.
+/// Returns the trace of a scenario, or an error message if the scenario is invalid or its run
+/// fails. Tests compare this trace with the trace from the desktop build.
 std::string traceOf(const std::string &scenario)
 {
     auto script = parseScript({}, QByteArray::fromStdString(scenario));

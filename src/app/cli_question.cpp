@@ -88,7 +88,7 @@ QString answerSyntaxHint(const practice::Question &question)
     return QStringLiteral("--answer \"%1\"").arg(forms.join(u';'));
 }
 
-/// Returns the width of `text` in terminal columns. A Chinese character takes two columns.
+/// Estimates the width of `text` in terminal columns, counting two for a Han character.
 qsizetype terminalWidth(const QString &text)
 {
     return text.size()

@@ -60,8 +60,8 @@ void printFinding(const RecordedFinding &finding, bool withDetails)
         say(stdout, "    " + adviceWords(finding));
 }
 
-/// Prints why a test failed. If a finding may explain the failure, it prints the first finding as
-/// the cause. Returns the number of findings printed, which is 0 or 1.
+/// Prints what is known about a test's failure. If a finding may explain the failure, it prints the
+/// first finding as the cause. Returns the number of findings printed, which is 0 or 1.
 std::size_t printFailure(const Diagnosis &diagnosis, const FailureChain &failure)
 {
     const std::size_t causes = diagnosis.hasUnexplainedFailure() ? 0 : 1;

@@ -29,7 +29,7 @@ namespace flotilla {
 namespace {
 
 constexpr int kMostRuns = 100'000;
-/// The number of bytes from the end of a failed run's output that are stored in its recording.
+/// How much of the end of a failed run's output is read, to report and record the failure.
 constexpr qint64 kKeptOutputBytes = 12'000;
 
 struct RepeatOptions {
@@ -89,9 +89,10 @@ void appendResult(const QString &recording, bool hasFailed, const QString &outpu
                  + ": the result of the test cannot be added: " + file.errorString().toStdString());
 }
 
-/// Checks the recordings of one run in `folder`, and returns their tests, the worst first. If the
-/// command failed, the failure is appended to the recordings that failedRecordings() picks. If the
-/// command succeeded, a success is appended to each recording that has findings but no result.
+/// Checks the recordings of one run in `folder`, and returns their tests in the order of
+/// sortByVerdict(). If the command failed, the failure is appended to the recordings that
+/// failedRecordings() picks. If the command succeeded, a success is appended to each recording that
+/// has findings but no result.
 QList<RecordedTest> checkRun(const QDir &folder, bool hasFailed)
 {
     const QStringList files = recordingFilesIn(folder.path());
@@ -122,8 +123,8 @@ std::string ruleAndSourceLocation(const RecordedFinding &finding)
 }
 
 /// Returns a short description of why a run failed, by which the summary groups the runs. It names
-/// the rule of a finding, or else quotes the failure message `printed` with numbers replaced by
-/// "N".
+/// the rule of a finding that may be the cause. Otherwise it quotes the failure message `printed`,
+/// if there is one, with free-standing numbers replaced by "N".
 std::string failureGroupKey(const Diagnosis &worst, const std::string &printed)
 {
     // If Flotilla recognises the test's failure message but no finding explains it, the findings
@@ -174,7 +175,8 @@ private:
     int m_ruleBreakingRuns = 0;
     int m_failedRuns = 0;
     int m_runsWithRecordings = 0;
-    /// The number of runs that broke each rule. The key is the rule with its source location.
+    /// The number of runs that broke each safety or progress rule, keyed by
+    /// ruleAndSourceLocation().
     std::map<std::string, int> m_runCountByBrokenRule;
     /// The numbers of the failed runs, grouped by failureGroupKey().
     std::map<std::string, std::vector<int>> m_failedRunsByCause;

@@ -25,7 +25,8 @@ class SheetText {
     Q_DECLARE_TR_FUNCTIONS(Sheet)
 };
 
-/// Writes blocks of rich text to a PDF. A block is never split between pages.
+/// Writes blocks of rich text to a PDF. A block is not split between pages, so a block that is
+/// taller than a page is cut off.
 class SheetPdfWriter {
 public:
     SheetPdfWriter(QByteArray *bytes, const QString &title, const QPageSize &paper)

@@ -21,10 +21,10 @@ using PrintedLines = std::vector<std::string>;
 /// Returns the path of the run's leader_logs.db, or "" if the run has no such file.
 [[nodiscard]] QString ledgerFileOf(Backend &backend);
 /// Returns `value` in full as a quoted JSON string, escaped so that it is safe to print on a
-/// terminal.
+/// terminal. Bytes that are not valid UTF-8 become U+FFFD.
 [[nodiscard]] std::string wholeValue(std::string_view value);
 /// Returns a sentence such as `C1 has no answer to "hello" yet`. If several messages are
-/// unanswered, the sentence gives their number and quotes the first.
+/// unanswered, the sentence gives their number and names the first.
 [[nodiscard]] std::string unansweredWords(const ClientView &client);
 
 } // namespace flotilla

@@ -36,8 +36,8 @@ public:
     virtual void readOn() = 0;
 };
 
-/// Returns a source that reads standard input directly, without a line editor. The source needs a
-/// running event loop.
+/// Returns a source that reads standard input directly, without a line editor. On Unix, the source
+/// needs a running event loop.
 [[nodiscard]] std::unique_ptr<InputSource> makeInputWithoutEditor();
 
 /// Blocks until the next line of standard input is complete, and returns it. Returns std::nullopt

@@ -30,7 +30,7 @@ public:
     /// Returns the number of complete, non-empty lines in the buffer.
     [[nodiscard]] std::size_t bufferedLineCount() const;
     /// Removes the next key from the buffer, and returns its characters. Returns an empty string
-    /// for an escape sequence that is discarded, and for the Esc key alone.
+    /// for an escape sequence that is unknown, incomplete or too long, and for the Esc key alone.
     [[nodiscard]] std::wstring takeKey();
 
     /// Converts a line of characters from takeKey() back to the bytes that were typed, including

@@ -31,8 +31,8 @@ namespace {
 
 constexpr std::wstring_view kPrompt = L"> ";
 constexpr int kHistoryLines = 1000;
-/// The interval at which the editor checks the terminal's size, and whether the process is back in
-/// the foreground.
+/// How long the idle editor sleeps before it checks the terminal's size again, and whether the
+/// process is back in the foreground.
 constexpr int kTerminalPollMillis = 200;
 
 /// Maps keys to libedit commands. KeyReader discards sequences that begin with ESC [ or ESC O and
@@ -260,8 +260,8 @@ private:
                || text.find(L"\nfwd") != std::wstring_view::npos;
     }
 
-    /// Blocks until `target` is reached, and prints pending lines while it waits. Returns false if
-    /// the editor is closed first.
+    /// Blocks until `target` is reached, and prints pending lines while it waits. Returns false as
+    /// soon as the editor is closing, even if that is the target.
     bool waitFor(WaitTarget target)
     {
         while (true) {
@@ -355,7 +355,8 @@ private:
     KeyReader m_reader{isBound};
     std::wstring m_pendingCharacters; ///< Characters that were read but not yet passed to libedit.
     int m_columns = 80;
-    /// True while the prompt and the typed text are on the screen.
+    /// True while the prompt and the typed text are taken to be the last output on the screen,
+    /// where erasePrompt() can erase them.
     bool m_isPromptVisible = false;
 
     std::mutex m_mutex; ///< Guards the members below.

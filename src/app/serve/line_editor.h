@@ -6,7 +6,8 @@
 namespace flotilla {
 
 /// Reads lines from a terminal, with a prompt, cursor keys and a history. It restores the
-/// terminal's modes when it is destroyed, and on the usual signals that stop or end a program.
+/// terminal's modes when it is destroyed, and on signals such as SIGTSTP and SIGQUIT. The caller
+/// must handle SIGINT and SIGTERM.
 class LineEditor : public InputSource {
 public:
     /// Creates an editor. Returns nullptr if the program was built without libedit, if the terminal

@@ -8,8 +8,9 @@
 
 namespace flotilla {
 
-/// Prints human-readable output on its own thread, so that a blocked terminal (Ctrl+S) never blocks
-/// the caller. If too many lines are queued, it drops the oldest lines and reports their number.
+/// Prints human-readable output on its own thread, so that a blocked terminal (Ctrl+S) does not
+/// block print() or writeRaw(). If too many lines are queued, it drops the oldest lines and reports
+/// their number.
 class BackgroundPrinter {
 public:
     explicit BackgroundPrinter(std::FILE *stream);

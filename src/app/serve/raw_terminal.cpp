@@ -75,7 +75,7 @@ void leaveRawMode()
 }
 
 /// Handles the signal `number`: leaves raw mode, then raises the signal again with its default
-/// action. Returns only after a stop signal, when the process is continued.
+/// action. If that stops the process, the handler returns when the process is continued.
 void leaveRawModeAndReraise(int number)
 {
     const int error = errno;

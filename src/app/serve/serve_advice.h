@@ -19,7 +19,7 @@ public:
     /// given at most once, and not in interactive mode.
     void suggestNoWaitOption(int line);
     /// Suggests the `submit` command if the message `text` seems to be addressed to one server, as
-    /// in `S3 hello`. The hint is given once.
+    /// in `S3 hello`. The hint is given at most once.
     void suggestSubmitIfNamesServer(const std::string &text, NodeId client, const Names &names);
 
     /// Prints how many input lines have failed, if that number has changed since the last report.
