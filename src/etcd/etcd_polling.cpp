@@ -6,9 +6,9 @@
 
 namespace flotilla {
 
-/// Reads the members' log output, and on some calls requests their status, because some state
-/// changes appear in no message. Also resolves messages that have been unanswered for too long, and
-/// continues a membership change.
+/// Reads the members' log output, and resolves messages that have been unanswered for too long.
+/// Unless the clock is stopped, also continues a membership change, and on some calls requests the
+/// status of running members, because some state changes appear in no message.
 void EtcdCluster::poll()
 {
     constexpr unsigned kPollsPerStatus = 4;

@@ -23,8 +23,8 @@ struct EtcdProgram {
     [[nodiscard]] Result<QStringList> flagsFor(const EtcdOptions &options) const;
 };
 
-/// Returns the absolute path of `program`. A name without a slash is looked up in PATH, and on
-/// macOS also in Homebrew's folders.
+/// Returns the absolute path of `program`, or an error if there is no such executable. A name
+/// without a slash is looked up in PATH, and on macOS also in Homebrew's folders.
 [[nodiscard]] Result<QString> findEtcdExecutable(const QString &program);
 /// Returns an error if etcd does not accept the heartbeat interval or the election timeout.
 [[nodiscard]] Result<Done> checkEtcdTimers(const EtcdOptions &options);

@@ -100,8 +100,9 @@ Result<EtcdOptions> etcdOptionsOf(const Script &script)
     for (const Statement &statement : script.statements)
         if (const auto why = whyUnsupported(statement))
             return statementError(script, statement, *why);
-    // Start from etcd's default timers, and apply only the options that the scenario sets. A
-    // scenario's usual defaults come from the Raft paper, and are too short for etcd.
+    // Start from etcd's default timers, and apply only the options that the set-up lines name. etcd
+    // would refuse a scenario's usual timers, whose shortest election timeout is less than 5
+    // heartbeat intervals.
     EtcdOptions options;
     options.names = setup.names().servers;
     options.seed = setup.seed;

@@ -36,8 +36,8 @@ QJsonObject keyRange(QByteArray key, bool isPrefix)
     return range;
 }
 
-/// Converts a lease id from base `from` to base `to`, or returns "" if `id` is not a number. Users
-/// write lease ids in hexadecimal, while etcd's JSON gateway uses decimal.
+/// Converts a lease id from base `from` to base `to`, or returns "" if `id` is not a signed 64-bit
+/// number. Users write lease ids in hexadecimal, while etcd's JSON gateway uses decimal.
 QString convertLeaseId(const QString &id, int from, int to)
 {
     bool ok = false;

@@ -15,7 +15,7 @@ class EtcdTerminal : public QObject {
 public:
     /// Parses `line` and sends the command to the member with the client port `port`. Emits
     /// printed() with the reply, or with a usage text if the line is invalid. The line "unwatch"
-    /// sends no request, but ends the running watch.
+    /// sends no request, but ends the running watch; it is invalid if there is no watch.
     void runCommand(const QString &line, quint16 port);
 
 Q_SIGNALS:

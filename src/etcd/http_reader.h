@@ -13,7 +13,7 @@ struct HttpHead {
     std::string startLine; ///< For example "GET /version HTTP/1.1" or "HTTP/1.1 200 OK".
     std::string headerFieldLines;
 
-    /// Returns the method and the path of a request.
+    /// Returns the method of a request, such as "GET".
     [[nodiscard]] std::string_view method() const;
     [[nodiscard]] std::string_view path() const;
     /// Returns the status code of a response, or 0 if the start line has no status code.
@@ -31,7 +31,8 @@ public:
         std::string raw;              ///< The bytes as they were received.
         std::optional<HttpHead> head; ///< Set if this piece is the head of a request or response.
         std::string body; ///< A part of the body, without the framing of chunked encoding.
-        bool isLastOfMessage = false; ///< True if a request or response is known to end here.
+        /// True if a request or a final response (not 1xx) is known to end here.
+        bool isLastOfMessage = false;
     };
 
     explicit HttpReader(bool readsResponses) : m_readsResponses(readsResponses) {}

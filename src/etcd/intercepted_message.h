@@ -23,7 +23,7 @@ struct InterceptedMessage {
 struct DiallerIdentity {
     std::uint16_t fromPort = 0;
     std::uint16_t toPort = 0;
-    /// The etcd member id in the dialler's HTTP request; 0 if the request does not name one.
+    /// The dialler's etcd member id; 0 until an HTTP request on the connection names it.
     std::uint64_t memberId = 0;
     /// The server that has opened the connection; empty until it has been looked up. If the lookup
     /// finds no member, this holds a default NodeId, whose isServer() is false.
@@ -33,8 +33,8 @@ struct DiallerIdentity {
 /// The callbacks through which a proxy hands over Raft messages and asks about cut links.
 struct ProxyCallbacks {
     std::function<void(InterceptedMessage)> onMessage;
-    /// Called when bytes cannot be decoded, with a text that says where and why. The proxy forwards
-    /// those bytes unchanged.
+    /// Called when a Raft message or a stream's frame cannot be decoded, with a text that says
+    /// where and why. The proxy forwards that request, or the rest of that stream, undecoded.
     std::function<void(const std::string &)> onDecodeError;
     /// Returns true if a cut link blocks the dialler's connection. The proxy asks this before it
     /// forwards a stream heartbeat, or a request without a Raft message. If `isStream` is true,

@@ -30,8 +30,8 @@ struct Member {
     std::string name;
     QString folder;
     Identity identity;
-    /// The peer URL at which the other members reach this member. It points to `proxy`, unless
-    /// `proxy` is null.
+    /// The peer URL with which this server joins the cluster. It points to `proxy`, unless `proxy`
+    /// is null.
     QString peerUrl;
     quint16 clientPort = 0; ///< 0 if the port is not known.
     quint16 peerPort = 0;

@@ -48,9 +48,10 @@ public:
     void abort();
 
 Q_SIGNALS:
-    /// Emitted with each part of a stream's body.
+    /// Emitted with each part of a stream's body, if the HTTP status is 200. `bytes` may be empty.
     void received(const QByteArray &bytes);
-    /// Emitted once, from the event loop or from abort().
+    /// Emitted once when the call ends, from the event loop or from abort(). Destroying an
+    /// unfinished call emits nothing.
     void finished(const flotilla::MemberReply &reply);
 
 private:

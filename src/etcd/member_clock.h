@@ -10,7 +10,8 @@
 
 namespace flotilla {
 
-/// The clock of a run on real etcd members. It slows down and stops when the members do.
+/// The clock of a run on real etcd members. It follows the wall clock at an adjustable speed, so
+/// that the run can be slowed down or paused.
 class MemberClock {
 public:
     MemberClock() { m_wallTimeSinceBase.start(); }

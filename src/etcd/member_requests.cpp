@@ -10,8 +10,9 @@ namespace flotilla {
 namespace {
 
 constexpr std::chrono::seconds kMemberGetTimeout{5};
-/// The timeout for POST requests. It is longer than a member's own timeouts, so that a running
-/// member answers first. If Flotilla gave up first, the outcome of the request would be unknown.
+/// The timeout for POST requests. It is longer than etcd's own timeout for reads and writes, so
+/// that the member has time to answer. If Flotilla gives up first, the outcome of a write is
+/// unknown.
 constexpr std::chrono::seconds kMemberPostTimeout{120};
 
 std::uint64_t memberIdFromJson(const QJsonValue &hex)

@@ -29,7 +29,7 @@ struct CallResult {
     /// that it has read, and a write gives "ok". A compare-and-swap that did not match gives "no".
     /// If `outcome` is not Ok, this holds the reason instead.
     std::string value;
-    bool isAnswered = false; ///< True if the member replied, even with an error.
+    bool isAnswered = false; ///< True if a complete reply arrived, even one with an error.
     bool wasSent = false;
 };
 
@@ -43,7 +43,7 @@ public:
     /// Sends `GET /debug/vars`, for parseMemberStatus().
     void requestStatus(quint16 port, const ReplyHandler &done);
     /// Asks the member for the index of the last entry that it has applied to its store. Calls
-    /// `done` with that index, or with 0 if the member does not report it.
+    /// `done` with that index, or with 0 if the request fails or the reply lacks the index.
     void requestAppliedIndex(quint16 port, const std::function<void(std::uint64_t)> &done);
     void call(quint16 port, const Call &call, const std::function<void(const CallResult &)> &done);
     /// Posts `body` to etcd's JSON gateway. `path` is the part of the URL after /v3/.

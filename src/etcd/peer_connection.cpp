@@ -264,7 +264,7 @@ void PeerConnection::readStream(const std::string &bytes)
 }
 
 /// Forwards a stream's keep-alive heartbeat, or drops it if the link is cut. Closes the connection
-/// after three drops in a row, which take as long as etcd's read timeout of 5 s. The proxy does
+/// after three drops in a row, which at full speed match etcd's read timeout of 5 s. The proxy does
 /// this itself, because some versions of etcd would keep the silent stream open.
 void PeerConnection::forwardStreamHeartbeat(const std::string &bytes)
 {

@@ -18,9 +18,9 @@ namespace flotilla {
 /// Proxies one TCP connection that an etcd member (the dialler) has opened to another member (the
 /// target).
 ///
-/// Raft messages are handed to the callback ProxyCallbacks::onMessage, which decides when to
-/// forward them. Other data is forwarded at once; on a cut link, requests wait and stream
-/// heartbeats are dropped. The object deletes itself when the dialler's socket is closed.
+/// Decoded Raft messages are handed to the callback ProxyCallbacks::onMessage, which arranges for
+/// them to be forwarded or discarded. On a cut link, requests without a Raft message wait, and
+/// stream heartbeats are dropped. The object deletes itself when the dialler's socket is closed.
 class PeerConnection : public QObject {
     Q_OBJECT
 
