@@ -14,9 +14,10 @@ namespace flotilla {
 /// Executes the input lines of `flotilla-cli serve`, and prints their answers.
 ///
 /// A line may have to wait, for example for the cluster's reply to a message or for an election. If
-/// the next line has already arrived, virtual time is fast-forwarded, as in `run until`. Otherwise
-/// time usually passes at the chosen speed, and the user can end the wait by typing another line.
-/// Call the functions of this class only while the back end is idle.
+/// the next line has already arrived, virtual time is fast-forwarded, as in `run until`. The same
+/// holds for `quit`, and for a pasted `status` or `commits`. Otherwise time passes at the chosen
+/// speed, and the user can end the wait by typing another line. Call the functions of this class
+/// only while the back end is idle.
 class ServeDialogue final : public TraceSink {
 public:
     ServeDialogue(Session &session, Drive &drive, ServeStreams &streams,
@@ -28,14 +29,14 @@ public:
     void take(const InputBatch &batch);
     [[nodiscard]] bool isWaiting() const { return m_wait.has_value(); }
     /// Checks whether the waiting input line can be answered. The wait ends if its condition is
-    /// met, if the cluster cannot commit without the user's help, or on a timeout. If no line is
-    /// waiting and the input has ended without `quit`, it says once that the cluster keeps running.
-    /// Call it regularly.
+    /// met, if commitObstacleWords() finds that the cluster needs the user's help, or on a timeout.
+    /// If no line is waiting and the input has ended without `quit`, it says once that the cluster
+    /// keeps running. Call it regularly.
     void look();
     /// Ends the current wait early, if there is one, so that the waiting line gets its answer.
     void stopWaiting();
-    /// Prints how many input lines have failed, except in interactive mode. Call it before the
-    /// program ends.
+    /// Prints how many input lines have failed. Prints nothing in interactive mode, or if no line
+    /// has failed since the last report. Call it before the program ends.
     void tellFailures() { m_advice.tellFailures(); }
 
     void begin(const TraceHeader &) override {}
@@ -94,9 +95,10 @@ private:
     std::optional<Wait> m_wait;
     std::map<NodeId, SendingClientState> m_sendingClients;
     QElapsedTimer m_sinceLastLine;
-    /// True if the current line arrived right after the previous line, as in a paste or a script.
+    /// True if the current line arrived right after the previous line or after begin(), as in a
+    /// paste or a script.
     bool m_isCurrentLinePasted = false;
-    /// True if the line after the current line has already arrived.
+    /// True if more input was already waiting when the current line began to execute.
     bool m_hasNextLineArrived = false;
 };
 

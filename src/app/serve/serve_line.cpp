@@ -108,8 +108,8 @@ ServeLine readAsScenarioLines(const QStringList &texts, const Drive &drive)
             || std::holds_alternative<act::Restart>(act->action))
             continue;
         // `crash leader` waits for a leader that is connected to a majority, because a leader that
-        // is cut off is about to be replaced. Other actions on `leader` may be meant for the
-        // cut-off leader, so they accept any leader.
+        // is cut off may soon be replaced. The other actions that wait for `leader` may be meant
+        // for the cut-off leader, so they accept any leader.
         play.requiredLeader = std::holds_alternative<act::Crash>(act->action)
                                   ? ServeLine::RequiredLeader::ConnectedLeader
                                   : ServeLine::RequiredLeader::AnyLeader;

@@ -18,14 +18,13 @@ struct ServeLine {
         std::optional<NodeId> client;
         std::string command;
         /// True if the command was quoted, or is a key-value call typed without `send`. Any other
-        /// command may be a mistaken attempt to address one server, as in `S3 hello`, and is
-        /// checked for that.
+        /// command may be a mistaken attempt to address one server, as in `S3 hello`.
         bool isQuotedOrKeyValueCall = false;
     };
     enum class Show : std::uint8_t { Status, Commits, Help };
     enum class RequiredLeader : std::uint8_t { Nothing, AnyLeader, ConnectedLeader };
-    /// One or more lines of the scenario language that get a single answer. The lines may be
-    /// invalid, in which case executing them reports the error.
+    /// One or more lines of the scenario language that share one answer. A blank line or a comment
+    /// gets no answer. The lines may be invalid, in which case executing them reports the error.
     struct ScenarioLines {
         QStringList texts;
         RequiredLeader requiredLeader = RequiredLeader::Nothing;

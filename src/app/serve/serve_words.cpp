@@ -111,7 +111,7 @@ PrintedLines humanReadableAnswer(const std::string &json)
 {
     static const QRegularExpression place(QStringLiteral("^stdin:\\d+:\\d+: "));
     const QJsonObject answer = QJsonDocument::fromJson(QByteArray::fromStdString(json)).object();
-    // The answers to `query` and `measure` are shown as JSON.
+    // The results of `query` and `measure` are shown as JSON.
     if (answer.contains(u"nodes") || answer.contains(u"tookUs"))
         return {json};
     PrintedLines lines;

@@ -10,14 +10,14 @@ namespace flotilla {
 /// Returns the output of the command `status`, `commits` or `help`.
 [[nodiscard]] Result<PrintedLines> showCommandOutput(ServeLine::Show what, Backend &backend);
 /// Returns a hint if messages are delivered only by hand, or if prospectOf() predicts that the
-/// cluster cannot commit. The cluster then needs the user's help. The hint names the commands that
-/// help, if there are any. Returns "" otherwise.
+/// cluster cannot commit. The cluster then needs the user's help. The hint suggests `net auto`, or
+/// the commands that undo crashes, pauses and cut links. Returns "" otherwise.
 [[nodiscard]] std::string commitObstacleWords(const Engine &engine);
 /// Appends the JSON fields that describe the result of a sent message, such as its log index and
 /// term. `row` is the latest ledger row from the same client.
 void appendSendResultFields(std::string &json, const what::Return &answer, const what::Ledger &row);
 /// Converts a JSON answer from Drive to lines for a person. Returns no lines if the answer only
-/// reports success. The answers to `query` and `measure` stay in JSON.
+/// reports success. The results of `query` and `measure` stay in JSON.
 [[nodiscard]] PrintedLines humanReadableAnswer(const std::string &json);
 
 } // namespace flotilla
