@@ -62,7 +62,8 @@ void Raft::heardFrom(NodeId peer, std::uint64_t round, std::uint64_t leaseShortB
     confirmRounds();
 }
 
-/// Returns the heartbeat round with this number, or nullptr if it is too old and was discarded.
+/// Returns the heartbeat round with this `number`, or nullptr if `number` is 0 or the round was
+/// discarded. `number` must not exceed the latest round's number.
 const Raft::Round *Raft::findRound(std::uint64_t number) const
 {
     const auto &rounds = std::get<Leader>(m_role).rounds;
@@ -95,7 +96,8 @@ bool Raft::isSilent(NodeId peer) const
 }
 
 /// Returns the time at which the leader loses its quorum unless more replies arrive. That is one
-/// maximum election timeout after it last had replies from a majority.
+/// maximum election timeout after it last heard from a majority. A peer also counts as heard when
+/// the leader begins to track it.
 Instant Raft::quorumUntil() const
 {
     return onMajority([&](NodeId id) { return std::get<Leader>(m_role).of(id).heard; }, m_now)

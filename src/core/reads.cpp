@@ -7,7 +7,7 @@ namespace flotilla {
 /// Queues a read that bypasses the log, and drops the client's earlier read. The read normally
 /// waits for the next heartbeat round; with a lease, it need not. A retry by a client in
 /// `m_keepsRounds` leaves the queued read in place, so it keeps waiting for its original round.
-/// Otherwise such a read would never be answered while rounds take longer than the client's
+/// Otherwise such a read might never be answered while rounds take longer than the client's
 /// timeout.
 void Raft::takeRead(NodeId client, std::uint64_t op, std::string key)
 {
@@ -71,7 +71,8 @@ void Raft::answerReads()
         answerClient(read.client, read.op, m_machine.values.get(read.key));
         return true;
     });
-    // Reads share heartbeat rounds, so start a new round only once the previous one is confirmed.
+    // Reads share heartbeat rounds, so start a new round only once the last round that was started
+    // for reads is confirmed.
     if (leader->reads.empty() || leader->roundForReads > leader->confirmedRound)
         return;
     // If the options were changed to read=log while reads were queued, heartbeat rounds may no

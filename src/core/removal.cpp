@@ -1,5 +1,5 @@
 // Implements the option `quietWhenRemoved`. Without it, a server that does not know of its removal
-// keeps starting elections and deposing leaders (dissertation, 4.2.3).
+// keeps starting elections, and can depose leaders (dissertation, 4.2.3).
 
 #include "core/members.h"
 
@@ -18,7 +18,8 @@ void Raft::dismissDeparting()
     leader.departing.forEach([&](NodeId peer) {
         const bool hasRemoval = m_status.matchIndex.at(peer.value) >= m_membersIndex;
         if (isCommitted && hasRemoval)
-            // This last message carries the leaderCommit that covers the removal.
+            // This last message carries the leaderCommit that covers the removal, unless the peer
+            // needs a snapshot.
             replicateTo(peer);
         else if (!isSilent(peer))
             return;
@@ -28,9 +29,9 @@ void Raft::dismissDeparting()
     followMembers();
 }
 
-/// Takes a snapshot as soon as this server's removal is committed, so that the server still knows
-/// of its removal after a restart. A restart loses commitIndex, but a snapshot is known to be
-/// committed.
+/// Takes a snapshot once this server's removal from the voters is committed, if the server could
+/// otherwise start elections again after a restart. A restart loses commitIndex, but a snapshot is
+/// known to be committed.
 void Raft::keepOwnRemoval()
 {
     if (isVoter() || m_membersIndex > m_status.commitIndex
@@ -43,8 +44,9 @@ void Raft::keepOwnRemoval()
 
 /// Filters messages from a server that may have missed its own removal. A replication reply with a
 /// higher term is ignored if the sender is not a member. A RequestVote from a non-voter gets a
-/// removal notice, if the latest configuration is committed and the candidate's log is not newer
-/// than this server's. Returns true if the message needs no further handling.
+/// removal notice, if the membership has changed, the latest configuration is committed, and the
+/// candidate's log is not newer than this server's. Returns true if the message needs no further
+/// handling.
 bool Raft::turnAwayRemoved(const Message &message)
 {
     if (std::holds_alternative<AppendEntriesReply>(message.body)

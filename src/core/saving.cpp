@@ -1,5 +1,6 @@
-// Asynchronous saves. A server keeps working while its disk writes. Only the messages that depend
-// on persistent state wait for the save (Figure 2, State; dissertation, 10.2.1).
+// Asynchronous saves. Unless its disk has the option `blocking`, a server keeps working while the
+// disk writes. Messages that promise persistent state, such as a granted vote, wait for the save
+// (Figure 2, State; dissertation, 10.2.1).
 
 #include "core/invariant.h"
 #include "core/raft.h"
@@ -34,7 +35,8 @@ void Raft::dropWaitingMessages()
 
 /// Finishes a save that is outdated, because the persistent state changed again while it was being
 /// written. Sends the messages that were queued before that change; the others wait for the next
-/// save. A leader counts itself as a replica only for the entries that are now saved.
+/// save. While Rule::SaveFirst holds, a leader counts itself as a replica only for the entries that
+/// are now saved.
 void Raft::endOutdatedSave()
 {
     const Saving ended = *std::exchange(m_saving, std::nullopt);

@@ -11,9 +11,9 @@
 
 namespace flotilla {
 
-/// The serialised form of a snapshot, which is sent and stored. The same state gives the same bytes
-/// on every server. The bytes are generated on demand from a state that shares its values with the
-/// server, so a snapshot takes little extra memory.
+/// The serialised form of a snapshot, which is sent and stored. The same log hash, configuration
+/// and state give the same bytes on every server. The bytes are generated on demand from a state
+/// that shares its values with the server, so taking a snapshot does not copy the values.
 class SnapshotData {
 public:
     /// Creates empty data, which has size 0 and an empty state.
@@ -43,8 +43,9 @@ private:
     std::size_t m_size = 0;
 };
 
-/// An immutable snapshot that replaces the beginning of a log (§7). It holds the state that results
-/// from applying the replaced entries.
+/// An immutable snapshot that replaces the beginning of a log (§7). `data` holds the state that
+/// results from applying the replaced entries. It can be empty in a snapshot that was injected, or
+/// reconstructed from a trace.
 struct LogSnapshot {
     /// The index of "the last entry in the log that the snapshot replaces".
     Index lastIncludedIndex;

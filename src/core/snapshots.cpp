@@ -57,8 +57,9 @@ void Raft::compact()
 
 /// Returns the first log index to keep for followers that are catching up from a snapshot, but at
 /// most `most`. Without these entries, such a follower would need another snapshot, and under load
-/// it might never catch up. Silent followers do not count. Returns `most` unless this server is the
-/// leader and the option `snapshotCatchUp` is on.
+/// it might never catch up. A follower does not count if it is silent, or if its next entry is
+/// already discarded. Returns `most` unless this server is the leader and the option
+/// `snapshotCatchUp` is on.
 Index Raft::firstNeededByFollowers(Index most) const
 {
     const auto *leader = std::get_if<Leader>(&m_role);
@@ -129,7 +130,8 @@ Verdict Raft::handle(const Message &message, const InstallSnapshot &chunk)
         return Verdict::Repeated;
     }
     // "2. Create new snapshot file if first chunk (offset is 0). 3. Write data into snapshot file
-    // at given offset." Data that was already received is kept, because chunks may be duplicated.
+    // at given offset." Data that was already received for the same snapshot is kept, because
+    // chunks may be duplicated.
     const bool isSame = m_received.lastIncludedIndex == chunk.lastIncludedIndex
                         && m_received.lastIncludedTerm == chunk.lastIncludedTerm;
     std::string &data = m_received.data;
