@@ -57,8 +57,8 @@ bool isTimeControlKey(int key)
            || key == Qt::Key_F5 || key == Qt::Key_Shift || isPageKey(key) || isLeftOrRight(key);
 }
 
-/// True if the key produces a printable character, with or without AltGr. AltGr arrives as Ctrl+Alt
-/// on Windows, and as Alt on macOS.
+/// True if the key produces a printable character, and no modifier is held except Shift or AltGr.
+/// AltGr arrives as Ctrl+Alt on Windows, and as Alt on macOS.
 bool producesCharacter(const QKeyEvent &key)
 {
     const Qt::KeyboardModifiers held =
@@ -192,10 +192,11 @@ KeyRouter::Route KeyRouter::routeOfPlainKey(int key, const QWidget *focus) const
     return isUpOrDown(key) || (hasText && isForText) ? Route::CommandField : Route::Default;
 }
 
-/// Routes Ctrl+Backspace. In a text field it deletes a word; elsewhere it is the default shortcut
-/// for CommandId::PreviousRun. In an empty line edit, a fresh press triggers that command too, but
-/// an auto-repeat does not. So holding the keys to clear the field does not switch the branch. None
-/// of this applies if the user has assigned the keys to a command.
+/// Routes Ctrl+Backspace. It is the default shortcut for CommandId::PreviousRun, but an editable
+/// field gets it, because it deletes a word on Linux and Windows. In an empty line edit, a fresh
+/// press still triggers the command, but an auto-repeat does not. So holding the keys to clear the
+/// field does not switch the branch. None of this applies if the user has assigned the keys to a
+/// command.
 KeyRouter::Route KeyRouter::routeOfWordDeletion(const QKeyEvent &key, const QWidget *focus) const
 {
     if (!isTypedIn(focus) || KeyBindings().isAssignedByUser(key.keyCombination()))

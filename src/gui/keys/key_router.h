@@ -27,7 +27,7 @@ public:
     explicit KeyRouter(QWidget *window);
 
     void setCommandField(Typing *field) { m_commandField = field; }
-    /// Sets whether a presentation is running. If so, the keys of a presenter remote take priority.
+    /// Sets whether a presentation is running. See presenterKeyPressed() for its keys.
     void setPresenting(bool isPresenting) { m_isPresenting = isPresenting; }
 
     /// True if text that is typed while `focus` has the focus should go to the command field.
@@ -44,8 +44,8 @@ Q_SIGNALS:
     /// with Esc. The receiver should give the focus to the stage.
     void numberLeft();
     /// Emitted in a presentation for a key of a presenter remote: Page Down, Page Up, Right, Left
-    /// or Esc. The last three are not always reported. For example, the focused widget may need
-    /// them, or the user may have made Right or Left a shortcut.
+    /// or Esc, without modifiers. The last three are not always reported. For example, the focused
+    /// widget may need them, or the user may have made Right or Left a shortcut.
     void presenterKeyPressed(int key);
 
 protected:
@@ -82,6 +82,7 @@ private:
     Typing *m_commandField = nullptr;
     /// The widget that last got the focus, unless it got the focus from the mouse; then this is
     /// null. It also becomes null when it is the event list and the user clicks into that list.
+    /// Focus changes caused by a popup or by activating the window are ignored.
     QPointer<QWidget> m_focusedByKeyboard;
     /// True if the user has typed into the focused field since it got the focus. Until then, a
     /// letter that is typed in a spin box normally goes to the command field.

@@ -17,11 +17,11 @@ enum class Keyboard { Linux, Windows, Mac };
 /// it before the window is created.
 void setKeyboard(Keyboard kind);
 
-/// Returns the labels of the keys to press, such as "Ctrl" and "Z", or "⌘" and "Z". Returns an
-/// empty list for an empty sequence.
+/// Returns the labels of the keys in the first combination of `keys`, such as "Ctrl" and "Z", or
+/// "⌘" and "Z". Returns an empty list for an empty sequence.
 [[nodiscard]] QStringList keyCaps(const QKeySequence &keys);
-/// Returns a shortcut as text, such as "Ctrl+Z" or "⌘Z". On a Mac, a key that a MacBook lacks is
-/// named by its substitute, such as "fn ↓".
+/// Returns a shortcut as text, such as "Ctrl+Z" or "⌘Z". On a Mac, Page Down and similar keys are
+/// named as they are pressed on a MacBook, such as "fn ↓".
 [[nodiscard]] QString keyText(const QKeySequence &keys);
 
 /// True for the keys that open a context menu.

@@ -21,14 +21,15 @@ public:
     Typing(QLineEdit *field, KeyRouter *keys);
 
     [[nodiscard]] const QLineEdit *lineEdit() const { return m_field; }
-    /// Returns the commands in the field: one per line if several lines were pasted, or else the
-    /// whole text as one command. Returns an empty list if the field is empty.
+    /// Returns the commands in the field: one per non-blank line if several lines were pasted, or
+    /// else the whole text as one command. Returns an empty list if the field is empty.
     [[nodiscard]] QStringList commands() const;
 
     /// Handles a character, Paste, Up, Down, Backspace or Enter.
     void handleKey(const QKeyEvent &key);
     /// Clears the field, and adds the commands in `sent` to the history that the Up key recalls. A
-    /// command that repeats the previous one is not added again.
+    /// command that repeats the previous one is not added again. When the history is full, the
+    /// oldest commands are dropped.
     void finish(const QStringList &sent);
 
 protected:
@@ -44,8 +45,9 @@ private:
     [[nodiscard]] bool receivesTextForField(const QObject *receiver) const;
     /// Gives the field the focus, and inserts `text`.
     void insertText(const QString &text);
-    /// Replaces the line breaks that the user has pasted or dropped into the field with a visible
-    /// "↵". If there are several lines, a tooltip explains that Return sends them in order.
+    /// Joins the lines that the user has pasted or dropped into the field with a visible "↵", and
+    /// removes blank lines. If several lines remain, a tooltip explains that Return sends them in
+    /// order.
     void showLineBreaksAsSymbols();
     void moveInCommandHistory(int offset);
     void setTouchInUse(bool isInUse);
@@ -60,7 +62,7 @@ private:
     bool m_hasMultipleLines = false; ///< True if several lines were pasted since finish().
     /// True while the field shows an input method's unfinished text without having the focus.
     bool m_isComposing = false;
-    /// True if the touch screen has been used since the last key press.
+    /// Set by a touch on the screen. Cleared by a key press, or by a touch event from a touchpad.
     bool m_isTouchInUse = false;
 };
 

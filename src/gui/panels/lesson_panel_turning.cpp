@@ -20,8 +20,9 @@
 namespace flotilla {
 
 /// Returns the index of the page to show. This is the newest page that the lesson had reached at
-/// the time that the window shows, or to which it is moving. If several pages share that moment,
-/// the page that the reader has turned to is chosen.
+/// the time that the window shows, or at the target of an animated jump. If several pages share
+/// that moment, the page that the reader has turned to is preferred. While the history plays or
+/// steps towards a later page, only the pages before that page count.
 std::size_t LessonPanel::pageNow() const
 {
     const auto &pages = m_telling->pages;
@@ -226,8 +227,9 @@ bool LessonPanel::hasOwnFocus() const
 }
 
 /// Moves the focus to the control that the reader needs next: the question, the help button or the
-/// Next button. `hadFocus` says whether the panel had the focus before it was updated. A mouse
-/// user's focus is moved only then, so that it does not jump elsewhere when a button disappears.
+/// Next button. Does nothing if the page and the control are still those in m_led. `hadFocus` says
+/// whether the panel had the focus before it was updated. A mouse user's focus is moved only then,
+/// so that it does not jump elsewhere when a button disappears.
 void LessonPanel::leadFocus(bool hadFocus)
 {
     QWidget *target = m_predictions->isWaiting() && isVisible() ? m_predictions->box()

@@ -100,9 +100,10 @@ void LuckView::addSeriesForShownSettings(const Snapshot &shown)
     startRerunBatch();
 }
 
-/// Adds a series of reruns for `settings`, unless one exists already. Keeps at most three series:
-/// the one with the original settings, and the two newest. If the old leader had not crashed, only
-/// the first series is added, because other settings might have prevented the wait.
+/// Adds a series of reruns for `settings`, unless a series already agrees with them in all that
+/// RerunSettings::actionsToChangeTo() compares. Keeps at most three series: the one with the
+/// original settings, and the two newest. If the old leader had not crashed, only the first series
+/// is added, because other settings might have prevented the wait.
 void LuckView::addSeries(RerunSettings settings)
 {
     if (std::ranges::any_of(m_rerunSeries, [&](const RerunSeries &series) {
@@ -122,7 +123,8 @@ void LuckView::addSeries(RerunSettings settings)
 }
 
 /// Starts the next batch of reruns in the background, for the series with the fewest samples. The
-/// first batches are small, so that the first bars appear at once.
+/// first batches are small, so that the first bars appear quickly. Does nothing if the view is
+/// hidden, a batch is pending, or all series are complete.
 void LuckView::startRerunBatch()
 {
     const auto next = std::ranges::min_element(
@@ -244,7 +246,7 @@ void LuckView::playLongest()
 }
 
 /// Plays the rerun with the number `run` as a new branch. If `run` is empty, plays the first rerun
-/// that did not end within the time limit.
+/// that has no duration, for example because it hit the time limit or its client gave up.
 void LuckView::playRunAsBranch(const RerunSeries &series, std::optional<std::size_t> run)
 {
     const auto endless =

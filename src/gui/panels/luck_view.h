@@ -16,7 +16,8 @@ namespace flotilla {
 /// long the wait took in these reruns. A click on a bar plays one of its reruns as a branch.
 ///
 /// When the user changes a setting such as the election timeout, another histogram is added, unless
-/// the change might have prevented the wait. Reruns are computed only while the view is visible.
+/// the change might have prevented the wait. At most three histograms are kept. Reruns are computed
+/// only while the view is visible.
 class LuckView : public QWidget {
     Q_OBJECT
 
@@ -28,16 +29,17 @@ public:
 
     /// Hides the sentence that judges the user's own run, for a lesson page that has its own text.
     void hideVerdict() { m_showsVerdict = false; }
-    /// Shows the view and starts the reruns for `wait`. Does nothing if the view already has that
-    /// wait.
+    /// Shows the view and asks the session to prepare the reruns for `wait`. The view stays empty
+    /// if the session cannot replay the wait. Does nothing if the view already has that wait.
     void ask(const Wait &wait);
     /// Hides the view, cancels the running batch and discards the results.
     void forget();
     /// Calls forget() if the current branch of `live` does not contain the examined wait. The
     /// results are kept on a branch that Flotilla has created itself, for example to play a rerun.
     void forgetUnlessIn(const Snapshot &live);
-    /// Plays the longest rerun of the newest histogram as a branch. A rerun that hit the time limit
-    /// counts as the longest. Does nothing if that histogram has no reruns yet.
+    /// Plays the longest rerun of the newest histogram as a branch. A rerun that hit the time
+    /// limit, or whose client gave up, counts as the longest. Does nothing if that histogram has no
+    /// reruns yet.
     void playLongest();
     void setTheme(const Theme &theme);
     [[nodiscard]] const Histograms &histograms() const { return m_histograms; }
@@ -75,8 +77,9 @@ private:
     std::optional<Wait> m_examinedWait;
     /// A sentence about why the user's wait took as long as it did; empty if no reason is known.
     QString m_waitLengthExplanation;
-    /// The name of the leader whose loss caused the wait, if it had not crashed but was, for
-    /// example, paused or cut off. Empty otherwise. See uncrashedLostLeaderOf().
+    /// The name of a leader whose loss left the cluster without a leader during the wait, if it had
+    /// not crashed but was, for example, paused or cut off. Empty otherwise. See
+    /// uncrashedLostLeaderOf().
     QString m_survivingLeaderName;
     /// The input for the reruns. Its checkpoint `from` is null until the session has prepared it.
     SessionReruns m_rerunInput;

@@ -42,7 +42,8 @@ private:
     QCheckBox *m_rawLinesCheckBox;
     QTextEdit *m_outputView;
     Theme m_theme;
-    /// True unless the user has scrolled away from the last line.
+    /// True if the view should scroll to new lines. It is cleared when the user scrolls away from
+    /// the last line, and set when the user scrolls back or the text is rebuilt.
     bool m_followsLastLine = true;
     std::shared_ptr<const Lines> m_allLines;
     /// The number of lines in m_allLines up to the time that the window shows.

@@ -64,8 +64,8 @@ PredictionBox::PredictionBox(QWidget *parent)
 }
 
 /// Extends a downward scroll so that all answers come into view at once. This applies while the
-/// hint that replaces the answers is in view. Without it, the mouse wheel would only reveal more of
-/// the empty space below the hint.
+/// hint that replaces the answers is in view, unless the user is dragging the scroll bar. Without
+/// it, the mouse wheel would only reveal more of the empty space below the hint.
 void PredictionBox::extendScrollToAnswers()
 {
     QScrollBar *bar = m_scrollArea->verticalScrollBar();
@@ -111,7 +111,7 @@ void PredictionBox::updateAnswerMasks()
     const QRect answers = m_answerGrid->geometry();
     const int room = m_scrollArea->viewport()->height();
     const int beyond = y() + answers.bottom() - m_scrollArea->verticalScrollBar()->value() - room;
-    constexpr int kPadding = 3; // The padding of a button, in pixels.
+    constexpr int kPadding = 3; // How many pixels of the last button may be cut off.
     const bool withholds =
         m_hidesClippedAnswers && beyond > kPadding && height() - answers.top() <= room;
     for (QAbstractButton *button : std::as_const(m_answerButtons))

@@ -24,7 +24,8 @@ public:
     explicit PredictionBox(QWidget *parent);
 
     /// Sets the question and creates a button for each option. If `areOptionsShort` is true, the
-    /// options are single words, and several of them share a row.
+    /// options are single words, and several of them share a row. Does nothing if the question and
+    /// its options are unchanged.
     void setQuestion(const QString &question, const QStringList &options, bool areOptionsShort);
     /// Marks `option` as the reader's answer, or clears the mark if it is empty. The buttons are
     /// enabled only if `mayChange` is true.
@@ -72,7 +73,8 @@ public:
 
     /// Sets the question that is repeated above the verdict; "" hides it.
     void setQuestion(const QString &question);
-    /// Fills the card with `caption` and `reason`, styles it for `tone`, and shows it.
+    /// Fills the card with `caption` and `reason`, styles it for `tone`, and shows it. Does nothing
+    /// if the card already shows these two texts.
     void showResult(Tone tone, const QString &caption, const QString &reason);
     /// Returns all text of the card for a screen reader; "" while the card is hidden.
     [[nodiscard]] QString screenReaderText() const;

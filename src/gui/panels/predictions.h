@@ -21,8 +21,8 @@ class PredictionVerdict;
 /// cards on the lesson's pages.
 ///
 /// An answer can usually be changed until the run continues. It is judged when its verdict is first
-/// shown, which is normally on the next page. If the reader goes on with Play or Step without
-/// answering, the question counts as skipped.
+/// shown, which is normally on the next page. If the reader reaches the next page without answering
+/// an open question, the question counts as skipped.
 class Predictions : public QObject {
     Q_OBJECT
 
