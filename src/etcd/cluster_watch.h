@@ -23,7 +23,8 @@
 namespace flotilla {
 
 /// Returns a TLS configuration with the certificates and the key in `files`. Returns an error if a
-/// file cannot be read, or if only one of the client certificate and its key is given.
+/// file cannot be read or parsed, if files are given but TLS is unavailable, or if only one of the
+/// client certificate and its key is given.
 [[nodiscard]] Result<QSslConfiguration> readCertificates(const CertificateFiles &files);
 /// Parses a list of client addresses, separated by commas or spaces. An address without a scheme
 /// gets https:// if `isSecure` is true, and http:// otherwise.
@@ -39,10 +40,10 @@ public:
     struct WatchedMember {
         QUrl endpoint;
         std::optional<MemberStatus> status;
-        QString failure;          ///< Says why `status` is empty, after a failed request.
+        QString failure;          ///< The last status failure; a success does not clear it.
         bool awaitsReply = false; ///< True while a status request is outstanding.
         std::uint64_t id = 0;     ///< The etcd member id in the last status; 0 before the first.
-        /// The commit index in the previous status; 0 if the previous request failed.
+        /// The commit index in the previous status; 0 if that request failed or there was none.
         std::uint64_t previousCommitIndex = 0;
 
         [[nodiscard]] bool hasRepliedOrFailed() const { return status || !failure.isEmpty(); }
@@ -62,18 +63,19 @@ public:
     /// True if a watched member is the leader or knows a leader.
     [[nodiscard]] bool knowsLeader() const;
     [[nodiscard]] bool isLearner(std::uint64_t memberId) const;
-    /// Returns a label for a member. That is its address if it is watched and has replied, and
-    /// otherwise its name or its id. Returns "none" for the id 0.
+    /// Returns a label for a member. That is its address if a watched endpoint last reported this
+    /// id, and otherwise its name or its id. Returns "none" for the id 0.
     [[nodiscard]] QString nameOf(std::uint64_t memberId) const;
 
 Q_SIGNALS:
-    /// Emitted when a watched member is first reported, and when its role, term, vote or leader
-    /// changes. Also emitted when the member has been behind for a second, or has caught up again.
-    /// `words` describes that state and the commit index. If a status request fails in a new way,
-    /// the signal is emitted with the reason in `words`.
+    /// Emitted when a watched member is first reported or replies again, and when its role, term,
+    /// vote or leader changes. If the leader is watched, also emitted when the member has been
+    /// behind for a second, or has caught up again. `words` describes that state and the commit
+    /// index. If a status request fails in a new way, `words` holds the reason instead.
     void memberChanged(const QString &member, const QString &words);
-    /// Emitted when an unwatched member is discovered, or when its description changes. Also
-    /// emitted when a request for the member list fails, unless the previous request failed too.
+    /// Emitted when an unwatched member is discovered, and when its address, learner status or
+    /// Lag::hasLastedASecond changes. Also emitted when a request for the member list fails, unless
+    /// the previous request failed too.
     void noticeReported(const QString &subject, const QString &words);
     /// Emitted after each reply or failed request, provided that hasPolledEveryMemberOnce() is
     /// true.
@@ -83,7 +85,7 @@ private:
     /// One entry of the cluster's member list.
     struct ListedMember {
         QString name;
-        QString address; ///< The client URL; empty if the member has never started.
+        QString address; ///< The first client URL; empty if the member has never started.
         bool isLearner = false;
     };
     /// How far a member's log is behind the commit index, according to the leader.

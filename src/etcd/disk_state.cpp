@@ -19,9 +19,9 @@ struct WalState : DiskState {
     /// leave a gap in the log.
     WireIndexAndTerm snapshot;
 
-    /// Applies `snapshot`. Nothing changes if the log already has the snapshot's last entry, as it
-    /// does when the member took the snapshot itself. Otherwise the snapshot came from a leader,
-    /// and replaces the log.
+    /// Applies and clears `snapshot`. The log is kept if it already covers the snapshot's last
+    /// entry, as it does when the member took the snapshot itself. Otherwise the snapshot came from
+    /// a leader, and replaces the log.
     void applySnapshot()
     {
         const WireIndexAndTerm last = std::exchange(snapshot, {});
@@ -96,7 +96,7 @@ bool applyWalFile(WalState &state, std::string_view bytes)
             else if (field->number == 3)
                 data = field->bytes;
         if (fields.decodeError())
-            return true; // The record was still being written.
+            return true; // Assume that the record is only partly written.
         if (!applyWalRecord(state, type, data))
             return false;
         bytes.remove_prefix(length + padding);

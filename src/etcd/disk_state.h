@@ -26,8 +26,9 @@ struct DiskState {
     }
 };
 
-/// Reads the write-ahead log in `dataFolder`, the --data-dir of a member that is down, stopped or
-/// idle. Returns an empty state if there is no log, and an error if the log cannot be read.
+/// Reads the write-ahead log in `dataFolder`, a member's --data-dir. If the member is running, its
+/// newest records may be missing. Returns an empty state if no log file is found, and an error if a
+/// file cannot be read or its entries are invalid.
 [[nodiscard]] Result<DiskState> readDiskState(const QString &dataFolder);
 
 } // namespace flotilla

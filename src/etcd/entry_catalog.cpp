@@ -98,9 +98,10 @@ Entry EntryCatalog::toLogEntry(const WireEntry &entry) const
 /// Applies the membership change in `entry` to the member list at the end of `log`, and returns an
 /// entry with the resulting configuration.
 ///
-/// Returns an entry without a configuration if the change has no effect. The log can contain such
-/// changes, because etcd validates a change only when applying it. The log's first entries have no
-/// effect here either, because they add the initial members, which the list already has.
+/// Returns an entry without a configuration if `resolveServer` has no server for a new member, or
+/// if the voters and learners stay the same. The log can contain invalid changes, because etcd
+/// rejects some only when applying them. The log's first entries have no effect here either,
+/// because they add the initial members, which the list already has.
 Entry EntryCatalog::applyConfChange(const Log &log, const WireEntry &entry,
                                     const NewMemberResolver &resolveServer)
 {
@@ -112,7 +113,7 @@ Entry EntryCatalog::applyConfChange(const Log &log, const WireEntry &entry,
     const bool isLearner = wanted.kind == ConfChange::Kind::AddLearner;
     const bool isAddable = std::ranges::none_of(members, [&](const auto &other) {
         return other.first == id || other.second.peerUrl == wanted.member.peerUrl
-               || (isLearner && other.second.isLearner); // A cluster has at most one learner.
+               || (isLearner && other.second.isLearner); // By default, etcd allows one learner.
     });
     if (wanted.kind == ConfChange::Kind::Remove && members.contains(id)) {
         members.erase(id);

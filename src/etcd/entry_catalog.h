@@ -33,12 +33,12 @@ public:
     /// server ids.
     explicit EntryCatalog(const std::vector<Identity> &founders = {});
 
-    /// Adds `entries`, which follow the entry `before` in the log. Returns false if that preceding
-    /// entry is not known.
+    /// Adds `entries`, which follow the entry `before` in the log. Returns false if an entry cannot
+    /// be stored because the log before it is not known.
     bool add(WireIndexAndTerm before, const std::vector<WireEntry> &entries,
              const NewMemberResolver &resolveServer);
-    /// Converts an etcd entry to a Flotilla entry. A valid membership change gets its full
-    /// configuration if add() has stored the entry before.
+    /// Converts an etcd entry to a Flotilla entry. A membership change gets its full configuration
+    /// if add() has stored the entry and applied the change; see applyConfChange().
     [[nodiscard]] Entry toLogEntry(const WireEntry &entry) const;
     /// Returns the whole log up to and including the entry `last`, or nothing if that entry is not
     /// known.
@@ -46,7 +46,7 @@ public:
     /// Returns the known part of the log of the leader of `term`, or nullptr if no entry of that
     /// term is known.
     [[nodiscard]] const Log *leaderLogOfTerm(Term term) const;
-    /// Returns the server for each current or former etcd member id.
+    /// Returns the server for each etcd member id that the catalog knows, even a removed one.
     [[nodiscard]] const std::map<std::uint64_t, NodeId> &serversByMemberId() const
     {
         return m_serversByMemberId;

@@ -209,7 +209,7 @@ void EtcdCluster::startProcess(NodeId id)
 {
     Member &own = member(id);
     if (m_hasTraceBegun) {
-        if (m_recorder.hasLostData(id)) // Another program has deleted the member's data.
+        if (m_recorder.hasLostData(id)) // For example, another program has deleted the data.
             m_recorder.recordAction(act::Wipe{id});
         m_startingMembers.insert(id);
     }

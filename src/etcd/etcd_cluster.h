@@ -42,7 +42,7 @@ public:
     ~EtcdCluster() override;
 
     /// Adds a receiver of the trace, which must outlive the cluster. The sink's begin() is called
-    /// when the members have started, and again after each restoreMark().
+    /// when the members have started, and again after each successful restoreMark().
     void addSink(TraceSink *sink) { m_recorder.addSink(sink); }
     /// Starts the members. Later emits started() or failed().
     void start();
@@ -101,20 +101,21 @@ public:
     void hold(std::uint32_t id);
     void hold(TrafficShaper::Link link, bool held);
 
-    /// Sets the members' speed relative to the wall clock: 0 stops them, and 1 or more is real
-    /// time.
+    /// Sets the speed of the members that Flotilla has started, relative to the wall clock: 0 stops
+    /// them, and 1 or more is real time.
     void setSpeed(double speed);
-    /// Stops all members, and forwards the next due message. Its receiver then runs for a few
+    /// Sets the speed to 0, and forwards the next due message. Its receiver then runs for a few
     /// milliseconds, unless it is paused. Due heartbeats and heartbeat replies for that receiver
-    /// are forwarded too. If no message is due before the next Raft tick, gives the unpaused
-    /// members a tick instead.
+    /// are forwarded too. If no message is due within those milliseconds or by the next Raft tick,
+    /// calls tickMembers() instead.
     void step();
 
-    /// Saves a mark: a named copy of the members' data folders, the link settings and the options.
-    /// restoreMark() returns to that state.
+    /// Saves a mark for restoreMark(): a named copy of the members' data folders, the link table
+    /// and the options. The mark does not record which members are down or paused, or which links
+    /// are held.
     Result<Done> saveMark(const QString &name);
-    /// Restarts the members from the mark `name`; messages in flight are lost. Later emits
-    /// failed() or started(). With started(), a new trace begins.
+    /// Restarts the members from the mark `name`; messages in flight are lost. Unless it returns an
+    /// error, later emits failed() or started(). With started(), a new trace begins.
     Result<Done> restoreMark(const QString &name);
 
 Q_SIGNALS:
@@ -122,18 +123,20 @@ Q_SIGNALS:
     /// Emitted after each event of the trace, except while isClientBetweenCommands() is true. Slots
     /// must not change the cluster.
     void eventRecorded();
-    /// Emitted if the members fail to start. `text` says why, or where to find the members' output.
+    /// Emitted if the members fail to start. The owner also emits it if setting up or restoring the
+    /// run fails. `text` says why, or where to find the members' output.
     void failed(const QString &text);
     /// Emitted when a member that Flotilla runs exits after started(), unless Flotilla has killed
     /// it or it was removed from the cluster. `reason` normally comes from its log output.
     void memberEndedUnexpectedly(const QString &member, const QString &reason);
-    /// Emitted when a leadership transfer or a membership change fails after apply() has accepted
-    /// it. `text` includes the reason, which usually comes from etcd.
+    /// Emitted when a leadership transfer or a membership change that apply() has accepted fails,
+    /// or is not confirmed by etcd. `text` includes the reason, which usually comes from etcd.
     void actionFailedLater(const QString &text);
     /// Emitted for each non-empty line that is read from a member's log output after the trace has
     /// begun.
     void outputLineRead(const flotilla::OutputLine &line);
-    /// Emitted when a proxy could not decode some bytes, and has forwarded them unchanged.
+    /// Emitted when a proxy cannot decode a Raft message, at most once per stream. The proxy
+    /// forwards the bytes unchanged.
     void decodeFailed(const QString &text);
 
 private:
@@ -218,8 +221,8 @@ private:
     Result<Done> transfer(const act::Transfer &transfer);
     Result<Done> restartWithOptions(const act::Set &set);
     void sendNextCommand(NodeId client);
-    /// True if a client has received a result, and has not yet sent its next queued command.
-    /// eventRecorded() is not emitted then, because the client would wrongly look idle.
+    /// True if a client has queued commands but no open command in the trace, as happens just after
+    /// a result. eventRecorded() is not emitted then, because the client would wrongly look idle.
     [[nodiscard]] bool isClientBetweenCommands() const;
     template <typename Do>
     Result<Done> forMatchingMessages(const Action &action, const Match &match, Do act);
@@ -257,8 +260,8 @@ private:
     bool m_hasTraceBegun = false;
     Instant m_traceStartTime; ///< The time of the restored mark; zero before the first restore.
     // The following fields are used for pausing, stepping and slow motion.
-    /// The members that are briefly allowed to run for a tick or a step. The other members are
-    /// stopped while the speed is below real time.
+    /// The members that may run briefly for a tick or a step, unless they are paused. Below real
+    /// time, the other members that Flotilla has started are stopped.
     NodeSet m_awakeMembers;
     Instant m_nextTick;
     QTimer m_tickTimer;

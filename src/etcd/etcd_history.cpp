@@ -54,8 +54,8 @@ void EtcdHistory::take(const Event &event, const Names &names)
 }
 
 /// Returns when the message `id` will arrive, or nothing if it is held. Returns the current time if
-/// the message was already forwarded. Such a message is drawn at its receiver until the receiver
-/// answers.
+/// the message is not queued. A forwarded message is therefore drawn at its receiver until the
+/// trace records it as received or dropped.
 std::optional<Instant> EtcdHistory::arrivalTimeOf(std::uint32_t id) const
 {
     const auto &queued = m_cluster.traffic().queued();

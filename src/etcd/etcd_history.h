@@ -20,7 +20,7 @@ public:
 
     void begin(const TraceHeader &header) override;
     void take(const Event &event, const Names &names) override;
-    /// Checks the safety properties in the state after the last event.
+    /// Checks the safety properties in the state after the last event, if it is a server's event.
     void look() { m_checker.look(); }
 
     void addOutput(const OutputLine &line);

@@ -7,7 +7,7 @@ namespace flotilla {
 
 namespace {
 
-/// How long a stopped member runs when it is woken: long enough to handle its messages.
+/// How long a stopped member runs when it is woken to handle its messages or a tick.
 constexpr std::chrono::milliseconds kAwakeDuration{8};
 
 } // namespace
@@ -23,9 +23,10 @@ void EtcdCluster::setSpeed(double speed)
     stopOrResumeMembers();
 }
 
-/// Wakes the members briefly, so that each one gets a Raft tick; paused members stay stopped. etcd
-/// ticks once per heartbeat interval, and does not make up for the ticks that it missed while
-/// stopped. Each wake-up therefore counts as one interval.
+/// Wakes the members briefly to let them take a Raft tick; paused members stay stopped. etcd ticks
+/// once per heartbeat interval of wall-clock time, and does not make up for the ticks that it
+/// missed while stopped. The run's clock therefore allots about one interval to each of these
+/// wake-ups.
 void EtcdCluster::tickMembers()
 {
     wakeMembers(NodeSet::first(m_members.size()));
