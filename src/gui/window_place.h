@@ -24,8 +24,8 @@ public:
     /// Restores the saved state of `window`, which becomes the parent.
     WindowPlace(Commands *commands, SidePanel *side, WindowFrame *frame, QMainWindow *window);
 
-    /// Shows the window with its saved geometry. At the first start on a small screen, the window
-    /// is maximized.
+    /// Shows the window with its saved geometry. If none is saved and the screen is small, the
+    /// window is maximized.
     void show();
     /// Saves the geometry now if it has changed, unless setHeld() has suspended saving. Call this
     /// when the window closes.

@@ -69,7 +69,8 @@ QRect appendButtonRect(const ClusterCanvas &canvas, const ServerView *server)
     return canvas.pictureRect().contains(cell) ? cell.toRect() : QRect();
 }
 
-/// True if some running voter can reach enough running servers to form a majority of the voters.
+/// True if some running voter can reach enough running servers to form a majority of the voters. A
+/// joint configuration needs a majority of both the old and the new voters.
 bool hasRunningMajority(const ClusterView &view)
 {
     const auto reachesMajority = [&](NodeId id) {

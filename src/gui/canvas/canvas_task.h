@@ -13,16 +13,16 @@ namespace flotilla {
 /// Configures the canvas for answering an exercise. While a task is set, a click selects an item.
 /// If `pressWords` has a text for that item, the click also emits ClusterCanvas::activated().
 ///
-/// With `hidesCommits` or `hidesReach`, the texts that describe servers and entries are shorter
-/// too, because their details could reveal the answer.
+/// With `hidesCommits` or `hidesReach`, the canvas describes servers and entries only briefly,
+/// because their details could reveal the answer.
 struct CanvasTask {
     /// Returns a description of what a click on the given item does, such as "choose S2". Returns
-    /// "" if the click does nothing.
+    /// "" if the click only selects the item.
     std::function<QString(const Hit &)> pressWords;
-    /// The instruction in the canvas's footer. While `pressWords` returns a text for the hovered or
-    /// selected item, the footer shows that text instead.
+    /// The instruction for the canvas's footer. While `pressWords` returns a text for the hovered
+    /// or selected item, that text takes its place. A hint about dragging replaces both.
     QString prompt;
-    std::vector<Hit> picked; ///< The items that the user has picked as the answer. Each gets a dot.
+    std::vector<Hit> picked; ///< The items that the user has picked as the answer.
     Hit asked;               ///< The entry or server that the question is about.
     /// If true, committed and uncommitted entries look alike. The stage also omits the row for
     /// leader_logs.db and the values of the state machines.

@@ -60,7 +60,7 @@ private:
     ClusterCanvas *m_canvas;
     QToolButton *m_cutButton;
     QToolButton *m_cancelButton;
-    /// Where the left mouse button was pressed; empty while the button is up.
+    /// Where the current click or drag with the left mouse button began; empty if there is none.
     std::optional<QPointF> m_pressPosition;
     Theme m_theme;
     QLineF m_cutLine;

@@ -198,8 +198,8 @@ void DiagramControl::handleClick(QPointF point)
     const TimeAxis &axis = m_canvas->diagram()->axis;
     const TimeAxis::Point there = axis.pointAt(point.x());
     m_selection->choose({});
-    // Several moments can have the same time. So if the click hits a moment, go to that moment by
-    // its number. Otherwise go to the clicked time.
+    // Several moments can have the same time. So if the clicked time is that of a moment on the
+    // axis, go to that moment by its number. Otherwise go to the clicked time.
     if (there.moment < axis.points().back().moment
         && m_diagramSource.timeline.moment(there.moment).at == there.at)
         Q_EMIT goToMomentRequested(there.moment);
@@ -232,8 +232,9 @@ bool DiagramControl::handleKeyPress(const QKeyEvent &event)
     return true;
 }
 
-/// Goes to the next or previous moment that the diagram draws, and announces its events to screen
-/// readers. After the last moment, it goes to the latest time of the run, without an announcement.
+/// Goes to the next or previous moment on the diagram's time axis, and announces its events to
+/// screen readers. After the run's last such moment, it goes to the latest time of the run, without
+/// an announcement.
 void DiagramControl::goToAdjacentEvent(bool isForward)
 {
     m_diagramSource.wishes.followsCurrentTime = true;

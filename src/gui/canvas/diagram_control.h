@@ -19,8 +19,8 @@ class ClusterCanvas;
 /// Shows the space-time diagram ("Messages over time") on the canvas while CommandId::ShowSpacetime
 /// is checked.
 ///
-/// The canvas handles input on servers, clients and messages in flight, as it does on the stage.
-/// This class adds the input that concerns time: scrolling, zooming, and going to another event.
+/// The canvas handles input on the names of servers and clients. This class adds scrolling,
+/// zooming, clicks on arrows and times, and the arrow keys.
 class DiagramControl : public QObject {
     Q_OBJECT
 
@@ -31,9 +31,9 @@ public:
 
     /// Returns the data that the diagram is drawn from; empty while the stage is shown instead.
     [[nodiscard]] std::optional<DiagramSource> shown() const;
-    /// Returns the visible part of the diagram in Mermaid syntax. While the stage is shown, it
-    /// returns the part that the diagram would show. Fails if there is no run, or if that part is
-    /// too large for Mermaid.
+    /// Returns the diagram's visible time range in Mermaid syntax. While the stage is shown, it
+    /// uses the range that the diagram would show. Fails if there is no run, or if that range has
+    /// too many events.
     [[nodiscard]] Result<QString> toMermaid();
 
 Q_SIGNALS:

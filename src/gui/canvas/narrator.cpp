@@ -26,9 +26,10 @@ bool hasPageAfterViolation(const Snapshot &snapshot)
               });
 }
 
-/// True if the live run is shown and still stands at the time of its latest action. Always false
-/// during a Step and for a trace file. Also false while the user follows a lesson, because the
-/// lesson's page says how to continue.
+/// True if the live run is shown and still stands at the time of its latest action. With
+/// Capabilities::repeats, that action must also be the last moment, and Undo must be available.
+/// Always false during a Step and for a trace file. Also false while the user follows a lesson,
+/// because the lesson's page says how to continue.
 bool isPausedAfterAction(const Snapshot &snapshot)
 {
     const Timeline &run = snapshot.timeline;
@@ -67,8 +68,8 @@ QString paceNoteOf(const Snapshot &snapshot)
 }
 
 /// Returns the captions of the bookmarks to show now, or "" if there are none. In a pause, these
-/// are the bookmarks at the shown position. While the run plays in steps, they are the bookmarks
-/// that it has just passed in the current step.
+/// are the bookmarks at the shown position. While Play goes through the story's steps, they are the
+/// bookmarks that it has just passed in the current step. None are shown during a single Step.
 QString bookmarkNoteOf(const Snapshot &snapshot)
 {
     QStringList captions;
@@ -103,7 +104,7 @@ void Narrator::showSnapshot(const Snapshot &snapshot,
         m_baseHeadline.detail = situation::unreachableBlame() + ' ' + *whyUnreachable;
     const bool isScripted = isDemonstration(snapshot);
     // While the cluster waits for a timer, the detail line may name the timer that is due next.
-    // Omit that line in a demonstration, because its script decides which timer expires.
+    // Omit that line in a demonstration, because its script may make another timer expire.
     if (isScripted && m_baseHeadline.isWaitingForTimer)
         m_baseHeadline.detail.clear();
     const ServerView *leader = m_view ? m_view->leader() : nullptr;
@@ -114,7 +115,7 @@ void Narrator::showSnapshot(const Snapshot &snapshot,
                 .arg(QString::fromStdString(leader->name))
                 .toStdString();
     // While a lesson is paused at a page, the headline shows the state instead of the news, because
-    // the page's text refers to the state.
+    // the page's text refers to the state. The news of a fast-forward is still shown.
     const bool isPausedAtPage =
         snapshot.lesson && !snapshot.playing && !snapshot.headsFor && !snapshot.news.isFastForward
         && std::ranges::count(snapshot.lesson->pages, snapshot.moment(), &LessonState::Page::moment)

@@ -45,8 +45,8 @@ private:
     Headline m_baseHeadline; ///< The headline before a question or the selection is applied to it.
     News m_lastNews;
     /// The caption of the bookmark at which an Undo has left the run. "" if there is no bookmark
-    /// there, or if the latest news is not an Undo. Normally a bookmark's caption becomes the
-    /// headline's title. This caption does not, so that the title can report the Undo.
+    /// there, or if the latest news is not an Undo. In a pause, a bookmark's caption normally
+    /// becomes the headline's title. This caption does not, so that the title can report the Undo.
     QString m_bookmarkCaptionAtUndo;
     QString m_predictionQuestion;
     /// True while the lesson plays on after a question but has no caption yet. The question stays

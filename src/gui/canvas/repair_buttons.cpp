@@ -148,8 +148,9 @@ void RepairButtons::placeInCorner(QToolButton *button, bool isNeeded)
 
 /// Shows `button` at the best of the candidate `centres`. A position is ruled out if the button
 /// would leave the picture, or cover a server, a client, the log table or another button. A visible
-/// button stays where it is while that position is allowed. Otherwise a position off the lines
-/// that mark a partition is preferred, and then the position that crosses the fewest links.
+/// button stays where it is while that position is an allowed candidate. Otherwise a position off
+/// the lines that mark a partition is preferred. Then the fewest crossed links between servers
+/// decide, and then the fewest links to clients.
 ///
 /// If every position is ruled out, the button is hidden. The user can still click the server or use
 /// the context menu.

@@ -16,11 +16,11 @@ namespace flotilla {
 namespace {
 
 constexpr std::uint32_t kDemoTermColumns = 6;
-/// The interval between frames while the canvas is hidden, as it is in the practice room.
+/// The delay before a frame counts as shown while the canvas is hidden, as in the practice room.
 constexpr int kHiddenFrameMillis = 16;
 
-/// Returns the description of the next scheduled event, or "" during playback and in a lesson. Also
-/// returns "" if something else will happen first: an action of the script, or an action or event
+/// Returns Snapshot::nextEvent, or "" during playback and in a lesson. Also returns "" if something
+/// may precede the first event of Snapshot::upNext: an action of the script, or an action or event
 /// that is already in the history.
 QString nextEventWords(const Snapshot &snapshot)
 {

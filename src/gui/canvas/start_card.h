@@ -11,8 +11,8 @@ class Commands;
 class SessionLink;
 
 /// The welcome card above the event list. It offers to start the run, to open the first lesson, or
-/// to ask a question. It appears for a new run on the built-in servers, except for a lesson, and
-/// disappears when time starts to run.
+/// to ask a question. It appears for a run on the built-in servers that has no events yet, except
+/// for a lesson. It disappears when time starts to run or the history is shown.
 class StartCard : public QFrame {
     Q_OBJECT
 

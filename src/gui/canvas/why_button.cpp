@@ -85,8 +85,8 @@ void WhyButton::refresh()
     if (!isVisible() || !view)
         return;
     // The question stays after the mouse has left its subject, so that the user can reach the
-    // button. Such a leftover question expires with the next action, or when the run moves by more
-    // than one step.
+    // button. Such a leftover question expires when the run moves by more than one step. On the
+    // built-in servers, it also expires with the next action.
     const Snapshot &shown = m_session->shown();
     const auto *message = std::get_if<MessageHit>(&m_subject);
     const bool isGone = message != nullptr && view->message(message->id) == nullptr;

@@ -10,7 +10,7 @@ namespace flotilla {
 
 class ClusterCanvas;
 
-/// A button that offers a question about the hovered or selected item, such as "Why does C1 wait?".
+/// A button that offers a question about the hovered or selected item, such as "Why is S1 down?".
 /// That item is called the subject.
 class WhyButton : public QToolButton {
     Q_OBJECT
@@ -28,9 +28,9 @@ protected:
 
 private:
     void clearQuestion();
-    /// Rewords the question if the state of its subject has changed. Clears the question if the run
-    /// has moved by an action or by several steps since the subject was hovered or selected. Also
-    /// clears it if the subject is an entry that has been removed or overwritten.
+    /// Rewords the visible question if subjectStateKey() has changed. Clears it if the run's counts
+    /// show an action or several steps since recordActionAndStepCounts(). Also clears it if the
+    /// subject is an entry whose term in the server's log has changed or is gone.
     void refresh();
     void showQuestionForSelection();
     void recordActionAndStepCounts();
@@ -47,9 +47,9 @@ private:
     QString m_subjectStateWhenWorded;
     /// If the subject is a log entry, its term when the question was worded.
     Term m_entryTermWhenWorded;
-    /// The run's number of actions when the subject was last hovered or selected.
+    /// Snapshot::acts when the subject was last hovered or selected, or the button was hovered.
     std::uint64_t m_actionCountWhenSelected = 0;
-    /// The number of steps that had been shown when the subject was last hovered or selected.
+    /// News::steps when the subject was last hovered or selected, or the button was hovered.
     std::size_t m_stepCountWhenSelected = 0;
     /// Delays a change of subject, because the mouse crosses other items on its way to the button.
     QTimer m_subjectChangeDelayTimer;

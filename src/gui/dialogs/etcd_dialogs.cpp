@@ -25,8 +25,8 @@ namespace {
 
 constexpr const char *kProgramKey = "etcd/program";
 
-/// A dialog with an explanation and a form that describes a RunSource. If the values are invalid,
-/// OK shows the error and leaves the dialog open.
+/// A dialog with an explanation and a form that describes a RunSource. If checkSource() rejects the
+/// values, OK shows the error and leaves the dialog open.
 class EtcdDialog : public QDialog {
     Q_DECLARE_TR_FUNCTIONS(flotilla::EtcdDialog)
 

@@ -42,9 +42,8 @@ bool isCodeBlock(const QTextBlock &block)
     return block.blockFormat().hasProperty(QTextFormat::BlockCodeLanguage);
 }
 
-/// True if the code line `block` has the same language as the previous block, and so belongs to the
-/// same example. A command and its output have different languages, so they count as separate
-/// examples.
+/// True if the code line `block` has the same language as the previous block, and so counts as part
+/// of the same example.
 bool continuesCodeBlock(const QTextBlock &block)
 {
     const QTextBlock before = block.previous();
@@ -247,7 +246,8 @@ void Manual::open(const QString &page, const QString &heading)
     m_browser->setSource(source);
 }
 
-/// Fills the list with the title of each built-in page, in the order of the table of contents.
+/// Fills the list with the title of each built-in page. The table of contents comes first, then the
+/// pages in the order of its links, and then any other pages.
 void Manual::fillPageList()
 {
     QStringList names{QStringLiteral("README.md")};
