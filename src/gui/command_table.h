@@ -24,8 +24,8 @@ enum class Menu {
 inline constexpr std::size_t kMenuTopicCount = static_cast<std::size_t>(Menu::Help) + 1;
 
 struct MenuSpec {
-    /// The top-level menu for this topic. It shows those commands of the topic for which
-    /// isInMenuBar() is true.
+    /// The top-level menu that shows those commands of this topic for which isInMenuBar() is true.
+    /// A menu without such commands is left out of the menu bar.
     Menu within;
     const char *name;
     const char *title;

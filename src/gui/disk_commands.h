@@ -25,8 +25,8 @@ private:
     [[nodiscard]] Duration longestElectionTimeout() const;
     [[nodiscard]] const ServerView *selectedServer() const;
     /// Returns the index of the entry to damage in the selected server's file. That is the selected
-    /// entry if the file contains it, and otherwise the file's last entry. Returns 0 if the file
-    /// has no entries after its snapshot.
+    /// entry if it is saved and comes after the server's snapshot, and otherwise the file's last
+    /// entry. Returns 0 if the file has no entries after that snapshot.
     [[nodiscard]] Index entryToDamage() const;
 
     SessionLink *m_session;

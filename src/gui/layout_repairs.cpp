@@ -13,7 +13,7 @@ namespace flotilla {
 
 namespace {
 
-constexpr int kSpinBoxInset = 5; ///< Border plus padding in pixels; must match window.qss.
+constexpr int kSpinBoxInset = 5; ///< Left border plus padding in pixels; must match window.qss.
 
 } // namespace
 

@@ -65,8 +65,8 @@ void MemberCommands::transferLeadership()
         m_session->act(act::Transfer{from->id, to->id});
 }
 
-/// Makes the selected server a voter if it has no vote, or else creates and adds a new server.
-/// Before the run has begun, requests a new run with one more server instead.
+/// Requests that the selected server becomes a voter if it has no vote, or else that a new server
+/// is created and added. Before the run has begun, requests a new run with one more server instead.
 void MemberCommands::addServer()
 {
     if (!hasRunBegun())
@@ -96,7 +96,7 @@ void MemberCommands::addToCluster(NodeId id)
         m_session->addVoter(name, act::Restart{{id}});
     else if (!m_session->shown().past)
         m_session->addVoter(name, std::nullopt);
-    else // A past time is shown, so a branch must start there. Only an Action can do that.
+    else // A past time is shown, and addVoter() without an action would not start a branch there.
         requestChangeAtLeader(MemberChange::adding(id));
 }
 

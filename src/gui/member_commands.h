@@ -19,8 +19,9 @@ class MemberCommands : public QObject {
 public:
     MemberCommands(SessionLink *session, Commands *commands, Selection *selection, QObject *parent);
 
-    /// Requests that the server `id` of the shown run becomes a voter. If the server is down, it is
-    /// restarted first.
+    /// Requests that the server `id` of the shown run becomes a voter. If the server is down, its
+    /// restart is requested first. If it is up and a past time is shown, the request needs a leader
+    /// at that time.
     void addToCluster(NodeId id);
 
 Q_SIGNALS:
@@ -34,18 +35,19 @@ private:
     void addServer();
     void removeServer();
     void requestChangeAtLeader(const MemberChange &change);
-    /// Returns nullptr if there is no run.
+    /// Returns the cluster state that is shown, or nullptr while none is shown.
     [[nodiscard]] const ClusterView *view() const { return m_session->shown().view.get(); }
     [[nodiscard]] bool hasRunBegun() const;
     [[nodiscard]] const ServerView *selectedServer() const { return m_selection->serverIn(view()); }
     /// Returns the server that should become leader. Normally that is the selected server, or
-    /// nullptr if none is selected. If the leader itself is selected, it is the running voter with
-    /// the longest log among the others. If there is no such voter, the leader is returned.
+    /// nullptr if none is selected. If the leader itself is selected, it is the one with the
+    /// longest log among the other voters that are up. If there is no such voter, the leader is
+    /// returned.
     [[nodiscard]] const ServerView *leadershipTransferTarget() const;
     /// Returns the selected member, or else the last voter that is not the leader. Returns nullptr
-    /// if there is no such server or no leader.
+    /// if there is no such server, or if leader() is null.
     [[nodiscard]] const ServerView *serverToRemove() const;
-    /// Returns the current leader, or nullptr if there is no leader or the run has not begun.
+    /// Returns the leader at the shown time, or nullptr if there is none or the run has not begun.
     [[nodiscard]] const ServerView *leader() const;
 
     SessionLink *m_session;

@@ -5,8 +5,8 @@
 
 namespace flotilla {
 
-/// Hides the commands that the run's back end does not support according to `can`, and shows the
-/// supported ones. Commands that do not depend on the back end are left unchanged.
+/// Shows or hides the commands that need a capability of the back end, according to `can`. It works
+/// from a fixed list of commands, and leaves the others unchanged.
 void showPossibleCommands(const Commands &commands, const Capabilities &can);
 
 } // namespace flotilla

@@ -16,9 +16,9 @@ namespace flotilla {
 
 namespace {
 
-/// The font size of a presentation, in per cent. On a small screen it is reduced, so that
-/// kMinLettersAcross and kMinLettersDown letters fit. It is never smaller than the font size that
-/// the user has set.
+/// The font size of a presentation, in per cent. On a small screen it is reduced to fit
+/// kMinLettersAcross and kMinLettersDown letters, and then rounded to the nearest size that
+/// Appearance offers. If the user's font size is larger, that size is kept.
 constexpr int kPresentationFontPercent = 175;
 constexpr int kMinLettersAcross = 56;
 constexpr int kMinLettersDown = 42;

@@ -17,8 +17,8 @@ class SidePanel;
 /// bar, and support for a presenter remote.
 ///
 /// Page Down advances through the steps of the run or through the open lesson, and Page Up goes
-/// back. When the presentation ends, the previous font size, side panel and window state are
-/// restored.
+/// back. When the presentation ends, the previous font size, choice of panel and full-screen state
+/// are restored.
 class Presentation : public QObject {
     Q_OBJECT
 

@@ -102,7 +102,7 @@ void RunNotices::warnIfActionIsLate()
 void RunNotices::showSpellingAdvice(const Action &action)
 {
     const auto *submit = std::get_if<act::Submit>(&action);
-    // The built-in servers accept any text as a command, so a typo could go unnoticed there. An
+    // The built-in servers accept free text as a command, so a typo could go unnoticed there. An
     // etcd run needs no advice, because it refuses text that is not a known command.
     const QString advice = submit != nullptr && m_session->live().can.repeats
                                ? QString::fromStdString(spellingAdvice(submit->text))
@@ -133,7 +133,8 @@ void RunNotices::showRefusal(const QString &message)
 {
     m_bar->tell(MessageBar::Tone::Problem, prependOpeningNotices(message));
     // When a trace file is shown at its end, a refusal usually asks the user to go back in time. So
-    // remove the notice once the user has gone back.
+    // remove the notice once the user has gone back, unless the call of endWhen() below replaces
+    // this condition.
     if (!m_session->live().traceFile.isEmpty() && !m_session->shown().past)
         m_bar->endWhen([this] { return m_session->shown().past.has_value(); });
     if (m_openingNotices) {
@@ -206,8 +207,7 @@ void RunNotices::handleLiveChanged(const Snapshot &live, const Snapshot &before)
     if (live.turns != before.turns)
         m_openingNotices.reset();
     // Tell the user when a safety property is no longer checked for a new reason. Say nothing if
-    // the reason is that the user has turned off the checks or one of Raft's rules, because the
-    // user already knows that.
+    // the checks or one of Raft's rules were turned off, because that was done on purpose.
     for (const Unchecked &gap : live.unchecked)
         if (gap.cause != Unchecked::Cause::ChecksOff && gap.cause != Unchecked::Cause::RuleOff
             && std::ranges::count(before.unchecked, gap.cause, &Unchecked::cause) == 0)

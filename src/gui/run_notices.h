@@ -44,7 +44,7 @@ private:
     Acts *m_acts;
     MessageBar *m_bar;
     QElapsedTimer m_sinceUserAction;
-    /// Counts the user's requests: actions, Undos, switches to a branch, and deletions of a branch.
+    /// Counts the calls of recordUserAction(), so that a notice can end at the user's next action.
     int m_userActionCount = 0;
     /// Counts the switches to another run or branch, including Undos.
     int m_runOrBranchSwitchCount = 0;

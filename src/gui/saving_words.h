@@ -18,12 +18,12 @@ struct DiskFact {
 };
 
 /// Returns the settings, content, damage and pending writes of the server's disk. Returns an empty
-/// list for an ideal disk, which is undamaged and saves instantly.
+/// list if `server.disk` is null, as for the default disk (see DiskRef).
 [[nodiscard]] QList<DiskFact> diskFactsOf(const ClusterView &view, const ServerView &server);
 /// Returns the result of diskFactsOf() as one line, without the disk's settings.
 [[nodiscard]] QString diskSummaryOf(const ClusterView &view, const ServerView &server);
-/// Returns where the entry at index `at` is stored, such as "only in the cache". Returns "" for an
-/// ideal disk, which is undamaged and saves instantly.
+/// Returns where the entry at index `at` is stored, such as "only in the cache", or "unreadable"
+/// for a damaged entry. Returns "" if `server.disk` is null.
 [[nodiscard]] QString entryStorageWords(const ServerView &server, Index at);
 
 } // namespace flotilla

@@ -14,9 +14,9 @@ namespace flotilla {
                                               std::optional<NodeId> preferred = {});
 
 /// True if the user can send client commands in this run. The back end must support them, and there
-/// must be a client to send them, or one must be addable. A run without a client, such as one from
-/// `flotilla-cli drive` or `serve`, gets a client with the first command. That is possible only on
-/// the built-in servers, below the limit of kMaxClients, and not in a lesson.
+/// must be a client to send them, or one must be addable. A run without a sendingClient() gets one
+/// with the first command. That is possible only on the built-in servers, below the limit of
+/// kMaxClients, and not in a lesson.
 [[nodiscard]] bool takesCommands(const Snapshot &shown);
 
 /// Returns the actions that submit `command`, and that add a client first if the run needs one. If
@@ -25,8 +25,8 @@ namespace flotilla {
                                                  std::optional<NodeId> server,
                                                  std::optional<NodeId> preferred = {});
 
-/// Returns the action that adds a client with the next free name: C1, C2 and so on. `shown.view`
-/// must not be null.
+/// Returns the action that adds a client with an unused name, such as C2. `shown.view` must not be
+/// null.
 [[nodiscard]] Action furtherClient(const Snapshot &shown);
 
 } // namespace flotilla

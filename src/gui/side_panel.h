@@ -47,8 +47,7 @@ public:
     /// Shows a panel or hides the side panel like choose(), but does not remember that as the
     /// user's choice.
     void showPanel(std::optional<CommandId> name);
-    /// Shows a panel because something happened in the run, unless the user is typing in the
-    /// current panel.
+    /// Shows a panel like showPanel(), unless an input field of the current panel has the focus.
     void showPanelUnlessTyping(CommandId name);
 
     void setTheme(const Theme &theme);

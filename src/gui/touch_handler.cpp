@@ -131,7 +131,7 @@ bool TouchHandler::handleMouseEvent(QWidget *widget, const QMouseEvent &mouse)
 }
 
 /// Records a finger press, and starts the long-press timer. Qt passes an ignored press on to the
-/// parent, so the last call is for the widget that accepts the press.
+/// parent, so if a widget accepts the press, the last call is for that widget.
 void TouchHandler::handlePress(QWidget *widget, const QMouseEvent &mouse)
 {
     m_pressedWidget = widget;

@@ -37,11 +37,11 @@ private:
     void scrollWithFinger(QPointF to);
     void openContextMenu();
     /// Sends the pressed widget a mouse release outside its area, so that it does not treat the
-    /// touch as a click.
+    /// touch as a click. Sends nothing if the press is already cancelled.
     void cancelPress();
 
-    /// Measures a long press. It starts when a finger goes down, and stops when the finger is
-    /// dragged or lifted.
+    /// Measures a long press. It starts when the first finger goes down, and stops when that finger
+    /// is dragged or lifted, or a pinch begins.
     QTimer m_longPressTimer;
     QPointer<QWidget> m_pressedWidget;
     /// Where the finger went down or last scrolled to, in screen coordinates.

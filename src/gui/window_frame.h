@@ -17,8 +17,8 @@ class FittedArea;
 ///              | notices              timeline, unless lesson buttons are shown
 ///     timeline | lesson buttons       tabs, side panel, notices, lesson buttons
 ///
-/// While the side panel is hidden, the stage takes its space, and the notices share the row of the
-/// timeline.
+/// While the side panel is hidden, the stage takes its space. Visible notices then take half of the
+/// timeline's row, or the whole row if half would be too narrow.
 class WindowFrame : public QWidget {
     Q_OBJECT
 
@@ -38,8 +38,8 @@ public:
     void setParts(const Parts &parts);
     /// Adds `card` at the top of the notices. The caller shows and hides the card as needed.
     void addNotice(QWidget *card);
-    /// Returns the width that the user has dragged the side panel to, in pixels. 0 means the
-    /// default width.
+    /// Returns the width that the user has chosen for the side panel, in pixels, before the layout
+    /// applies its limits. 0 means the default width.
     [[nodiscard]] int chosenSideWidth() const { return m_chosenSideWidth; }
     void setChosenSideWidth(int pixels);
     [[nodiscard]] QSize minimumSizeHint() const override { return {320, 300}; }

@@ -64,8 +64,8 @@ act::Reconfig parseReconfigAction(const ActionLine &line, NodeId leader, const N
     return reconfig;
 }
 
-/// Returns a default-constructed action of the type that `verb` names. The commands listed here are
-/// those whose type is needed, but not their arguments. Returns std::nullopt for other verbs.
+/// Returns a default-constructed action of the type that `verb` names, for the commands whose type
+/// is useful even without their arguments. Returns std::nullopt for other verbs.
 std::optional<Action> emptyActionForVerb(std::string_view verb)
 {
     const std::initializer_list<std::pair<std::string_view, Action>> kinds{
