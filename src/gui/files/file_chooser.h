@@ -34,19 +34,20 @@ public:
     using SavePathCallback = std::function<void(const QString &file, int filter)>;
 
     virtual ~FileChooser() = default;
-    /// Returns the chooser for the current platform. Its dialogs are children of `window`.
+    /// Returns the chooser for the current platform. `window` is the parent for its Qt dialogs.
     [[nodiscard]] static std::unique_ptr<FileChooser> make(QWidget *window);
 
     virtual void chooseToRead(const FileDialogOptions &options, const PathCallback &onChosen) = 0;
-    /// Asks where to save a file, and passes the path to `onChosen`. That callback should write the
-    /// file and then call deliver(). save() does both.
+    /// Passes a path for saving to `onChosen`, unless the user cancels. On a desktop, the user
+    /// chooses the path. The callback should write the file and then call deliver(). save() does
+    /// both.
     virtual void chooseToSave(const FileDialogOptions &options, const SavePathCallback &onChosen,
                               const std::function<void()> &onCancelled = {}) = 0;
     /// Asks for a folder, starting in `folder`. Does nothing unless hasDisk() is true.
     virtual void chooseFolder(const QString &title, const QString &folder,
                               const PathCallback &onChosen) = 0;
-    /// Hands a completely written file to the user: a browser downloads it, and a desktop does
-    /// nothing.
+    /// Hands a completely written file to the user. In a browser, offers `file` as a download and
+    /// then deletes it. Does nothing on a desktop.
     virtual void deliver(const QString &file) = 0;
     /// Writes `content` to `file` atomically, and calls deliver() if that has succeeded.
     [[nodiscard]] Result<Done> save(const QString &file, const QByteArray &content);

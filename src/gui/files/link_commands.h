@@ -16,8 +16,9 @@ class Commands;
 class RunOpener;
 struct RunRecord;
 
-/// Implements the commands "Copy link" and "Open link". In a built-in lesson, a copied link opens
-/// that lesson at the current page. Otherwise it opens the current run, usually at the shown time.
+/// Implements the commands "Copy link" and "Open link" for runs. In a built-in lesson, a copied
+/// link opens that lesson at the current page. Otherwise it opens the current run, usually at the
+/// shown time.
 class LinkCommands : public QObject {
     Q_OBJECT
 

@@ -35,8 +35,8 @@ QString lineFailureWords(const ScriptPlayOutcome::Failure &failure, const QStrin
         .arg(numbers, failure.why);
 }
 
-/// Returns sentences that list the failed lines of a saved run, grouped by reason. Returns "" if
-/// there is nothing to report.
+/// Returns sentences that list the failed lines of a saved run, grouped by reason. Long lists are
+/// cut short. Returns "" if there is nothing to report.
 QString failedLinesWords(const ScriptPlayOutcome &lines)
 {
     constexpr qsizetype kMostReasons = 4;

@@ -13,13 +13,16 @@ struct Script;
 /// is shown first.
 struct OpeningPlan {
     enum class Mode {
-        Live,               ///< The lines of a script are played as time passes.
+        /// A script, if there is one, is played as time passes. The run's source may still ask to
+        /// play ahead, for example with NewRun::playTo.
+        Live,
         PrePlayedShowEnd,   ///< All lines are played in advance. By default, the end is shown.
         PrePlayedShowStart, ///< All lines are played in advance. By default, the start is shown.
     };
 
     Mode mode = Mode::Live;
-    /// The time that the first frame shows. If it is empty, `mode` or the run's source decides.
+    /// The time that the first frame should show. If it is empty, `mode` or the run's source
+    /// decides.
     std::optional<Instant> look = {};
     /// The point that the first frame shows in Mode::PrePlayedShowStart, unless `look` is set.
     std::optional<BranchPoint> start = {};
@@ -31,8 +34,8 @@ struct OpeningPlan {
     [[nodiscard]] bool isWhole() const { return mode != Mode::Live; }
 
     /// Returns the plan for a scenario of the built-in servers. `look` is the time to show, such as
-    /// the time in a link. `arePresetsReachable` is false if the scenario starts in a state that
-    /// Raft cannot reach.
+    /// the time in a link; it is not stored if the mode is Mode::Live. `arePresetsReachable` is
+    /// false if the scenario is known to start in a state that Raft cannot reach.
     [[nodiscard]] static OpeningPlan of(const Script &script, std::optional<Instant> look,
                                         bool arePresetsReachable);
 };

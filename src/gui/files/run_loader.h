@@ -39,11 +39,12 @@ struct LoadedRun {
     QString title = {};
     std::vector<RunBookmark> bookmarks = {};
     OpeningPlan plan = {};
-    RunNotice notice = {}; ///< A remark about the run's file or folder, for openingNotice().
+    /// A remark or an offer that openingNotice() includes in its notice.
+    RunNotice notice = {};
     /// The puzzle to open instead of a run, if the scenario is a puzzle.
     std::optional<practice::Puzzle> puzzle = {};
-    /// The NewRun that `source` held before the run was suspended and became a KeptRun; otherwise
-    /// empty. It is needed to restart a lesson at another page.
+    /// The NewRun that `source` held when the run was suspended and became a KeptRun; empty until
+    /// then. It is needed to restart a lesson at another page.
     std::optional<NewRun> begun = {};
     /// True if a search has found the run, for example a search for a violation. Such a run does
     /// not count as the user's own.
@@ -54,7 +55,9 @@ struct LoadedRun {
     /// reason.
     std::optional<std::string> whyUnreachable = {};
     StoredView view = {};
-    QString titleOfFile = {}; ///< The text of the scenario's `title` line; "" without one.
+    /// The text of the scenario's last non-empty `title` line. It is "" without such a line, and
+    /// for a stored run, a found run or a practice demonstration.
+    QString titleOfFile = {};
 };
 
 [[nodiscard]] LoadedRun loadSetup(const RunSetup &setup);
@@ -69,7 +72,7 @@ struct LoadedRun {
 /// Loads a demonstration from practice mode, given as the text of a scenario with pages. The run is
 /// not stored.
 [[nodiscard]] Result<LoadedRun> loadPracticeDemonstration(const QString &scenario);
-/// True if the run in `snapshot` was loaded by loadPracticeDemonstration().
+/// True if the lesson in `snapshot` has the file name that loadPracticeDemonstration() assigns.
 [[nodiscard]] bool isDemonstration(const Snapshot &snapshot);
 /// Loads the text of a generated scenario as a run of the user's own. The actions at time 0 are
 /// performed immediately.
@@ -82,15 +85,16 @@ struct LoadedRun {
                                       const std::shared_ptr<const ImportedTrace> &trace);
 /// Returns the stored run that `path` refers to, if there is one. `path` may be the run's folder,
 /// or the file leader_logs.db or run.flotilla in that folder. For run.flotilla, returns nothing if
-/// the run cannot be continued in that folder.
+/// the file is unreadable, the folder cannot be locked, or both run.ini and leader_logs.db are
+/// missing.
 [[nodiscard]] std::optional<PastRun> storedRunAt(const QString &path);
-/// Loads a stored run as the user left it. Falls back to loadServerFiles() if the run's journal
-/// (run.flotilla) is missing or cannot be used.
+/// Loads a stored run, so that it continues from the end of its journal (run.flotilla). Falls back
+/// to loadServerFiles() if the journal is missing or cannot be read.
 [[nodiscard]] LoadedRun loadPast(const PastRun &past);
 /// Returns a new run whose servers start from their database files in `past`, as with --resume.
 [[nodiscard]] LoadedRun loadServerFiles(const PastRun &past);
 
-/// Returns the cluster size and the duration of a run as text: "5 servers, 1.284 310 s".
+/// Returns the cluster size and the duration of a run as text: "5 servers, 1.284 s".
 [[nodiscard]] QString runExtent(std::size_t servers, Instant end);
 /// Returns the title, the cluster size and the duration of a stored run as one line of text.
 [[nodiscard]] QString pastRunWords(const PastRun &past);

@@ -17,8 +17,8 @@ namespace {
 using LockFileList = std::vector<std::unique_ptr<QLockFile>>;
 
 /// incompleteCopiesFolder() and movedOriginalsFolder() return the paths of temporary folders. Each
-/// lies beside a folder of runs, because a subfolder would be mistaken for a run. moveRuns()
-/// deletes whatever is at these paths, so the names are ones that a user would not choose.
+/// lies beside a folder of runs, to keep partial runs out of that folder. moveRuns() deletes any
+/// folder at these paths, so the names are ones that a user would not choose.
 QString incompleteCopiesFolder(const QString &to)
 {
     return to + QStringLiteral(".flotilla-incomplete");
@@ -40,8 +40,8 @@ QFileInfoList folderEntries(const QString &folder, QDir::Filters which)
     return QDir(folder).entryInfoList(which | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot);
 }
 
-/// Locks the run in `folder` and its branch subfolders, as Flotilla does for an open run, and adds
-/// the locks to `locks`. Returns false if a lock cannot be taken.
+/// Takes the lock file that marks an open run, in `folder` and recursively in its subfolders, and
+/// adds the locks to `locks`. Returns false if a lock cannot be taken.
 bool lockRun(const QString &folder, LockFileList &locks)
 {
     locks.push_back(tryLockFile(RunDirectory(folder).lockFile()));

@@ -26,7 +26,7 @@ QByteArray bytesToSave(const SavedRunFile &saved)
     return bytes;
 }
 
-/// True if `statement` failed when the file was opened, so that it is missing from the run.
+/// True if `played` lists a failure with the line number and text of `statement`.
 bool hasFailedAtOpening(const Statement &statement, const ScriptPlayOutcome *played)
 {
     return played != nullptr && std::ranges::any_of(played->failures, [&](const auto &failure) {
@@ -34,9 +34,9 @@ bool hasFailedAtOpening(const Statement &statement, const ScriptPlayOutcome *pla
            });
 }
 
-/// True if overwriting the file `name` with `saved` may lose something that the user wrote.
+/// True if the file `name` shows signs of edits that overwriting it with `saved` would lose.
 /// Examples are comments, a different title, a line that failed when the file was opened, and a
-/// file that is not a saved run.
+/// non-empty file that is not a saved run. The actions of the two runs are not compared.
 bool hasUserEdits(const QString &name, const SavedRunFile &saved)
 {
     if (const QFileInfo file(name); !file.isFile() || file.size() == 0)

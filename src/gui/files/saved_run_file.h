@@ -13,13 +13,13 @@ struct SavedRunFile {
     QString scenarioText; ///< The run as a scenario, written by recordingOf().
     QString title;        ///< The text of the `title` line; "" for a file without that line.
     /// The results of playing the run's scenario in advance, such as which lines have failed. Null
-    /// if no scenario was played in advance.
+    /// unless the run was opened as a PrePlayedScenario.
     const ScriptPlayOutcome *playedLines = nullptr;
 
-    /// Writes the file `name` atomically. If `backsUpEditedFile` is set and the existing file has
-    /// content that saving would lose, such as the user's comments, first copies that file to a new
-    /// name in the same folder. Returns the path of the copy, or "" if no copy was made. On
-    /// failure, the existing file is unchanged, and the error is a complete message for the user.
+    /// Writes the file `name` atomically. If `backsUpEditedFile` is set and the existing file shows
+    /// signs of editing, such as the user's comments, first copies that file to a new name in the
+    /// same folder. Returns the path of the copy, or "" if no copy was made. On failure, the
+    /// existing file is unchanged, and the error is a complete message for the user.
     [[nodiscard]] Result<QString> save(const QString &name, bool backsUpEditedFile) const;
 };
 

@@ -37,8 +37,8 @@ bool InputQueue::eventFilter(QObject *watched, QEvent *event)
                && watched->isWidgetType();
     if (m_queue.empty() && !m_session->isBehind())
         return false;
-    // Keys for the main window are queued here. Keys for a dialog or a menu are queued only if
-    // other input is already waiting, so that they cannot overtake it.
+    // Keys for the main window are queued here. Keys for a modal dialog or a menu are queued only
+    // if other input is already waiting, so that they cannot overtake it.
     const auto takesKeys = [&] {
         return watched == m_window->windowHandle()
                || (!m_queue.empty() && watched == keyReceiver()->window()->windowHandle());

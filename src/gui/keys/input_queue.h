@@ -16,9 +16,10 @@ namespace flotilla {
 class KeyRouter;
 class SessionLink;
 
-/// Queues a window's key and mouse events while the session is still carrying out earlier requests,
-/// and then delivers them in order. The purpose is that the effect of an input does not depend on
-/// how fast the user or the session is.
+/// Queues a window's keys and mouse clicks while the window waits for the session (see
+/// SessionLink::isBehind()), and then delivers them in order. Auto-repeats of a key are dropped if
+/// other input is waiting. The purpose is that the effect of an input does not depend on how fast
+/// the user or the session is.
 class InputQueue : public QObject {
     Q_OBJECT
 
@@ -60,8 +61,8 @@ private:
     const KeyRouter *m_keyRouter;
     QWidget *m_window;
     std::deque<QueuedInput> m_queue;
-    /// Delivers one event per iteration of the event loop, so that Qt can lay out and paint in
-    /// between.
+    /// Delivers at most one event per iteration of the event loop, so that Qt can lay out and paint
+    /// in between.
     QTimer m_deliveryTimer;
     /// The input that is being delivered right now, or nullptr.
     const QueuedInput *m_beingDelivered = nullptr;

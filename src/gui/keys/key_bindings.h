@@ -18,7 +18,8 @@ public:
     KeyBindings();
 
     /// Returns the shortcuts of `command`; the first one is shown to the user. A default shortcut
-    /// is omitted if the user has assigned it to another command.
+    /// is omitted if the user has assigned it to another command. If the user has removed the
+    /// command's shortcut, the list holds one empty sequence.
     [[nodiscard]] QList<QKeySequence> of(CommandId command) const;
     /// True if the user has assigned `key` to some command.
     [[nodiscard]] bool isAssignedByUser(const QKeySequence &key) const;
@@ -29,7 +30,7 @@ public:
     /// command without a shortcut. Passing the command's first default shortcut removes the user's
     /// change, so that the defaults apply again.
     static void change(CommandId command, const QKeySequence &key);
-    /// Calls `callback` now and after each change of a shortcut, as long as `context` exists.
+    /// Calls `callback` now and after each call of change(), as long as `context` exists.
     static void follow(QObject *context, const std::function<void()> &callback);
 
 private:
