@@ -119,8 +119,8 @@ qreal StoryDelegate::drawRowTexts(QPainter *painter, const StoryRow &row, const 
     return height + 2 * above + 1;
 }
 
-/// Paints this row's part of the rounded background that the current step shares with its unfolded
-/// events.
+/// Paints this row's part of the rounded background behind StoryModel::currentRow(). A step shares
+/// that background with its unfolded events.
 void StoryDelegate::paintCurrentStepBackground(QPainter &painter, const QRectF &rect,
                                                const QModelIndex &index) const
 {

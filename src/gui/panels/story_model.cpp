@@ -38,8 +38,8 @@ Term termOfStep(const StoryStep &step, const Timeline &timeline)
 }
 
 /// Returns the first and the last moment whose events belong to the step `number`. A commit or a
-/// won election starts right after the previous step, so that it includes the replies that led to
-/// it. A step that sums up failed retries lasts until the next step begins.
+/// won election is extended back to the end of the previous step, to include the replies that
+/// arrived in between. A step that sums up failed retries lasts until the next step begins.
 std::pair<std::uint64_t, std::uint64_t> momentRangeOfStep(const Timeline &timeline,
                                                           std::size_t number)
 {
@@ -59,8 +59,8 @@ std::pair<std::uint64_t, std::uint64_t> momentRangeOfStep(const Timeline &timeli
 }
 
 /// Calls `visit` for each step from the number `first` on, until `visit` returns false. The story
-/// stores its facts packed in pages. This function unpacks each page once, whereas calling
-/// RunStory::step() in a loop would unpack a page for each step.
+/// stores its facts packed in pages. This function reads the pages in one pass, whereas calling
+/// RunStory::step() in a loop would unpack the same page again and again.
 template <typename Visit>
 void forEachStepFrom(const RunStory &story, std::size_t first, const Visit &visit)
 {
@@ -304,8 +304,8 @@ void StoryModel::show(const Snapshot &snapshot, std::size_t stepsToList)
         Q_EMIT changed();
 }
 
-/// Rebuilds the caption and the unfolded events of `step`. Returns true if the step is listed and
-/// its cached caption has changed.
+/// Rebuilds the cached caption and the unfolded events of `step`, if it has any. Returns true if
+/// the step is listed and its cached caption has changed.
 bool StoryModel::refreshStep(std::size_t step)
 {
     if (unfoldedRowCount(step) > 0)

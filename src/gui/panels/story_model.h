@@ -51,8 +51,9 @@ public:
     [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
     [[nodiscard]] StoryRow at(int row) const;
 
-    /// Lists the first `stepsToList` steps of the snapshot's run. The current step is the newest
-    /// listed step whose caption the headline has shown so far.
+    /// Lists up to `stepsToList` steps from the start of the snapshot's run, subject to the text
+    /// filter. The current step is the newest of those steps that the headline has reached, even if
+    /// the filter hides it.
     void show(const Snapshot &snapshot, std::size_t stepsToList);
     void clear();
     /// Sets whether captions omit their reasons, which could give away the answer to a lesson's
@@ -100,8 +101,8 @@ Q_SIGNALS:
 
 private:
     [[nodiscard]] const StoryRow &captionRowOf(std::size_t step) const;
-    /// Returns the step with this number. While playback is paused, the facts after the shown
-    /// moment are removed from the current step.
+    /// Returns the step with this number. While time stands still, the current step is reduced to
+    /// what is known at the shown moment; see stepAsKnownAt().
     [[nodiscard]] StoryStep stepAsShown(std::size_t number) const;
     [[nodiscard]] News newsOfStep(const StoryStep &step) const;
     [[nodiscard]] std::vector<StoryRow> eventRowsOf(std::size_t step) const;
@@ -132,9 +133,9 @@ private:
     /// while time runs.
     std::optional<std::uint64_t> m_pausedAtMoment;
     mutable QCache<std::size_t, StoryRow> m_captionCache{512};
-    /// The numbers of the fact::FailedRetries steps whose cached caption lacks the number of
-    /// retries, for example because the retries were still going on. Such a caption is rebuilt once
-    /// the number is final.
+    /// The numbers of the fact::FailedRetries steps whose caption was built without the number of
+    /// retries, for example because the retries were still going on. show() refreshes such a step
+    /// once the number is final.
     mutable std::set<std::size_t> m_stepsAwaitingRetryCount;
     /// The event rows of each unfolded step, keyed by step number. All of these steps are listed.
     std::map<std::size_t, std::vector<StoryRow>> m_eventRowsByStep;

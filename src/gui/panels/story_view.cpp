@@ -85,8 +85,8 @@ void StoryView::resizeEvent(QResizeEvent *event)
     followCurrentStep();
 }
 
-/// Repaints, and scrolls to the current step if the view follows it. A list of search results is
-/// not scrolled.
+/// Repaints, and scrolls to the model's current row if the view follows it. A list of search
+/// results is not scrolled.
 void StoryView::followCurrentStep()
 {
     viewport()->update();
@@ -118,8 +118,8 @@ void StoryView::handleScrolled()
     m_followsCurrentStep = top + rowHeight(row) > 0 && top < viewport()->height();
 }
 
-/// Moves the keyboard cursor to the current step when the view gets the focus by keyboard, unless
-/// the user has scrolled away from that step.
+/// Moves the keyboard cursor to the model's current row, if there is one and the view follows it.
+/// An existing cursor is moved only when the user tabs into the view. Focus by mouse is left to Qt.
 void StoryView::focusInEvent(QFocusEvent *event)
 {
     const bool isByKey =

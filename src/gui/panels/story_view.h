@@ -10,8 +10,8 @@ class StoryDelegate;
 class StoryModel;
 struct StoryRow;
 
-/// Shows the rows of a StoryModel. It keeps the current step visible, unless the user has scrolled
-/// away from that step or is searching. Row heights are computed on demand.
+/// Shows the rows of a StoryModel. It keeps StoryModel::currentRow() visible, unless the user has
+/// scrolled away from that row or is searching. Row heights are computed on demand.
 class StoryView : public QTableView {
     Q_OBJECT
 

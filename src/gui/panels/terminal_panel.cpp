@@ -29,8 +29,8 @@ TerminalPanel::TerminalPanel(SessionLink *link, Selection *selection, Commands *
     m_output->setAccessibleName(tr("Replies of etcd"));
     m_output->installEventFilter(this);
     m_output->setReadOnly(true);
-    // KeyRouter redirects typed text to the window's command field, unless the focused widget has
-    // this attribute. Here the text is meant for this panel's input; see eventFilter().
+    // This attribute keeps KeyRouter from redirecting typed text to the window's command field.
+    // Here the text is meant for this panel's input; see eventFilter().
     m_output->setAttribute(Qt::WA_InputMethodEnabled);
     m_output->setTabChangesFocus(true);
     m_output->setFrameShape(QFrame::NoFrame);

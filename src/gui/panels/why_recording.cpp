@@ -14,7 +14,8 @@ namespace {
 constexpr qsizetype kMostRecordedEventsListed = 12;
 
 /// Answers "Why?" for a recording of another program. A recording has no causes, so the answer
-/// lists the last events of the server concerned, up to the moment in question.
+/// lists the last events of the server concerned, up to the moment in question. Routine events such
+/// as heartbeats are left out.
 class RecordedAnswer {
     Q_DECLARE_TR_FUNCTIONS(flotilla::WhyWords)
 

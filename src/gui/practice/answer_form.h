@@ -33,7 +33,7 @@ public:
     void handleStageClick(const Hit &what);
     /// Chooses the option whose label is `number`. If no option has that label, `number` is the
     /// position of the option, counted from 1. In a question without option buttons, `number`
-    /// identifies a server or a log entry instead.
+    /// identifies a server or a log entry instead. Does nothing if the form is read-only.
     void handleDigitKey(int number);
     /// Returns the CanvasTask that marks the current answer on the stage and describes what clicks
     /// do.

@@ -9,9 +9,9 @@ class RunOpener;
 class SessionLink;
 struct Snapshot;
 
-/// Plays a demonstration lesson automatically, and pauses on each page so that the user can read
-/// it. If the user takes over, for example by pausing or stepping, automatic playing stays off
-/// until the next start().
+/// Plays a demonstration lesson automatically, with a short pause for reading on each page.
+/// Requests to the session such as pausing, stepping or acting turn automatic playing off until the
+/// next start().
 class DemoAutoPlayer : public QObject {
 public:
     DemoAutoPlayer(SessionLink *session, const RunOpener *opener, QObject *parent);

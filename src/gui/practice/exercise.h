@@ -11,8 +11,8 @@ namespace flotilla {
 
 class ClusterCanvas;
 
-/// The base class of the panels in the PracticeRoom, such as a quiz or a puzzle. An exercise also
-/// controls what the stage (the drawing of the cluster) beside it shows.
+/// The base class of the panels in the PracticeRoom, such as a quiz or a puzzle. An exercise may
+/// also have a stage (a drawing of the cluster) beside it, and controls what that stage shows.
 class Exercise : public QWidget {
     Q_OBJECT
 
@@ -21,7 +21,7 @@ public:
 
     /// Starts the exercise. Call it after connecting the exercise's signals.
     virtual void begin() = 0;
-    /// Handles a click, or the Enter key, on an item of the stage.
+    /// Handles a click, or the Enter key, on an item of the shared canvas.
     virtual void handleStageClick(const Hit & /*what*/) {}
     /// Handles a digit key from 1 to 9, which is a shortcut for an answer button, a server or an
     /// entry.

@@ -32,8 +32,8 @@ std::uint64_t freshPracticeSeed()
     return QRandomGenerator::global()->bounded(1'000'000U);
 }
 
-/// True if the command `spec` does not need the run or its panels to be visible. The window then
-/// does not have to switch from the exercise back to the run when the command is triggered.
+/// True if `spec` is one of the commands that may run while an exercise stays visible. Other
+/// commands switch the window back to the run, unless they are diverted (see Commands::divert()).
 bool worksInPractice(const CommandSpec &spec)
 {
     using enum CommandId;
@@ -62,9 +62,9 @@ PracticeCommands::PracticeCommands(SessionLink *session, Commands *commands, Sid
     connect(session, &SessionLink::openRequested, this, &PracticeCommands::leave);
     auto *lesson = side->lessons();
     connect(opener, &RunOpener::ended, lesson, [lesson] { lesson->setWayBack({}); });
-    // At the end of a lesson, the command that turns the page emits wayBackRequested(). The same
-    // command also calls leave(), which hides the exercise. Queue the connection, so that
-    // enterPractice() runs after leave().
+    // At the end of a lesson that an exercise has opened, the command that turns the page emits
+    // wayBackRequested(). The same command also calls leave(), which hides the exercise. Queue the
+    // connection, so that enterPractice() runs after leave().
     connect(lesson, &LessonPanel::wayBackRequested, this, &PracticeCommands::enterPractice,
             Qt::QueuedConnection);
     commands->when(Questions, this, [this] { showLearnHome(LearnHome::Section::Questions); });
