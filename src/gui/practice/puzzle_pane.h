@@ -36,7 +36,8 @@ public:
     void undo() override;
     [[nodiscard]] QString backButtonText() const override { return tr("Back to the puzzle"); }
 
-    /// Sets the address of the web page that copied links lead to.
+    /// Sets the address of the web page that copied links lead to. With "", they lead to the
+    /// desktop program.
     void setLinkBaseUrl(const QString &url) { m_linkBaseUrl = url; }
     /// Makes the puzzle a task of an assignment, with that assignment's rule for hints.
     /// `takenEarlier` is the number of hints that the student took in earlier attempts.
@@ -71,7 +72,8 @@ private:
     QList<QWidget *> m_moveButtons;
     std::function<void()> m_onVerdictButtonClicked;
     QFutureWatcher<practice::PuzzleHint> m_hintSearchWatcher;
-    /// The flag that cancels the background search for a hint; null while no search is running.
+    /// The flag that cancels the background search for a hint; null while the pane is not waiting
+    /// for such a search.
     std::shared_ptr<std::atomic<bool>> m_hintSearchCancelFlag;
 };
 

@@ -28,7 +28,8 @@ public:
     explicit VerdictCard(QWidget *parent);
     ~VerdictCard() override;
 
-    /// Shows the card, scrolls to it, and announces it to screen readers.
+    /// Shows the card and announces it to screen readers. An enclosing QScrollArea scrolls to the
+    /// card shortly afterwards.
     void showVerdict(const Content &content);
     [[nodiscard]] QWidget *button() const;
     /// Returns the title label. When it gets the focus, a screen reader reads the card's texts.

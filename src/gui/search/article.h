@@ -12,13 +12,14 @@ struct Article {
     Kind kind = Kind::Command;
     QString title;         ///< The title that the search results show.
     QString keywords = {}; ///< Alternative wordings of the title, for the search.
-    QString body = {};     ///< Text that is searched, but not shown.
+    QString body = {};     ///< Further text that is searched.
     /// For an answer or a lesson, the path of its scenario file. For a section, the name of its
     /// page, such as "scenario".
     QString file = {};
     /// For an answer, the text to show. For a section, the title of its page.
     QString summary = {};
-    /// True if the answer's scenario has a run to show, and not just text.
+    /// True if the scenario seems to have a run to show: it has a line other than comments,
+    /// `cluster`, and `title` or `say` with a text.
     bool hasRun = false;
 };
 

@@ -78,7 +78,7 @@ QList<SearchRow> WindowSearch::fuzzyMatchCommands(const QString &query) const
         if (!score) {
             score = fuzzyScore(query, command.menu + u' ' + name);
             if (score)
-                *score -= 100; // Rank below the commands that match by name alone.
+                *score -= 100; // Favour the commands that match by name alone.
         }
         if (score)
             fitting.emplace_back(*score - (command.action->isEnabled() ? 0 : 40),
@@ -91,10 +91,10 @@ QList<SearchRow> WindowSearch::fuzzyMatchCommands(const QString &query) const
     return found;
 }
 
-/// Lists the results in three groups. First come the fuzzily matching commands in whose name each
-/// word of `query` begins a word. The matches from the full-text index follow, and then the
-/// remaining commands that match fuzzily. putBestAnswerFirst() may then move one answer to the
-/// front.
+/// Lists the results for a non-blank `query` in three groups. First come the fuzzily matching
+/// commands in whose name each word of `query` begins a word. The matches from the full-text index
+/// follow, and then the remaining commands that match fuzzily. putBestAnswerFirst() may then move
+/// one answer to the front.
 QList<SearchRow> WindowSearch::find(const QString &query) const
 {
     const QList<Article> &articles = m_fullIndex.articles();

@@ -7,8 +7,8 @@
 
 namespace flotilla {
 
-/// A text editor for a table of logs. Colours and tooltips show how the parser has interpreted each
-/// word.
+/// A text editor for a table of logs. Colours and tooltips show how the parser has interpreted the
+/// words passed to setClassifiedWords().
 class LogsEdit : public QPlainTextEdit {
     Q_OBJECT
 

@@ -20,8 +20,8 @@ class SituationExports : public QObject {
     Q_OBJECT
 
 public:
-    /// Creates the menus. Copied links lead to `linkBaseUrl`. `pane` is the parent of the menus and
-    /// dialogs.
+    /// Creates the menus. Copied links lead to `linkBaseUrl`, or to the desktop program if it is
+    /// empty. `pane` is the parent of the menus and dialogs.
     SituationExports(QString linkBaseUrl, QWidget *pane);
 
     [[nodiscard]] QMenu *copyMenu() const { return m_copyMenu; }

@@ -23,13 +23,15 @@ namespace flotilla {
 namespace {
 
 /// The number of search steps that the GUI thread may spend on the verdicts after a keystroke. It
-/// amounts to a few milliseconds. A search that needs more is repeated in the background.
+/// is small, so that typing stays responsive. A search that needs more is repeated in the
+/// background.
 constexpr std::uint64_t kSearchStepsPerKeystroke = situation::kDefaultSearchSteps / 200;
 
 /// The delay between the last keystroke and writing the logs to storage.
 constexpr std::chrono::milliseconds kStoreLogsDelay{500};
 
-/// The logs that are shown until the user has entered any: Figure 8 (c) of the Raft paper.
+/// The logs that are shown if none are stored or passed to the pane: Figure 8 (c) of the Raft
+/// paper.
 constexpr QLatin1StringView kExampleLogs("S1: 1 2 4\nS2: 1 2\nS3: 1 2\nS4: 1\nS5: 1 3\n");
 
 void setTextOrHide(QLabel *label, const std::string &text)

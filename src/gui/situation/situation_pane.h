@@ -31,7 +31,7 @@ class SituationPane : public Exercise {
 
 public:
     /// Creates an editor for `text`. If `text` is nullopt, it shows the user's stored logs, or else
-    /// an example. Copied links lead to `linkBaseUrl`.
+    /// an example. Copied links lead to `linkBaseUrl`, or to the desktop program if it is empty.
     SituationPane(const std::optional<QString> &text, const QString &linkBaseUrl,
                   ClusterCanvas *canvas);
     ~SituationPane() override;
@@ -73,8 +73,8 @@ private:
     situation::Situation m_logs;
     /// A second way to read the text, if the parser offers one; otherwise without rows.
     situation::Situation m_alternativeLogs;
-    /// The most recent text that needs no confirmation of how it was read. The user has either
-    /// confirmed the parser's reading, or the pane has written the text itself.
+    /// The most recent text whose reading the user has confirmed, or that setConfirmedLogs() has
+    /// written, trimmed. The pane does not ask the user to confirm this text.
     QString m_confirmedText;
     bool m_isInterpretationUnconfirmed = false;
     std::optional<situation::Verdicts> m_verdicts;

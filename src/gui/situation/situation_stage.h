@@ -65,8 +65,8 @@ private:
     bool m_isSituationImpossible = false;
     std::vector<situation::CellPosition> m_highlightedCells;
     situation::CellPosition m_selectedCell{NodeId{0}, 1};
-    /// True after a digit was typed into the selected cell. The next digit then extends the cell's
-    /// term, unless the term would become too large.
+    /// True while the user is typing a term into the selected cell. The next digit then extends the
+    /// cell's term, unless the term would become too large.
     bool m_isTypingTerm = false;
     situation::LogGrid m_grid;
     QRectF m_titleBox;

@@ -9,8 +9,8 @@
 namespace flotilla {
 
 /// A recycle bin for branches: a deleted branch is at first only hidden, so that it can be
-/// restored. The bin is emptied when the run or the program ends, or when the user starts a branch
-/// for which the run has no room.
+/// restored. The bin is emptied when the run is replaced or the window closes. It is also emptied
+/// when the user acts in the past, and the run has no room for the new branch.
 class BranchBin : public QObject {
     Q_OBJECT
 
@@ -22,7 +22,7 @@ public:
     void restore(int id);
     /// Returns `branches` without the branches in the bin and their descendants.
     [[nodiscard]] BranchesPtr without(const BranchesPtr &branches);
-    /// Permanently deletes the branches in the bin.
+    /// Empties the bin, and asks the session to delete its branches permanently.
     void empty();
 
 Q_SIGNALS:
@@ -35,7 +35,7 @@ private:
 
     SessionLink *m_session;
     std::vector<int> m_binnedBranchIds;
-    BranchesPtr m_cachedAllBranches; ///< The input that without() has filtered most recently.
+    BranchesPtr m_cachedAllBranches; ///< The last input that without() filtered; reset by empty().
     /// The cached result of without() for m_cachedAllBranches; null if it must be computed again.
     BranchesPtr m_cachedShownBranches;
 };

@@ -6,7 +6,8 @@
 
 namespace flotilla {
 
-/// Returns sentences that say when and why `branch` starts, and where to find the other branches.
+/// Returns sentences that give the start time and the title of `branch`, and say where to find the
+/// other branches.
 [[nodiscard]] QString branchStartWords(const BranchFacts &branch);
 /// Returns the notice text for the new current branch of `live`. It says what stays behind in the
 /// parent branch and, if the run's files have no problem, that the ledger shows the new branch. If
@@ -17,12 +18,12 @@ namespace flotilla {
 [[nodiscard]] QString returnedToParentWords(const BranchFacts &parent, const BranchFacts &child,
                                             const LeftBehind &behind);
 /// Describes the result of repeating the parent branch's actions. The text says how many actions
-/// were repeated, and which were skipped and why. It also reports actions whose server had a
-/// different role than in the parent branch.
+/// were repeated, and why others were skipped. It also reports differences from the parent branch,
+/// such as a server in another role. Long lists of actions are cut off.
 [[nodiscard]] QString repeatReportWords(const RepeatReport &report);
-/// Describes the parts of the run that a saved file or a link does not contain, such as other
-/// branches. Returns "" if nothing is missing. `folder` is the run's folder, or "" if the run is
-/// not stored.
+/// Describes which of these parts of the run a saved file or a link lacks: other branches, the
+/// unplayed rest of a scenario, and bookmarks that the run has not reached. Returns "" if there is
+/// none to report. `folder` is the run's folder, or "" if the run is not stored.
 [[nodiscard]] QString unsavedPartsWords(const Snapshot &shown, const QString &folder);
 
 } // namespace flotilla
