@@ -319,8 +319,8 @@ void Recorder::updateLeaderPeers(NodeId leader, Status &status) const
     status.peers = peers;
 }
 
-/// Records the entries in an AppendEntries as part of the leader's log. Earlier entries that no
-/// message has shown are read from the leader's disk.
+/// Records those entries of an AppendEntries that continue the leader's known log. First tries to
+/// fill a gap before them from the leader's disk.
 void Recorder::inferSentEntries(NodeId leader, const WireMessage &wire)
 {
     inferLeaderEntries(leader, toIndex(wire.index));

@@ -23,8 +23,9 @@ namespace flotilla {
 /// Records what real etcd members do as the events of a trace.
 ///
 /// Members do not report their steps, so the recorder infers the steps from their messages. An
-/// answer shows that a request was handled, and how. An AppendEntries shows the leader's log and
-/// commit index. A request therefore usually stays in flight in the trace until it is answered.
+/// answer shows that a request was handled, and how. An AppendEntries shows part of the leader's
+/// log, and its commit index. A request therefore usually stays in flight in the trace until it is
+/// answered.
 class Recorder {
 public:
     /// The first id for messages that are left out of the trace.
@@ -48,7 +49,7 @@ public:
     void setHeartbeatInterval(Duration interval) { m_heartbeatInterval = interval; }
     [[nodiscard]] const EntryCatalog &catalog() const { return m_catalog; }
 
-    /// Returns the time of the last event.
+    /// Returns the recorder's latest timestamp. No event of the current trace is later.
     [[nodiscard]] Instant now() const { return m_lastEventTime; }
     /// Returns the state of the run so far.
     [[nodiscard]] const TraceFold &state() const { return *m_traceState; }
@@ -56,7 +57,7 @@ public:
     [[nodiscard]] std::optional<NodeId> serverOfMemberId(std::uint64_t memberId) const;
     [[nodiscard]] std::uint32_t sentCount() const { return m_traceState->lastId(); }
     /// Describes the first inferred event that contradicted the trace. Such events are left out of
-    /// the trace. Returns nothing if there was no contradiction.
+    /// the trace. Returns nothing if there was no contradiction. begin() does not reset this.
     [[nodiscard]] const std::optional<std::string> &firstInconsistency() const
     {
         return m_firstInconsistency;
@@ -73,14 +74,17 @@ public:
     /// Adds a server that is down, and returns its id. Returns nothing if the trace cannot take
     /// another server.
     std::optional<NodeId> recordCreated(const std::string &name);
-    /// Records that the member is down, with the state that is on its disk. If the disk cannot be
-    /// read or has been emptied, the member keeps its last known state.
+    /// Records that the member is down, with the state that is on its disk. If its log cannot be
+    /// reconstructed from the disk, or the disk has been emptied, the member keeps its last known
+    /// state.
     void recordCrash(NodeId member);
-    /// True if the member's disk lacks entries that the member had committed, or has a lower term
-    /// than the trace shows. False if the disk cannot be read. Call this while the member is down.
+    /// True if the log on the member's disk ends before the member's commit index in the trace, or
+    /// if the disk has a lower term than the trace shows. False if the disk cannot be read. Call
+    /// this while the member is down.
     [[nodiscard]] bool hasLostData(NodeId member) const;
     /// Records that a member is running although Flotilla has not started it. Such a member is
-    /// called external. The recorder cannot read its disk, and the trace omits its messages.
+    /// called external. The recorder cannot read its disk, and the trace omits its messages. Does
+    /// nothing if the trace already shows the member as up.
     void recordExternalStart(NodeId member);
     [[nodiscard]] bool isExternal(NodeId member) const
     {
@@ -91,18 +95,18 @@ public:
     void recordResume(NodeId member);
     void recordAction(const Action &action);
     void recordNote(const std::string &text);
-    /// Records the changes that a polled status reveals. `requestedAt` is when the status request
-    /// was sent.
+    /// Infers changes from a polled status. A change may need several polls to be recorded.
+    /// `requestedAt` is when the status request was sent.
     void recordStatus(NodeId member, const MemberStatus &status, Instant requestedAt);
-    /// Records that the member has applied the entries up to `upTo`, as far as they are known to be
-    /// committed.
+    /// Records that the member has applied the entries up to `upTo`, but not beyond its commit
+    /// index in the trace. Records nothing if the member is down.
     void recordApplied(NodeId member, Index upTo);
     /// Examines a line of the member's log output. If the line says that the member ignored a vote
     /// request, records the matching unanswered request as received, if there is one.
     void recordOutputLine(NodeId member, const QString &line);
     /// Resolves forwarded messages that have been unanswered for too long. A message is recorded as
-    /// dropped, unless the receiver's disk shows that its new entries were stored. Messages to a
-    /// paused member keep waiting. Call this several times per second.
+    /// dropped, unless it has entries and recordHandledIfOnDisk() accepts it. Messages to a paused
+    /// member keep waiting. Call this several times per second.
     void expireUnconfirmedDeliveries();
 
     /// Returns the id of the client `name`, and adds the client if it is new. If there are too many
@@ -167,7 +171,7 @@ private:
 
     // recorder_answers.cpp: infers from an answer how the request was handled.
     /// Uses `answer`, which `member` has sent to `requester`, to record which unconfirmed requests
-    /// `member` has handled. Returns true if `answer` is the response to a snapshot.
+    /// `member` has handled. Returns true if `answer` matches an unconfirmed snapshot message.
     bool inferHandledRequests(NodeId member, NodeId requester, const WireMessage &answer);
     [[nodiscard]] UnconfirmedDeliveries::iterator
     findAnsweredRequest(NodeId member, NodeId requester, const WireMessage &answer);
@@ -185,7 +189,8 @@ private:
 
     // recorder_logs.cpp: infers log entries that no message has shown.
     [[nodiscard]] std::optional<Log> logOf(const DiskState &disk);
-    /// Returns the log on the member's disk, or nothing if that log is not known.
+    /// Returns the log on the member's disk, or nothing if that log is not known. For an external
+    /// member, the result is an estimate.
     [[nodiscard]] std::optional<Log> logOnDisk(NodeId member);
     void recordProposal(NodeId leader, const Entry &entry);
     void inferLeaderEntries(NodeId leader, Index upTo);
@@ -225,7 +230,8 @@ private:
     std::map<NodeId, OpenClientRequest> m_openRequestByClient;
     /// Each member's last polled status since its latest start.
     std::array<MemberStatus, kMaxServers> m_lastPolledStatus;
-    /// The traced messages between members that were sent but not yet forwarded, by id.
+    /// The traced messages between members that were sent, and are neither forwarded nor dropped
+    /// yet, by id.
     std::map<std::uint32_t, WireMessage> m_notYetForwarded;
     std::vector<UnconfirmedDeliveries> m_unconfirmedByReceiver;
     std::vector<Instant> m_lastEventTimeByMember;

@@ -11,11 +11,11 @@ namespace {
 
 /// A member is expected to save the entries that it receives within this time.
 constexpr Duration kDiskSaveTimeout = Duration::millis(200);
-/// How long to wait for the answer to a vote request, on top of three heartbeat intervals. A member
-/// answers such a request at once or not at all.
+/// How long to wait for the answer to a vote request whose sender has not crashed, on top of three
+/// heartbeat intervals. A member answers such a request at once or not at all.
 constexpr Duration kVoteAnswerTimeout = Duration::seconds(2);
-/// How long to wait for the answer to a request other than a vote request, on top of three
-/// heartbeat intervals. After this time, the connection is assumed to have lost the request.
+/// How long to wait for evidence that a message was handled, on top of three heartbeat intervals.
+/// The wait is shorter for a vote request, or if the sender has crashed.
 constexpr Duration kMemberAnswerTimeout = Duration::seconds(10);
 
 Index lastAppendedIndex(const WireMessage &append)
@@ -39,9 +39,9 @@ bool asksForVote(WireType type)
 
 } // namespace
 
-/// Returns true if `wire` has a higher term than the member, and is not a granted pre-vote. Such a
-/// message is not recorded as handled until there is evidence of the new term. The member may have
-/// ignored the message, or never received it.
+/// Returns true if `wire` has a higher term than the member, and is not a granted pre-vote.
+/// Forwarding such a message is not enough to record it as handled. The member may have ignored the
+/// message, or never received it.
 bool Recorder::bringsNewTerm(NodeId member, const WireMessage &wire) const
 {
     const bool isPromise = wire.type == WireType::PreVoteResp && !wire.reject;
@@ -106,7 +106,7 @@ void Recorder::expireUnconfirmedDeliveries()
     for (const ServerView &member : m_traceState->servers()) {
         UnconfirmedDeliveries &pending = m_unconfirmedByReceiver[member.id.value];
         for (const UnconfirmedDelivery &message : std::exchange(pending, {})) {
-            // If the sender has crashed since it sent the message, no answer will be seen.
+            // If the sender has crashed since it sent the message, do not expect to see an answer.
             const bool isOrphan =
                 m_traceState->inFlight().at(message.id).sent < server(message.from).downSince;
             const Duration patience = isOrphan                         ? kDiskSaveTimeout
@@ -174,9 +174,9 @@ void Recorder::recordHandledWithoutAnswer(NodeId member, const UnconfirmedDelive
     recordReceive(member, message.id, status);
 }
 
-/// Finds the request that `answer` responds to, and records it as handled. Except for vote
-/// requests, also resolves earlier unconfirmed requests of the same type from `requester`. A stream
-/// delivers its messages in order, so those requests were either handled or lost.
+/// Looks for the unconfirmed request that `answer` responds to, and records its outcome. Except for
+/// vote requests, also resolves earlier unconfirmed requests of the same type from `requester`. A
+/// stream delivers its messages in order, so those requests were either handled or lost.
 bool Recorder::inferHandledRequests(NodeId member, NodeId requester, const WireMessage &answer)
 {
     UnconfirmedDeliveries &pending = m_unconfirmedByReceiver[member.value];
@@ -191,8 +191,9 @@ bool Recorder::inferHandledRequests(NodeId member, NodeId requester, const WireM
     if (found != pending.end()) {
         const auto isOther = [&, id = found->id,
                               type = found->wire.type](const UnconfirmedDelivery &other) {
-            // The answer to a heartbeat also resolves an earlier AppendEntries without new entries.
-            // That request may never get its own answer, because etcd sends one answer for several
+            // The answer to a heartbeat also resolves an earlier AppendEntries, if the member
+            // already has an entry of that request's term at the index where the request ends. That
+            // request may never get its own answer, because etcd sends one answer for several
             // AppendEntries that it handles together.
             const Log &log = server(member).log;
             const bool isNoNews =
@@ -267,8 +268,8 @@ Recorder::findAnsweredRequest(NodeId member, NodeId requester, const WireMessage
 }
 
 /// Records how `member` handled `request`, or records `request` as dropped if it seems to have been
-/// lost. `answer` shows the member's term and whether the member agreed. It may be the answer to a
-/// later request.
+/// lost. `answer` shows whether the member agreed and, unless it grants a pre-vote, the member's
+/// term. It may be the answer to a later request.
 void Recorder::recordAnsweredRequest(NodeId member, const UnconfirmedDelivery &request,
                                      const WireMessage &answer)
 {

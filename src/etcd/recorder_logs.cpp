@@ -55,8 +55,8 @@ void Recorder::inferLeaderEntries(NodeId leader, Index upTo)
         recordProposal(leader, saved->at(next));
 }
 
-/// Records missing entries of the member's log, up to the index `upTo`. Called when that part of
-/// the log is known to match the log of `leader`, the leader of `term`.
+/// Tries to record missing entries of the member's log, up to the index `upTo`. Called when that
+/// part of the log is known to match the log of `leader`, the leader of `term`.
 void Recorder::inferLogFromLeader(NodeId member, Index upTo, NodeId leader, Term term)
 {
     const ServerView &known = server(member);
@@ -69,8 +69,9 @@ void Recorder::inferLogFromLeader(NodeId member, Index upTo, NodeId leader, Term
         injectMissingEntries(member, upTo, *saved, leader, term);
 }
 
-/// Completes a candidate's log in the trace. The vote request `request` names the candidate's last
-/// entry. If the trace lacks that entry, the missing entries are read from the candidate's disk.
+/// Tries to complete a candidate's log in the trace. The vote request `request` names the
+/// candidate's last entry. If the trace lacks that entry, the missing entries are read from the
+/// candidate's disk.
 void Recorder::inferCandidateLog(NodeId member, const WireMessage &request)
 {
     const Index last = toIndex(request.index);
@@ -104,8 +105,9 @@ void Recorder::inferEntriesFromDisk(NodeId member, const Log &saved)
     injectMissingEntries(member, saved.lastIndex(), saved, from, saved.lastTerm());
 }
 
-/// Extends the member's log with the entries of `source` up to `upTo`. The real message was not
-/// seen, so the trace gets an injected AppendEntries from the server `from`.
+/// Makes the member's log match `source` up to `upTo`, replacing entries that conflict. The real
+/// message was not seen, so the trace gets an injected AppendEntries from the server `from`. Does
+/// nothing if the logs already match that far, if `source` lacks `upTo`, or if `from` is `member`.
 void Recorder::injectMissingEntries(NodeId member, Index upTo, const Log &source, NodeId from,
                                     Term term)
 {

@@ -61,7 +61,7 @@ void Recorder::inferRoleFromStatus(NodeId member, const MemberStatus &status)
 }
 
 /// Records a leader's election, new entries, matchIndex and commit index from its status. This is
-/// needed because a leader without running peers sends no messages.
+/// needed because the recorder may see none of a leader's messages, as when no peer is running.
 void Recorder::inferLeaderProgress(NodeId leader, const MemberStatus &status,
                                    const MemberStatus &earlier)
 {

@@ -45,7 +45,7 @@ const char *requestKindName(std::uint64_t field)
 }
 
 /// Returns the fields of a protobuf message by field number. For a repeated field, the last
-/// occurrence is kept.
+/// occurrence is kept. Stops at the first field that cannot be decoded.
 std::map<std::uint64_t, WireField> wireFieldsByNumber(std::string_view bytes)
 {
     std::map<std::uint64_t, WireField> byNumber;
@@ -83,8 +83,8 @@ std::string v2RequestWords(const std::map<std::uint64_t, WireField> &request)
 }
 
 /// Describes an encoded etcd transaction. Returns a `cas` command if the transaction is just a
-/// compare-and-swap: it checks that a key has a given value or does not exist, and then puts that
-/// key. Returns "txn" for other transactions.
+/// compare-and-swap: it checks that a key has a given value or has version 0 (does not exist), and
+/// then puts that key. Returns "txn" for other transactions.
 std::string txnWords(std::string_view bytes)
 {
     constexpr std::uint64_t kValue = 3; // The comparison target VALUE in etcd's protocol.

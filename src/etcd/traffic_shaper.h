@@ -19,7 +19,7 @@
 namespace flotilla {
 
 /// Decides when each message between members is forwarded: at once, after a delay, or when it is
-/// released. Drops messages on cut or lossy links.
+/// released. Drops the messages on cut links, and a random share of those on lossy links.
 class TrafficShaper : public QObject {
     Q_OBJECT
 

@@ -37,8 +37,9 @@ public:
     {
     }
 
-    /// Returns the next field. Returns nothing at the end of the message, or if the remaining bytes
-    /// are invalid; decodeError() then says why.
+    /// Returns the next field. Returns nothing at the end of the message. Also returns nothing from
+    /// the first field that is malformed, or is neither a varint nor a byte string; decodeError()
+    /// then says why.
     [[nodiscard]] std::optional<WireField> next();
     [[nodiscard]] const std::optional<DecodeError> &decodeError() const { return m_decodeError; }
 

@@ -31,8 +31,8 @@ enum class WireType : std::uint8_t {
 /// Returns etcd's name for the message type, such as "MsgApp", or "" if the type is unknown.
 [[nodiscard]] const char *wireTypeName(WireType type);
 
-/// Narrows etcd's 64-bit log index to Flotilla's 32-bit Index. This is safe for clusters that
-/// Flotilla has started, because their logs are short.
+/// Narrows etcd's 64-bit log index to Flotilla's 32-bit Index. There is no range check: the
+/// clusters that Flotilla starts are assumed to have short logs.
 [[nodiscard]] inline Index toIndex(std::uint64_t index)
 {
     return {static_cast<std::uint32_t>(index)};
@@ -42,7 +42,7 @@ struct WireEntry {
     std::uint64_t type = 0; ///< 0 for a normal entry; 1 or 2 for a configuration change.
     std::uint64_t term = 0;
     std::uint64_t index = 0;
-    std::string data; ///< The encoded etcd request or configuration change.
+    std::string data; ///< The encoded etcd request or configuration change; "" for a no-op.
 
     bool operator==(const WireEntry &) const = default;
 };
