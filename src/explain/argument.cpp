@@ -58,7 +58,8 @@ Argument::Group withTermInLabel(Argument::Group group)
 }
 
 /// True if the fact `one` has the same timestamp as `view`, but `view` does not show its effect
-/// yet. This is checked only for a server's failure or recovery, and for a client's request.
+/// yet. This is checked only for a change in a server's health (fact::Health), and for a client's
+/// request.
 bool isActionAfterView(const StoryFact &one, const ClusterView &view)
 {
     if (one.at != view.now)
@@ -90,8 +91,9 @@ Argument::Group recentCommitGroup(const Majority &copies, const fact::Committed 
 }
 
 /// Returns at most one group: the majority of the most recent election or commit. The group is left
-/// out when that decision is at least kStepStaysOpenFor old. It is also left out once the story has
-/// moved on to a step that is not a consequence of the decision.
+/// out when that decision is at least kStepStaysOpenFor old. It is also left out if the majority is
+/// unknown, or once the story has moved on to another topic. A newer command hides the group of a
+/// commit.
 std::vector<Argument::Group> recentMajorityGroups(const ClusterView &view, const Timeline &timeline)
 {
     std::vector<Argument::Group> groups;
@@ -107,9 +109,9 @@ std::vector<Argument::Group> recentMajorityGroups(const ClusterView &view, const
                            && logReachesIndex(view, one.who, appended->entry.index)
                      : one.as<fact::SentCommand>() && !isActionAfterView(one, view);
         hasNextCommand = hasNextCommand || isNextCommand;
-        // These facts are consequences of the election or commit, so they do not end the search for
-        // it. Appending an entry that is not a command is among them, because the commit of a
-        // membership change starts the change's next phase.
+        // These facts count as consequences of the election or commit, so they do not end the
+        // search for it. Appending an entry that is not a command is among them, because the commit
+        // of a membership change starts the change's next phase.
         const bool follows =
             one.as<fact::Answered>() || one.as<fact::Violated>()
             || (appended && appended->entry.type != fact::EntrySummary::Type::Command);
@@ -147,8 +149,8 @@ void addVoterNotes(Argument &argument, const Timeline &timeline, const ClusterVi
     });
 }
 
-/// True if `leader` has not yet committed an entry of its own term. A leader without any entry of
-/// its term counts as new only while a reachable, active peer is still about to follow it.
+/// True if `leader` has an entry of its own term, but has not committed one yet. A leader without
+/// such an entry counts as new while an active peer that its messages reach is about to follow it.
 bool isNewLeader(const ClusterView &view, const ServerView &leader, ServerOptions options)
 {
     const Term term = leader.status.currentTerm;
@@ -168,7 +170,7 @@ void addCurrentVoteNotes(Argument &argument, const ClusterView &view, ServerOpti
         if (!voter.up || chosen == nullptr || chosen == &voter)
             continue;
         const Term term = voter.status.currentTerm;
-        // A restarted server has forgotten its leader, but its log shows that the term had one.
+        // A restarted server has forgotten its leader, but its log may show that the term had one.
         const bool awaitsLeader =
             voter.status.role == Role::Follower && !voter.leader && voter.log.lastTerm() < term;
         const bool isInTerm = chosen->up && chosen->status.currentTerm == term;
@@ -178,9 +180,10 @@ void addCurrentVoteNotes(Argument &argument, const ClusterView &view, ServerOpti
     }
 }
 
-/// Adds one group for the old voters and one for the new voters. During an election, the labels
-/// count the votes for a candidate. Otherwise they count the servers that have confirmed the
-/// leader's first uncommitted entry, or its last entry if all are committed.
+/// Adds one group for the old voters and one for the new voters. If a candidate is up and no leader
+/// has reached its term, the labels count the votes for such a candidate. Otherwise they count the
+/// servers that have confirmed the leader's first uncommitted entry, or its last entry if all are
+/// committed.
 void addJointConsensusGroups(Argument &argument, const ClusterView &view)
 {
     const ServerView *leader = view.leader();
@@ -316,8 +319,8 @@ Argument argumentOfLeader(const Timeline &timeline, std::uint64_t moment, NodeId
     if (const auto votes =
             electionMajorityOf(timeline, moment, leader, server->status.currentTerm)) {
         argument.groups = {withTermInLabel(voteTallyGroup(*votes))};
-        // Add a note for each server whose current vote is for the leader, even if that vote
-        // arrived too late to be counted.
+        // Add a note for each other server that is in the leader's term and has voted for it, even
+        // if that vote arrived too late to be counted.
         for (const ServerView &voter : view.servers)
             if (voter.id != leader && voter.status.currentTerm == votes->term
                 && voter.status.votedFor == leader)

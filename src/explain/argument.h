@@ -34,7 +34,8 @@ struct Argument {
         bool operator==(const Note &) const = default;
     };
     /// A log entry to frame in the drawing. If `server` is NodeId{}, the frame goes into the row
-    /// that shows the ledger (leader_logs.db), or the committed entries if there is no ledger.
+    /// that shows the ledger (leader_logs.db), or the committed entries if there is no ledger. An
+    /// index beyond the end of the log stands for an empty cell.
     struct Cell {
         NodeId server;
         Index index;
@@ -65,23 +66,26 @@ struct Argument {
 [[nodiscard]] Argument argumentOfState(const ClusterView &view, const Timeline *timeline,
                                        std::span<const RaftOptions> options = {});
 /// Returns annotations that show the majority that elected `leader`. They are empty if that server
-/// is not a leader at `moment`, or if the timeline lacks its election.
+/// is not a leader at `moment`, or if electionMajorityOf() finds no majority for it.
 [[nodiscard]] Argument argumentOfLeader(const Timeline &timeline, std::uint64_t moment,
                                         NodeId leader);
 /// Returns annotations that show which servers hold the entry at index `at` of the log of `server`.
 /// For a committed entry, they show the majority that committed it, if that majority is known. They
-/// are empty if the log of `server` has no such entry.
+/// are empty if the log of `server` has no such entry, or has compacted it. If `server` is
+/// NodeId{}, `at` names a committed entry.
 [[nodiscard]] Argument argumentOfEntry(const Timeline &timeline, std::uint64_t moment,
                                        NodeId server, Index at);
 /// Returns annotations that show why the committed entry at index `at` is safe: the majority that
 /// stored it, the majority of a later election (real or hypothetical), and the servers in both.
 ///
-/// They are empty if the commit is unknown, or if this reasoning may not hold. It may not hold when
-/// a Raft rule is turned off or a server saves only to its cache. The same goes if the voters have
-/// changed since the commit, and after a violation.
+/// They are empty if the commit's majority is unknown, or if this reasoning may not hold. It may
+/// not hold when a Raft rule is turned off or a server saves only to its cache. The same goes
+/// during joint consensus, if the voters differ from those of the commit, if the commit had no real
+/// majority, and after a violation.
 [[nodiscard]] Argument argumentOfSafety(const Timeline &timeline, std::uint64_t moment, Index at);
-/// Returns annotations that show the votes, majorities or entries that contradict each other in
-/// `violation`, as far as `timeline` still has them.
+/// Returns annotations that highlight what `violation` concerns. Depending on its kind, these are
+/// votes, majorities, entries or endpoints. They are empty if `timeline` is empty or begins after
+/// the violation.
 [[nodiscard]] Argument argumentOfViolation(const Timeline &timeline, const Violation &violation);
 
 } // namespace flotilla

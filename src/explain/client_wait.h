@@ -15,10 +15,10 @@ struct ClientWait {
     std::string detail;
 };
 
-/// Explains the wait of the first client that is being redirected, is resending its command, or has
-/// to wait for its retry timer. Waiting for the answer of a reachable, active leader does not
-/// count, and a client whose timer is not running is skipped. Returns nothing if there is no such
-/// client.
+/// Explains the wait of the first client that has a redirect to another server on its way, is
+/// resending its command after getting no answer, or has to wait for its retry timer. Waiting for
+/// the answer of a reachable, active leader does not count, and a client whose timer is not running
+/// is skipped. Returns nothing if there is no such client.
 [[nodiscard]] std::optional<ClientWait> firstClientWaitOf(const ClusterView &view,
                                                           ServerOptions options);
 

@@ -9,7 +9,8 @@ namespace flotilla {
 
 namespace {
 
-/// Works out from the log of `leader` which value nextIndex had right after its election.
+/// Works out from the log of `leader` which value nextIndex had right after its election. The
+/// result can be too high once the leader has compacted entries of its own term.
 Index initialNextIndexOf(const ServerView &leader)
 {
     const Log &log = leader.log;
@@ -26,8 +27,9 @@ bool hasMessageBetween(const ClusterView &view, NodeId one, NodeId other)
 }
 
 /// True if the vote of `voter` for `candidate` depends on comparing their logs, and not on the term
-/// or on an earlier vote. While the RequestVote is in flight, the answer is predicted. Afterwards,
-/// it is inferred from the voter's state, as long as the election lasts.
+/// or on an earlier vote. While the RequestVote is in flight, the answer is predicted by the rules
+/// of Figure 2. Otherwise it is inferred from the voter's state, if `candidate` is a real candidate
+/// in the voter's term.
 bool isVoteDecidedByLogs(const ClusterView &view, const ServerView &candidate,
                          const ServerView &voter)
 {

@@ -21,14 +21,16 @@ struct LogProbe {
     bool operator==(const LogProbe &) const = default;
 };
 
-/// Returns a probe for each reachable follower for which `leader` is still searching the point
-/// where their logs match. Followers that need a snapshot or have a higher term are skipped. The
-/// first attempt is included only if the logs disagree there, and a message between the two servers
-/// is in flight.
+/// Returns a probe for each follower for which `leader` is still searching the point where their
+/// logs match: matchIndex is 0, and nextIndex is not above its value at the election. Followers
+/// that are down, cannot get the leader's messages, need a snapshot or have a higher term are
+/// skipped. The first attempt is included only if the logs disagree there, and a message between
+/// the two servers is in flight.
 [[nodiscard]] std::vector<LogProbe> logProbesOf(const ClusterView &view, const ServerView &leader);
 
 /// Returns the entries that decide a vote in a current election (§5.4.1): the last log entry of the
-/// candidate and that of the voter. A pair is included only if the two logs end differently.
+/// candidate and that of the voter. A pair is included only if both servers are up and their logs
+/// end differently. For an empty log, the cell has index 1.
 [[nodiscard]] std::vector<Argument::Cell> entriesDecidingVotes(const ClusterView &view);
 
 } // namespace flotilla

@@ -19,8 +19,8 @@ Index firstLostIndexOf(const Log &before, const Log &after)
     return kept.next();
 }
 
-/// Returns the entries that servers have recently deleted from their logs. Servers that are down
-/// are skipped, and only the latest change of each log is examined.
+/// Looks for entries that servers have recently deleted from their logs. Compaction does not count.
+/// Servers that are down are skipped, and only the latest change of each log is examined.
 std::vector<LostEntries> overwrittenEntriesOf(const ClusterView &view, const Timeline &timeline)
 {
     constexpr std::int64_t kRecentMicros = 100'000;

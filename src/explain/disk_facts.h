@@ -23,8 +23,8 @@ enum class EntryPlace {
 [[nodiscard]] bool savesToCache(const ClusterView &view);
 
 /// Log entries that a server has lost. For a server that is down, they are the entries that it had
-/// when it failed and that its file lacks. For a server that is up, they are the entries that a
-/// leader has just overwritten.
+/// when it failed and that its file lacks. For a server that is up, they are the entries that it
+/// has just deleted, normally because a leader has overwritten them.
 struct LostEntries {
     NodeId server;
     Index firstLostIndex;
@@ -36,7 +36,9 @@ struct LostEntries {
 
 /// Returns two kinds of lost entries. The first were lost by servers that are now down; this needs
 /// ServerView::disk to be set. The second were recently overwritten on servers that are up. The
-/// search for overwritten entries goes back 100 ms of run time, but at most 256 moments.
+/// search for overwritten entries goes back 100 ms of run time, but at most 256 moments, and finds
+/// only the latest change of each log. It skips a log that, at the start of this period, already
+/// ended with an entry of the server's present term.
 [[nodiscard]] std::vector<LostEntries> lostEntriesOf(const ClusterView &view,
                                                      const Timeline &timeline);
 
@@ -44,8 +46,9 @@ struct LostEntries {
 
 /// Returns "entry 3" or "entries 3 to 5".
 [[nodiscard]] std::string diskEntriesWords(Index first, Index last);
-/// Lists what is new in `now` compared with `old`, such as "term 2, its vote and entry 7". Returns
-/// "its state" if it finds nothing to name.
+/// Lists what is new in `now` compared with `old`, such as "term 2, its vote and entry 7". Entries
+/// count as new only beyond the last index of `old`. Returns "its state" if it finds nothing to
+/// name.
 [[nodiscard]] std::string newContentWords(const DiskContent &old, const DiskContent &now);
 /// Describes the damage to a server's file in a clause such as "its file is gone".
 [[nodiscard]] std::string fileDamageWords(const FileDamage &damage);

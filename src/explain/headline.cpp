@@ -166,8 +166,9 @@ private:
     }
 
     /// Describes the votes of a single candidate, and an obstacle to its election, such as broken
-    /// links. During joint consensus, the vote counts are left out if there is an obstacle, because
-    /// both texts would not fit into the line.
+    /// links. No obstacle is named if too many voters refuse the candidate anyway. During joint
+    /// consensus, a named obstacle replaces the vote counts, because both texts would not fit into
+    /// the line.
     [[nodiscard]] std::string singleCandidateDetail(const ServerView &candidate) const
     {
         std::string obstacle =
@@ -200,7 +201,8 @@ private:
 
     /// True if `voter` will not vote for `candidate`, because it has voted for another server or
     /// has a newer log. The voter must be up, and must have reached the candidate's term. Returns
-    /// false if the vote was already granted, or if a Raft rule is turned off on any server.
+    /// false if the vote is already counted or in flight, or if a Raft rule is turned off on any
+    /// server.
     [[nodiscard]] bool refusesVote(const ServerView &voter, const ServerView &candidate) const
     {
         const Term term = candidate.status.currentTerm;
@@ -347,7 +349,7 @@ private:
             else
                 end = middle;
         }
-        // The leader counts replicas only for entries of its own term, so skip older entries
+        // A correct leader counts replicas only for entries of its own term, so skip older entries
         // (§5.4.2).
         if (log.has(open) && log.termAt(open) != leader.status.currentTerm)
             open = log.lastTerm() == leader.status.currentTerm
@@ -463,7 +465,7 @@ private:
             return phrase("Headline", "%1 servers do not have them all yet.")
                 .arg(numeral(behind.size()));
         // Mention heartbeats only if they can be expected to restart every follower's election
-        // timer. This excludes other Raft programs, whose timers and links are unknown.
+        // timer. This excludes voters whose timers are unknown, as in other Raft programs.
         const NodeSet following = serversWhere([&](const ServerView &other) {
             return other.status.currentTerm <= leader.status.currentTerm && canAct(other, m_options)
                    && m_view.links.traits(leader.id, other.id).loss == 0 && !m_view.links.isManual()
@@ -476,8 +478,8 @@ private:
     }
 
     /// True if the election timers of `servers` can be expected to start the next election. Returns
-    /// false if the script may act before they expire. Also returns false if the timeline shows
-    /// that these timers are restarted, or that another election comes first.
+    /// false if the script may act by the time they expire. Also returns false if the timeline
+    /// shows that these timers are restarted, or that another election comes first.
     [[nodiscard]] bool timersStartNextElection(NodeSet servers) const
     {
         const Instant due = firstServerOf(servers).timer.due;
@@ -566,8 +568,8 @@ private:
     NodeSet m_leaders;        ///< The servers that are up and in the leader role.
 };
 
-/// Describes the entries that servers have lost by going down. While the cluster has a leader,
-/// returns "" unless one of these servers went down recently.
+/// Describes the lost entries of servers that are down, or returns "" if there are none. While the
+/// cluster has a leader, returns "" unless one of these servers went down recently.
 std::string entryLossWords(const ClusterView &view, std::vector<LostEntries> losses)
 {
     std::erase_if(losses, [&](const LostEntries &lost) { return view.server(lost.server)->up; });

@@ -17,7 +17,7 @@ class Timeline;
 /// make progress. Both texts are plain text, and may contain a user's command.
 struct Headline {
     std::string title;     ///< The first line; "" for a cluster without voters.
-    std::string detail;    ///< The second line, which explains the title; may be empty.
+    std::string detail;    ///< The second line, which adds to the title; may be empty.
     bool isBroken = false; ///< True if the headline reports a violation.
     /// Lost entries to draw in the log table. They come from the history, since the cluster state
     /// no longer contains them.
@@ -36,7 +36,7 @@ struct Headline {
 
 /// Returns the headline that describes `view`. `options` has the options of each server, or is
 /// empty if they are unknown. `violations` are those of the whole run; a violation takes over the
-/// headline for 20 ms of run time after it has happened.
+/// headline for 20 ms of run time after it has happened, or until a later one does.
 ///
 /// `timeline` may be null. With a timeline, the headline can also include lost entries and the
 /// cause of a violation. The timeline's later events are used to check a prediction of which server

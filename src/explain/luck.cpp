@@ -12,9 +12,9 @@ namespace flotilla {
 namespace {
 
 constexpr std::size_t kFewestOtherRuns = 100;
-/// With N as this constant, a wait is lucky if it is among the fastest 1/N of the runs, and unlucky
-/// if it is among the slowest 1/N. In both cases it must also differ from the median by more than
-/// 1/N of the median.
+/// With N as this constant, a wait is lucky if it has ended and is among the fastest 1/N of the
+/// runs, and unlucky if it is among the slowest 1/N. In both cases it must also differ from the
+/// median by more than 1/N of the median.
 constexpr int kLuckThresholdDivisor = 10;
 
 void forEachFactDuring(const Timeline &timeline, const Wait &wait,
@@ -96,7 +96,7 @@ std::string leaderWaitReason(const Timeline &timeline, const Wait &wait)
 }
 
 /// Explains a client's wait by its first timeout, or else by its first redirect. The timeout is
-/// preferred because it costs more time.
+/// preferred because it usually costs more time.
 std::string clientWaitReason(const Timeline &timeline, const Wait &wait)
 {
     const Names &names = timeline.names();
@@ -130,7 +130,7 @@ std::string waitLengthExplanationWords(const Timeline &timeline, const Wait &wai
 std::string luckVerdictWords(const Wait &wait, const Distribution &otherRuns, Duration timeLimit)
 {
     // Give no verdict if there are too few runs. Also give none if the user's wait exceeds the time
-    // limit and some runs were abandoned at that limit: they may have been faster or slower.
+    // limit and some runs have no result: they may have been faster or slower.
     if (otherRuns.runs() < kFewestOtherRuns
         || (wait.length > timeLimit && otherRuns.notReached() > 0))
         return {};

@@ -9,7 +9,8 @@ namespace flotilla {
 
 struct StoryFact;
 
-/// The servers whose replies decided an election or a commit, as recorded in the run's story.
+/// The voters that a leader counted for an election or a commit, as recorded in the run's story. A
+/// faulty leader may have counted fewer than a real majority.
 struct Majority {
     NodeSet servers;
     /// The configuration against which the servers were counted, without learners.
@@ -23,7 +24,8 @@ struct Majority {
 /// commit, or if its majority is unknown.
 [[nodiscard]] std::optional<Majority> majorityOfDecision(const StoryFact &decision);
 /// Returns the majority that elected `leader` in `term`, at or before `moment`. Returns nothing if
-/// the recent history lacks that election, as for a leader that a scenario has preset.
+/// that majority is unknown, or if the recent history lacks that election, as for a leader that a
+/// scenario has preset.
 [[nodiscard]] std::optional<Majority>
 electionMajorityOf(const Timeline &timeline, std::uint64_t moment, NodeId leader, Term term);
 /// Returns the servers of `votes` whose vote for its leader is found in the recent story. The
@@ -31,10 +33,11 @@ electionMajorityOf(const Timeline &timeline, std::uint64_t moment, NodeId leader
 /// example because of a reply from an older term.
 [[nodiscard]] NodeSet verifiedVotersOf(const Timeline &timeline, const Majority &votes);
 /// Returns the servers whose votes helped to elect two or more leaders of `term`. Only recent
-/// elections at or before `moment` are considered.
+/// elections at or before `moment` are considered, and only the votes that verifiedVotersOf()
+/// confirms.
 [[nodiscard]] NodeSet doubleVotersOf(const Timeline &timeline, std::uint64_t moment, Term term);
 /// Returns the majority with which index `at` was first committed. Returns nothing if that commit
-/// is unknown or comes after `moment`.
+/// or its majority is unknown, or if the commit comes after `moment`.
 [[nodiscard]] std::optional<Majority> commitMajorityOf(const Timeline &timeline,
                                                        std::uint64_t moment, Index at);
 /// Returns `leader` and the peers whose matchIndex on that leader is at least `at`.

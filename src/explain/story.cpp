@@ -56,7 +56,8 @@ public:
         const News caption = fault ? newsOf(*fault, m_timeline) : News();
         const WhyStep kept = fault ? whyStepOf(m_timeline, *fault) : WhyStep();
         ViolationStory story{followedBy(caption.title, caption.detail), disabledRuleSteps()};
-        // If there are too many steps, drop the oldest ones, but keep the step that is to blame.
+        // If there are too many steps, drop the oldest ones. Keep the step that is to blame, and
+        // those about disabled rules.
         std::size_t count = story.steps.size() + steps.size() + 1;
         for (WhyStep &step : steps) {
             const bool isFault = step.moment == kept.moment && step.text == kept.text;
@@ -162,9 +163,9 @@ private:
         return !storyStep.find<fact::Stored>() && !storyStep.find<fact::CaughtUp>();
     }
 
-    /// True if a server in m_culprits stores entries, takes or installs a snapshot, or raises its
-    /// commitIndex to an index that was committed before. The step must happen at the very moment
-    /// of the violation. Always false if the violation does not concern log entries.
+    /// True if `storyStep` says that a server in m_culprits stores entries, takes or installs a
+    /// snapshot, learns of a commit, or commits entries again. The step must happen at the very
+    /// moment of the violation. Always false if the violation does not concern log entries.
     [[nodiscard]] bool isCulpritsFinalLogChange(const StoryStep &storyStep) const
     {
         return storyStep.first().moment == m_violationMoment && isCulprit(storyStep.first().who)
@@ -247,8 +248,8 @@ private:
     std::uint64_t m_violationMoment;
     ViolationFocus m_focus;
     std::vector<StoryStep> m_storySteps;
-    /// The servers to blame. If a term has two leaders, these are the servers that voted for both.
-    /// For other violations, it is `m_focus.server`, if that is a server.
+    /// The servers to blame. If a term has two leaders, these are the servers that are known to
+    /// have helped elect both. For other violations, it is `m_focus.server`, if that is a server.
     NodeSet m_culprits;
 };
 

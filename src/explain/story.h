@@ -13,7 +13,7 @@ namespace flotilla {
 struct ViolationStory {
     static constexpr std::size_t kMostSteps = 12;
 
-    /// The caption of the step that is to blame. Among the steps that are relevant to the
+    /// The caption of the step that is to blame. Among the recent steps that are relevant to the
     /// violation, this is the last one that breaks a Raft rule, or else the last one in which a
     /// server loses state. It is "" if there is neither.
     std::string summary;
@@ -25,8 +25,9 @@ struct ViolationStory {
 [[nodiscard]] ViolationStory storyOf(const Timeline &timeline, const Violation &violation);
 /// Returns the steps, oldest first, in which the entry at index `at` of leader_logs.db was
 /// committed and then lost, and the first election after the loss. Returns at most
-/// ViolationStory::kMostSteps steps. Returns none if the story shows no loss, or if a majority and
-/// the leader still have the entry at `moment`.
+/// ViolationStory::kMostSteps steps. Returns none if the ledger lacks the entry, or if the recent
+/// story does not show both the commit and a loss. Also returns none if a majority and the leader,
+/// if there is one, still have the entry at `moment`.
 [[nodiscard]] std::vector<WhyStep> lossStoryOf(const Timeline &timeline, std::uint64_t moment,
                                                Index at);
 
