@@ -46,7 +46,7 @@ std::optional<QString> textInQuotes(const QString &line)
 }
 
 /// Returns the servers that a line such as `kill -9 node 1, 2` names. Other words, such as `leader`
-/// or an unknown name, are returned too.
+/// or an unknown name, are returned too, except for `the`, `and` and `-9`.
 QStringList targetServersOf(const TypedLine &typed, const Names &names)
 {
     static const QRegularExpression between(QStringLiteral(R"([\s,]+)"));

@@ -49,8 +49,9 @@ bool isInvisible(QChar c)
     return c.category() == QChar::Other_Format || (c >= u'\ufe00' && c <= u'\ufe0f');
 }
 
-/// Returns the scenario language's equivalent of a typographic or full-width character. Returns ""
-/// for an invisible character, and `c` itself if it needs no replacement.
+/// Returns the scenario language's equivalent of `c`, such as "-" for a typographic dash, or "" for
+/// an invisible character. Returns `c` itself if no replacement is known. Typographic quotes are
+/// left to NormalizedLine.
 QString plainEquivalentOf(QChar c)
 {
     if (c.isSpace())
@@ -76,8 +77,9 @@ QString plainEquivalentOf(QChar c)
     }
 }
 
-/// A copy of a line in which typographic characters are replaced by plain ones, and the trailing
-/// comment is removed. It remembers the original column of each character, for error messages.
+/// A copy of a line in which common typographic characters are replaced by plain ones, except
+/// inside quoted strings. The trailing comment is removed. The copy remembers the original column
+/// of each character, for error messages.
 class NormalizedLine {
 public:
     explicit NormalizedLine(const QString &line) : m_line(line)

@@ -13,7 +13,8 @@ namespace flotilla {
 /// Typographic quotes, spaces and dashes, and full-width characters, count as their plain forms.
 /// Extra spaces and commas are tolerated, as in `2 s`, `seed = 7` and `S1, S2`.
 ///
-/// Characters inside quoted strings are not replaced. Column numbers refer to the line as typed.
+/// Characters inside quoted strings are not replaced. Column numbers refer to the line as typed,
+/// but may be inexact within a word that was joined or split.
 [[nodiscard]] std::variant<std::vector<Word>, Complaint> splitAsMeant(const QString &line);
 
 } // namespace flotilla

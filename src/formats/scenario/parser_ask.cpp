@@ -7,8 +7,8 @@ namespace flotilla {
 
 namespace {
 
-/// The maximum number of answers in a multiple-choice question. With nine, each answer can have a
-/// digit as its shortcut key, and all answers fit on one page.
+/// The maximum number of answers that an `ask` line can list as texts. The limit does not apply to
+/// `ask ... server`, which offers one answer per server.
 constexpr std::size_t kMostAnswerOptions = 9;
 
 } // namespace

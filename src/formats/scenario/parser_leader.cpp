@@ -44,8 +44,8 @@ LineBody mergeLeaderVariants(LineBody joined, std::vector<Result<LineBody>> &bod
             act->byLeader.push_back(body ? Result<Action>(actionOfLine(*body)->action)
                                          : body.error());
     }
-    // Replace each condition by an OfLeader that holds its variant for each possible leader. The
-    // variants differ only in the server that they name.
+    // Replace each condition by an OfLeader that holds its variant for each possible leader. If the
+    // line is invalid for some leader, the condition from `joined` stands in for that variant.
     const std::span<Condition> conditions = conditionsOfLine(joined);
     for (std::size_t i = 0; i < conditions.size(); ++i) {
         auto all = std::make_shared<std::vector<Condition>>();
@@ -118,7 +118,7 @@ std::optional<NodeId> Parser::leader(const Value &value)
             QStringLiteral(
                 "a line can have \"leader\" only once: write the name of the other server"));
     m_leader = who;
-    m_begun = true; // There is no leader before the run begins, so this line ends the set-up.
+    m_begun = true; // The leader is looked up during the run, so this line ends the set-up.
     return m_leads;
 }
 

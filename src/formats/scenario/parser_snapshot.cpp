@@ -30,7 +30,8 @@ std::optional<Configuration> Parser::members(const Value &value)
 
 /// Parses a list such as `sessions=-,C1.3,S1+S2`, with one value per log entry. `C1.3` means
 /// command 3 of client C1. `S1+S2` means a configuration entry with these members. A dash means an
-/// entry that has neither a client nor a configuration.
+/// entry that has neither a client nor a configuration. A snapshot's `answered=` uses the same
+/// syntax, with one value per client.
 bool Parser::readSessions(const Word &word, Sessions &sessions)
 {
     for (const Value &value : word.values) {

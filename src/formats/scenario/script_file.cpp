@@ -20,8 +20,8 @@ bool hasHereMarker(const QString &comment)
     return comment.section(u'#', 1, 1).trimmed() == u"here" || comment.endsWith(kBookmarkHere);
 }
 
-/// True if `line` has a comment that the user wrote. The two comments that Flotilla writes into a
-/// saved run do not count: kRecordHeading, and kBookmarkHere after a bookmark.
+/// True if `line` has a comment other than the two that recordingOf() writes: kRecordHeading, and
+/// kBookmarkHere after a bookmark.
 bool hasUserComment(const QString &line, const std::optional<Statement> &statement)
 {
     if (!statement)
@@ -30,9 +30,9 @@ bool hasUserComment(const QString &line, const std::optional<Statement> &stateme
     return line.count(u'#') > statement->text.count(u'#') + (marksPlace ? 1 : 0);
 }
 
-/// True if `script` looks like the output of `flotilla-cli explore --shortest`. In every version,
-/// that output has a title, then a line that lists the options (including splitTerms), and a
-/// numbered comment for each move.
+/// True if `script` looks like the output of `flotilla-cli explore --shortest`. That output has a
+/// title, then a line that lists the options (including splitTerms), and a numbered comment for
+/// each move.
 bool isOutputOfShortest(const Script &script, const QByteArray &text)
 {
     const std::vector<Statement> &lines = script.statements;

@@ -25,8 +25,8 @@ constexpr qsizetype kLongestTableLine = 10'000;
 bool isTooLong(const QString &text)
 {
     const QList<QStringView> lines = QStringView(text).split(u'\n');
-    // A scenario with presets is exempt from the line count, since only its `cluster` and `preset`
-    // lines are read.
+    // A text that seems to be a scenario with presets is exempt from the line count, since only the
+    // `cluster` and `preset` lines of such a scenario are read.
     const bool isScenario = text.contains(u"preset ");
     return text.size() > kMostTableTextLength || (lines.size() > kMostTableLines && !isScenario)
            || std::ranges::any_of(lines,
@@ -78,7 +78,7 @@ bool termsDecreaseInMostLogs(const Situation &logs)
     return 2 * falling.size() > logs.rows.size();
 }
 
-/// Parses the table of logs in a text, and reports which parts of the text it skipped.
+/// Parses the table of logs in a text, and reports skipped text that may matter.
 class SituationReader {
     Q_DECLARE_TR_FUNCTIONS(SituationReader)
 
@@ -164,10 +164,10 @@ private:
             reading.doubts << tr("The numbers fall in most logs, so they may not all be terms.");
     }
 
-    /// Adds one message to `reading` if lines were skipped, and one if remarks were ignored. A
-    /// message normally goes to ParsedSituation::doubts. The first is just a note if the skipped
-    /// lines are titles above the table. The second is just a note if no remark has a digit or a
-    /// state such as "leader".
+    /// Adds one message to `reading` if m_table lists skipped lines, and one if remarks were
+    /// ignored. A message normally goes to ParsedSituation::doubts. The first is just a note if the
+    /// skipped lines are titles above the table. The second is just a note if no remark has a digit
+    /// or a state such as "leader".
     void reportUnreadLines(ParsedSituation &reading) const
     {
         static const auto word = caselessPattern(QStringLiteral(R"(\p{L}+|\d)"));
@@ -271,7 +271,8 @@ bool isSurelyLogTable(const QString &text)
         return false;
     const FoundTable table = findTable(text);
     const auto isLog = [&](const TableLine &row) {
-        // A first word that repeats is a command's verb, since each server has just one row.
+        // A first word that repeats and has no colon is taken for a command's verb, since each
+        // server has just one row.
         const bool isVerb = !row.name.isEmpty() && !row.hasColon
                             && std::ranges::count(table.rows, row.name, &TableLine::name) > 1;
         return row.firstStrayWord() == nullptr && !isVerb

@@ -56,8 +56,9 @@ void joinCommandWords(QString &text)
                      match.captured(1).replace(u' ', u'_'));
 }
 
-/// Blanks out the dashes that begin lines such as "- 1 1 2", if they seem to be list bullets. If
-/// any line begins with a digit, the dashes stay, because they may then mark missing entries.
+/// Blanks out the dashes that begin lines such as "- 1 1 2", if they seem to be list bullets. Does
+/// nothing if any line begins with a digit, because a dash may then mark a missing entry. Even
+/// then, TableFinder::splitLines() removes a dash that precedes two plain numbers.
 void eraseDashBullets(Span &text)
 {
     static const auto dash = caselessPattern(uR"((?m)^\h*+-(?=\h++\d))"_s);
@@ -82,7 +83,8 @@ QStringList clusterNames(const QString &line)
     return names;
 }
 
-/// Returns one row per server if `text` is a scenario with `preset` lines, otherwise an empty list.
+/// Returns the rows that the `cluster` and `preset` lines of the scenario `text` describe, or an
+/// empty list if `text` has no presets.
 QList<TableLine> presetRows(const Span &text)
 {
     static const auto preset = caselessPattern(uR"((?m)^\W*?preset\h+((\S+).*))"_s);
@@ -146,8 +148,9 @@ bool listsNonLogNumbers(const TableLine &line)
 }
 
 /// True if `line` has a well-formed log, and a label that could be a server's name or something
-/// else. The label either has a word such as "data" or "value", or is hyphenated, as in
-/// "data-a: 1 1". Labels that clearly name no server, such as "nextIndex", do not count.
+/// else. The label either has a word such as "data" or "value", or is one hyphenated word before a
+/// colon, as in "data-a: 1 1". Labels that clearly name no server, such as "nextIndex", do not
+/// count.
 bool isLogWithSuspectName(const TableLine &line)
 {
     static const auto noServer =
@@ -200,7 +203,8 @@ RowConfidence rowConfidenceOf(const TableLine &line)
     return isUsual || (line.hasColon && !isBare) ? RowConfidence::Strong : RowConfidence::Weak;
 }
 
-/// True if `line`, which is not a row, contains something that looks like a log.
+/// True if `line`, which is not a row, contains something that looks like a log, and has no label
+/// such as "nextIndex" that explains the numbers.
 bool mayBeLog(const TableLine &line)
 {
     static const auto listed = caselessPattern(
@@ -619,7 +623,7 @@ private:
     /// The possible rows, after applying headings and joining continuation lines.
     QList<Line> m_candidates;
     std::optional<Heading> m_heading;
-    qsizetype m_openBrackets = 0; ///< The number of unclosed brackets in the last candidate.
+    qsizetype m_openBrackets = 0; ///< Counts the unclosed [ and { of the row being read.
     FoundTable m_table;
 };
 

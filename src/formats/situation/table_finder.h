@@ -6,7 +6,7 @@
 
 namespace flotilla::situation {
 
-/// The rows of the table that findTable() found in a text, and the lines that it did not use.
+/// The rows of the table that findTable() found in a text, and unused lines that may matter.
 struct FoundTable {
     QList<TableLine> rows;
     /// The cells of the table's headings. A heading with one column per server is not included.
@@ -26,7 +26,8 @@ struct FoundTable {
 };
 
 /// Finds the table of logs in `text`, which may also contain prose, comment signs, horizontal rules
-/// and headings.
+/// and headings. If `text` is a scenario with `preset` lines, the rows come from those lines and
+/// its `cluster` line, and the other fields of the result stay empty.
 [[nodiscard]] FoundTable findTable(const QString &text);
 
 } // namespace flotilla::situation
