@@ -175,8 +175,8 @@ void addValues(TableLine &row, RowValueKind value, const Span &cell)
 
 /// Returns the columns for `cells`, the cells of a space-aligned row, in order. Cells are matched
 /// by their order and not by their position, because the text may have been aligned in a
-/// proportional font. The name, each value column and each unrecognized column take one cell, and
-/// the remaining cells are log entries.
+/// proportional font. The name, each value column and each unrecognized column take one cell. So
+/// does a state such as "leader" directly after the name. The remaining cells are log entries.
 QList<Heading::Column> columnsOfAlignedRow(const QList<Span> &cells, const Heading &heading)
 {
     QList<Heading::Column> before{{{}, ColumnKind::Name}};

@@ -30,7 +30,7 @@ struct Heading {
     [[nodiscard]] bool hasServerColumns() const { return count(Kind::Server) > 0; }
 };
 
-/// Parses `line` as a heading. Returns std::nullopt if it cannot be a heading.
+/// Parses `line` as a heading. Returns std::nullopt if it is not recognized as one.
 [[nodiscard]] std::optional<Heading> headingOf(Span line);
 /// Parses a server's row according to the columns of `heading`. If the row lacks the heading's
 /// separator, it may be parsed like a row without a heading.

@@ -29,7 +29,7 @@ const QRegularExpression &valuePattern()
     return value;
 }
 
-/// Splits a line into the parts of a TableLine. Each take function extracts one kind of part from
+/// Splits a line into the parts of a TableLine. Each step of split() extracts one kind of part from
 /// m_rest. All but takeItems(), which runs last, blank their part out to hide it from later steps.
 class LineSplitter {
 public:

@@ -8,7 +8,8 @@
 
 namespace flotilla::situation {
 
-/// A piece of the input text, with its offset `at` in the whole text.
+/// A piece of the input text, with its offset `at` in the whole text. Its characters may have been
+/// normalized or blanked out.
 struct Span {
     qsizetype at = 0;
     QString text = {};
@@ -31,7 +32,7 @@ enum class RowValueKind { None, Term, VotedFor, CommitIndex, State };
 /// usually decided later, for the table as a whole.
 struct LogToken {
     enum class Kind {
-        Term,    ///< A single number, such as 3.
+        Term,    ///< A single number such as 3, or "?" for an unknown term.
         Pair,    ///< Two numbers, such as 3/1.
         Command, ///< A number and a command, such as 3:x.
         Record,  ///< Named fields, such as {Index: 1, Term: 3}. The term is stored first.
@@ -42,7 +43,8 @@ struct LogToken {
 
     Kind kind = Kind::Word;
     QList<Span> fields;
-    /// The offset of the enclosing opening bracket; -1 if the item is not in brackets.
+    /// The offset of the opening bracket that groups this item with its neighbours, or -1 if there
+    /// is none. In {1 [2 3]}, that is the brace for all three numbers. A Record has -1.
     qsizetype openingBracketOffset = -1;
     QChar bracket = {};
 
@@ -71,7 +73,7 @@ struct TableLine {
     /// Returns the first item of Kind::Word that does not share a pair of brackets with an entry,
     /// or nullptr. Such a word cannot be part of an entry.
     [[nodiscard]] const LogToken *firstStrayWord() const;
-    /// True if the line begins with a server's name, or with a state such as "leader".
+    /// True if the line has a `name`, or begins with a state such as "leader".
     [[nodiscard]] bool hasNameOrRole() const;
 };
 
@@ -92,7 +94,7 @@ struct TableLine {
 [[nodiscard]] QString unescaped(QString text);
 
 /// Returns the remark at the end of `line`, including its marker: "<- stale", "// slow". The span
-/// is empty if the line has no remark.
+/// is empty if no such marker is found. A remark in parentheses does not count.
 [[nodiscard]] Span trailingRemarkOf(const Span &line);
 /// Returns the remark at the end of `line` if it says that the line's numbers are indexes, such as
 /// "<- index" or "(indexes)". Otherwise returns an empty span.

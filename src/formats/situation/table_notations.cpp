@@ -21,7 +21,8 @@ struct RowsVariant {
     int cost = 0;        ///< A lower cost means a likelier variant.
 };
 
-/// Finds the likeliest notation of a table, by trying each RowsVariant with each EntryFieldOrder.
+/// Finds the likeliest notation of a table, by trying combinations of a RowsVariant and an
+/// EntryFieldOrder.
 class Notations {
     Q_DECLARE_TR_FUNCTIONS(Notations)
 
@@ -55,7 +56,8 @@ private:
         TableParseAttempt attempt;
         QString description;
         int cost = 0;
-        /// True if the terms in some log decrease, or exceed that server's current term.
+        /// True if the terms in some log decrease, or exceed that server's current term. A hole or
+        /// an unknown term counts as term 0 here.
         bool hasImpossibleTerms = false;
     };
 
@@ -149,7 +151,7 @@ private:
     }
 
     /// Tries up to three ways to form log entries from `variant`: one entry per item, one per pair
-    /// of brackets, and one per digit. Digits are not tried if the table has a heading.
+    /// of brackets, and one per digit. Digits are not tried if `hasHeading` is set.
     void tryEntryGroupings(const RowsVariant &variant, bool hasHeading)
     {
         static const auto nested = caselessPattern(uR"([\[{]\s*[\[({].*[\])}]\s*[\]}])"_s);

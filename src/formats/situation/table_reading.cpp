@@ -144,7 +144,7 @@ private:
     }
 
     /// Parses `item` into `cell`, and returns an error if that fails. Overwrites `index` if the
-    /// notation or the item has an index.
+    /// item gives an index: in a named field for a Record, otherwise according to m_order.
     std::optional<TableError> readEntry(const LogToken &item, Cell &cell, uint &index)
     {
         if (item.kind == Kind::Term && m_order.index && item.fields.front().text == u"0") {
@@ -257,7 +257,8 @@ private:
 
     const QList<TableLine> &m_rows;
     EntryFieldOrder m_order;
-    /// The index at which all logs begin; empty until an entry has been read.
+    /// The index at which the logs begin in the text, counting a placeholder of term 0. Empty until
+    /// an entry has been read.
     std::optional<uint> m_firstIndex;
     bool m_hasPlaceholder = false;
     TableParseAttempt m_result;

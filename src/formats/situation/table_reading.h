@@ -8,7 +8,8 @@
 namespace flotilla::situation {
 
 /// Says which field of an entry such as 2/3 or {2 40} is the term, and which is the index, if any.
-/// The remaining fields form the command.
+/// The remaining fields form the command. An entry with named fields (LogToken::Kind::Record)
+/// ignores this order.
 struct EntryFieldOrder {
     qsizetype term = 0;
     std::optional<qsizetype> index = {};

@@ -21,7 +21,7 @@ void TimelineSink::chronicleLastEvent()
 }
 
 /// Returns the cause of the new moment that `event` begins, or std::nullopt if the event belongs to
-/// the current moment.
+/// the current moment. take() bypasses this function if a client retries at the time of an action.
 std::optional<TimelineSink::MomentCause> TimelineSink::causeOfNewMoment(const Event &event) const
 {
     const bool isInMomentTime = m_momentCause && event.at == m_momentTime;
@@ -40,8 +40,8 @@ std::optional<TimelineSink::MomentCause> TimelineSink::causeOfNewMoment(const Ev
             [&](const what::Receive &) {
                 return unless(inAct && m_lastEventWasInject, MomentCause::Message);
             },
-            // A server that wins a pre-vote or receives TimeoutNow starts its election in the same
-            // moment.
+            // If a pre-vote or TimeoutNow message makes its receiver start an election at once, the
+            // election belongs to the moment of that message.
             [&](const what::Timeout &) {
                 return unless(inAct || (same && m_mayStartElection), MomentCause::Timer);
             },
@@ -211,8 +211,8 @@ RunFacts TimelineSink::facts()
     return facts;
 }
 
-/// Records the current moment in the timeline, and resets the per-moment members. m_traceFold must
-/// hold the state at the end of that moment.
+/// Records the current moment in the timeline and ends it, if a moment is being collected.
+/// m_traceFold must hold the state at the end of that moment.
 void TimelineSink::finishMoment()
 {
     if (!m_momentCause)

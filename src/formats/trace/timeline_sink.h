@@ -19,8 +19,8 @@ class Chronicler;
 /// moment, and that moment must be recorded with the state from before the event.
 class TimelineSink final : public TraceSink {
 public:
-    /// Returns the known or estimated arrival time of the message `id`, or std::nullopt if the
-    /// message is held until somebody delivers it.
+    /// Returns the known or estimated time at which the message `id` arrives or is dropped. Returns
+    /// std::nullopt for a held message whose delivery time is unknown.
     using ArrivalTimeLookup = std::function<std::optional<Instant>(std::uint32_t id, Instant sent)>;
 
     /// Creates a sink whose first moment is at `startTime`. It forwards every event to `nextSink`.
@@ -89,7 +89,8 @@ private:
     /// The last event was the receipt of a pre-vote or TimeoutNow message, which may start an
     /// election at once.
     bool m_mayStartElection = false;
-    /// True if the last event injected a message. The receipt of that message is the next event.
+    /// True if the last event injected a message. A receipt that follows directly belongs to the
+    /// same moment.
     bool m_lastEventWasInject = false;
     std::vector<SentMessage> m_messagesSentInMoment;
     std::vector<std::pair<NodeId, NoteBody>> m_momentNotes;

@@ -10,7 +10,8 @@ namespace flotilla {
 namespace {
 
 /// Returns the first index at which the log `now` differs from `before`, or std::nullopt if the two
-/// logs are equal. After a mere compaction, the result is the index after the last entry.
+/// logs are equal. A mere compaction leaves them equal. The index may be inexact if they differ in
+/// entries that either log has discarded.
 std::optional<Index> firstChangedLogIndex(const Log &before, const Log &now)
 {
     const auto agreeAt = [&](std::uint32_t at) { return before.hashAt({at}) == now.hashAt({at}); };
@@ -118,7 +119,7 @@ void TraceChecker::look()
     const bool goesDown = !server.up && !std::holds_alternative<what::Create>(m_lastEvent.body);
     if (goesDown || std::holds_alternative<what::Restart>(m_lastEvent.body)) {
         m_lastVoteByServer[id.value] = {};
-        // After a crash, the server applies entries again, so reset the expected position.
+        // After a crash, the server may apply entries again, so reset the expected position.
         m_lastApplied[id.value] = server.status.lastApplied;
     } else {
         checkVote(server);
@@ -136,7 +137,7 @@ void TraceChecker::look()
     std::optional<Index> from =
         goesDown ? std::nullopt : firstChangedLogIndex(m_logBeforeEvent, server.log);
     if (m_followsRebuild && std::holds_alternative<what::Restart>(m_lastEvent.body))
-        // A rebuilt server's whole log is a copy of the leader's, so check all of it.
+        // A rebuild can replace the server's whole log, so check all of it.
         from = server.log.firstIndex();
     reportViolation(m_safetyMonitor->observe(m_traceFold.servers(), id, from));
     if (server.log.snapshot() && (compacts || (installs && m_followsInject)))
@@ -146,7 +147,8 @@ void TraceChecker::look()
 }
 
 /// Checks that `server` does not change or clear its votedFor within a term (§5.2). This check uses
-/// the status that the server reports. SafetyMonitor separately checks the vote messages.
+/// the status that the server reports, and starts afresh after a crash. SafetyMonitor separately
+/// checks the vote messages.
 void TraceChecker::checkVote(const ServerView &server)
 {
     Vote &before = m_lastVoteByServer[server.id.value];
@@ -160,8 +162,9 @@ void TraceChecker::checkVote(const ServerView &server)
     before = {now.currentTerm, now.votedFor};
 }
 
-/// Checks that the last event did not shorten the server's log without a reason. An entry may be
-/// deleted only if it conflicts with an entry from the leader (§5.3).
+/// Reports a violation if the TraceFold found that the last event shortened the server's log
+/// without a reason. A conflict with the leader's entries is a valid reason (§5.3). The fold lets
+/// an unexplained loss pass only after TraceFold::acceptAll().
 void TraceChecker::checkNoEntriesLost(const ServerView &server)
 {
     if (m_traceFold.isLoss())
@@ -172,7 +175,7 @@ void TraceChecker::checkNoEntriesLost(const ServerView &server)
 }
 
 /// Checks that an applied entry is in the server's log, is the next one in order, and equals the
-/// entry that other servers applied at that index (§5.3, §5.4.3).
+/// entry that was first applied at that index (§5.3, §5.4.3).
 void TraceChecker::checkApplied(const ServerView &server, const what::Apply &apply)
 {
     Index &last = m_lastApplied[server.id.value];

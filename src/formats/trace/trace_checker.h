@@ -26,13 +26,14 @@ public:
 
     void begin(const TraceHeader &header) override;
     void take(const Event &event, const Names &names) override;
-    /// Checks the state after the event that was last passed to take(). Call this once that event
-    /// has been applied to the TraceFold.
+    /// Checks the state after the event that was last passed to take(), if that event is a
+    /// server's. Call this once that event has been applied to the TraceFold.
     void look();
     /// Returns the number of client commands that have returned, whatever their outcome. It stays 0
     /// with Clients::Some.
     [[nodiscard]] std::uint64_t operations() const { return m_answeredCommandCount; }
-    /// Returns the checks that had to be skipped so far, with their causes.
+    /// Returns the checks that had to be skipped so far, with their causes. Skipping
+    /// linearizability because of Clients::Some is not listed.
     [[nodiscard]] std::vector<Unchecked> unchecked() const;
 
 private:
@@ -62,14 +63,15 @@ private:
     /// violation at the same time, it is not reported again.
     std::optional<Instant> m_lastSnapshotMismatchAt;
     Event m_lastEvent;
-    Log m_logBeforeEvent;          ///< The log of m_lastEvent's server before that event.
+    Log m_logBeforeEvent;          ///< The log of m_lastEvent's server, if any, before that event.
     bool m_followsRebuild = false; ///< The last action was `rebuild`.
     bool m_followsInject = false;  ///< m_lastEvent directly follows an `inject` event.
     std::uint64_t m_answeredCommandCount = 0;
     std::array<Vote, kMaxServers> m_lastVoteByServer{};
-    /// The index of the last entry that each server has applied.
+    /// The index of the last entry that each server has applied. After a crash, a restart or an
+    /// installed snapshot, it is taken from the server's status.
     std::array<Index, kMaxServers> m_lastApplied{};
-    /// For each index, the first entry that any server applied there.
+    /// For each index, the entry of the trace's first Apply event at that index.
     std::map<Index, AppliedEntry> m_firstAppliedEntries;
 };
 
