@@ -19,7 +19,8 @@ namespace flotilla {
                                                         std::uint64_t last);
 
 /// True if the ungrouped `step` appends, stores, commits, deletes or loses the entry at index `at`.
-/// Learning of a commit, or committing the entry again, does not count.
+/// A loss counts only if the log now ends before `at`. Learning of a commit, committing the entry
+/// again, and installing a snapshot do not count.
 [[nodiscard]] bool concernsEntry(const StoryStep &step, Index at);
 
 /// True if, in `step`, a server votes for a candidate whose log is less up to date than its own.

@@ -67,7 +67,8 @@ ViolationFocus focusFromArguments(const Violation &violation, const Names &names
     return {};
 }
 
-/// Returns the first index before `last` at which `log` and `other` differ, or else `last`.
+/// Returns the first index before `last` that both `log` and `other` still hold, and at which their
+/// hashes differ. Returns `last` if there is no such index.
 Index firstMismatchUpTo(const Log &log, const Log &other, Index last)
 {
     for (Index at = std::max(log.firstIndex(), other.firstIndex()); at < last; at = at.next())
@@ -82,7 +83,8 @@ ViolationFocus violationFocusOf(const Violation &violation, const Names &names,
                                 const ClusterView &view)
 {
     ViolationFocus focus = focusFromArguments(violation, names);
-    // For a violation such as "the entries up to 7 differ", focus on the first entry that differs.
+    // For a violation such as "the entries up to 7 differ", move the focus back to the first entry
+    // at which the server's log differs from another log in `view`, if that is earlier.
     const ServerView *server = view.server(focus.server);
     const bool isOfPrefix = violation.kind == ViolationKind::OtherEntriesCommitted
                             || violation.kind == ViolationKind::LogsDiffer

@@ -7,7 +7,8 @@
 
 namespace flotilla {
 
-/// The server, term and log indexes that a violation concerns, taken from its arguments.
+/// The server, term and log indexes that a violation concerns. A field keeps its default value if
+/// the kind of violation has no such focus.
 struct ViolationFocus {
     NodeId server = {};
     /// The term to focus on, such as that of a vote or a leader; 0 for many kinds of violation.

@@ -10,8 +10,9 @@ namespace flotilla {
 /// Returns the English sentence that describes `violation` in traces and on the command line. Its
 /// wording is part of those formats.
 [[nodiscard]] std::string violationSentence(const Violation &violation);
-/// Returns the sentence that describes `violation` in the window. It is in the user's language if
-/// the kind of violation has a translated wording; otherwise it is violationSentence().
+/// Returns the sentence that describes `violation` in the window and in captions. It is in the
+/// user's language if there is a translated wording for this violation; otherwise it is
+/// violationSentence().
 [[nodiscard]] std::string violationWords(const Violation &violation);
 /// Returns the translated name that the window shows for one of kSafetyProperties. Returns "" for
 /// any other property.
@@ -31,10 +32,10 @@ namespace flotilla {
 /// Writes `gaps` as the JSON field "unchecked": a list of objects with "property" and "text".
 void writeUnchecked(JsonWriter &json, const std::vector<Unchecked> &gaps);
 
-/// Reconstructs a violation from a trace line, which stores only the property and the English
-/// sentence. The kind and the arguments are parsed from the sentence, so that the window can
-/// translate it. This is done only for kinds that have a translated template. Otherwise the kind is
-/// ViolationKind::Other, and the sentence is the only argument.
+/// Reconstructs a violation from the property and the English sentence in a trace line. The kind
+/// and the arguments are parsed from the sentence, so that the window can translate it. Only kinds
+/// that have a translated template are tried. If none matches, the kind is ViolationKind::Other,
+/// and the sentence is the only argument.
 [[nodiscard]] Violation violationInTrace(const std::string &property, const std::string &sentence);
 
 } // namespace flotilla

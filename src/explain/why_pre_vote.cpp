@@ -7,9 +7,9 @@
 namespace flotilla {
 
 /// Explains that a server ignored a RequestVote because of the following rule. Returns false and
-/// adds nothing if the rule did not apply. "If a server receives a RequestVote RPC within the
-/// minimum election timeout of hearing from a current leader, it does not update its term or grant
-/// its vote" (§6).
+/// adds nothing unless the run's story records that the rule applied. "If a server receives a
+/// RequestVote RPC within the minimum election timeout of hearing from a current leader, it does
+/// not update its term or grant its vote" (§6).
 bool WhyTeller::ignored(At at, const Passage &passage, std::size_t leadsTo)
 {
     const Message &message = *passage.message;
@@ -93,8 +93,9 @@ void WhyTeller::preVoted(At at, const Passage &passage, std::size_t leadsTo)
         asked(*sent, message.from, step);
 }
 
-/// Explains why `server` started a pre-vote. A server asks before it starts an election, so that a
-/// server that cannot win does not disrupt the others.
+/// Explains why `server` started a pre-vote, if it is a pre-candidate at `at` and the explanation
+/// is not full(). With pre-vote, a server asks before it starts an election, so that a server that
+/// cannot win does not disrupt the others.
 void WhyTeller::asked(At at, NodeId server, std::size_t leadsTo)
 {
     const auto asks = [&](const ClusterView &view) {

@@ -45,7 +45,7 @@ bool Words::sayOfEtcd(const Event &event, Line &said)
                             .arg(name(message.from), reply->value));
         const auto *vote = std::get_if<RequestVoteReply>(&message.body);
         if (vote != nullptr && vote->voteGranted && !m_now->votesGranted.contains(message.from))
-            return true; // A vote that was not counted, such as a late one, gets no line.
+            return true; // A granted but uncounted vote, such as a late one, gets no line.
         const auto *append = std::get_if<AppendEntries>(&message.body);
         const bool fits =
             receive.verdict == Verdict::Appended || receive.verdict == Verdict::Replaced;

@@ -100,8 +100,8 @@ News scriptedActionNews(const ActionLine &line)
     return settingNews(line);
 }
 
-/// Returns the caption's detail for the few actions whose effect no other fact describes, such as a
-/// forged message. Returns "" for other actions.
+/// Returns the caption's detail for a forged message, a loss rate of 100 % on all links, or a
+/// `compact` action. Returns "" for other actions.
 std::string actionEffectWords(const fact::GenericAction &acted, const ActionLine &line)
 {
     if (acted.kind == fact::GenericAction::Kind::Forgery)

@@ -11,7 +11,7 @@ namespace {
 std::string lostStateNoun(const fact::LostState &lostState)
 {
     // Name the lost range of entries. If the log has not become shorter, name only its former last
-    // entry. That happens when the saved log has older entries in place of the lost ones.
+    // entry. That happens when the saved log has other entries in place of the lost ones.
     if (lostState.lostUpToIndex != Index{})
         return diskEntriesWords(std::min(lostState.lastIndex.next(), lostState.lostUpToIndex),
                                 lostState.lostUpToIndex);
@@ -20,8 +20,8 @@ std::string lostStateNoun(const fact::LostState &lostState)
         .arg(numeral(lostState.lostTerm));
 }
 
-/// Returns the single server that a new partition separates from all others. Returns an empty set
-/// for any other partition, or if that server alone is a majority.
+/// Returns the single server that a new partition separates from a group of two or more servers.
+/// Returns an empty set unless these are the only two sides, or if that server alone is a majority.
 NodeSet isolatedServerOf(const fact::NetworkChange &network)
 {
     if (network.sides.size() != 2 || network.cutLinkCount == 0)
@@ -33,8 +33,8 @@ NodeSet isolatedServerOf(const fact::NetworkChange &network)
 
 } // namespace
 
-/// Returns a sentence on the state that the servers of this step have lost, or "" if they have lost
-/// nothing.
+/// Returns a sentence on the state that the servers of this step have lost, or "" if the step has
+/// no captioned fact::LostState.
 std::string CaptionWriter::lostStateWords() const
 {
     using Cause = fact::LostState::Cause;
@@ -269,8 +269,8 @@ std::string CaptionWriter::titleOf(const fact::FailedRetries &failedRetries) con
         return phrase("News", "No candidate can win.");
     if (failedRetries.cause != Cause::CutOff && failedRetries.cause != Cause::LeaderExists)
         return phrase("News", "No candidate has won yet.");
-    // Name all servers on the candidate's side of the partition, because the step also counts the
-    // tries of those that start an election later.
+    // Refer to the candidate's whole side of the partition, because the step also counts the tries
+    // of those that start an election later.
     if (failedRetries.cause == Cause::CutOff
         && failedRetries.candidates != failedRetries.reachableServers
         && !failedRetries.reachesElectableServer)

@@ -101,8 +101,8 @@ News CaptionWriter::captionFor(const fact::Stored &stored) const
             reasonOf(stored)};
 }
 
-/// Returns a sentence on the voters after a membership change. If there are more than
-/// kMostNamedServers, it gives their number. It then names only the added voters, or else the
+/// Returns a sentence on the voters after a membership change. If they have changed and are more
+/// than kMostNamedServers, it gives their number. It then names only the added voters, or else the
 /// removed ones, provided that the former voters are known.
 std::string CaptionWriter::votersWords(const fact::Committed &commit) const
 {
@@ -118,9 +118,10 @@ std::string CaptionWriter::votersWords(const fact::Committed &commit) const
              listWords(commit.formerVoters - commit.resultingVoters, m_names));
 }
 
-/// Returns the caption's detail for a commit that includes a configuration: who the voters are now,
-/// or that the leader steps down. If the title names another entry of the commit, the detail begins
-/// by saying that the configuration is committed too.
+/// Returns the caption's detail for a commit that completes a membership change: who the voters are
+/// now, or that the leader steps down. If the title names another entry of the commit, the detail
+/// begins by saying that the configuration is committed too. It ends there if the voters stay the
+/// same.
 std::string CaptionWriter::configChangeWords(const fact::Committed &commit) const
 {
     using Type = fact::EntrySummary::Type;

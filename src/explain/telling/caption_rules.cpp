@@ -63,9 +63,9 @@ Phrase breachClause(const fact::RuleBreach &breach)
 
 } // namespace
 
-/// Returns the sentence "A rule is off: …". The sentence names the server that breaks the rule only
-/// if the title leaves that unclear. For breaches that apply to all servers of the step, such as
-/// timeouts that are not random, it never names that server.
+/// Returns the sentence "A rule is off: …". The sentence names the server that breaks the rule if
+/// the title may leave that unclear. It omits the name for breaches that tend to affect several
+/// servers alike, such as timeouts that are not random.
 std::string CaptionWriter::ruleBreachWords(const fact::RuleBreach &breach) const
 {
     NodeId last;

@@ -12,18 +12,18 @@ namespace flotilla {
 /// Returns how a caption names `entry`: by its command, or as "the no-op", "the joint
 /// configuration", "entry 7" and so on.
 [[nodiscard]] std::string nounOf(const fact::EntrySummary &entry);
-/// Returns how a caption names `entry`. For an entry that adds learners, the text includes their
-/// names.
+/// Returns how a caption names `entry`. For an entry that adds learners and keeps the voters, the
+/// text includes the learners' names.
 [[nodiscard]] std::string nounOf(const fact::EntrySummary &entry, const Names &names);
 /// Returns how a caption names the deleted entries: a single command by its text, and others as in
 /// "entries 2 to 4".
 [[nodiscard]] std::string nounOf(const fact::DeletedEntries &deleted);
-/// Returns how many voters of `quorum` are in `some`, such as "3 of 5". During joint consensus,
-/// there is one count for each set of voters.
+/// Returns how many voters of `quorum` are in `some`, such as "3 of 5". If `quorum` has old and new
+/// voters, there is one count for each set.
 [[nodiscard]] std::string countWords(const fact::Quorum &quorum, NodeSet some);
 
-/// Returns a sentence about the conflict hint in the reply of `follower`. Returns "" if the leader
-/// has used no hint, or if the hint does not explain its new nextIndex.
+/// Returns a sentence about the conflict hint in the reply of `follower`. Returns "" if `lowered`
+/// records no hint, or if matchIndex rather than the hint may have decided the new nextIndex.
 [[nodiscard]] std::string conflictHintWords(const fact::LoweredNextIndex &lowered,
                                             const std::string &follower);
 
@@ -51,10 +51,11 @@ private:
     [[nodiscard]] std::string actorNames() const { return names(m_actors); }
     [[nodiscard]] std::string followerNames() const;
     [[nodiscard]] bool hasNonVoters(const fact::Quorum &quorum) const;
-    /// Returns countWords(), followed by "voters" if the run has a server that is not a voter.
+    /// Returns countWords(), followed by "voters" if the run had more servers at the start of the
+    /// step than `quorum` has voters.
     [[nodiscard]] std::string serverCountWords(const fact::Quorum &quorum, NodeSet some) const;
-    /// Returns a sentence about the candidates that give up in this step, or "" if no candidate
-    /// does.
+    /// Returns a sentence about the candidates that give up as a side effect of this step
+    /// (fact::Conceded), or "" if there are none.
     [[nodiscard]] std::string concessionWords() const;
     [[nodiscard]] const std::string &actorName() const { return name(m_titleFacts.back()->who); }
     [[nodiscard]] bool hasOneActor() const { return m_actors.size() <= 1; }
@@ -72,7 +73,7 @@ private:
     /// Returns `words` if statesGeneralRule() is true, and otherwise "".
     [[nodiscard]] std::string onlyIfStatingGeneralRule(std::string words) const;
 
-    /// Returns an empty caption. This overload catches supporting facts, which have no title.
+    /// Returns an empty caption. This overload catches the kinds of fact that never supply a title.
     [[nodiscard]] static News captionFor(const auto &) { return {}; }
 
     // caption_elections.cpp
@@ -87,7 +88,7 @@ private:
     [[nodiscard]] std::string reasonOf(const fact::Yielded &yielded) const;
     [[nodiscard]] News withActionAfterStepDown(News steppingDown) const;
     /// True if the caption should say that an action has forced the timeout of a built-in server.
-    /// Lessons force timeouts only to set up their scene, so their captions omit this.
+    /// Telling::isLesson turns this off, because lessons force timeouts to set up their scene.
     [[nodiscard]] bool mentionsForcedTimeout(const fact::StartedElection &candidacy) const
     {
         return candidacy.cause == fact::StartedElection::Cause::Action && m_hasBuiltInServers
@@ -122,7 +123,8 @@ private:
     [[nodiscard]] static std::string reasonOf(const fact::FailedConsistencyCheck &refused);
     [[nodiscard]] std::string configChangeWords(const fact::Committed &commit) const;
     [[nodiscard]] std::string votersWords(const fact::Committed &commit) const;
-    /// Returns the servers in this step whose new entries are not saved yet.
+    /// Returns the servers in this step whose facts say that a slow disk is still saving their new
+    /// entries.
     [[nodiscard]] NodeSet serversStillSaving() const;
     [[nodiscard]] std::string storedEntriesTitle(const std::string &what) const;
 
@@ -166,7 +168,7 @@ private:
     const Timeline &m_timeline;
     const Names &m_names;
     std::size_t m_serverCount; ///< The number of servers when the step began.
-    /// True for Flotilla's own servers, for which the run shows the reason of each change.
+    /// True if the run has the default ServerTraits, as Flotilla's own servers do.
     bool m_hasBuiltInServers;
     Telling m_captionOptions;
     /// The step's captioned facts of the same kind as its title fact, in order.

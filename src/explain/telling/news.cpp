@@ -129,7 +129,7 @@ News newsOfUndo(const std::string &action, std::size_t furtherCommands)
 double readingSeconds(const std::string &title, const std::string &detail,
                       const std::vector<std::string> &knownTexts)
 {
-    constexpr std::size_t kRecognisedCharacters = 21; // This includes the opening quote.
+    constexpr std::size_t kRecognisedCharacters = 21; // This includes an opening quote, if any.
     std::string text = title + detail;
     for (const std::string &message : knownTexts) {
         const std::string beginning = beginningOf(message, kRecognisedCharacters);

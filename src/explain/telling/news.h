@@ -13,17 +13,18 @@ namespace flotilla {
 struct StoryStep;
 
 /// A caption: what happened in a step of a run and why, or a notice such as "Undone: …". Both texts
-/// are plain text in the user's language.
+/// are plain text, in the user's language as far as a translation exists.
 struct News {
     std::string title = {};  ///< Empty if the headline should describe the cluster state instead.
     std::string detail = {}; ///< The second line, usually the reason; may be empty.
-    std::size_t steps = 0;   ///< The number of story steps whose captions have been shown so far.
+    std::size_t steps = 0;   ///< The number of story steps that have been shown or skipped.
     /// True if this is the caption of step number `steps` - 1, and not a notice.
     bool isStep = false;
-    /// True if this step shares its moment with a violation, and further steps of that moment
-    /// follow. The headline must then not show the violation yet.
+    /// True if this caption may replace the headline of a violation. newsOf() sets it if the step
+    /// ends at the moment of a violation, is no violation itself, and is not that moment's last
+    /// step.
     bool precedesViolation = false;
-    /// True if this caption replaces several steps that a lesson skips through.
+    /// True if this caption stands for the part of a run that a lesson skips through.
     bool isFastForward = false;
     bool isUndo = false;
 
@@ -38,9 +39,9 @@ struct Telling {
     /// True if the user counts as the author of the script. A caption then says "You drop …"
     /// instead of "The network drops …".
     bool isScriptYours = false;
-    /// True in a lesson, that is, a script with pages. Captions then omit that a timeout was
-    /// forced. The caption of an election also omits why the new leader cannot commit an older
-    /// term's entry, because the lesson explains that.
+    /// Selects the wording for a lesson, that is, a script with pages. Captions then omit that a
+    /// timeout was forced. The caption of an election also omits why the new leader cannot commit
+    /// an older term's entry, because the lesson explains that.
     bool isLesson = false;
 
     bool operator==(const Telling &) const = default;
@@ -53,12 +54,13 @@ struct Telling {
 [[nodiscard]] News newsAt(const Timeline &timeline, std::uint64_t moment, Instant now,
                           Telling captionOptions = {});
 /// Returns `news` for a view that is paused at `moment`: the caption leaves out the facts of its
-/// step that happen later.
+/// step that happen later. Its title is empty if the step has not begun by then. A notice is
+/// returned unchanged.
 [[nodiscard]] News newsSoFar(News news, const Timeline &timeline, std::uint64_t moment,
                              Telling captionOptions = {});
-/// Returns a caption for a message that is sent, delivered or lost at `moment` without being part
-/// of a step, such as a heartbeat. Sending counts only if a timer has caused it. Returns an empty
-/// caption for other moments.
+/// Returns a caption for a routine message, such as a heartbeat, that is sent, delivered or lost at
+/// `moment`. Sending counts only if a timer has caused it. The caption is empty if no such message
+/// is found in flight, if the moment has a captioned fact, or if it is the timeline's first moment.
 [[nodiscard]] News newsOfRoutine(const Timeline &timeline, std::uint64_t moment);
 /// Returns the first caption of a new cluster, which says what Raft is for.
 [[nodiscard]] News introductoryNews();
@@ -79,7 +81,7 @@ struct Telling {
 /// recognise a command without reading all of it.
 [[nodiscard]] double readingSeconds(const std::string &title, const std::string &detail,
                                     const std::vector<std::string> &knownTexts = {});
-/// Returns the commands and values in the facts of `step`, shortened as in its caption.
+/// Returns the commands and values in the facts of `step`, as shortened in fact::Excerpt::text.
 [[nodiscard]] std::vector<std::string> commandTextsOf(const StoryStep &step);
 
 /// Returns `headline` with its texts replaced by those of `news`, unless `news` has no title. The

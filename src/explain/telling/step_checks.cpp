@@ -19,8 +19,8 @@ Phrase appendAndConfirmWords(bool isSaving)
                     : phrase("News", "So it appends %1, and confirms.");
 }
 
-/// Returns the size of the smallest majority, such as "3 of 5". During joint consensus, there is
-/// one count for each set of voters.
+/// Returns how many voters `quorum` needs, such as "3 of 5". If it has old and new voters, there is
+/// one count for each set.
 std::string majoritySizeWords(const fact::Quorum &quorum)
 {
     std::vector<Tally> tallies = quorum.tallies({});

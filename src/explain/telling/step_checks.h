@@ -11,7 +11,8 @@ namespace flotilla {
 struct StoryStep;
 
 /// The answer to "Why?" for a step: the conditions that a server has checked, and their
-/// consequences. The texts are in the user's language.
+/// consequences. Where no conditions can be listed, it repeats the step's caption. The texts are
+/// ready for display.
 struct StepChecks {
     struct Line {
         enum class Kind { Satisfied, NotSatisfied, Consequence, Note };

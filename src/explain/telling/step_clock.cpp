@@ -12,8 +12,8 @@ namespace {
 
 constexpr std::size_t kViolationDetailCharacters = 140;
 
-/// A fast-forward moves through the run for this share of its caption's reading time. For the
-/// remaining time, the resulting state stays visible under the same caption.
+/// The share of its caption's remaining reading time in which a fast-forward aims to move through
+/// the run. The rest is left for looking at the resulting state.
 constexpr double kFastForwardMotionShare = 0.7;
 constexpr double kShortestFastForwardSeconds = 1;
 
@@ -29,8 +29,8 @@ double secondsOf(Duration length)
 }
 
 /// Returns the wall-clock seconds in which to play `distance` of run time. For example, a message
-/// delay of 10 ms takes 1.2 s, and a heartbeat interval of 50 ms takes 2.7 s. No wait takes more
-/// than 5 s.
+/// delay of 10 ms takes 1.2 s, and a heartbeat interval of 50 ms takes 2.7 s. The result is at most
+/// 5 s.
 double motionSeconds(Duration distance)
 {
     constexpr double kLongestFlight = 3.2;
@@ -41,7 +41,7 @@ double motionSeconds(Duration distance)
 
 /// Returns the wall-clock seconds in which to play the `distance` between two moments of a real
 /// program's recording. A nonzero distance takes 0.25 to 0.8 s. The limits are this close because
-/// the distances vary widely: a message takes 0.1 ms, while heartbeats are 100 ms apart.
+/// the distances vary widely: a message may take 0.1 ms, while heartbeats are 100 ms apart.
 double momentSeconds(Duration distance)
 {
     return distance == Duration{} ? 0 : std::clamp(secondsOf(distance) / kNormalSpeed, 0.25, 0.8);
@@ -104,9 +104,9 @@ void StepClock::forgetAim()
     m_isShownStepFinal = false;
 }
 
-/// Rebuilds the shown caption from `ahead`, a timeline that extends beyond the playback position.
-/// The caption may have been made before further servers joined its step. The update is done at
-/// most once after each forgetAim().
+/// Rebuilds the shown caption from `ahead`, a timeline that may extend beyond the playback
+/// position. The caption may have been made before further servers joined its step. The update is
+/// done at most once after each forgetAim().
 void StepClock::updateShownStep(const Timeline &ahead)
 {
     if (std::exchange(m_isShownStepFinal, true) || !m_shownHeadline.step

@@ -9,7 +9,8 @@
 namespace flotilla {
 
 /// The speed setting at which steps play at their normal pace. A speed is run time per wall-clock
-/// time. For settings below 1, doubling the speed plays each step twice as fast.
+/// time. For settings below 1, doubling the speed doubles the pace of the steps, up to the
+/// `maxSpeed` that StepClock::aim() is given.
 inline constexpr double kNormalSpeed = 1.0 / 50;
 /// The highest speed at which captions are shown when the run plays at a constant speed, not step
 /// by step. Above it, captions would change too quickly to read, so the headline describes the
@@ -42,22 +43,24 @@ public:
     /// aim() may then correct the caption.
     void forgetAim();
 
-    /// Returns `end` if it comes before the next fast-forward, or if Step is going through that
-    /// fast-forward's steps one by one. Otherwise Play first gets the start of the fast-forward,
-    /// where it waits until the current caption is read. After that, and for Step, the result is
-    /// the fast-forward's end.
+    /// Adjusts `end` to the first fast-forward that ends after `from`, if there is one. An `end`
+    /// that comes before the fast-forward is kept, but cut off at its start (see endBefore()).
+    /// `end` is also kept if Step is going through the fast-forward's steps one by one. Otherwise
+    /// Play first stops at the start of the fast-forward, or at `from` if that is later, until the
+    /// current caption is read. After that, and for Step, the result is the fast-forward's end, as
+    /// far as `ahead` has recorded it.
     [[nodiscard]] StepEnd
     endAdjustedForFastForwards(const Timeline &ahead, StoryPlace from, StepEnd end, Gait gait,
                                std::span<const FastForward> fastForwards) const;
-    /// Plans the movement from the time `from` to `end`. The timeline `ahead` must reach at least
-    /// to `end`. `maxSpeed` limits the run time per second, except in a fast-forward; 0 means no
-    /// limit.
+    /// Plans the movement from the time `from` to `end`. The timeline `ahead` must include the
+    /// moment of `end`. `maxSpeed` limits the run time per second, except in a fast-forward; 0
+    /// means no limit.
     void aim(const Timeline &ahead, Instant from, const StepEnd &end, Gait gait,
              double maxSpeed = 0);
     /// Plans the movement to the next StepEnd in a recorded run, with the time `until` as a limit.
-    /// Step may pass the limit to finish a step that has begun. In Play, a movement to `until`
-    /// lasts until the caption has been read. If `pacing` has a page, that page is the limit
-    /// instead.
+    /// A fast-forward may pass the limit, and so may Step, to finish a step that has begun. In
+    /// Play, a movement that is cut off at `until` lasts until the caption has been read. If
+    /// `pacing` has a page, that page is the limit instead.
     void aimWithin(const Timeline &timeline, std::uint64_t moment, Instant from, Instant until,
                    Gait gait, double maxSpeed = 0, const LessonPacing &pacing = {});
     /// Sets whether Play moves through a recorded run moment by moment, slowly enough to follow
@@ -85,7 +88,7 @@ public:
     [[nodiscard]] bool hurries() const;
     [[nodiscard]] double readingLeft() const { return m_readingSecondsLeft; }
 
-    /// Returns the number of steps whose captions have appeared.
+    /// Returns the number of steps that have been shown or skipped.
     [[nodiscard]] std::size_t steps() const { return m_shownHeadline.steps; }
     [[nodiscard]] bool showsStepCaption() const { return m_shownHeadline.step.has_value(); }
     [[nodiscard]] News news(const Timeline &timeline, Telling captionOptions = {}) const;
