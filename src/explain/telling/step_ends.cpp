@@ -38,8 +38,8 @@ bool beginsIdleRound(const Timeline &timeline, const Moment &moment)
         .empty();
 }
 
-/// Returns the first heartbeat round of an idle leader between the moments `from` and `to`, or the
-/// last such round if `wantsLast` is set. Rounds before the time `earliest` are ignored.
+/// Returns the first heartbeat round of an idle leader in the moments [`from`, `to`), or the last
+/// such round if `wantsLast` is set. Rounds before the time `earliest` are ignored.
 std::optional<Moment> idleRoundIn(const Timeline &timeline, std::uint64_t from, std::uint64_t to,
                                   Instant earliest, bool wantsLast)
 {
@@ -79,7 +79,7 @@ std::optional<StoryStep> lastStepOf(const Timeline &timeline, StoryPlace place)
 
 /// Returns the end of the movement that shows `step`. Step moves to the step's last fact. Play
 /// stops after the facts that share the time of its first fact, so that the result of the next step
-/// does not appear early.
+/// does not appear early. The end is never before `from`.
 StepEnd endForStep(const Timeline &timeline, const StoryStep &step, StoryPlace from, Gait gait)
 {
     const StoryFact *last = &step.first();

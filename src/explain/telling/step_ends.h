@@ -29,18 +29,18 @@ namespace flotilla {
 struct StoryPlace {
     std::uint64_t moment = 0;
     Instant at;
-    std::size_t steps = 0; ///< The number of steps whose captions have appeared.
+    std::size_t steps = 0; ///< The number of steps that have been shown or skipped.
 
     [[nodiscard]] BranchPoint point() const { return {moment, at}; }
     bool operator==(const StoryPlace &) const = default;
 };
 
 /// A part of a lesson that only sets up the interesting situation. It plays quickly, under a single
-/// caption.
+/// caption, unless the user jumps into it and steps on from there.
 struct FastForward {
     BranchPoint from;
     std::optional<BranchPoint> to; ///< The end; empty until the run has reached it.
-    std::string caption;           ///< The description in the user's language; may be empty.
+    std::string caption;           ///< The description, translated if possible; may be empty.
 
     /// True if the fast-forward has not yet ended at `point`.
     [[nodiscard]] bool endsAfter(const BranchPoint &point) const { return !to || point < *to; }
@@ -57,17 +57,19 @@ struct StepEnd {
 
     StoryPlace place;
     Text text = Text::Stays;
-    Instant headlineChangesAt = {}; ///< The run time at which the headline changes.
-    /// True if this end cannot change when more of the run is recorded.
+    Instant headlineChangesAt = {}; ///< The run time of the headline's change, if there is one.
+    /// False if this end is provisional: a caller that can record more of the run should do so, and
+    /// ask again.
     bool isFinal = true;
     std::optional<FastForward> fastForward = {};
 };
 
 /// The playback mode. Play moves from the first fact of one step to the first fact of the next.
-/// Step moves from the end of one step to the end of the next.
+/// Step moves from the end of one step to the end of the next. Between steps, a movement may also
+/// end at a heartbeat round of an idle leader.
 enum class Gait { Play, Step };
-/// Whether playback stops at each heartbeat round of an idle leader, or passes many such rounds in
-/// one movement.
+/// Whether a movement between steps ends at the next heartbeat round of an idle leader, or may pass
+/// many such rounds. Either way, nextStepEnd() skips some rounds, such as those right after a step.
 enum class IdleHeartbeatPacing { StopAtEach, PassAsOne };
 
 /// The maximum number of moments that nextStepEnd() searches for heartbeat rounds.
@@ -86,22 +88,25 @@ inline constexpr std::uint64_t kMostIdleMomentsSearched = 2000;
 [[nodiscard]] StoryStep stepAsKnownAt(const Timeline &timeline, StoryStep step,
                                       std::uint64_t moment);
 /// Returns the step whose caption is shown at `place`. Returns nullopt if there is no step yet, or
-/// if the last step ended so long ago that the headline describes the cluster state.
+/// if the last step ended so long ago that the headline describes the cluster state. A summary step
+/// (fact::FailedRetries) does not expire. A step that begins with a commit is returned without its
+/// facts after `place`.
 [[nodiscard]] std::optional<StoryStep> stepShownAt(const Timeline &timeline, StoryPlace place);
 
-/// Returns the first StepEnd after `from`, or nullopt if the timeline has none. `showsStep` is true
-/// if the headline shows the last step's caption; Step then plays the rest of that step first.
+/// Returns the first StepEnd after `from`, or nullopt if there is no further step and no suitable
+/// heartbeat round within kMostIdleMomentsSearched. `showsStep` is true if the headline shows the
+/// last step's caption; Step then plays the rest of that step first.
 [[nodiscard]] std::optional<StepEnd> nextStepEnd(const Timeline &timeline, StoryPlace from,
                                                  Gait gait, IdleHeartbeatPacing rounds,
                                                  bool showsStep = true);
-/// Returns a StepEnd at the time `at`. The caller must know that no step begins between `from` and
-/// `at`.
+/// Returns a StepEnd at the time `at`. It keeps the step count of `from`, so use it if no step is
+/// known to begin between `from` and `at`.
 [[nodiscard]] StepEnd endWithoutStep(const Timeline &timeline, StoryPlace from, Instant at);
 /// Returns the StepEnd at which playback stops for the lesson page at `page`. There the headline
 /// describes the cluster state, because the page's text refers to that state.
 [[nodiscard]] StepEnd stepEndAtLessonPage(const Timeline &timeline, const BranchPoint &page);
-/// Returns the number of steps whose captions are shown before a lesson's page. A violation at the
-/// time of the page is not counted, because the page itself describes it.
+/// Returns the number of steps whose captions are shown before a lesson's page. If the last step is
+/// a violation at the time of the page, it is not counted, so that the page can describe it.
 [[nodiscard]] std::size_t stepsBeforePage(const Timeline &timeline, const BranchPoint &page);
 /// Returns `end`, cut off at `limit`, or nullopt if `end` is too late. An end that shows a step's
 /// caption is too late if that step has not begun by `limit`. Any other end is too late unless its
@@ -112,11 +117,12 @@ inline constexpr std::uint64_t kMostIdleMomentsSearched = 2000;
 /// to a fast-forward, or if `stop` is not clearly before it (see isClearlyBefore()).
 [[nodiscard]] StepEnd endByStop(const Timeline &timeline, StoryPlace from, const StepEnd &end,
                                 const BranchPoint &stop);
-/// Returns the position of the next violation, at which Play has to stop. The search skips the
+/// Returns the position of the next violation, so that Play can stop there. The search skips the
 /// first `steps` steps of the story. Returns nullopt if it finds no violation.
 [[nodiscard]] std::optional<StoryPlace> violationAfter(const Timeline &timeline, std::size_t steps);
-/// Returns the most recent position before `from` at which a step was complete, or the first moment
-/// of the timeline if no step ends earlier.
+/// Returns the position for stepping back from `from`. That is the end of the last shown step if it
+/// is clearly before `from` (see isClearlyBefore()), and otherwise the end of the step before.
+/// Returns the start of the timeline if it has no such step.
 [[nodiscard]] StoryPlace previousStepEnd(const Timeline &timeline, StoryPlace from);
 
 } // namespace flotilla
