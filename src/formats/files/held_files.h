@@ -28,8 +28,8 @@
 namespace flotilla {
 
 /// How long to wait for a file that a virus scanner, an indexer or OneDrive has locked. These
-/// programs often open a newly written file, and Windows cannot replace, rename or delete a file
-/// while it is open.
+/// programs often open a newly written file, and on Windows that can prevent replacing, renaming or
+/// deleting it. On other systems there is no wait.
 #ifdef Q_OS_WIN
 inline constexpr std::chrono::milliseconds kFileLockTimeout{1500};
 #else
@@ -63,8 +63,7 @@ inline bool retryWhileLocked(const std::function<bool()> &attempt,
 }
 
 /// Flushes a file, or the entries of a folder, to disk (fsync), and ignores errors. Call this for a
-/// new copy of a file before deleting the only old copy. Does nothing except on Unix. Windows
-/// cannot sync a folder, but it writes changes to folders in order.
+/// new copy of a file before deleting the only old copy. Does nothing except on Unix.
 inline void syncPath([[maybe_unused]] const QString &path)
 {
 #ifdef Q_OS_UNIX
@@ -152,7 +151,8 @@ inline void syncPath([[maybe_unused]] const QString &path)
     return {};
 }
 
-/// True if `name` refers to an open file descriptor, a pipe or a device.
+/// True if `name` stands for a file descriptor, a pipe or a device. Whether the descriptor is open
+/// is not checked. For the names of Windows devices, see windowsDevicePathFor().
 [[nodiscard]] inline bool isStream(const QString &name)
 {
     const QFileInfo file(name);
@@ -217,7 +217,8 @@ inline void syncPath([[maybe_unused]] const QString &path)
     });
 }
 
-/// Returns the content of the file `name`, or an empty array if it cannot be read.
+/// Returns the content of the file `name`, or an empty array if it cannot be opened. A read error
+/// is not reported.
 [[nodiscard]] inline QByteArray bytesOfFile(const QString &name)
 {
     QFile file(name);
@@ -255,19 +256,21 @@ inline void syncPath([[maybe_unused]] const QString &path)
     return saveFile(name, content);
 }
 
-/// Deletes a file, retrying while it is locked. Returns true if it was deleted or did not exist.
+/// Deletes a file, retrying for up to kFileLockTimeout. Returns true if it was deleted or did not
+/// exist.
 inline bool removeFile(const QString &name)
 {
     return retryWhileLocked([&] { return QFile::remove(name) || !QFile::exists(name); });
 }
 
-/// Deletes a folder recursively, retrying while it is locked. Returns true if the folder is gone.
+/// Deletes a folder recursively, retrying for up to kFileLockTimeout. Returns true if the folder is
+/// gone.
 inline bool removeFolder(const QString &path)
 {
     return retryWhileLocked([&] { return QDir(path).removeRecursively(); });
 }
 
-/// Renames a file or a folder, retrying while it is locked. Returns false on failure.
+/// Renames a file or a folder, retrying for up to kFileLockTimeout. Returns false on failure.
 inline bool renamePath(const QString &from, const QString &to)
 {
     return retryWhileLocked([&] { return QDir().rename(from, to); });

@@ -5,7 +5,7 @@
 
 namespace flotilla {
 
-/// True for the metadata files that Finder, Explorer and archivers add to folders, such as
+/// True for common metadata files that Finder, Explorer and archivers add to folders, such as
 /// .DS_Store. `path` is relative to the folder, and uses forward slashes.
 [[nodiscard]] inline bool isSystemClutter(const QString &path)
 {

@@ -7,14 +7,14 @@ namespace flotilla {
 
 /// The type of a file, as detected from its first bytes. A HandIn holds a student's answers to an
 /// assignment. Foreign stands for other formats, such as pictures. Unrecognized text counts as a
-/// Scenario.
+/// Scenario, and mere white space as Empty.
 enum class FileType { Empty, Scenario, Trace, Assignment, HandIn, Foreign };
 
 /// The result of detecting a file's type.
 struct KnownFile {
     FileType kind = FileType::Empty;
-    /// A description for error messages, such as "a picture (PNG)". It is "" for a scenario, a
-    /// trace and an empty file.
+    /// A description for error messages, such as "a picture (PNG)". It is "" if `kind` is Scenario,
+    /// Trace or Empty.
     QString name;
 };
 

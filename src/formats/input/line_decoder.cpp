@@ -32,9 +32,9 @@ std::optional<QStringConverter::Encoding> encodingOfStream(QByteArrayView firstB
     return isSure ? guess : QStringConverter::Utf8;
 }
 
-/// True if `line`, from a UTF-8 stream, looks like UTF-16. PowerShell's >> operator causes this,
-/// because it appends UTF-16 even to a UTF-8 file. A NUL in the middle of a line is not enough
-/// evidence, since it may be part of the user's text.
+/// True if `line`, from a UTF-8 stream, looks like UTF-16. Windows PowerShell's >> operator can
+/// cause this, because by default it appends UTF-16 even to a UTF-8 file. A NUL in the middle of a
+/// line is not enough evidence, since it may be part of the user's text.
 bool looksLikeUtf16(QByteArrayView line)
 {
     return line.startsWith("\xff\xfe") || line.startsWith("\xfe\xff")

@@ -18,7 +18,7 @@ struct InputLine {
         None,
         TooLong,
         BrokenCharacter, ///< The line has an incomplete or invalid UTF-16 or UTF-32 character.
-        MixedEncodings,  ///< The line is UTF-16, but the stream began as UTF-8.
+        MixedEncodings,  ///< The line looks like UTF-16, but the stream began as UTF-8.
     };
 
     /// The line in UTF-8, without its line ending; empty if `flaw` is set. UTF-8 input is not
@@ -34,7 +34,8 @@ struct InputLine {
 /// chunks of any size.
 ///
 /// A line ends at LF, and one CR before the LF is removed. Any other CR is normally data. But if
-/// the stream has ended and contained no LF at all, its lines are split at CR.
+/// the stream has ended and contained no LF at all, its lines are split at CR, unless it has
+/// already been reported as one line that is too long.
 class LineDecoder {
 public:
     /// Appends a chunk of input. Afterwards, call next() until it returns std::nullopt, so that the
@@ -43,8 +44,9 @@ public:
     /// Marks the end of the stream, so that next() also returns a last line without a line ending.
     void end() { m_hasEnded = true; }
     [[nodiscard]] bool hasEnded() const { return m_hasEnded; }
-    /// Returns the next line, or std::nullopt if no complete line is buffered. A line that is too
-    /// long may be returned before it is complete, with Flaw::TooLong.
+    /// Returns the next line, or std::nullopt if no complete line is buffered or more bytes are
+    /// needed to detect the encoding. A line that is too long may be returned before it is
+    /// complete, with Flaw::TooLong.
     [[nodiscard]] std::optional<InputLine> next();
 
 private:
@@ -62,7 +64,7 @@ private:
     /// The line-ending character in m_encoding; empty until the encoding is known.
     QByteArray m_encodedLineEnding;
     bool m_isLineEndFinal = false;
-    bool m_lastLineHadMixedEncodings = false; ///< The previous line was Flaw::MixedEncodings.
+    bool m_lastLineHadMixedEncodings = false; ///< The last decoded line was Flaw::MixedEncodings.
     /// The current line has been reported as too long, and its remainder is being discarded.
     bool m_isSkippingLongLine = false;
     bool m_hasEnded = false;

@@ -6,8 +6,8 @@
 
 namespace flotilla {
 
-/// Sorts `names` so that embedded numbers compare by value: S2 before S10. QCollator does this only
-/// in some locales and on some systems.
+/// Sorts `names` so that embedded numbers of up to 20 digits compare by value: S2 before S10.
+/// QCollator does this only in some locales and on some systems.
 inline void sortNaturally(QStringList &names)
 {
     const auto padded = [](QString name) {

@@ -103,7 +103,7 @@ Result<QString> unpackLinkText(const QString &packed)
     const auto bytes = QByteArray::fromBase64Encoding(
         packed.toLatin1(), kLinkBase64Options | QByteArray::AbortOnBase64DecodingErrors);
     // Valid data has at least a length prefix (4 bytes) and zlib's header and checksum (6 bytes).
-    // Shorter data is rejected here, so that qUncompress() prints no warning.
+    // Shorter data is rejected here, because qUncompress() may print a warning for it.
     constexpr qsizetype kLeastCompressedBytes = 4 + 6;
     if (!bytes || bytes.decoded.size() < kLeastCompressedBytes)
         return damaged;

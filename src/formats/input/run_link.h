@@ -16,13 +16,13 @@ struct LinkedLesson {
     int page = 1;
     bool operator==(const LinkedLesson &) const = default;
 };
-/// A link to a built-in scenario, which is played up to the time `at`.
+/// A link to a built-in scenario, and optionally to a time in its run.
 struct LinkedBuiltInScenario {
     QString name;
     std::optional<Instant> at; ///< Empty if the link names no time.
     bool operator==(const LinkedBuiltInScenario &) const = default;
 };
-/// A link that contains a saved run, written in the scenario language.
+/// A link that contains a run or a puzzle, written in the scenario language.
 struct LinkedRun {
     QString scenario;
     std::optional<Instant> at; ///< The time to show; empty if the link names none.
@@ -39,7 +39,7 @@ using LinkTarget = std::variant<LinkedLesson, LinkedBuiltInScenario, LinkedRun, 
 inline constexpr qsizetype kMostLinkLength = 8000;
 
 /// True if `text` begins with http://, https:// or flotilla://, or contains the fragment of a
-/// Flotilla link, such as "#lesson=".
+/// Flotilla link, such as "#lesson=". Case and leading white space are ignored.
 [[nodiscard]] bool isLink(const QString &text);
 /// Returns a link that opens `target`. `pageUrl` is the address of the web page that hosts
 /// Flotilla; if it is empty, the result is a flotilla:// link for the desktop program. Fails if the

@@ -10,7 +10,8 @@ QStringConverter::Encoding encodingOf(QByteArrayView firstBytes)
 {
     if (const auto marked = QStringConverter::encodingForData(firstBytes))
         return *marked;
-    // Input is assumed to begin with an ASCII character, which in UTF-16 has exactly one zero byte.
+    // Input without a byte-order mark is assumed to begin with an ASCII character, which in UTF-16
+    // has exactly one zero byte.
     if (firstBytes.size() >= 2 && firstBytes[0] != 0 && firstBytes[1] == 0)
         return QStringConverter::Utf16LE;
     if (firstBytes.size() >= 2 && firstBytes[0] == 0 && firstBytes[1] != 0)

@@ -23,7 +23,8 @@ public:
     [[nodiscard]] QByteArray decode(QByteArrayView bytes);
     /// True if the input is UTF-8, or if no input has arrived yet.
     [[nodiscard]] bool isUtf8() const { return !m_decoder; }
-    /// True if UTF-16 or UTF-32 input contained an invalid character.
+    /// True if Qt's decoder has reported an error in UTF-16 or UTF-32 input. False does not prove
+    /// that the input is valid.
     [[nodiscard]] bool hasError() const { return m_decoder && m_decoder->hasError(); }
 
 private:

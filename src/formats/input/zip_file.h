@@ -20,13 +20,14 @@ struct ZipMember {
     std::function<Result<QByteArray>(qint64 mostBytes)> read;
 };
 
-/// True if `firstBytes` begins with a zip signature. Office documents are zips too.
+/// True if `firstBytes` begins with a zip signature. Documents such as .docx are zips too.
 [[nodiscard]] bool isZip(QByteArrayView firstBytes);
 
 /// Lists the files in the zip `fileName` and its nested zips, without writing to disk. A nested zip
 /// that is damaged, too large or nested too deeply is listed as one member whose read() fails. The
-/// whole call fails if the total unpacked size is too large, or if Flotilla was built without
-/// libzip. Error messages give the reason without the file name.
+/// whole call fails if the outer zip cannot be opened, if the total unpacked size or number of
+/// files is too large, or if Flotilla was built without libzip. Error messages give the reason
+/// without the file name.
 [[nodiscard]] Result<std::vector<ZipMember>> membersOfZip(const QString &fileName);
 
 } // namespace flotilla
