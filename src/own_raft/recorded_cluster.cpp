@@ -70,8 +70,8 @@ void RecordedCluster::applyStep(const RecordedStep &step)
         server.log = before.prefix({static_cast<std::uint32_t>(
             std::min<std::int64_t>(snapshotIndex, before.lastIndex().value))});
     }
-    // A snapshot beyond commitIndex must come from a leader, because a server takes its own
-    // snapshots only of committed entries.
+    // A snapshot beyond commitIndex is taken to come from a leader, because a correct server takes
+    // its own snapshots only of committed entries.
     const bool isInstalled =
         step.snapshotIndex.value_or(0) > server.commit && step.kind != RecordedStep::Kind::Start;
     server.term = step.term.value_or(server.term);

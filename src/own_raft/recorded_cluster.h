@@ -31,10 +31,12 @@ struct RecordedRaftState {
                           : static_cast<std::int64_t>(
                               log.termAt({static_cast<std::uint32_t>(index)}).value);
     }
-    /// Returns the term and index of the last entry, or nullopt if that entry is unknown.
+    /// Returns the term and index of the last entry, which are 0 for an empty log. Returns nullopt
+    /// if that entry is unknown, or if the server has never started.
     [[nodiscard]] std::optional<LogEnd> logEnd() const;
     /// True unless this log is known to lack an entry that matches the prevLogIndex and prevLogTerm
-    /// of `request`. A missing prevLogTerm is taken as 0.
+    /// of `request`. A missing prevLogTerm is taken as 0. The terms are not compared if the
+    /// snapshot covers prevLogIndex.
     [[nodiscard]] bool mayHavePrevEntry(const RecordedRequest &request) const;
     /// True if this log has an entry at `index` with the same term as in `other`. The terms are not
     /// compared if this server's snapshot covers `index`, or if the term in `other` is unknown.

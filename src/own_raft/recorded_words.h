@@ -10,7 +10,7 @@
 namespace flotilla {
 
 /// Builds the event list for a recording. Each line describes a step or a finding, and ends with
-/// its place in the program's source if that is known.
+/// its place in the program's source if that is known. A very long list loses its oldest lines.
 class RecordedWords {
 public:
     explicit RecordedWords(const TraceHeader &header) : m_names(header.names)
@@ -23,8 +23,8 @@ public:
     void addEvent(const Event &event, const std::string &source, const std::string &text = {});
     /// Adds a line whose text is already written, and appends `source` to it unless that is "".
     void addLine(FeedLine line, const std::string &source);
-    /// Returns the last `count` lines that are about server `who` or about an election, oldest
-    /// first. Skips lines that are not news, such as heartbeats.
+    /// Returns up to `count` of the latest lines that belong to server `who` or have the kind
+    /// FeedKind::Election, oldest first. Skips lines that are not news, such as heartbeats.
     [[nodiscard]] std::vector<FeedLine> recentNewsLinesAbout(NodeId who, std::size_t count) const;
     [[nodiscard]] std::vector<FeedLine> finish() { return std::move(m_feed); }
 

@@ -93,13 +93,15 @@ struct LongLockHoldReport {
     std::int64_t micros = 0; ///< How long the lock has been held so far.
     /// What the lock's holder is waiting for, such as "chan send"; "" if unknown.
     std::string blockedOn;
-    std::string holderFunction; ///< The function that the lock's holder is in now.
-    bool isReadLock = false;    ///< True for a read lock.
+    /// The program's function that the lock's holder is in now; "" if unknown.
+    std::string holderFunction;
+    bool isReadLock = false; ///< True for a read lock.
     std::vector<Waiter> waiting;
 };
 
-/// One event line of a recording. Except in a `Start` step, the fields of the server's state are
-/// normally set only if they have changed.
+/// One event line of a recording, or an event that Flotilla infers, such as the death of a process.
+/// Except in a `Start` step, the fields of the server's state are normally set only if they have
+/// changed.
 ///
 /// A "section" is the code that a server runs between locking and unlocking its mutex. The recorder
 /// writes its line at the unlock.
@@ -137,19 +139,22 @@ struct RecordedStep {
     std::optional<RecordedLogChange> log;
     std::map<std::uint8_t, std::int64_t> next;
     std::map<std::uint8_t, std::int64_t> match;
-    bool hasResetElectionTimer = false; ///< True if the server has reset its election timer.
+    /// True if the recorder reports that the server has reset its election timer.
+    bool hasResetElectionTimer = false;
     /// For `Start` steps: true if the server's process writes `Alive` lines for as long as it runs.
     bool writesAliveLines = false;
-    /// For `Start` steps: true if the program counts entries from 0, so that the recorder has added
-    /// 1 to its indexes.
+    /// For `Start` steps: true if the recorder was told that the program counts entries from 0, and
+    /// has therefore added 1 to the indexes.
     bool hasZeroBasedLogIndexes = false;
-    /// For `Start` steps: true if the server was already running before its recording began.
+    /// For `Start` steps: true if the recorder reports that the server was already running before
+    /// its recording began.
     bool ranBeforeRecordingBegan = false;
     /// For `Handler` steps: true if the request or its reply is found to have changed in transit.
     bool isAlteredInTransit = false;
     /// For `Call` and `Handler` steps: true if the call is seen to return with a reply.
     bool isAnswered = false;
-    /// True if this locked section has ended with a panic or an exception.
+    /// True if the recorder reports that this locked section has ended with a panic or an
+    /// exception.
     bool hasPanicked = false;
     /// True if this locked section has lasted so long that a `LockHeld` step has reported it.
     bool endsLongLockHold = false;
@@ -157,8 +162,8 @@ struct RecordedStep {
     bool isSnapshot = false;
     /// For `Apply` steps: the index of the entry, or the last index in the snapshot.
     std::int64_t index = 0;
-    /// The id of the call that this step sends, returns from, or handles the reply to; 0 for other
-    /// steps.
+    /// The id of the call that this step sends, returns from, or handles the reply to; 0 if the
+    /// step names no call.
     std::int64_t call = 0;
     /// An id shared by all locked sections that handle the same request; 0 if unknown.
     std::int64_t handlerId = 0;
@@ -168,14 +173,14 @@ struct RecordedStep {
     /// reply, as far as matchCalls() can tell.
     std::optional<RecordedReply> reply;
     /// For `Handler` steps that are linked to their call: the request's candidateId or leaderId,
-    /// which may be wrong. In these steps, `request.from` holds the server that really made the
-    /// call.
+    /// which may be wrong. Empty if that field is missing or names no server. In these steps,
+    /// `request.from` holds the server that really made the call.
     std::optional<std::int64_t> claimedSender;
     std::string text;                               ///< The text of a `Note` step.
     std::shared_ptr<const LongLockHoldReport> held; ///< The details of a `LockHeld` step.
 
     // Links to related steps, as indexes into RaftRecording::steps. They are kNone if the related
-    // step is not recorded.
+    // step is not recorded, or cannot be matched.
     /// The `Call` step whose request or reply this step receives or handles. Of a handler's locked
     /// sections, only the first has this link.
     std::size_t callStep = kNone;
@@ -216,13 +221,15 @@ struct RaftRecording {
     std::vector<RecordedStep> steps;
     std::vector<RecorderSetupMistake> setupMistakes;
     TestResult result = TestResult::Unknown;
-    std::string output;         ///< The text that a failed test has printed.
+    /// The part of a failed test's output that the recorder has kept; may be "".
+    std::string output;
     std::int64_t endMicros = 0; ///< The time at which the recording ends.
     std::uint64_t lines = 0;
     bool hasElectionTimerResets = false; ///< True if resets of election timers are recorded.
-    bool isCutOff = false; ///< If true, the last line was damaged and has been left out.
-    /// True if some RPC handlers continue after their first locked section: they lock again, or
-    /// fill in the reply after unlocking.
+    /// If true, a damaged line at the end of the test has been left out.
+    bool isCutOff = false;
+    /// True if some RPC handlers seem to continue after their first locked section: they lock
+    /// again, or fill in the reply after unlocking.
     bool handlersOutlastFirstSection = false;
     /// True if the program seems to pass the recorder copies of its replies: for one type of RPC,
     /// the handlers' recorded replies are all empty, but callers receive values.

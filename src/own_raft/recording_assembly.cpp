@@ -150,8 +150,8 @@ std::vector<RecordedStep> ServerNumbers::stepsOf(std::vector<ScannedLine> lines)
     return steps;
 }
 
-/// True if the program numbers its log entries from 0. Such a program sends the index -1 for "no
-/// entry", while other programs send 0.
+/// True if the program seems to number its log entries from 0. Such a program sends the index -1
+/// for "no entry", while other programs send 0.
 ///
 /// The function counts how often requests send -1 and 0 for "no entry". Normally the majority of
 /// the AppendEntries decides. The RequestVotes decide if the AppendEntries give no majority, or if

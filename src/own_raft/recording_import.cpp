@@ -82,8 +82,8 @@ private:
     std::multimap<std::size_t, RecordedFinding *> m_pendingFindings;
     /// For each step, the sequence number of the last event up to that step.
     std::vector<std::uint64_t> m_seqByStep;
-    /// For each server, the term in which it last set votedFor. A restored votedFor is taken to
-    /// belong to the term in which the server starts.
+    /// For each server, the term in which it last changed votedFor, granted a vote or began an
+    /// election. A restored votedFor is taken to belong to the term in which the server starts.
     std::array<std::int64_t, kMaxServers> m_voteTerms{};
     /// The servers whose granted votes have reached a candidate, keyed by candidate and term. The
     /// candidate's own vote is not included.
@@ -339,9 +339,9 @@ void RecordingImport::importSection(const RecordedStep &step)
         sendReply(step);
 }
 
-/// Adds the line for a received reply to the event list. A RequestVote reply may have just ended
-/// the election. So it is described with the server's status from `before` the step, unless the
-/// term has changed.
+/// Adds the line for a received reply to the event list, unless Words has no description of it. A
+/// RequestVote reply may have just ended the election. So it is described with the server's status
+/// from `before` the step, unless the term has changed.
 void RecordingImport::describeReply(const RecordedStep &step, const what::Receive &receive,
                                     const ServerView &before)
 {
@@ -431,7 +431,7 @@ void RecordingImport::reportFindings(std::size_t at)
     }
 }
 
-/// Adds a line to the event list for something that has no Event type, such as a finding.
+/// Adds a line with `text` to the event list without creating an Event, for example for a finding.
 void RecordingImport::addFeedLine(std::uint8_t server, FeedKind kind, std::string text,
                                   const std::string &source)
 {

@@ -24,15 +24,16 @@ struct RecordingFilePart {
 /// Reads files in the format flotilla-raft/1 (resources/docs/own-raft-format.md).
 ///
 /// A program that breaks Raft's rules may write a self-contradictory recording, so the reader does
-/// not reject a line for its meaning. An error about a line that cannot be parsed names the line
+/// not reject a line for breaking them. An error about a line that cannot be parsed names the line
 /// and the reason.
 class RecordingReader {
 public:
     /// Reads all lines of one file. `name` is the file name to show in errors and findings.
     [[nodiscard]] Result<Done> read(TraceLines &lines, const std::string &name);
 
-    /// Returns one recording per test. Consecutive parts with no server in common are merged, as
-    /// one cluster that ran on several machines.
+    /// Returns one recording per test, or an error if a test has more than kMaxServers servers.
+    /// Consecutive parts with no server in common are merged, as one cluster that ran on several
+    /// machines.
     [[nodiscard]] Result<std::vector<RaftRecording>> finish();
 
 private:
@@ -45,9 +46,9 @@ private:
     /// The index in `m_parts` of the first part of the file that is being read.
     std::size_t m_firstPartIndexOfCurrentFile = 0;
     /// The error for the previous line, if that line was overwritten, or was incomplete in a file
-    /// that is not shared by several processes. read() returns the error if another line of the
-    /// same test follows, other than the "end" line. Otherwise the recording is just marked as cut
-    /// off.
+    /// whose header has no start time. (Several processes may share a file with a start time, so
+    /// its incomplete lines are skipped.) read() returns the error if another line of the same test
+    /// follows, other than the "end" line. Otherwise the recording is just marked as cut off.
     std::optional<Error> m_pendingCutOffLineError;
 };
 
