@@ -41,7 +41,8 @@ public:
     /// to stop at.
     [[nodiscard]] LessonPacing sceneTo(std::optional<std::size_t> page) const;
 
-    /// Returns where Step back leads from the place `from`. `showsFastForward` is true if the
+    /// Returns the step end, page or fast-forward that Step back aims for from the place `from`.
+    /// Other stops, such as bookmarks, are left to the caller. `showsFastForward` is true if the
     /// headline at `from` is a fast-forward's caption. `targetPage` is the page that the history is
     /// being played towards, if any.
     [[nodiscard]] Stop stopBefore(StoryPlace from, bool showsFastForward,

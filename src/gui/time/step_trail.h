@@ -7,7 +7,7 @@
 
 namespace flotilla {
 
-/// Remembers the places at which the user has pressed Step. Step and Step back can stop at these
+/// Remembers places from which the user has started a Step. Step and Step back can stop at these
 /// places again, even within an idle time range that they would otherwise skip.
 class StepTrail {
 public:

@@ -22,8 +22,8 @@ struct RowPart {
     Ink ink = Ink::Plain;
     bool isBold = false;
     qreal minWidthEm = 0;
-    /// The maximum width of the part. It does not apply to the last part of a line, which takes all
-    /// the remaining space.
+    /// The maximum width of the part, unless `minWidthEm` is larger. Neither limit applies to the
+    /// last part of a line, which takes all the remaining space.
     qreal maxWidthEm = 100;
     Term term = {}; ///< The term to draw instead of `text`; 0 to draw the text.
     /// Draws a symbol instead of the text or the term, if set.
@@ -47,7 +47,7 @@ public:
     /// A function that returns the content of the row at `index`.
     using RowBuilder = std::function<Row(const QModelIndex &index)>;
     /// The number of lines per row. With Two, the lines of Row::further are added. With Wrapped,
-    /// the last part of the first line wraps onto as many lines as it needs.
+    /// the last part of the first line wraps, and the view must size its rows with heightOf().
     enum class Lines { One, Two, Wrapped };
 
     RowDelegate(Lines lines, RowBuilder buildRow, QObject *parent);
