@@ -12,7 +12,8 @@ namespace flotilla {
 /// The key-value store of one server.
 struct ServerValues {
     KeyValueStore store;
-    /// The last keys that were written, newest first.
+    /// The last few keys that the replayed entries have written, newest first. Writes that a
+    /// snapshot has replaced may be missing.
     std::vector<std::string> recentlyWrittenKeys;
 };
 

@@ -20,8 +20,9 @@ std::string_view trimmedOfSpaces(std::string_view text)
     return text;
 }
 
-/// Splits `text` into words at spaces. A word that begins with a double quote runs to the closing
-/// quote, and loses its quotes. Returns nothing if a quote is not closed.
+/// Splits `text` into words at spaces, tabs and carriage returns. A word that begins with a double
+/// quote runs to the closing quote, and is unquoted and unescaped. Returns nothing if such a word
+/// is not closed.
 std::optional<std::vector<std::string>> splitQuotedWords(std::string_view text)
 {
     constexpr std::string_view kSpaces = " \t\r";
@@ -210,7 +211,7 @@ std::optional<Call> callMeantBy(std::string_view text)
         return Call{Call::Kind::Put, first, std::string(rest), {}};
     }
     if (auto respelt = callIn(typedCommand(rest)); respelt && *kind == Call::Kind::Put)
-        return respelt; // The text has the form "set x=5".
+        return respelt; // For example, "set x=5".
     auto respelt = callIn(typedCall(callName(*kind) + (' ' + std::string(rest))));
     const std::string key = rest.empty() ? "KEY" : takeFirstWord(rest);
     if (rest.starts_with("to "))

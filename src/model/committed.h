@@ -9,7 +9,8 @@ namespace flotilla {
 /// forgotten when a server crashes.
 [[nodiscard]] bool isCommitted(const ClusterView &view, const ServerView &server, Index at);
 
-/// Returns the highest committed index in the cluster, or 0 if nothing is committed.
+/// Returns the highest index that the servers or the history in `view` show to be committed, or 0
+/// if they show none.
 [[nodiscard]] Index lastCommitted(const ClusterView &view);
 
 } // namespace flotilla

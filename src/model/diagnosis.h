@@ -14,8 +14,8 @@ namespace flotilla {
 
 /// A location in the source code of a recorded program. Fields that are unknown are "".
 struct SourceCodeLocation {
-    /// File and line, such as "raft.go:212". If the location is a section of code that holds a
-    /// mutex (a critical section), this is the line of the Unlock call.
+    /// File and line, such as "raft.go:212". For a completed section of code that held a mutex (a
+    /// critical section), this is the line of the Unlock call.
     std::string at;
     std::string lock;     ///< The file and line of the critical section's Lock call.
     std::string function; ///< The function at this location, or the one that called Lock.
@@ -28,7 +28,8 @@ struct FindingDetail {
     std::size_t step = 0;
     std::string text;
     Instant at = {};
-    /// The sequence number of the step's trace event. It is set when the recording is imported.
+    /// The sequence number of the last event up to and including the step. It is set when the
+    /// recording is imported.
     std::uint64_t seq = 0;
 };
 
@@ -46,7 +47,7 @@ struct RecordedFinding {
     /// The id of the violated rule, such as "request-vote-2". It is never translated.
     std::string id;
     std::string rule; ///< The rule's display name, such as "RequestVote 2".
-    /// The rule's section in the paper, such as "§5.4"; "" if there is no such section.
+    /// The rule's place in the paper, such as "§5.4" or "Figure 2"; "" if the rule cites none.
     std::string paperSection;
     std::string text;
     /// Advice for the user, such as a line of code to add, or the usual cause of this kind of
@@ -56,14 +57,16 @@ struct RecordedFinding {
     SourceCodeLocation place;
     std::size_t step = 0; ///< The step of the recording at which the problem was found.
     std::string file;
-    std::uint64_t line = 0; ///< The line number in `file`.
+    std::uint64_t line = 0; ///< The step's line number in `file`, a file of the recording.
     Instant at;
     std::size_t count = 1; ///< How often the problem was counted. A set-up mistake counts once.
     std::vector<FindingDetail> details;
 
-    // The following fields are set when the recording is imported.
+    // The following fields are set when the recording is imported, except for a set-up mistake.
     std::uint64_t seq = 0;
-    std::vector<FeedLine> events; ///< The last news about `server` before this, oldest first.
+    /// The last news before this finding, oldest first: the lines about `server`, and those about
+    /// any server's elections. Lines that report findings are left out.
+    std::vector<FeedLine> events;
 
     /// True if the finding is certainly a bug in the recorded program.
     [[nodiscard]] bool isCertainProgramBug() const
@@ -119,7 +122,7 @@ struct Diagnosis {
     std::vector<SkippedRule> skippedRules;
 
     // The following fields are set when the recording is imported.
-    /// The fields of each message as the program recorded them, indexed by message id.
+    /// A summary of each message's recorded fields, indexed by message id.
     std::vector<std::string> messages;
     /// The events for which FeedLine::isNews() is true (so no heartbeats), oldest first.
     std::vector<FeedLine> news;
