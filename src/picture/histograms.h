@@ -24,8 +24,8 @@ public:
         /// The duration to mark as "your run"; empty for no mark.
         std::optional<Duration> ownRunDuration = {};
     };
-    /// Identifies one bar. An extra column right of the time axis counts the runs in which the
-    /// measured wait never ended.
+    /// Identifies one bar. If the measured wait never ended in some runs, an extra column right of
+    /// the time axis counts those runs.
     struct Bar {
         std::size_t row = 0;
         std::size_t column = 0;

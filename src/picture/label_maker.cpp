@@ -26,8 +26,9 @@ bool isWordSeparator(QChar sign)
     return sign.isSpace() || (sign.isPunct() && sign != u'%');
 }
 
-/// Returns the position of the closing quote if `text` ends with a quotation and a few short words,
-/// as in `"Hello" committed`. Otherwise returns nothing.
+/// Returns the position of the last double quote that precedes a space, as in `"Hello" committed`.
+/// Returns nothing if the last kLongestPhrase characters have no such quote, or if it begins
+/// `text`.
 std::optional<qsizetype> endOfQuotation(const QString &text)
 {
     const qsizetype quote = text.lastIndexOf(u"\" ");
@@ -125,8 +126,8 @@ QString LabelMaker::labelFromDifferingChars() const
             && keepIfFits(parts, extendedToSafeCuts({at, at + 1})))
             differences.push_back(at);
     // One differing character may not be enough, because `otherText` may have that character at
-    // another position. Then keep the adjacent characters too, until the label cannot stand for
-    // `otherText`.
+    // another position. Then try to keep adjacent characters too, so that the label cannot stand
+    // for `otherText`.
     for (const QString &otherText : m_otherTexts)
         for (const qsizetype at : {firstDifference(otherText),
                                    m_text.size() - 1 - sharedSuffixLength(m_text, otherText)})

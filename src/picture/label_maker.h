@@ -8,13 +8,13 @@
 
 namespace flotilla {
 
-/// True if `label` could be a shortened form of `text`, where each ellipsis replaces some
+/// True if `label` could be a shortened form of `text`, where each ellipsis stands for zero or more
 /// characters.
 [[nodiscard]] bool couldAbbreviate(QStringView label, QStringView text);
 
-/// Shortens one text so that it fits and stays distinguishable from the other texts of a set.
+/// Shortens one text to fit, and tries to keep it distinguishable from the other texts of a set.
 /// labelFromWords() gives the more readable label. labelFromDifferingChars() is the fallback if
-/// that label is ambiguous.
+/// another text would get the same label.
 class LabelMaker {
 public:
     /// Prepares to shorten `text` so that it differs from the other texts in `set`. `fits` tests
@@ -28,7 +28,8 @@ public:
     /// and returns the first of these labels that distinguishes the text. If space is short, the
     /// result may still be ambiguous. `keepsEnd` asks to keep the last word too.
     [[nodiscard]] QString labelFromWords(bool keepsEnd) const;
-    /// Returns a label that keeps the differing characters first, even if that splits words.
+    /// Returns a label that keeps the differing characters first, even if that splits words. Falls
+    /// back to labelFromWords() if none of those characters fit.
     [[nodiscard]] QString labelFromDifferingChars() const;
 
 private:
@@ -37,7 +38,8 @@ private:
 
     [[nodiscard]] KeptRanges withRange(const KeptRanges &parts, TextRange added) const;
     [[nodiscard]] QString labelOf(const KeptRanges &parts) const;
-    /// Adds the range `added` to `parts` if the resulting label fits. Returns true if it was added.
+    /// Adds the range `added` to `parts` if the range is no longer than kLongestLabel and the
+    /// resulting label fits. Returns true if it was added.
     bool keepIfFits(KeptRanges &parts, TextRange added) const;
     [[nodiscard]] bool distinguishesFromAll(const KeptRanges &parts) const;
     [[nodiscard]] bool distinguishesFrom(const KeptRanges &parts, const QString &otherText) const;
@@ -68,7 +70,8 @@ private:
     TextCuts m_cutTester;
     /// The other texts of the set. Those that share the longest prefix with `m_text` come first.
     QStringList m_otherTexts;
-    /// The prefix lengths at which the text can be cut readably, in ascending order.
+    /// The prefix lengths below kLongestLabel at which the text can be cut readably, in ascending
+    /// order.
     std::vector<qsizetype> m_readablePrefixLengths;
 };
 

@@ -17,7 +17,8 @@ struct LogGrid {
     qreal pitch = 0; ///< The distance from one cell to the next, in both directions.
     qreal em = 0;    ///< The font size of labels.
     qreal namesWidth = 0;
-    /// The width of the notes right of the cells, which give terms, votes and roles.
+    /// The width of the notes right of the cells, such as a server's term and vote. If it is 0, no
+    /// notes are drawn.
     qreal notesWidth = 0;
     std::size_t rows = 0;
     std::uint32_t firstIndex = 1;

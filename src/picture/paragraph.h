@@ -18,7 +18,7 @@ public:
 
     [[nodiscard]] bool isElided() const { return m_isElided; }
     [[nodiscard]] qsizetype lineCount() const { return m_lines.size(); }
-    /// Returns the width of the longest line, in pixels.
+    /// Returns the width of the longest line, in pixels. An elided line counts as wide as the box.
     [[nodiscard]] qreal width() const { return m_longestLineWidth; }
 
 private:

@@ -14,7 +14,8 @@ bool isUnambiguous(const QString &label, const QString &text, const QStringList 
         set, [&](const QString &other) { return other != text && couldAbbreviate(label, other); });
 }
 
-/// True if `label` equals `text`, or keeps four consecutive characters or a whole word of it.
+/// Estimates whether a reader can recognise `text` in `label`. Looks for the whole text, for four
+/// consecutive characters, or for a shorter part that is a whole word.
 bool isReadable(const QString &label, const QString &text)
 {
     const TextCuts cuts(text);
@@ -28,8 +29,8 @@ bool isReadable(const QString &label, const QString &text)
 }
 
 /// Returns `text` if it fits, and otherwise a shortened label, preferably made of whole words. If
-/// another text in `set` would get the same label, returns a label built around the characters that
-/// differ instead.
+/// another text in `set` would get the same label, tries to build a label around the characters
+/// that differ instead.
 QString plainestLabelOf(const QString &text, const QStringList &set, const LabelFitTest &fits,
                         const LabelFitTest &fitsAlone, bool keepsEnd)
 {

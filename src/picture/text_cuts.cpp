@@ -15,7 +15,7 @@ bool isInUnspacedScript(QChar character)
 
 qsizetype keyLengthOf(QStringView text)
 {
-    // The text of an EntryTag for several entries begins with "… ". Skip that prefix.
+    // An EntryTag that names only the last of several entries begins with "… ". Skip that prefix.
     for (qsizetype at = text.startsWith(u"… ") ? 2 : 0;
          at < text.size() && text[at] != u' ' && text[at] != u'"'; ++at)
         if (text[at] == u'=')

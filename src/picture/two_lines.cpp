@@ -45,7 +45,7 @@ QString brokenInTwo(const QString &text, qreal firstWidth, qreal secondWidth,
         const auto kind = at == key ? LineBreak::AtAssignment : lineBreakAt(all, cuts, at);
         if (!kind || (least && *kind > least->first))
             continue;
-        // Break inside a word only if the word does not fit on a line of its own.
+        // Break inside a word only if the word plus an ellipsis is too wide for the second line.
         if (kind == LineBreak::InWord) {
             const TextRange word = cuts.extendedToWords({at, at});
             if (widthOf(all.sliced(word.from, word.to - word.from)) + widthOf(u"…") <= secondWidth

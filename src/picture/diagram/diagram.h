@@ -14,7 +14,8 @@ struct PaintOptions;
 
 /// The user's view settings for the diagram.
 struct DiagramWishes {
-    /// Pins a moment to an x coordinate, so that the diagram does not move while the run grows.
+    /// Pins a moment to an x coordinate, to keep the scroll position while the run grows. Following
+    /// the current time takes precedence, and so does avoiding empty space at the ends of the plot.
     struct Anchor {
         std::uint64_t moment = 0;
         qreal x = 0;
@@ -47,13 +48,16 @@ struct Diagram {
     /// One message, drawn from the sender's line towards the receiver's line.
     struct Arrow {
         MessageHistory::Arrow passage;
-        QLineF line;             ///< Usually ends at the message's last position on the time axis.
+        /// Reaches the receiver's lane if the message has arrived. The line of a dropped or held
+        /// message stops short of that lane.
+        QLineF line;
         bool isInFlight = false; ///< True if the message is in flight at the current time.
-        /// False for an idle message, such as a routine heartbeat, unless a link holds it back. If
-        /// false, the arrow is drawn only while it is selected or hovered.
+        /// False for an idle message, such as a routine heartbeat, unless it has no arrival time,
+        /// as when a link holds it back. If false, the arrow is drawn only while it is selected,
+        /// highlighted or hovered.
         bool isDrawn = true;
     };
-    /// A long wait between two drawn events, compressed into a grey band of fixed width.
+    /// A long wait between two points of the time axis, compressed into a grey band of fixed width.
     struct FoldedWait {
         QRectF band;
         Duration length;
@@ -66,8 +70,8 @@ struct Diagram {
         Tone tone = Tone::Quiet;
         bool hasCrown = false; ///< If true, a leader's crown is drawn left of the text.
         qreal x = 0;           ///< The x coordinate of the event or span that is labelled.
-        /// The y coordinate of the event, to which a dotted line is drawn from the label. Empty if
-        /// the label has no such line.
+        /// The y coordinate at which a dotted line from the label ends: the event's lane, or the
+        /// bottom of `plot` for an event without a lane. Empty if the label has no such line.
         std::optional<qreal> y = {};
     };
 
@@ -79,25 +83,27 @@ struct Diagram {
     qreal labelSize = 0;
     qreal laneSpacing = 0; ///< The vertical distance between two lanes.
     TimeAxis axis;
-    qreal now = 0; ///< The x coordinate of the current time.
+    qreal now = 0; ///< The x coordinate of the current time, clamped to the ends of `axis`.
     std::vector<Lane> lanes;
     std::vector<StateSegment> stateSegments;
     std::vector<Arrow> arrows; ///< Sorted by message id.
     std::vector<FoldedWait> foldedWaits;
-    /// For each network partition, boxes around the lanes of the servers that are not on its
-    /// largest side.
+    /// For each network partition, boxes around the lanes of its sides, except for the largest
+    /// side.
     std::vector<QRectF> partitionBoxes;
     std::vector<QPointF> commitMarks;
     /// The points at which a server deletes conflicting entries.
     std::vector<QPointF> deletionMarks;
-    /// Brackets below the lanes that mark the times without a working leader.
+    /// Brackets below the lanes that mark the times without a working leader, as waitForLeader()
+    /// finds them. Empty if there is no room for them below the lanes.
     std::vector<QLineF> leaderlessBrackets;
     std::vector<Label> labels; ///< The labels never overlap each other.
 
     /// Returns the y coordinate of an endpoint's lane, or the bottom of `plot` if the endpoint has
     /// no lane.
     [[nodiscard]] qreal y(NodeId id) const;
-    /// Returns the drawn message that is nearest to a point; nullptr if none is near.
+    /// Returns the drawn message that is nearest to `point`. Returns nullptr if none is near, or if
+    /// `point` is left of `plot`.
     [[nodiscard]] const Arrow *arrowAt(QPointF point) const;
     /// Returns the server or client whose name box contains `point`. Otherwise returns the message
     /// that arrowAt() finds, if that message is in flight. Otherwise returns an empty Hit.
@@ -105,7 +111,8 @@ struct Diagram {
     /// Returns the box around a lane's name or a message's arrow. Returns a null rectangle if
     /// `what` is anything else, or is not in the diagram.
     [[nodiscard]] QRectF rectOf(const Hit &what) const;
-    /// Returns the numbers of the first and the last visible moment.
+    /// Returns the first and the last moment of the visible range. The first is rounded down to a
+    /// point of the time axis, so it may lie left of `plot`.
     [[nodiscard]] std::pair<std::uint64_t, std::uint64_t> visibleMoments() const;
     /// Returns an anchor that preserves the current scroll position.
     [[nodiscard]] DiagramWishes::Anchor anchor() const;
@@ -114,7 +121,8 @@ struct Diagram {
 /// The input for a diagram: a run, the current time in it, and the view settings.
 struct DiagramSource {
     Timeline timeline;
-    std::uint64_t moment = 0; ///< The last moment at or before the current time.
+    /// The current moment. Later moments count as the future, even if they have the same time.
+    std::uint64_t moment = 0;
     Instant now;
     bool showsFuture = false; ///< If true, events after the current time are drawn too, but dimmed.
     DiagramWishes wishes = {};
@@ -132,7 +140,8 @@ public:
     /// Lays out the diagram in `rect`. `em` is the font size of the stage's labels, in pixels.
     [[nodiscard]] Diagram make(const DiagramSource &source, const QRectF &rect, qreal em,
                                const Theme &theme);
-    /// Returns the result of diagramNotesAt() from a cache. Long commands are kept almost whole.
+    /// Returns the result of diagramNotesAt() from a cache. The length limit for quoted commands is
+    /// raised, so that the caller can compare the notes before it shortens them.
     [[nodiscard]] const std::vector<DiagramNote> &notes(const Timeline &timeline,
                                                         std::uint64_t moment);
 

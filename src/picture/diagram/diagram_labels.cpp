@@ -23,8 +23,8 @@ public:
     {
     }
 
-    /// Adds the notes of one kind. A long text is shortened so that it still differs from the other
-    /// notes of that kind.
+    /// Adds the notes of one kind. A long text is shortened, and kept distinguishable from the
+    /// other notes of that kind if there is room.
     void addNotes(const std::vector<PlacedNote> &notes, DiagramNote::Kind kind)
     {
         for (const PlacedNote &placed : notes)
@@ -64,8 +64,8 @@ public:
                  x,
                  y},
                 {top - m_rowHeight * 0.6, top - m_rowHeight * 1.6},
-                // Prefer the left side for an election's label. The label counts the votes, and
-                // their arrows are left of the event.
+                // Prefer the left side for an election's label, because the arrows of the votes are
+                // left of the event.
                 {note.kind == Elected ? -0.75 : 0, 0.7, -0.7});
     }
 
@@ -92,8 +92,8 @@ public:
             add({{}, number, Tone::Quiet, false, x}, {y - m_fontSize, y + m_fontSize}, {1});
     }
 
-    /// Labels a segment in which the server waits for its disk. Without the label it would look
-    /// like a pause, because both are hatched.
+    /// Labels a segment in which the server waits for its disk and is not paused. Without the label
+    /// it would look like a pause, because both are hatched.
     void addBlockedLabel(const Diagram::StateSegment &segment)
     {
         const qreal left = std::max(segment.line.x1(), m_diagram.plot.left());
@@ -129,8 +129,8 @@ private:
     /// The maximum width of a label's text, in multiples of the font size.
     static constexpr qreal kMostLabelWidth = 21;
 
-    /// Returns the text of `note`. If the note announces an election's winner, a long server name
-    /// is shortened, so that the words after the name stay complete.
+    /// Returns the text of `note`. If the note announces an election's winner and begins with a
+    /// long server name, the name is shortened to leave room for the words after it.
     [[nodiscard]] QString textOf(const DiagramNote &note)
     {
         const auto lane = std::ranges::find_if(
@@ -163,10 +163,11 @@ private:
                / 2;
     }
 
-    /// Places `label` and adds it to the diagram, unless there is no room. Tries each y coordinate
-    /// in `heights` with each alignment in `sides`: -1 is left of the event, 0 is centred, and 1 is
-    /// right of it. Also tries positions further right, up to the x coordinate `slideLimit`.
-    /// Prefers a position that covers neither an arrow nor a commit mark.
+    /// Places `label` and adds it to the diagram, unless its text is empty or there is no room.
+    /// Tries each y coordinate in `heights` with each alignment in `sides`: -1 is left of the
+    /// event, 0 is centred, and 1 is right of it. At the first height, also tries positions further
+    /// right, up to the x coordinate `slideLimit`. Prefers a position that covers neither an arrow
+    /// nor a commit mark.
     void add(Diagram::Label label, std::initializer_list<qreal> heights,
              std::initializer_list<qreal> sides, qreal slideLimit = 0)
     {

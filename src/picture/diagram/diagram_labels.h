@@ -4,7 +4,8 @@
 
 namespace flotilla {
 
-/// A note together with the x coordinate of its moment.
+/// A note together with its x coordinate. For a wait for a leader, that is the right end of the
+/// bracket.
 struct PlacedNote {
     DiagramNote note;
     qreal x = 0;
