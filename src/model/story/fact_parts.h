@@ -41,8 +41,8 @@ struct Excerpt {
 
     [[nodiscard]] static Excerpt ofCommand(const CommandPtr &command);
     [[nodiscard]] static Excerpt ofValue(const std::string &value);
-    /// Returns the text formatted as a command. A long text is cut to the limit that a SentenceRoom
-    /// (model/text/plain_text.h) has set for this thread, or else to kShownCharacters.
+    /// Returns `fullText` formatted as a command, and cut to SentenceRoom::characters() (see
+    /// model/text/plain_text.h). Returns `text` if `fullText` is null.
     [[nodiscard]] std::string asCommand() const;
     /// Returns the text as a plain value. A long text is cut to the same limit as in asCommand().
     [[nodiscard]] std::string asValue() const;
@@ -60,7 +60,8 @@ struct EntrySummary {
     Index index;
     Term term;
     Excerpt command;
-    /// The learners that a configuration entry adds. Empty if the entry also changes the voters.
+    /// The learners that a configuration entry adds. Empty if the log shows that the entry also
+    /// changes the voters.
     NodeSet addedLearners = {};
 
     [[nodiscard]] static EntrySummary of(const Log &log, Index at);

@@ -15,10 +15,10 @@
 
 namespace flotilla {
 
-/// The content of a fact. The order of the kinds matters: if a step has several kinds of facts, the
-/// kind that is listed last here supplies the caption's title. NotElected to RuleBreach are
-/// supporting facts, which follow a main fact and give its reason. Of these, only a RuleBreach can
-/// also supply a title.
+/// The content of a fact. The order of the kinds matters: if a step has several kinds of captioned
+/// facts, the kind that is listed last here supplies the caption's title. NotElected to RuleBreach
+/// are supporting facts, which can add a reason or a detail to a preceding main fact. Of these,
+/// only a RuleBreach can also supply a title.
 using FactBody =
     std::variant<fact::NotElected, fact::VoteDropped, fact::EntriesDropped, fact::FromFormerLeader,
                  fact::LostState, fact::LeadersLastCommand, fact::MajorityOutlook, fact::Conceded,
@@ -36,7 +36,8 @@ struct StoryFact {
     /// Whether a fact opens a new step, joins the current step, or is recorded without a caption.
     enum class StepRole { OpensStep, JoinsStep, Uncaptioned };
     /// How much a fact's caption may say: only what happened, also the reason, or also a general
-    /// rule of Raft, such as "A server has one vote per term."
+    /// rule of Raft, such as "A server has one vote per term." The caption of a GenericAction or a
+    /// Violated keeps its reason even with TitleOnly.
     enum class CaptionDepth { TitleOnly, WithReason, WithGeneralRule };
 
     std::uint64_t moment = 0;
@@ -55,8 +56,8 @@ struct StoryFact {
     [[nodiscard]] bool isCaptioned() const { return stepRole != StepRole::Uncaptioned; }
     /// True for the kinds of fact that usually add a reason or a detail to a preceding main fact.
     [[nodiscard]] bool isSupporting() const;
-    /// Returns a hash that is equal for facts that one sentence can describe together, such as the
-    /// votes of one term.
+    /// Returns a hash for grouping similar facts of one kind, such as the votes of one term, so
+    /// that one sentence can describe them together.
     [[nodiscard]] std::uint64_t groupKey() const;
 };
 

@@ -28,16 +28,19 @@ struct GenericAction {
 
     Kind kind = {};
     std::string text = {}; ///< The action in the scenario language.
-    bool isByUser = false; ///< True if the user has performed the action, and not a script.
-    std::uint32_t messageCount = 0; ///< The number of messages that the action drops or duplicates.
-    /// The sender of the affected messages; NodeId{} if they have different senders.
+    /// True if the action is known to come from the user. Only a run on the built-in servers
+    /// reports the author of an action.
+    bool isByUser = false;
+    /// For an act::Drop or act::Duplicate: the number of affected messages. Otherwise 0.
+    std::uint32_t messageCount = 0;
+    /// The sender of the messages in `messageCount`; NodeId{} unless they have a single sender.
     NodeId sender = {};
-    /// What the affected messages carry; Mixed if they differ or fit no other value.
+    /// What the messages in `messageCount` carry; Mixed if they differ or fit no other value.
     MessageContent messageContent = {};
-    /// A copy of `text` without the options that already had the requested value. Empty if that
-    /// applies to no option or to all of them; use `text` then.
+    /// A shorter form of `text` that omits options which already had the requested value. Empty if
+    /// no option or all of them would be omitted; use `text` then.
     std::string textWithoutUnchangedOptions = {};
-    /// True if an affected message, other than a heartbeat, is from a server that is down.
+    /// True if a message in `messageCount`, other than a heartbeat, is from a server that is down.
     bool isSenderDown = false;
     /// The voters that a reconfiguration or a learner's promotion asks for; otherwise empty.
     NodeSet requestedVoters = {};
@@ -146,7 +149,7 @@ struct LeadersLastCommand {
 struct NetworkChange {
     static constexpr const char *kName = "network";
 
-    /// The sides of the partition, if the action has changed them; otherwise empty.
+    /// The new sides of the partition. Empty if they are unchanged, or if there is no partition.
     std::vector<NodeSet> sides = {};
     /// The one item of `sides` that has a majority. Empty if no single side is certain to be able
     /// to commit, or if the servers of that side disagree about the voters.
@@ -234,11 +237,12 @@ struct FailedRetries {
     Cause cause = {};
     Excerpt command = {}; ///< The command that a client keeps sending; empty for elections.
     /// For Cause::CutOff, this holds the candidate and the servers with which it can exchange
-    /// messages. For a client's retries, and if no majority can work, it holds the running servers.
+    /// messages. For a client's retries, and for TooFewRunning, NoMajority and LogsOutdated, it
+    /// holds the running servers.
     NodeSet reachableServers = {};
     Quorum quorum = {};
-    /// For Cause::CutOff: the candidate, and those of `reachableServers` that have had a captioned
-    /// candidacy while cut off. For LeaderExists: the candidate alone. For VotesDropped: the
+    /// For Cause::CutOff: the candidate, and those of `reachableServers` that are in
+    /// StoryMemory::cutOffCandidates. For LeaderExists: the candidate alone. For VotesDropped: the
     /// candidates that missed a majority because votes were dropped; may be empty.
     NodeSet candidates = {};
     NodeId leader = {}; ///< For Cause::LeaderExists: the working leader.
@@ -249,17 +253,17 @@ struct FailedRetries {
     std::uint32_t rounds = 0;
     /// For Cause::VotesDropped: the servers whose votes for `candidates` were dropped.
     NodeSet droppedVoters = {};
-    /// A server whose messages reach a majority, but which gets too few replies. It is the
-    /// candidate for Cause::CutOff, and a leader for Cause::NoLeader. NodeId{} if there is no such
-    /// server.
+    /// The candidate (for Cause::CutOff) or a leader (for Cause::NoLeader), if that server's
+    /// messages reach a majority but too few replies can return. Otherwise NodeId{}.
     NodeId serverLackingReplies = {};
     /// True if `serverLackingReplies` is a leader whose heartbeats are known to restart the
     /// election timers of all running voters.
     bool heartbeatsPreventElection = false;
     /// For Cause::SplitVote: true if the candidates are known to share one fixed election timeout.
     bool hasEqualTimeouts = false;
-    /// For Cause::CutOff: true if one of `reachableServers` can reach a majority, although the
-    /// candidate cannot. That server may have more working links, or use a different configuration.
+    /// For Cause::CutOff: true if a voter or leader among `reachableServers` can reach a majority,
+    /// although the candidate cannot. That server may have more working links, or use a different
+    /// configuration.
     bool reachesElectableServer = false;
 
     static void fields(auto &it, auto &&visit)
@@ -280,12 +284,12 @@ struct FailedRetries {
     }
 };
 
-/// A server does something that a disabled rule would have prevented.
+/// A server does something that a disabled rule is meant to prevent.
 struct RuleBreach {
     static constexpr const char *kName = "breach";
 
     Rule rule = {};
-    /// The other server involved, such as the candidate; NodeId{} if there is no such server.
+    /// Another server involved, such as the candidate; NodeId{} if the fact names none.
     NodeId otherServer = {};
     Term term = {};
     Index index = {};

@@ -107,7 +107,7 @@ struct CaughtUp {
     }
 };
 
-/// A leader commits entries that no leader had committed before.
+/// A leader commits entries that were not known to be committed before.
 struct Committed {
     static constexpr const char *kName = "commit";
 
@@ -119,12 +119,13 @@ struct Committed {
     Term term = {};             ///< The leader's term.
     Term countedEntryTerm = {}; ///< The term of the entry at `index`.
     bool countsNoop = false;
-    std::uint32_t commandCount = 0; ///< The number of commands among the newly committed entries.
+    /// The number of newly committed commands in the leader's log, without etcd's housekeeping.
+    std::uint32_t commandCount = 0;
     /// The entry by which a caption names this commit: the last newly committed command, or else
     /// the last entry. etcd's housekeeping entries are skipped, unless the commit has only such
     /// entries and no-ops.
     EntrySummary entry = {};
-    /// True if the entry at `from` is from an older term than the leader's.
+    /// True if the leader's log has an entry at `from`, and its term is older than the leader's.
     bool includesOlderTerm = false;
     /// The voters after the membership change that this commit completes. Empty if the commit
     /// includes no configuration, or if its last one is a joint configuration.
@@ -138,13 +139,12 @@ struct Committed {
     /// True if Raft's guarantees are known to apply (see Chronicler::assumptionsHold()).
     bool assumptionsHold = false;
     /// True if a command is committed, and the leader's next entry is a command too. In a long
-    /// series, it is also true while a client waits for an answer that it can get.
+    /// series, a waiting client can also make it true (see Chronicler::hasOpenCommand()).
     bool hasMoreCommands = false;
     /// True if the commit counts as part of a long series (see Chronicler::isLongCommandSeries()).
     /// While more commands follow, the routine steps of such a series get no captions.
     bool isInLongSeries = false;
-    /// The learners that the last newly committed configuration adds. Empty if that configuration
-    /// also changes the voters.
+    /// The EntrySummary::addedLearners of the last newly committed configuration, if there is one.
     NodeSet newLearners = {};
 
     static void fields(auto &it, auto &&visit)

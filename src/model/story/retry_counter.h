@@ -25,15 +25,15 @@ struct RetryCount {
     bool isFinal = false;
 };
 
-/// Counts the retries that get no step of their own. A count continues while unrelated steps are
-/// added. It ends when a retry of its client or servers gets a step again, or when the situation
-/// changes, for example by a fault or a new leader.
+/// Counts the retries that summary steps represent. A count continues while unrelated steps are
+/// added. It ends, for example, when a retry of its kind gets a caption again, or when its client
+/// gets an answer. The owner can also end counts when the situation changes.
 class RetryCounter {
 public:
     /// Updates the counts with the next fact of the story. `step` is the number of the latest step.
-    /// `beginsRound` is true if the fact is the first candidacy of an election round.
+    /// `beginsRound` is true if the fact is a candidacy that has raised ElectionRounds::count.
     void record(const StoryFact &fact, std::size_t step, bool beginsRound);
-    /// Ends the counts after a fault, an action or a change of leader. Counts of
+    /// Ends the counts after a change such as a fault or a new leader. Counts of
     /// Kind::CutOffElections continue, because their servers may still be unable to reach a
     /// majority.
     void endAllExceptCutOff();

@@ -15,10 +15,10 @@ namespace flotilla {
 
 struct StoryMemory;
 
-/// The run time after a step's last fact during which more facts can join the step. A server that
-/// does the same thing later gets a new step. After this time, a paused view usually replaces the
-/// caption by a description of the cluster state, unless the step is a summary step
-/// (fact::FailedRetries).
+/// The run time after a step's last captioned fact during which more captioned facts can join the
+/// step. A server that does the same thing later gets a new step. After this time, a paused view
+/// usually replaces the caption by a description of the cluster state, unless the step is a summary
+/// step (fact::FailedRetries).
 inline constexpr Duration kStepStaysOpenFor = Duration::millis(50);
 
 /// The facts that one caption describes, in order. A step has at least one fact.
@@ -90,14 +90,14 @@ public:
     /// must not be empty.
     [[nodiscard]] std::size_t reignIndexAt(std::uint64_t moment) const;
 
-    /// Returns the waits of clients, in the order of their ends. To save memory, some are omitted
-    /// (see AnsweredClientWait::kOmissionWindow).
+    /// Returns the answered waits whose start is known, in the order of their ends. To save memory,
+    /// some are omitted (see AnsweredClientWait::kOmissionWindow).
     [[nodiscard]] const Series<AnsweredClientWait>::Published &answeredWaits() const
     {
         return m_answeredWaits;
     }
-    /// Returns when the oldest unanswered command was first sent, or Instant::never() if no such
-    /// time is known.
+    /// Returns the earliest known time at which a client first sent a command that is still open,
+    /// or Instant::never() if no such time is known.
     [[nodiscard]] Instant oldestOpenWaitStart() const { return m_oldestOpenWaitStart; }
 
     [[nodiscard]] std::size_t bytes() const { return m_bytes; }
