@@ -19,8 +19,8 @@ namespace flotilla {
 
 namespace {
 
-/// Servers count as stopped by the test's final shutdown if they stop within this time of the
-/// server that stops last.
+/// If no server runs at the end of a recording, the test has shut them down. That shutdown covers
+/// the servers that stop within this time of the server that stops last.
 constexpr std::int64_t kCleanUpMicros = 300'000;
 
 } // namespace

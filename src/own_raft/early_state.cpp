@@ -16,7 +16,8 @@ constexpr int kMostStepsInSection = 256;
 constexpr std::int64_t kSectionPauseMicros = 50'000;
 
 /// True if the last entry of `request` is not yet in the log of `sender`, but is one of the entries
-/// that `change` adds. The request must also carry any earlier entries that the log still lacks.
+/// that `change` adds. Both `request` and `change` must also contain any earlier entries that the
+/// log still lacks.
 bool carriesAppendedEntries(const RecordedRequest &request, const RecordedLogChange &change,
                             const RecordedServer &sender)
 {

@@ -15,8 +15,8 @@ namespace {
 /// A running cluster is expected to write a line at least this often. Of a longer gap between two
 /// lines, only this much counts as running time.
 constexpr std::int64_t kLongestRunningGap = 250'000;
-/// An "alive" line is overdue after this time. A recorder writes it within 300 ms of its server's
-/// last line, unless the process is suspended.
+/// An "alive" line is overdue after this time. A recorder is expected to write it within about 300
+/// ms of its server's last line.
 constexpr std::int64_t kPromptAliveMicros = 350'000;
 /// A handler may pass its request to another thread and return before that thread has finished. So
 /// sections within this time of the handler's first section may still belong to the request.
@@ -86,8 +86,8 @@ Evidence::Evidence(const RaftRecording &recorded)
 }
 
 /// Measures the servers' election timeouts. Each lasts from the last event that should reset the
-/// timer until the server starts an election. If the program records its timer resets, but none at
-/// that event, the measurement is dropped.
+/// timer, or from a later reset by a handler, until the server starts an election. If the program
+/// records its timer resets, a handler that omits a required reset cancels the measurement.
 void Evidence::measureElectionTimeouts()
 {
     struct Timer {
@@ -244,8 +244,8 @@ void Evidence::report(RuleId rule, std::size_t at, std::string text, FindingOpti
     RecordedFinding &finding = found.finding;
     const bool isHint = !extras.isCertain || !extras.harmlessReason.empty();
     finding.kind = isHint ? RecordedFinding::Kind::Hint : extras.kind.value_or(row.kind);
-    // A handler may first call a getter that takes the lock. If its first section changes nothing,
-    // the finding points at its last section by default.
+    // A handler may first call a getter that takes the lock. If its first section changes none of
+    // the variables below, the finding points at its last section by default.
     const bool decidesLater = where.handlerLastSectionStep != RecordedStep::kNone && !where.term
                               && !where.vote && !where.role && !where.log && !where.commit
                               && !where.snapshotIndex;

@@ -50,10 +50,11 @@ struct FindingOptions {
     /// True if a busy computer can have the same effect. The finding then says so, and does not
     /// show the rule's usual cause.
     bool mayBeCausedByLoad = false;
-    /// True if the finding follows from the servers' states alone. It is then reported even at a
-    /// step that was passed to Evidence::suppressFindingsAt().
+    /// True to report the finding even at a step that was passed to Evidence::suppressFindingsAt().
+    /// This is meant for findings that follow from the servers' states alone.
     bool isBasedOnStatesOnly = false;
-    /// True if the text counts log indexes as the recorded program does, which may be from 0.
+    /// True to leave out the note that the finding counts entries from 1 and the program from 0.
+    /// Use this if the text counts log indexes as the recorded program does.
     bool usesProgramIndexes = false;
 };
 
@@ -74,8 +75,8 @@ public:
 
     [[nodiscard]] const RecordedStep &step(std::size_t at) const { return recording.steps[at]; }
     [[nodiscard]] std::string name(std::int64_t server) const;
-    /// Formats a log index from a server's state as the recorded program counts it. Flotilla counts
-    /// entries from 1, but some programs count them from 0.
+    /// Formats a log index from a server's state. Subtracts 1 if the recorder says that it has
+    /// added 1, because the program counts entries from 0.
     [[nodiscard]] std::string programIndexText(std::int64_t index) const
     {
         return std::to_string(index - m_indexShiftFromProgram);
@@ -103,15 +104,16 @@ public:
         return m_medianSuccessiveTimeoutDiff > kNegligibleTimeoutDiffMicros;
     }
 
-    /// Looks ahead from step `at`, and returns true if `test` holds for that step's server after
-    /// one of its next locked sections. Covers `sections` sections, or those up to step `last` if
-    /// that is further. Ends early if the server stops or restarts, or after kMostHandlerSections
-    /// sections. A `Handler` step counts as a section, but `test` is not evaluated after it.
+    /// Looks ahead from `at`, which must be the step that is being checked. Returns true if `test`
+    /// holds for that step's server after one of its next locked sections. Covers `sections`
+    /// sections, or those up to step `last` if that is further. Ends early if the server stops or
+    /// restarts, or after kMostHandlerSections sections. A `Handler` step counts as a section, but
+    /// `test` is not evaluated after it.
     [[nodiscard]] bool holdsInNextSections(std::size_t at, int sections, const StatePredicate &test,
                                            std::size_t last = 0) const;
     /// True if the request handler that begins at step `handler` may have made `test` true for its
-    /// server. Evaluates `test` after that step, and after later sections while the handler may
-    /// still be running.
+    /// server. `handler` must be the step that is being checked. Evaluates `test` after that step,
+    /// and then uses holdsInNextSections() for the time in which the handler may still be running.
     ///
     /// Also returns true if the handler's end is unknown. That is the case if the program's
     /// handlers continue after their first locked section, and this one is not seen to finish with
@@ -137,11 +139,12 @@ public:
     /// UnexportedField, and findings with FindingOptions::isBasedOnStatesOnly.
     void suppressFindingsAt(std::size_t handler) { m_stepsWithSuppressedFindings.insert(handler); }
     /// Passes a finding about `rule` at step `at` to `findings`, unless the rule is turned off or
-    /// the finding is suppressed. FindingList groups repetitions at the same source line.
+    /// the finding is suppressed. Set-up mistakes, Crash and UnexportedField are always passed on.
     void report(RuleId rule, std::size_t at, std::string text, FindingOptions extras = {});
     /// Returns a detail for step `at`: `text`, followed by the step's source line if it is known.
     [[nodiscard]] FindingDetail detailAt(std::size_t at, std::string text) const;
-    /// Returns the source location of step `at`. For the return of a call, that is the call's line.
+    /// Returns the source location of step `at`. For the return of a recorded call, that is the
+    /// call's line.
     [[nodiscard]] SourceCodeLocation placeOf(std::size_t at) const;
     /// Returns a detail that says which request is sent at step `call`, and to which server.
     [[nodiscard]] FindingDetail sentRequestDetail(std::size_t call) const;
@@ -149,7 +152,8 @@ public:
     [[nodiscard]] FindingDetail appliedEntryDetail(std::size_t apply) const;
     [[nodiscard]] bool hasFinding(RuleId rule) const { return findings.has(rule); }
 
-    /// Returns the rules that were turned off or could not be checked fully.
+    /// Returns the rules whose premises are distrusted, and those that are marked as partly
+    /// checked. Rules about the set-up have no premises.
     [[nodiscard]] std::vector<Diagnosis::SkippedRule> rulesNotFullyChecked() const;
 
 private:

@@ -15,9 +15,9 @@ struct ExplainedFailure {
     const FindingOccurrence *cause = nullptr;
 };
 
-/// Traces the complaint of a failed test back to a broken rule, directly or through one of
-/// `stalls`. `end` is the test's last step. causeRulesOf() lists the rules that can cause each
-/// complaint and stall, and the conditions under which they count as the cause.
+/// Tries to trace the complaint of a failed test back to a broken rule, directly or through one of
+/// `stalls`. `end` is the result of lastStepBeforeShutdown(). causeRulesOf() lists the rules that
+/// can cause each complaint and stall, and the conditions under which they count as the cause.
 [[nodiscard]] ExplainedFailure explainFailure(const Evidence &evidence,
                                               const std::vector<Stall> &stalls, std::size_t end);
 

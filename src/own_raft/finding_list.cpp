@@ -99,8 +99,8 @@ std::vector<RecordedFinding> FindingList::sortedFindings(const FindingOccurrence
     for (const OccurrenceGroup &place : m_groups) {
         const FindingOccurrence &first = place.occurrences.front();
         const bool isCause = cause && keyOf(*cause) == keyOf(first);
-        // Hide a hint about reply fields unless it explains the test's failure. Many correct
-        // handlers leave the reply's term unset where the caller does not need it.
+        // Hide a hint about reply fields unless it is the suspected cause of the failure. Many
+        // correct handlers leave the reply's term unset where the caller does not need it.
         if (isCause || first.rule != RuleId::ReplyFields || first.finding.isCertainProgramBug())
             shown.emplace_back(isCause ? cause : &first, &place);
     }

@@ -32,22 +32,25 @@ struct ProblemScope {
     std::int64_t peer = -1;   ///< The other server involved; -1 for no particular server.
     std::int64_t term = 0;
     IndexRange entries;
-    std::size_t untilStep = 0; ///< The step up to which the problem lasted; 0 in a Stall.
+    /// The step up to which the problem is taken to last; 0 in a Stall. For a broken rule, this is
+    /// the reported step or, if later, the step at which the check made its report.
+    std::size_t untilStep = 0;
 };
 
 /// A single occasion on which a rule was broken.
 struct FindingOccurrence : ProblemScope {
     RuleId rule = RuleId::StateIsPersistent;
-    /// The kind of request that the reported step sends or handles, or whose reply it handles.
+    /// The kind of request that the reported step sends or handles, or whose reply it handles. It
+    /// is also `Other` if the step is linked to no request.
     RequestKind request = RequestKind::Other;
     RecordedFinding finding;
-    /// True if a busy computer can have the same effect. The occurrence then does not count as a
-    /// certain explanation of a test's complaint.
+    /// True if a busy computer can have the same effect. A chain of causes whose first finding is
+    /// this occurrence then counts as just a possible explanation.
     bool mayBeCausedByLoad = false;
 };
 
-/// Collects the findings of a recording. In general, one finding groups the occasions on which a
-/// rule was broken at the same source line; see keyOf().
+/// Collects a limited number of findings about a recording. In general, one finding groups the
+/// occasions on which a rule was broken at the same source line; see keyOf().
 class FindingList {
 public:
     void add(FindingOccurrence found);

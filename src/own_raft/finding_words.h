@@ -13,7 +13,7 @@ namespace flotilla {
 /// Returns "endangers safety", "costs progress", "mistake in the set-up" or "hint".
 [[nodiscard]] std::string findingKindWords(RecordedFinding::Kind kind);
 /// Returns the source lines of a locked section from Lock to Unlock, as in "raft.go:200-268".
-/// Returns a single line if only one is known.
+/// Returns a single line if the two are equal or only one is known, and "" if neither is known.
 [[nodiscard]] std::string sourceLinesWords(const SourceCodeLocation &place);
 /// Returns the source lines of `place` and its function, as in "raft.go:200-268 in AppendEntries".
 [[nodiscard]] std::string sourcePlaceWords(const SourceCodeLocation &place);
@@ -22,15 +22,17 @@ namespace flotilla {
 /// Returns a finding's text and rule, as in "S0 votes for S2, ... (RequestVote 2, §5.4)". For a
 /// set-up mistake, returns just the text.
 [[nodiscard]] std::string findingWords(const RecordedFinding &finding);
-/// Formats a finding as one line in the style of a compiler message: "location: kind: text".
+/// Formats a finding as one line in the style of a compiler message: "location: kind: text". An
+/// unknown location is left out.
 [[nodiscard]] std::string compilerStyleFindingLine(const RecordedFinding &finding);
 /// Returns a sentence with the usual cause of a finding or, for a set-up mistake, with the fix.
 /// Returns "" if the finding has no advice.
 [[nodiscard]] std::string adviceWords(const RecordedFinding &finding);
-/// Returns one line that names the rules that were not fully checked, and what the recording lacks.
+/// Returns one line that names the rules that were not fully checked and, where known, what the
+/// recording lacks. Returns "" if there are no such rules.
 [[nodiscard]] std::string leftOutRulesWords(const Diagnosis &diagnosis);
-/// Returns the heading for the first finding of a failed test: "The cause", "A possible cause" or
-/// "No finding explains this failure".
+/// Returns the heading for the cause of a failed test: "The cause", "A possible cause" or "No
+/// finding explains this failure".
 [[nodiscard]] std::string causeHeadingWords(const FailureChain &failure);
 
 /// Returns a length of time, as in "250 ms" or "3.2 s".

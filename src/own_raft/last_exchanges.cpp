@@ -61,7 +61,8 @@ std::string stateChangeWords(const Evidence &evidence, std::size_t at)
 }
 
 /// Describes a request, its effect on the receiver, its reply, and the reply's effect on the
-/// sender. The effect on the sender is left out if it comes after step `end`.
+/// sender. Each effect covers just the first locked section that handles the message. The effect on
+/// the sender is left out if it comes after step `end`.
 std::string exchangeWords(const Evidence &evidence, const RecordedStep &call, std::size_t end)
 {
     constexpr std::size_t kUnrecorded = RecordedStep::kNone;

@@ -10,9 +10,10 @@ namespace flotilla {
 
 class Evidence;
 
-/// Describes the last requests up to step `end`, each with its reply and the state changes that it
-/// caused, followed by the state of each server that has started. Equal exchanges are listed once,
-/// with a count. If `server` is not -1, only requests from or to that server are listed.
+/// Describes a selection of the last requests up to step `end`, with their replies and immediate
+/// effects, followed by the state of each server that has started. Equal exchanges are listed once,
+/// with the number of their recent occurrences. If `server` is not -1, only requests from or to
+/// that server are listed.
 [[nodiscard]] std::vector<FindingDetail>
 lastRpcExchangeDetails(const Evidence &evidence, std::size_t end, std::int64_t server);
 

@@ -31,8 +31,10 @@ RequestKind kindOfRequest(const RecordedRequest &request)
     return has("vote") && !has("pre") ? RequestKind::Vote : RequestKind::Other;
 }
 
-/// Parses a JSON number as an integer and drops its fraction. A negative exponent gives 0. Returns
-/// nothing if `text` does not begin with a number that fits into 64 bits.
+/// Parses a JSON number as an integer and drops its fraction. A negative exponent gives 0, and an
+/// exponent of 20 or more is ignored. Other exponents are applied only until the magnitude reaches
+/// kMostMicros. Returns nothing if `text` is not recognised as a number, or if its leading digits
+/// do not fit into 64 bits.
 std::optional<std::int64_t> wholeNumberIn(std::string_view text)
 {
     std::int64_t value = 0;

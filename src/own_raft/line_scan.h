@@ -14,6 +14,7 @@
 namespace flotilla {
 
 /// Numbers the ids that a recorded program gives its servers, in the order of their first mention.
+/// Other values in the place of an id, such as -1 for "no vote", get a number too.
 class ServerIdNumbering {
 public:
     std::size_t numberOf(std::string id);
@@ -39,7 +40,7 @@ struct ScannedLine {
     LogIndexesByServer match;
 };
 
-/// The fields of the lines that are not steps: the header, set-up notes, and the end of a test.
+/// The fields that are specific to the header, to set-up notes, and to the end of a test.
 struct NonStepFields {
     std::string schema;
     std::string test;
@@ -55,8 +56,10 @@ struct NonStepFields {
 struct LineScanResult {
     ScannedLine line;
     NonStepFields extras;
-    std::string problem;   ///< Why the line cannot be parsed; "" if it was parsed.
-    bool isCutOff = false; ///< True if parsing failed because the line ends too early.
+    /// Why the line cannot be parsed; "" if it was parsed, or skipped as `Unknown`.
+    std::string problem;
+    /// True if parsing failed at the end of the line, which suggests that the line is truncated.
+    bool isCutOff = false;
 };
 
 /// Parses one line of a recording, and adds new server ids to `ids`. A line with an unknown event

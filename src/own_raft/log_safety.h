@@ -9,8 +9,8 @@
 
 namespace flotilla {
 
-/// Checks Log Matching, Leader Completeness and State Machine Safety (Figure 3). The checks use
-/// only the servers' states, not their messages.
+/// Checks Log Matching, Leader Completeness and State Machine Safety (Figure 3). The checks compare
+/// the servers' states, not their messages.
 class LogSafety {
 public:
     explicit LogSafety(Evidence &evidence) : m_evidence(evidence) {}
@@ -18,7 +18,7 @@ public:
     void checkStep(const StepWithServerStates &judged);
 
 private:
-    /// The first commit of a log index by any server.
+    /// The first commit of a log index that checkStateMachineSafety() has seen, on any server.
     struct FirstCommitOfIndex {
         std::int64_t entryTerm = 0;
         std::int64_t committedInTerm = 0;
@@ -40,7 +40,8 @@ private:
     [[nodiscard]] FindingDetail commitDetail(std::int64_t index) const;
 
     Evidence &m_evidence;
-    /// For each entry, identified by index and term, the first locked section that stored it.
+    /// Maps an entry's index and term to the first locked section in which checkLogMatching() saw
+    /// it stored. Entries of term 0 are left out, because their real term is unknown.
     std::map<std::pair<std::int64_t, std::int64_t>, std::size_t> m_firstStoredStepByEntry;
     std::map<std::int64_t, FirstCommitOfIndex> m_firstCommitByIndex; ///< Keyed by log index.
     /// Keyed by the term that was won.

@@ -24,12 +24,13 @@ struct EqualRequests {
     std::array<Stage, 3> stages;
 };
 
-/// The request that a step belongs to, and its stage. `requests` is nullptr for other steps.
+/// The request that a step belongs to, and its stage. `requests` is nullptr for a step that is none
+/// of the three stages, and for the return of an unrecorded call.
 struct RequestStage {
     EqualRequests *requests = nullptr;
     std::size_t stage = 0;
 
-    /// True if this step must wait until a step of the request's previous stage has been merged.
+    /// True if this step should wait until a step of the request's previous stage has been merged.
     [[nodiscard]] bool mustWait() const
     {
         if (!requests || stage == 0)
@@ -64,12 +65,13 @@ std::vector<RequestStage> requestStagesOf(const std::vector<RecordedStep> &steps
 }
 
 /// Returns the microseconds to add to each machine's clock. Assumes that the fastest messages
-/// between two machines take equally long in both directions.
+/// between two machines take equally long in both directions. Machines that are not linked by
+/// messages in both directions, even through other machines, are aligned by their start times.
 std::vector<std::int64_t> clockOffsets(const std::vector<MachineSteps> &machines,
                                        const RequestTable &table)
 {
-    // The shortest message delay for each (sender, receiver) pair of machines. It is measured
-    // across two clocks, so it includes the offset between them.
+    // The shortest message delay for each (sender, receiver) pair of machines. Of equal requests,
+    // only the first counts. A delay that is measured across two clocks includes their offset.
     std::map<std::pair<std::size_t, std::size_t>, std::int64_t> fastest;
     for (const auto &[matchKey, requests] : table) {
         for (std::size_t stage = 1; stage < requests.stages.size(); ++stage) {
