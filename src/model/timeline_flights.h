@@ -34,7 +34,8 @@ struct FlightState {
     std::uint8_t bits = 0;
     Term term;
     Instant sent;
-    /// The arrival time; Instant::never() while the message is held until an action delivers it.
+    /// The known or estimated arrival time; Instant::never() for a held message whose delivery time
+    /// is unknown.
     Instant arrives = Instant::never();
     /// A 64-bit field: the round of an AppendEntries, the conflicting term of its reply, or the
     /// number of the command that a ClientReply answers.
@@ -44,13 +45,16 @@ struct FlightState {
     std::uint32_t b = 0;
     std::uint32_t c = 0;
     std::uint32_t d = 0;
-    Duration delay; ///< The total time by which the run's actions have postponed the arrival.
-    /// The part of the flight time that had passed when the arrival was postponed; see arriveAt().
+    /// The total time by which arriveAt() has moved `arrives` to a later time. Holding and
+    /// releasing the message adds nothing.
+    Duration delay;
+    /// The part of the flight time that counts as travelled after the message was postponed or
+    /// released; see arriveAt().
     Duration flown;
 
-    /// Changes the arrival time to `due`. If this postpones the arrival, records how far the
-    /// message has travelled by `now`, so that its drawing does not jump back. A held message that
-    /// is released counts as having travelled the whole way.
+    /// Changes the arrival time to `due`. If that is a later time other than Instant::never(),
+    /// records how far the message has travelled by `now`, so that its drawing does not jump back.
+    /// A held message that is released counts as having travelled the whole way.
     void arriveAt(Instant due, Instant now)
     {
         if (!due.isNever() && arrives.isNever()) {
@@ -111,7 +115,8 @@ public:
 private:
     struct BlockSlot {
         std::shared_ptr<const FlightBlock> block;
-        /// A writable copy of the block's messages; empty until find() returns one of them.
+        /// A writable copy of the block's messages; empty unless find() has returned one of them
+        /// since the last settle().
         std::vector<FlightState> modifiedCopy = {};
 
         [[nodiscard]] const std::vector<FlightState> &flights() const

@@ -25,7 +25,7 @@ public:
     /// Returns the highest index that has a row, or 0 if there are no rows. Only the most recently
     /// added rows are searched.
     [[nodiscard]] Index lastIndex() const;
-    /// Returns the row of an index, if there is one.
+    /// Returns the row of the index `at`, or nothing if it has no row or is above lastIndex().
     [[nodiscard]] std::optional<LedgerRow> row(Index at) const;
 
 private:
@@ -33,14 +33,15 @@ private:
     std::uint32_t m_rowCount = 0;
 };
 
-/// The command that a client's last reply has acknowledged, and the value of that reply.
+/// The command that a client's last reply has acknowledged, and the value of that reply. Replies
+/// that arrive while the client has no open command do not count.
 struct ClientAnswer {
     CommandPtr command; ///< Null if there is no reply, or if it has acknowledged no command.
     std::string value;
     /// The time from first sending the command until the reply; 0 if it is unknown.
     Duration took = {};
-    /// The time that the command spent in the client's queue before it was sent; 0 if it is short
-    /// or unknown. See Timeline::timeInQueue().
+    /// The time that the command spent in the client's queue before it was sent. 0 if that time is
+    /// short or unknown, or if the client has sent its next command. See Timeline::timeInQueue().
     Duration timeQueued = {};
 
     bool operator==(const ClientAnswer &) const = default;

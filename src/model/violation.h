@@ -16,7 +16,9 @@ struct CalledSpan {
     std::string command;
     std::optional<std::string> answer; ///< The result; empty if the client has not received one.
     Instant from;
-    std::optional<Instant> to; ///< The time of the reply; empty while the call is open.
+    /// The time of the reply; empty while the call is open, or if the reply left its outcome
+    /// unknown.
+    std::optional<Instant> to;
 };
 
 /// The ways in which a property can be violated. The comment of each kind lists its
@@ -40,7 +42,7 @@ enum class ViolationKind {
     CommitOfOlderTerm,     ///< Arguments: server, term, index, term of the entry.
     CommittedOnNoVoter,    ///< Arguments: server, index, number of voters.
     /// Arguments: server, index, names of the voters that have the entry, number of these voters,
-    /// number of all voters.
+    /// number of all voters. In joint consensus, they refer to one of the two sets of voters.
     CommittedOnMinority,
     SnapshotBeyondCommit, ///< Arguments: server, lastIncludedIndex, commitIndex.
     SnapshotDiffers,      ///< Arguments: server, lastIncludedIndex.
@@ -68,9 +70,11 @@ enum class ViolationKind {
     NoLeader,
     LeaderDeposed,    ///< Arguments: term.
     ClientUnanswered, ///< Arguments: client, number of the command.
-    // The first argument of each of the following kinds is a complete sentence.
-    RuleBroken, ///< A recorded program broke the rule that Violation::property names.
-    Other       ///< Any other sentence from or about a trace file. Keep this kind last.
+    // The first argument of each of the following kinds is the text to show.
+    /// A recorded program broke the rule that Violation::property names. The second argument gives
+    /// the consequence, such as "costs progress".
+    RuleBroken,
+    Other ///< Any other sentence from or about a trace file. Keep this kind last.
 };
 
 /// A violation of a checked property, such as a safety property of Figure 3.
@@ -79,10 +83,13 @@ struct Violation {
     ViolationKind kind = ViolationKind::Other;
     std::vector<std::string> arguments = {};
     Instant at = {};
-    std::uint64_t seq = 0; ///< The number of the trace event that states or reveals the violation.
-    /// The client calls that contradict each other, for the kind NoOrderOfCalls.
+    /// The number of the trace event that states or reveals the violation; 0 if it is not tied to
+    /// an event.
+    std::uint64_t seq = 0;
+    /// The client calls that contradict each other, for the kind NoOrderOfCalls. Empty if the
+    /// violation was read from a trace line.
     std::vector<CalledSpan> calls = {};
-    /// For the property "Commit on Majority": the index that was committed without a majority.
+    /// The index that SafetyMonitor has found to violate "Commit on Majority"; otherwise 0.
     Index committed = {};
 };
 
@@ -90,8 +97,8 @@ struct Violation {
 struct Unchecked {
     enum class Cause {
         ChecksOff, ///< The checks were turned off (`invariants=off`).
-        /// A rule that ensures the property is disabled, so the resulting violations are not
-        /// reported. The subjects are servers.
+        /// The property directly checks a rule that is disabled; see CheckGaps::excuses(). The
+        /// subjects are servers.
         RuleOff,
         /// Too many calls overlapped to check linearizability. The subjects are keys, and `count`
         /// is the number of unchecked replies.

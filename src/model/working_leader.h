@@ -33,8 +33,8 @@ using ServerOptions = std::span<const RaftOptions>;
 /// get back.
 [[nodiscard]] NodeSet receiversOf(NodeId server, const std::vector<ServerView> &servers,
                                   const LinkTable &links);
-/// Returns `leader` and the running servers that receive its messages and accept them, because they
-/// do not have a higher term.
+/// Returns `leader` and the running servers that its messages reach and that do not have a higher
+/// term.
 [[nodiscard]] NodeSet acceptingReceiversOf(const ServerView &leader,
                                            const std::vector<ServerView> &servers,
                                            const LinkTable &links);

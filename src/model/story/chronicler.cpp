@@ -126,9 +126,9 @@ void Chronicler::addBreach(NodeId id, const fact::RuleBreach &breach)
 
 /// Continues the last summary step, opens a new one, or adds no fact. A new cause (see
 /// ElectionRounds::isNewCause()) gets a caption at once. Otherwise, retries that have a summary
-/// step get a second one only after kMostUncaptionedRounds uncaptioned tries. Two summary steps do
-/// not normally follow each other directly. A client's may, because a waiting client matters more
-/// than elections.
+/// step get another only after kMostUncaptionedRounds uncaptioned tries since the last step began.
+/// Without a new cause, only a client's summary step may directly follow another one, because a
+/// waiting client matters more than elections.
 void Chronicler::addFailedRetry(NodeId who, fact::FailedRetries failedRetries, bool hasSummaryStep)
 {
     constexpr std::uint32_t kMostUncaptionedRounds = 8;
@@ -278,9 +278,9 @@ void Chronicler::addConcession(const StoryFact &stepDown)
                             fact::Conceded{std::get<fact::Yielded>(stepDown.body).sender}});
 }
 
-/// Returns how much the captions of this turn may say. After a forged message they give no reason,
-/// because the usual reasons do not apply. They may state general rules of Raft only if the servers
-/// are the built-in ones, and no rule is disabled.
+/// Returns how much the captions of this turn may say. If the turn has a forged message, they give
+/// no reason, because the usual reasons do not apply. They may state general rules of Raft only if
+/// hasBuiltInServers() is true, and no rule is disabled.
 StoryFact::CaptionDepth Chronicler::maxCaptionDepth() const
 {
     if (m_turn.isForged)

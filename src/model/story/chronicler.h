@@ -19,8 +19,7 @@ namespace flotilla {
 
 class Timeline;
 
-/// Turns the events of a run into the facts of its story. The headline, the timeline and the
-/// diagram take the causes of events from these facts.
+/// Turns the events of a run into the facts of its story, which say what has happened and why.
 ///
 /// The owner passes each event to take() after applying it to the Scene. It calls endTurn() after
 /// the events of one timer, message or action.
@@ -35,8 +34,8 @@ public:
         const LinkTable &links;
         const std::vector<RaftOptions> &options; ///< Indexed by server id.
         NodeSet firstVoters;
-        /// Returns the last log index that a server has saved. It is called for servers with the
-        /// option persist=explicit, which save only on request. The function may be null.
+        /// Returns the last log index that a server has saved. It is needed only for servers with
+        /// the option persist=explicit. The function may be null.
         std::function<Index(NodeId)> lastSaved = {};
     };
 
@@ -49,7 +48,7 @@ public:
     /// Keeps a copy of a server's log, so that deleted entries can be found. Call it before an
     /// event that may delete entries changes the log.
     void keepOldLog(const Log &log) { m_logBeforeDeletion = log; }
-    /// Sets the author of the next action.
+    /// Sets the author of the actions that follow.
     void setAuthor(Author author) { m_nextActionAuthor = author; }
     void take(const Event &event);
     /// Completes the facts of the events since the last call, and adds them to the story. `moment`
@@ -88,8 +87,9 @@ private:
         /// show the queue.
         std::size_t queuedCommands = 0;
     };
-    /// The leader that a follower last heard from in its current term. `at` is when that message,
-    /// or a vote granted after it, restarted the follower's election timer.
+    /// The leader that a follower last heard from in its current term. `at` is the time of that
+    /// message, or of a vote granted after it. A crash, pause or other health change of the
+    /// follower clears both.
     struct LeaderContact {
         NodeId leader;
         Instant at;
@@ -141,19 +141,21 @@ private:
     [[nodiscard]] NodeSet allServers() const { return NodeSet::first(m_scene.servers.size()); }
     [[nodiscard]] const RaftOptions &optionsOf(NodeId id) const;
     [[nodiscard]] const ServerTraits &traits() const { return m_scene.servers.front().traits; }
-    /// True if the servers are Flotilla's own, so that the run shows the cause of every change.
-    /// False for etcd and for recordings of other programs.
+    /// True if the servers are taken to be Flotilla's own, because they have the default
+    /// ServerTraits. That includes any trace file that is not from etcd. False for etcd, watched
+    /// clusters and the recordings of own_raft.
     [[nodiscard]] bool hasBuiltInServers() const { return traits() == ServerTraits{}; }
-    /// True if Raft's guarantees are known to apply: the servers are the built-in ones, no disk has
-    /// a write cache, and StoryMemory::assumptionsHold is set.
+    /// True if the story may rely on Raft's guarantees: hasBuiltInServers() is true, no disk has a
+    /// write cache, and StoryMemory::assumptionsHold is set.
     [[nodiscard]] bool assumptionsHold() const;
     [[nodiscard]] bool isRuleOff(NodeId id, Rule rule) const;
-    /// Adds `breach` if its rule is disabled on the server `id`, unless a forged message has caused
-    /// it. A repetition of the server's last breach is added only if the turn already has another
-    /// fact.
+    /// Adds `breach` if its rule is disabled on the server `id`, unless this turn has a forged
+    /// message. A repetition of the server's last breach is added only if the turn already has
+    /// another fact.
     void addBreach(NodeId id, const fact::RuleBreach &breach);
-    /// Reports another failed election round or client retry to a summary step
-    /// (fact::FailedRetries). `hasSummaryStep` is true if such a step already covers these retries.
+    /// Offers another failed election round or client retry to a summary step
+    /// (fact::FailedRetries), which may leave it out. `hasSummaryStep` is true if such a step
+    /// already covers these retries.
     void addFailedRetry(NodeId who, fact::FailedRetries failedRetries, bool hasSummaryStep);
     [[nodiscard]] NodeId workingLeader() const { return m_builder.reigns().back().leader; }
     [[nodiscard]] NodeSet reachableFrom(NodeId id) const;
@@ -193,7 +195,7 @@ private:
     void recordLeadersLastCommand(const ServerView &leader);
     void recordLinkChanges();
     /// Returns the running voters and leaders that can exchange messages with a majority. Each
-    /// server is judged by the configuration that it uses itself.
+    /// server is judged by the configuration that it uses itself, ignoring disabled rules.
     [[nodiscard]] NodeSet serversWithMajority() const;
     /// Predicts whether the cluster can commit. The prediction assumes that full majorities are
     /// needed, even if Rule::Majority or Rule::JointMajorities is disabled.
@@ -202,7 +204,7 @@ private:
     [[nodiscard]] fact::MajorityOutlook noMajorityOutlook() const;
     /// Returns a fact that gives noMajorityOutlook() as the cause of failed retries.
     [[nodiscard]] fact::FailedRetries noMajorityRetries() const;
-    /// Returns the voters according to the most up-to-date log.
+    /// Returns the voters of the configuration that the server with the most up-to-date log uses.
     [[nodiscard]] fact::Quorum latestQuorum() const;
     void recordMajorityOutlook();
 
@@ -279,16 +281,16 @@ private:
     void finishClientFacts();
     [[nodiscard]] fact::SentCommand::Obstacle obstacleBetween(NodeId client, NodeId to) const;
     [[nodiscard]] bool hasOpenCommand() const;
-    /// True if the current commands count as a long series, whose routine steps get no captions. A
-    /// series becomes long when `commands` plus the commands queued at clients exceed
-    /// StoryMemory::kMostFullyCaptionedCommands. In a lesson and for the autopilot, a series of any
-    /// length counts as long.
+    /// True if the current commands count as a long series (see
+    /// StoryMemory::captionsOnlyCommits()). A series becomes long when `commands` plus the commands
+    /// queued at clients exceed StoryMemory::kMostFullyCaptionedCommands. It counts as long at any
+    /// length if the last action came from a lesson, or the last command from the autopilot.
     [[nodiscard]] bool isLongCommandSeries(std::size_t commands) const;
 
     Scene m_scene;
     StoryBuilder m_builder;
     Instant m_now;
-    /// Each server's status after its last handled event.
+    /// Each server's status as last noted, for comparison with the status in its next event.
     std::array<Status, kMaxServers> m_statuses;
     std::array<LeaderContact, kMaxServers> m_leaderContacts;
     std::array<TrackedClient, kMaxClients> m_clients;
