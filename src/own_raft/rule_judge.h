@@ -26,8 +26,9 @@ public:
     explicit RuleJudge(Evidence &evidence);
 
     void checkStep(const StepWithServerStates &judged);
-    /// Returns the latest vote that `server` has given in `term`, unless a restart has lost it. The
-    /// recorded votedFor is not enough, because it may be left over from an earlier term.
+    /// Returns the latest vote that `server` is known to have given in `term`, unless a restart has
+    /// lost it. The recorded votedFor is not enough, because it may be left over from an earlier
+    /// term.
     [[nodiscard]] std::optional<Vote> voteOf(std::size_t server, std::int64_t term) const;
 
 private:
@@ -37,14 +38,18 @@ private:
     /// The data that the rules need about a server, in addition to its recorded state. Except for
     /// `votes`, the fields cover only the time since the server's latest start.
     struct TrackedServer {
-        /// The states that the server is allowed to restart with, oldest first. The first is the
-        /// newest state that another server has observed through a message, or else the state at
-        /// the server's start. All later states follow.
+        /// The recorded states that the server may restart with, oldest first. The first is the
+        /// newest state that another server is known to have observed through a message, or else
+        /// the state at the server's start. Later changes of term, vote or log follow. `vote` is -1
+        /// unless voteOf() confirms it.
         std::vector<PastState> restorableStates;
         std::map<std::int64_t, Vote> votes; ///< The server's votes, keyed by term.
-        std::size_t termStartStep = 0;      ///< The step at which the server's current term began.
-        std::size_t voteChangeStep = 0;     ///< The step at which votedFor was last set.
-        std::int64_t highestReplyTerm = 0;  ///< The highest term in any reply to this server.
+        /// The step at which the server's current term began, or the server's start if that is
+        /// later.
+        std::size_t termStartStep = 0;
+        /// The step at which votedFor seems to have been set last, or else the server's start.
+        std::size_t voteChangeStep = 0;
+        std::int64_t highestReplyTerm = 0; ///< The highest term in any reply to this server.
         /// The term of the last AppendEntries or InstallSnapshot that was not stale; -1 before the
         /// first such request.
         std::int64_t lastLeaderRequestTerm = -1;
@@ -52,15 +57,17 @@ private:
         /// Up to this index, the server's log is assumed to match the log of the leader of
         /// `lastLeaderRequestTerm`.
         std::int64_t indexKnownToMatchLeader = 0;
-        /// The last step that should have reset the election timer but did not; kNone if the timer
-        /// has been reset since.
+        /// The last step at which checkTimerReset() found a reset of the election timer missing.
+        /// kNone if there is no such step, or if the server has reset the timer or begun an
+        /// election since.
         std::size_t missedTimerResetStep = kNone;
         std::int64_t timerResetMicros = 0;
         /// True if the server has just started in term 0, in a program that starts recording before
         /// it reads its disk. Its next locked section then shows the restored state, and is not
         /// checked as a state change.
         bool nextSectionShowsRestoredState = false;
-        /// The index of the last entry or snapshot that was applied.
+        /// The index of the last entry or snapshot that was applied; 0 if there is none. A snapshot
+        /// that is only offered to the state machine does not count.
         std::int64_t lastAppliedIndex = 0;
         std::size_t lastApplyStep = kNone;
         /// The last included index of the snapshot that the server has most recently offered to its
@@ -69,7 +76,8 @@ private:
         /// The last included indexes of all snapshots that the server has had since it started.
         std::set<std::int64_t> snapshotIndexes;
     };
-    /// The votes and the acknowledged log indexes that a server has received in one term.
+    /// The votes and the acknowledged log indexes that a server may have received for its requests
+    /// of one term.
     struct ReplyTally {
         std::set<std::int64_t> voters;
         std::array<std::int64_t, kMaxServers> acknowledged{};
@@ -116,7 +124,7 @@ private:
     /// is unknown.
     [[nodiscard]] std::int64_t sentEntryTerm(const RecordedStep &handler, std::int64_t index) const;
     /// Returns a list with one detail for a finding. The detail shows where the request of
-    /// `handler` was sent. The list is empty if the call is not recorded.
+    /// `handler` was sent. The list is empty if `handler` is not linked to a call.
     [[nodiscard]] std::vector<FindingDetail> sendDetailsOf(const RecordedStep &handler) const;
 
     // rules_leader.cpp
@@ -144,8 +152,8 @@ private:
     std::vector<TrackedServer> m_trackedServers;
     /// The replies so far, keyed by the caller and the request's term.
     std::map<std::pair<std::int64_t, std::int64_t>, ReplyTally> m_replyTallies;
-    /// The (server, term) pair of every RequestVote. It identifies candidates even in a program
-    /// that has no candidate role.
+    /// The (server, term) pair of each RequestVote call whose term is recorded. The pairs identify
+    /// candidates even in a program that has no candidate role.
     std::set<std::pair<std::int64_t, std::int64_t>> m_candidacies;
     /// The sender's log at the time of a call, keyed by the step of the call. It supplies the
     /// entries of an AppendEntries for which the recording gives only their number.

@@ -120,9 +120,12 @@ struct RuleDefinition {
     unsigned premises;
     const char *section;
     std::string name;
-    /// The usual cause of the fault. For a mistake in the set-up, how to correct it.
+    /// The usual cause of the fault. For a mistake in the set-up, how to correct it. It is "" if
+    /// the rule has no general advice.
     std::string advice = {};
-    CodeByLanguage fixCode = {}; ///< For a mistake in the set-up, the code that corrects it.
+    /// For a mistake in the set-up, the code that corrects it. The pointers are null if the rule
+    /// has no such code.
+    CodeByLanguage fixCode = {};
 };
 
 /// Returns all rules in the order of RuleId, with texts in the user's language. `noEntryIndex` is

@@ -10,8 +10,8 @@ namespace flotilla {
 
 namespace {
 
-/// A server may take this long to install a snapshot that it has received. Some programs first ask
-/// their state machine whether to install it.
+/// A snapshot counts as ignored only if the program runs for longer than this after receiving it.
+/// Some programs first ask their state machine whether to install it.
 constexpr std::int64_t kLongestInstallMicros = 400'000;
 
 /// True if the request at step `call` carries exactly one entry, and the sender's log lacks that
@@ -89,11 +89,11 @@ void RuleJudge::checkRequestFromLeader(const StepWithServerStates &section)
         checkRefusedAppend(section);
 }
 
-/// Reports a follower that refuses an AppendEntries although the term and prevLogIndex are
-/// acceptable. Applies to failed tests only.
+/// Reports a follower that refuses an AppendEntries although the term and prevLogIndex are known to
+/// be acceptable. Applies only to failed tests, and to refusals that reach the leader.
 ///
-/// The finding is only a hint if the request has no new entries or has a newer term, because a
-/// program can refuse such requests and still work.
+/// The finding is only a hint unless the request has the follower's term and would lengthen its
+/// log, because a program can refuse other requests and still work.
 void RuleJudge::checkRefusedAppend(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;
@@ -122,7 +122,7 @@ void RuleJudge::checkRefusedAppend(const StepWithServerStates &section)
 /// "Append any new entries not already in the log" (Figure 2).
 ///
 /// Reports a follower that stores an entry with a different term than its leader has at that index.
-/// Applies to failed tests only.
+/// Applies only to failed tests, and while the leader is still in the request's term.
 void RuleJudge::checkCopiedEntryTerms(const StepWithServerStates &section,
                                       const RecordedStep &handler)
 {
@@ -338,7 +338,8 @@ std::int64_t RuleJudge::sentEntryTerm(const RecordedStep &handler, std::int64_t 
 /// (Figure 2).
 ///
 /// A commitIndex beyond the request's last new entry is tolerated if an earlier request from the
-/// same leader has shown that the logs match that far.
+/// same leader has shown that the logs match that far, or if the entry at commitIndex has the
+/// leader's term. In both cases, commitIndex must not exceed leaderCommit.
 void RuleJudge::checkFollowerCommit(const StepWithServerStates &section,
                                     const RecordedStep &handler)
 {

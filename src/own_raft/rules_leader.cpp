@@ -8,7 +8,8 @@ namespace flotilla {
 
 /// Checks who appends a new entry, and with which term. Figure 2 tells only leaders: "If command
 /// received from client: append entry to local log". The entry must have the "term when entry was
-/// received by leader". Does nothing unless the test has failed.
+/// received by leader". Of several new entries, checks the last. Does nothing unless the test has
+/// failed.
 void RuleJudge::checkNewEntryTerm(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;
@@ -37,10 +38,10 @@ void RuleJudge::checkNewEntryTerm(const StepWithServerStates &section)
             {.entries = {before.lastIndex() + 1, index}});
 }
 
-/// Checks a server that is a follower after handling a message. Reports it if it has stepped down
-/// although the message gave no reason to. Also reports it if its new term is higher than the term
-/// that it has received: for a "term T > currentTerm", Figure 2 sets currentTerm to exactly T. Does
-/// nothing unless the test has failed.
+/// Checks a server that is a follower after handling a message. Reports a step-down that is clearly
+/// needless, such as one for a request of an older term. Also reports a new term that is higher
+/// than the terms of the message and of the replies so far: for a "term T > currentTerm", Figure 2
+/// sets currentTerm to exactly T. Does nothing unless the test has failed.
 void RuleJudge::checkStepDown(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;
@@ -166,8 +167,8 @@ void RuleJudge::checkLeaderCommit(const StepWithServerStates &section)
 /// (initialized to 0)" (Figure 2).
 ///
 /// Once it is initialized, a matchIndex may go beyond the entries of the requests that the follower
-/// has accepted, if the follower really has those entries. Some followers report the end of their
-/// log in the reply.
+/// has accepted, if the follower seems to have those entries. Some followers report the end of
+/// their log in the reply.
 void RuleJudge::checkMatchIndex(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;

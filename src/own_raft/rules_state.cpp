@@ -115,8 +115,8 @@ void RuleJudge::checkLostTerm(const StepWithServerStates &start)
 }
 
 /// Returns the first step whose change the server has lost in its restart at `start`. Searches the
-/// states before step `since` for the latest one that equals the restored state, and returns the
-/// step that changed it.
+/// states from the server's previous start until before step `since` for the latest one with the
+/// restored term, vote, snapshot index and end of the log, and returns the step that changed it.
 ///
 /// Returns kNone if no state matches. Also returns kNone if the server restarts in term 0, because
 /// an empty state can result from a failure to read the disk as well as from a failure to save.

@@ -258,8 +258,8 @@ void RuleJudge::checkTimerReset(const StepWithServerStates &section)
 }
 
 /// Reports a follower that did not reset its election timer for a request, and then starts an
-/// election much sooner than its timeout allows. The missing reset alone proves nothing, because
-/// the program may just not have recorded it.
+/// election much sooner than the shortest measured election timeout. The missing reset alone proves
+/// nothing, because the program may just not have recorded it.
 void RuleJudge::checkPrematureElection(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;

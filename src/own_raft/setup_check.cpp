@@ -214,8 +214,8 @@ void SetupCheck::checkEntries()
     };
     const auto startsWithEntry = [&](const RecordedStep &step) {
         // Look for the dummy entry that many programs keep at the start of their log. It has term
-        // 0. An entry of a later term is real: it has survived a restart in which currentTerm was
-        // lost.
+        // 0. An entry of a later term is taken to be real: it may have survived a restart in which
+        // currentTerm was lost.
         return step.kind == Kind::Start && step.term == 0 && hasEntries(step) && step.log->from == 1
                && step.log->entries.front().term == Term{};
     };
@@ -373,9 +373,9 @@ void SetupCheck::checkSections()
 }
 
 /// Detects a program that does not call the recorder's Killed() when it stops a server. The
-/// recorder then mistakes a restart for a new cluster, and begins a new recording with a number
-/// after the test's name. The sign is such a name, together with a first server that starts in a
-/// term above 0.
+/// recorder may then mistake a restart for a new cluster, and begin a new recording with a number
+/// after the test's name. The sign is such a name, together with a first server that starts as a
+/// follower in a term above 0.
 void SetupCheck::checkKilledIsRecorded()
 {
     const std::string &test = m_evidence.recording.test;

@@ -18,22 +18,27 @@ struct Stall : ProblemScope {
     enum class Kind {
         NoLeader,
         UnstableLeader, ///< Leaders keep being replaced, or an election was needless.
-        CommandMissing, ///< The leader's log lacks the command that the test waits for.
-        NotReplicated,  ///< The peer lacks an entry of the leader.
-        NotCommitted,   ///< A majority has an entry, but the leader has not committed it.
+        /// The leader's log lacks the command that the test waits for, or got it only just before
+        /// the test ended.
+        CommandMissing,
+        NotReplicated, ///< The peer lacks an entry of the leader.
+        NotCommitted,  ///< A majority has an entry, but the leader has not committed it.
         /// The peer has an entry that the leader has committed, but does not commit it. Also used
         /// if the peer keeps refusing the leader's requests.
         CommitNotLearned,
         NotApplied, ///< The peer has committed an entry, but has not applied it.
-        AllApplied  ///< No server that the leader reaches is known to lag behind.
+        /// No server that the leader reaches is known to lag behind on an overdue entry.
+        AllApplied
     };
 
     Kind kind = Kind::AllApplied;
     std::size_t sinceStep = 0;
     /// True if the peer has stopped answering the leader's calls, or has never answered. The test
-    /// may then have disconnected it on purpose. Always false for NotApplied.
+    /// may then have disconnected it on purpose. False for NotApplied, if `peer` is the leader or
+    /// -1, and if the leader has not called the peer.
     bool mayPeerBeDisconnected = false;
-    /// The explanation of why the test is stuck. Each item is the reason for the previous item.
+    /// The explanation of why the test is stuck. Each item is the reason for the previous item. The
+    /// list may be empty for AllApplied.
     std::vector<FindingDetail> reasons;
     /// For NoLeader, a description of each failed election since `sinceStep`, keyed by term and
     /// candidate.

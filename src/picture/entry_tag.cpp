@@ -14,10 +14,10 @@ namespace flotilla {
 
 namespace {
 
-/// The maximum width of a tag's text, in multiples of its font size.
+/// The maximum width of a tag's box without its padding, in multiples of its font size.
 constexpr qreal kWidestTag = 5.8;
-/// The maximum width of a tag's text that lists two entries, in multiples of its font size. A wider
-/// tag would cover the whole link between two neighbouring servers.
+/// The maximum estimated width of a tag's text that lists two entries, in multiples of its font
+/// size. A wider tag could cover the whole link between two neighbouring servers.
 constexpr qreal kWidestEntryPair = 4.9;
 
 /// Returns a text such as "x=1" or "x=1, x=2". For more entries, or two that are too wide, the text
