@@ -83,8 +83,8 @@ std::pair<int, std::size_t> callMatchRank(const std::vector<RecordedStep> &steps
 }
 
 /// Links calls to the locked sections that handle a request with the same content. Returns the
-/// calls whose link is uncertain. A link is uncertain if an equal call was pending at the same
-/// time, or had failed shortly before.
+/// calls that may be confused with an equal call: one that was waiting for a handler at the same
+/// time, or had failed without a handler shortly before.
 std::set<std::size_t> matchByContent(std::vector<RecordedStep> &steps)
 {
     std::map<RequestMatchKey, std::vector<std::size_t>> open;
@@ -150,9 +150,9 @@ int countAlteredFields(const RecordedStep &call, const RecordedStep &handler)
     return fields == 1 || areBlank ? fields : 0;
 }
 
-/// Links and marks the requests that changed in transit. A call that returned with a reply must
-/// have been handled. If it has no handler yet, it is linked to a section that handles a similar
-/// request and has no call yet.
+/// Links and marks requests that changed in transit. A call that returned with a reply must have
+/// been handled. If it has no handler yet, the function looks between the call and its return for a
+/// section that handles a similar request and has no call yet.
 void matchAlteredRequests(std::vector<RecordedStep> &steps)
 {
     std::vector<std::size_t> open;
@@ -175,8 +175,9 @@ void matchAlteredRequests(std::vector<RecordedStep> &steps)
     }
 }
 
-/// Marks the handlers whose reply lost its term or its success flag in transit. A field counts as
-/// lost if handlers set it, but callers only ever receive 0 or false in it.
+/// Marks the handlers whose reply arrived, but lost its term or its success flag in transit. A
+/// field counts as lost if the handler has set it, but the callers of that kind of RPC only ever
+/// receive 0 or false in it.
 void markAlteredReplies(std::vector<RecordedStep> &steps)
 {
     std::map<RequestKind, RecordedReply> arrived; // The highest value received in each field.
@@ -230,7 +231,8 @@ bool moveHandlersBeforeReturns(std::vector<RecordedStep> &steps)
 /// Some handlers finish their reply after Unlock, when their step is already recorded. For such an
 /// RPC type, the reply that the caller received replaces the recorded reply. A recorded refusal is
 /// discarded if there is no received reply to confirm it. Replies to `ambiguousCalls` are not used,
-/// because they may belong to another request.
+/// because they may belong to another request. A handler that is marked `isAlteredInTransit` keeps
+/// its recorded reply.
 void completeReplies(RaftRecording &recording, const std::set<std::size_t> &ambiguousCalls)
 {
     std::vector<RecordedStep> &steps = recording.steps;

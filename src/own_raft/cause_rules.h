@@ -40,11 +40,12 @@ struct CauseRule {
     unsigned conditions;
 };
 
-/// Returns the rules that can cause this complaint when they are broken, the likeliest first.
+/// Returns the rules to try, in order, as direct causes of `complaint`. The list may be empty:
+/// NoLeader, for example, is explained through a stall instead.
 [[nodiscard]] std::vector<CauseRule> causeRulesOf(TestComplaint::Kind complaint);
-/// Returns the rules that can cause this stall when they are broken, the likeliest first.
+/// Returns the rules to try, in order, as causes of `stall`.
 [[nodiscard]] std::vector<CauseRule> causeRulesOf(Stall::Kind stall);
-/// Returns the rules that, when they are broken, can lead to `rule` being broken too.
+/// Returns the rules to try as causes of a finding about `rule`; the list may be empty.
 [[nodiscard]] std::vector<CauseRule> causeRulesOf(RuleId rule);
 /// True if findings about `rule` describe a pattern in the run, such as split votes, and not a
 /// violation of Raft. A pattern is at most a possible cause of a failure.

@@ -98,8 +98,8 @@ TestComplaint parseComplaint(const std::string &output)
     for (std::string_view rest = output; !rest.empty();) {
         const std::string_view line = takeOutputLine(rest);
         // Break ties between equally relevant lines. Of several error messages (weight 4 or more),
-        // take the first, because it has ended the test. Of several ordinary lines, take the last,
-        // because it is closest to the failure.
+        // take the first, because the later ones may be its consequences. Of several ordinary
+        // lines, take the last, because it is closest to the failure.
         const int weight = outputLineRelevance(line);
         if (weight > highest || (weight == highest && weight < 4)) {
             best = line;

@@ -6,7 +6,7 @@
 
 namespace flotilla {
 
-/// The reason that a failed test gives in its output. The error messages of the MIT labs and of
+/// The reason that a failed test gives in its output. Common error messages of the MIT labs and of
 /// Go's runtime are recognised.
 struct TestComplaint {
     enum class Kind {
@@ -16,9 +16,11 @@ struct TestComplaint {
         Hang,
         NoLeader,
         IllegitimateLeader, ///< Two leaders in one term, or a leader without a majority.
-        TermDisagreement,   ///< The servers' terms differ, or change needlessly.
+        /// The servers' terms differ or change needlessly, or a supposed leader rejects Start().
+        TermDisagreement,
         NoAgreement,
-        AppliedMismatch, ///< Servers have applied different commands.
+        /// Servers have applied different commands, or not the one that the test expects.
+        AppliedMismatch,
         ApplyOutOfOrder, ///< Entries arrive on applyCh in the wrong order.
         EarlyCommit,
         StartIndex,
@@ -32,7 +34,8 @@ struct TestComplaint {
     std::string line;
     std::optional<std::int64_t> server; ///< The server id in `line`, if one is recognised.
     std::optional<std::int64_t> index;  ///< The log index in `line`, if one is recognised.
-    std::string command; ///< The command that the test waits for; "" if `line` does not name it.
+    /// The command X if `line` contains "one(X) failed"; otherwise "".
+    std::string command;
 };
 
 [[nodiscard]] TestComplaint parseComplaint(const std::string &output);

@@ -15,8 +15,8 @@ public:
     /// Continues the story `before` right after `moment`, whose time is `at`.
     StoryBuilder(const RunStory &before, std::uint64_t moment, Instant at);
 
-    /// Adds the facts of one event or action, and clears `facts`. `maxDepth` limits how much their
-    /// captions may say.
+    /// Adds `facts`, which belong to one moment, and clears the vector. `maxDepth` is the highest
+    /// StoryFact::CaptionDepth that they may get.
     void add(std::vector<StoryFact> &facts, StoryFact::CaptionDepth maxDepth);
     void add(const Reign &reign);
     void add(const AnsweredClientWait &wait);

@@ -15,7 +15,8 @@ struct TermVotes {
     struct CandidateVotes {
         NodeSet responded; ///< The servers known to have handled the candidate's RequestVote.
         NodeSet granted;
-        NodeSet refused;       ///< The servers that have refused their vote, for any reason.
+        /// The servers that have refused their vote, for any reason that the run shows.
+        NodeSet refused;
         NodeSet votedForRival; ///< The servers that refused because they had voted for a rival.
         /// The servers that refused because their logs were more up to date.
         NodeSet refusedForLog;
@@ -37,7 +38,7 @@ struct TermVotes {
     {
         return candidates.at(candidate.value);
     }
-    /// Returns the servers that have voted, and have not lost that vote in a failure.
+    /// Returns the servers that are known to have voted, and have not lost that vote in a failure.
     [[nodiscard]] NodeSet voters() const;
 };
 
@@ -47,7 +48,8 @@ struct ElectionRounds {
     std::uint32_t count = 0;
     Term term;
     NodeSet candidates; ///< The candidates of the last round.
-    /// True if a summary step (fact::FailedRetries) covers these rounds.
+    /// True if a summary step (fact::FailedRetries) covers these rounds. A captioned fact::Voted
+    /// resets the flag.
     bool hasSummaryStep = false;
     /// The last defeat that was caused by late or dropped votes. Its term is 0 if these rounds have
     /// had no such defeat.
@@ -61,7 +63,8 @@ struct ElectionRounds {
     /// given that cause yet.
     [[nodiscard]] bool isNewCause(fact::FailedRetries::Cause cause) const;
 
-    /// Returns a copy of these rounds that includes the new candidacy of `candidate`.
+    /// Returns a copy of these rounds that includes the new candidacy of `candidate`. If an action
+    /// or a leadership transfer has caused the candidacy, the result starts over at round 1.
     [[nodiscard]] ElectionRounds withCandidacy(NodeId candidate,
                                                const fact::StartedElection &candidacy) const;
     /// True from the third round on. The first two rounds get their own captions; later rounds
@@ -83,17 +86,18 @@ struct ClientRetries {
 /// The part of a run's past that later facts and steps depend on. After the start of the run, only
 /// facts change it, so a branch can continue the story from any moment.
 struct StoryMemory {
-    /// The maximum length of a series of commands in which each command gets all of its steps. In a
-    /// longer series, the routine steps before and after each commit are left out.
+    /// A series of more commands than this counts as long, so that routine steps around its commits
+    /// can be left out. A shorter series may count too; see Chronicler::isLongCommandSeries().
     static constexpr std::size_t kMostFullyCaptionedCommands = 3;
 
     struct Server {
-        /// The prevLogIndex of the server's last failed consistency check. 0 once it has caught up,
-        /// or a new leader is elected. Forged messages are ignored.
+        /// The prevLogIndex of the server's last fact::FailedConsistencyCheck, ignoring forged
+        /// messages. Reset to 0 by its next fact::CaughtUp or fact::InstalledSnapshot, and when a
+        /// new leader is elected.
         Index refusedPrevLogIndex;
         fact::EntriesDropped lastDroppedEntries;
-        /// The StoryFact::groupKey() of the server's last refusal of an AppendEntries. 0 once it
-        /// has caught up.
+        /// The StoryFact::groupKey() of the server's last recorded refusal of an AppendEntries.
+        /// Reset to 0 by its next fact::CaughtUp or fact::InstalledSnapshot.
         std::uint64_t lastRefusalKey = 0;
         /// The StoryFact::groupKey() of the server's last fact::RuleBreach.
         std::uint64_t lastBreachKey = 0;
@@ -133,7 +137,9 @@ struct StoryMemory {
     std::uint32_t consecutiveCommitCount = 0;
     /// The number of answers that clients got in a row while further commands were open.
     std::uint32_t consecutiveAnswerCount = 0;
-    bool isAutopilotCommand = false; ///< True if the autopilot has issued the last command.
+    /// True if the autopilot is known to have issued the latest new command. A command that has
+    /// waited in a client's queue leaves the flag unchanged.
+    bool isAutopilotCommand = false;
     bool lacksMajority = false;
     /// The votes of recent terms; the number of terms is limited.
     std::vector<TermVotes> votesByTerm;
@@ -147,7 +153,8 @@ struct StoryMemory {
     /// The servers that have had a captioned candidacy while they could not reach a majority. A
     /// repair, such as a healed link or a restart, clears the set.
     NodeSet cutOffCandidates;
-    /// The servers without a majority whose repeated elections a summary step covers.
+    /// The cut-off candidates whose repeated elections a summary step covers, and the servers that
+    /// they could reach. Cleared together with `cutOffCandidates`.
     NodeSet summarisedCutOffServers;
     std::array<ClientRetries, kMaxClients> clients = {};
     RetryCounter retries;
@@ -156,8 +163,8 @@ struct StoryMemory {
     std::size_t stepCount = 0;
 
     void remember(const StoryFact &fact);
-    /// True if the routine steps before and after a commit get no captions. This applies in a long
-    /// series of commands, and to the autopilot's commands.
+    /// True if the story may leave out the routine steps before and after a commit. This applies in
+    /// a long series of commands, and to the autopilot's commands.
     [[nodiscard]] bool captionsOnlyCommits() const { return isInLongSeries || isAutopilotCommand; }
     /// True if an earlier fact on the same topic as `fact` had CaptionDepth::WithGeneralRule. The
     /// caption of `fact` then does not repeat the general rule. Most kinds of fact are one topic.

@@ -14,9 +14,8 @@ namespace flotilla {
 class JsonReader {
 public:
     enum class Mode {
-        /// For input such as the recordings of other programs. In place of a string, number or
-        /// boolean, null is read as "", 0 or false. Numbers may be negative, and the digits after a
-        /// decimal point are ignored.
+        /// For input such as the recordings of other programs. text(), number() and flag() read
+        /// null as "", 0 and false.
         Tolerant,
         /// For traces. The text must be UTF-8, null is an error, and every syntax error names its
         /// column.
@@ -46,6 +45,7 @@ public:
         for (bool more = enter('['); more; more = hasMore(']'))
             visit(position++);
     }
+    /// Reads a number, which may be negative. A decimal point and the rest after it are ignored.
     std::int64_t number();
     /// Reads a number without sign, point, exponent or leading zeros.
     std::uint64_t unsignedNumber();

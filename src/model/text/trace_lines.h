@@ -24,8 +24,9 @@ public:
     virtual ~TraceLines() = default;
     /// Goes back to the first line.
     virtual Result<Done> rewind() = 0;
-    /// Returns the next line without its line ending, or nothing after the last line. The returned
-    /// view is valid until the next call.
+    /// Returns the next line without its line ending, or nothing after the last line. A line that
+    /// is too long for a trace may be returned in pieces. The returned view is valid until the next
+    /// call of next() or rewind().
     virtual Result<std::optional<std::string_view>> next() = 0;
     /// Returns the fraction of the text that has been read, from 0 to 1.
     [[nodiscard]] virtual double share() const = 0;
