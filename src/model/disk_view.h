@@ -12,9 +12,11 @@ namespace flotilla {
 
 /// The settings of a server's virtual disk. The scenario command `disk` changes them.
 struct DiskOptions {
-    Duration delayMin; ///< The shortest time that one save takes.
+    /// The shortest time that an automatic save takes. A save by the `persist` action takes no
+    /// time.
+    Duration delayMin;
     Duration delayMax;
-    bool blocking = false; ///< If true, the server handles no events during a save.
+    bool blocking = false; ///< If true, messages and Raft's timer wait during a save.
     /// The interval at which the write cache is flushed to the disk. 0 means that there is no
     /// cache, so saves go directly to the disk.
     Duration flush;
@@ -29,8 +31,9 @@ struct DiskOptions {
 struct DiskContent {
     Term currentTerm;
     std::optional<NodeId> votedFor;
-    /// The index up to which the log in this stage matches the log in the server's memory. Entries
-    /// that the server has replaced since the save do not count.
+    /// The index up to which the log in this stage matches the log in the server's memory, or the
+    /// saved log if the server is down. Entries that the server has replaced since the save do not
+    /// count.
     Index lastIndex;
     Index snapshotIndex; ///< The last index in the snapshot; 0 if there is no snapshot.
 
@@ -64,7 +67,8 @@ struct HeldMessages {
 /// What the scenario command `damage` has done to the file of a crashed server.
 struct FileDamage {
     bool isWiped = false;
-    /// The number of entries lost from the end of the log. The displayed log omits them.
+    /// The number of entries cut from the end of the log; 0 if the file is wiped. The displayed log
+    /// omits them.
     std::uint32_t lostEntries = 0;
     /// The index of the first unreadable entry, or 0. The displayed log still has that entry.
     Index unreadable;
@@ -76,8 +80,8 @@ struct FileDamage {
 /// The state of a server's virtual disk at one point in time.
 struct DiskView {
     DiskOptions options;
-    /// The state that survives a crash of the server's process. This is usually the result of the
-    /// last completed save.
+    /// The state that survives a crash of the server's process. It is the result of the last
+    /// completed save, minus what a power failure or damage has destroyed since.
     DiskContent saved;
     DiskContent flushed; ///< The state that has reached the disk. It also survives a power failure.
     std::optional<SaveInProgress> save;
@@ -86,14 +90,14 @@ struct DiskView {
     std::vector<HeldMessages> waiting;
     FileDamage damage;
 
-    /// True while a blocking save keeps the server from handling events.
+    /// True while a blocking save keeps the server from handling messages and Raft's timer.
     [[nodiscard]] bool isBlocked() const { return options.blocking && save.has_value(); }
     bool operator==(const DiskView &) const = default;
 };
 
-/// A shared pointer to an immutable DiskView. It is null for the default disk, which is undamaged,
-/// saves instantly and has no write cache. So a run without disk commands needs only one pointer
-/// per server.
+/// A shared pointer to an immutable DiskView. It is null for an undamaged disk with the default
+/// options and no pending save or flush. So a run without disk commands needs only one pointer per
+/// server.
 class DiskRef {
 public:
     DiskRef() = default;

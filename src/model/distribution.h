@@ -9,8 +9,8 @@
 
 namespace flotilla {
 
-/// One measured duration for each of many runs, such as the wait for a new leader. An item is empty
-/// if the wait never ended in that run.
+/// The measured durations of several waits, such as the wait for a new leader in each of many runs.
+/// An item is empty if its wait was not seen to end.
 using Samples = std::vector<std::optional<Duration>>;
 
 /// Statistics over the durations that a wait took in many runs.
@@ -44,9 +44,10 @@ private:
     std::vector<Sample> m_finishedRuns;
 };
 
-/// Returns round bin edges for a histogram that covers `shortest` to `longest`, with roughly
-/// `targetBarCount` bars. A very wide range usually gets logarithmic bins instead, however many
-/// that takes.
+/// Returns round bin edges for a histogram that covers `shortest` to `longest`. The bins are at
+/// least 0.1 ms wide, and their number aims at `targetBarCount`. If `shortest` is at least 0.1 ms
+/// and `longest` at least 20 times as long, the bins are logarithmic instead, however many that
+/// takes.
 [[nodiscard]] std::vector<Duration> histogramEdges(Duration shortest, Duration longest,
                                                    int targetBarCount);
 

@@ -12,9 +12,9 @@ namespace flotilla {
 /// rounded unless `isExact` is true.
 [[nodiscard]] std::string durationWords(Duration duration, bool isExact = false);
 
-/// True if the periods without a working leader can be determined for servers with these `traits`.
-/// False for a recorded program, because its recording does not show cut links. There, an isolated
-/// leader would seem to work until the next leader gets votes.
+/// True if the lengths of periods without a working leader are reported for servers with these
+/// `traits`. False for a recorded program, because its recording does not show cut links. There, an
+/// isolated leader would seem to work until the next leader gets votes.
 [[nodiscard]] bool showsOutages(const ServerTraits &traits);
 
 /// A time range in which the cluster waits for a leader, or a client waits for an answer.
@@ -29,9 +29,9 @@ struct Wait {
 };
 
 /// Returns the period without a working leader (model/working_leader.h) that contains `moment`. If
-/// a leader works at `moment`, returns the period that ended when this leader took over. Returns
-/// nothing if there is no such period, if the timeline lacks its start, or if showsOutages() is
-/// false.
+/// a leader works at `moment`, returns the period that ended when this leader took over. A former
+/// leader's return for zero time does not end a period. Returns nothing if there is no such period,
+/// if the timeline lacks its start, or if showsOutages() is false.
 [[nodiscard]] std::optional<Wait> waitForLeader(const Timeline &timeline, std::uint64_t moment);
 /// Returns a former leader whose loss left the cluster without a leader during some or all of
 /// `wait`. Only a leader that had not crashed counts, such as a paused or cut-off one. With other
@@ -43,16 +43,16 @@ struct Wait {
 /// not show when the command was sent.
 [[nodiscard]] std::optional<Wait> waitForAnswer(const Timeline &timeline, std::uint64_t moment,
                                                 NodeId client);
-/// True if `timeline` also contains `wait`, which was found in another branch. If `wait` has not
-/// ended, the wait in `timeline` only needs the same start and at least the same length.
+/// True if `timeline` contains `wait`, which may have been found in another branch. If `wait` has
+/// not ended, the wait in `timeline` only needs the same start and at least the same length.
 [[nodiscard]] bool containsWait(const Timeline &timeline, const Wait &wait);
 
 /// What a run's outages have cost within a time range.
 struct OutageStatistics {
     Duration timeWithoutLeader; ///< The total time without a working leader.
     /// The longest client wait that overlaps the range. It counts from when the command was first
-    /// sent until the answer or the end of the range. Commands that a client has given up on
-    /// usually do not count. Empty if there is no such wait.
+    /// sent until the answer or the end of the range. A wait may be missed if its start is unknown,
+    /// or if the client has given up. Empty if no wait longer than 0 was found.
     std::optional<Duration> longestClientWait;
     bool isLongestWaitOngoing =
         false; ///< True if the longest wait had not ended by the end of the range.

@@ -23,8 +23,8 @@ void parseOptionValue(std::optional<std::uint32_t> &value, std::string_view text
     value = parseOptionNumber<std::uint32_t>(text);
 }
 
-/// Parses a fraction from 0 to 1. The digits are converted by hand, because the C library's
-/// functions depend on the user's locale.
+/// Parses a fraction from 0 to 1, and ignores what follows its 15th decimal place. The digits are
+/// converted by hand, because the C library's functions depend on the user's locale.
 void parseOptionValue(std::optional<double> &share, std::string_view text)
 {
     constexpr std::size_t kExactDigits = 15;

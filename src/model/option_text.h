@@ -13,7 +13,7 @@
 
 namespace flotilla {
 
-/// Returns the shortest decimal that reads back to the same number.
+/// Returns the shortest decimal without an exponent that reads back to the same number.
 [[nodiscard]] std::string shortestDecimalText(double number);
 
 /// Returns the value of an option as the scenario language spells it.
@@ -43,8 +43,8 @@ std::string valueText(const T &value)
 }
 
 /// Calls visit(name, value) for each option of `change`, which is a TraitsChange or an
-/// OptionsChange. Each value is a std::optional. The options come in the order in which a scenario
-/// line lists them. The `rule.*` switches are not visited.
+/// OptionsChange. Each value is a std::optional. The options come in the order in which
+/// actionText() writes them. The `rule.*` switches are not visited.
 template <typename Change, typename Visit>
 void forEachValue(Change &change, const Visit &visit)
 {
@@ -62,8 +62,9 @@ void forEachValue(Change &change, const Visit &visit)
 }
 
 /// Sets the option `name` in `change` by parsing `text`, which has the form that actionText()
-/// writes. An unknown name is ignored, and text in another form sets no value. An option `rule.*`
-/// switches a Raft rule: "off" disables the rule, and any other text enables it.
+/// writes. An unknown name is ignored. Text that cannot be parsed sets no value, but may clear an
+/// earlier one. In an OptionsChange, `rule.*` switches a Raft rule: "off" disables the rule, and
+/// any other text enables it.
 void readOption(OptionsChange &change, std::string_view name, std::string_view text);
 void readOption(TraitsChange &change, std::string_view name, std::string_view text);
 

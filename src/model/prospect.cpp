@@ -10,7 +10,7 @@ namespace {
 struct ElectoralLog {
     LogEnd end;
     Configuration members;
-    NodeSet candidates; ///< The servers that start elections if they have this log.
+    NodeSet candidates; ///< The servers that may start elections if they have this log.
 };
 
 /// The log of each server, indexed by server id, under one assumption about which entries in flight
@@ -30,11 +30,11 @@ public:
         }
     }
 
-    /// Predicts whether the cluster can commit. Entries in flight can change who is electable, and
-    /// by which configuration. So the prediction is repeated, assuming that a sender's entries
-    /// reach all of the lagging servers, just one of them, or none. It is also repeated assuming
-    /// that a leader appends its next configuration. If the results differ, the prospect is
-    /// Uncertain.
+    /// Predicts whether the cluster can commit, assuming that the entries of running leaders get to
+    /// their reachable followers. Other entries in flight can change who is electable, and by which
+    /// configuration. So the prediction is repeated, assuming that a sender's entries reach all of
+    /// the servers that still lag, or just one of them. It is also repeated assuming that a leader
+    /// appends its next configuration. If the results differ, the prospect is Uncertain.
     [[nodiscard]] Prospect predict() const
     {
         AssumedLogs logs = m_logs;
@@ -79,9 +79,10 @@ private:
     {
         const Configuration members = configurationOf(owner, m_cluster.servers);
         NodeSet candidates = members.allVoters();
-        // A server that was removed from the voters still starts elections until it knows that its
-        // removal is committed. So while the latest configuration is uncommitted, the voters of the
-        // previous one are candidates too. This applies to the built-in servers.
+        // A server that was removed from the voters may still start elections until it knows that
+        // its removal is committed. So while `owner` does not know the latest configuration to be
+        // committed, the voters of the previous one are candidates too. This applies to the
+        // built-in servers.
         if (const auto latest = owner.log.members();
             latest && latest->index > owner.status.commitIndex && owner.traits == ServerTraits{}) {
             const auto former = owner.log.membersAt(latest->index.previous());
@@ -91,9 +92,10 @@ private:
         return {endOf(owner.status.lastLogTerm, owner.status.lastLogIndex), members, candidates};
     }
 
-    /// Returns the running members that lack entries of `sender`, can receive its messages, and
-    /// have no higher term. The set is empty unless `sender` leads or may have led its current
-    /// term. A former leader counts because its entries can still be in flight after a crash.
+    /// Returns the running members that have a less up-to-date log than `sender`, can receive its
+    /// messages, and have no higher term. The set is empty unless `sender` leads or may have led
+    /// its current term. A former leader counts because its entries can still be in flight after a
+    /// crash.
     [[nodiscard]] NodeSet serversLaggingBehind(NodeId sender) const
     {
         const Status &status = server(sender).status;
@@ -119,9 +121,9 @@ private:
         return logs;
     }
 
-    /// Returns the configuration that `leader` may append next, or its current one if no change is
-    /// under way. The leader may append even if it reaches no majority now. The acknowledgements of
-    /// a joint configuration may already be in flight, and a change can begin without any.
+    /// Returns the configuration that `leader` may append next, or its current one if no change can
+    /// proceed. The leader may append even if it reaches no majority now. The acknowledgements of a
+    /// joint configuration may already be in flight, and a change can begin without any.
     [[nodiscard]] Configuration nextConfigurationOf(NodeId leader) const
     {
         const Configuration &members = m_logs.at(leader.value).members;

@@ -22,15 +22,15 @@ struct CommitProspectInput {
     ServerOptions options;
     NodeSet firstVoters; ///< The voters of a server whose log has no configuration.
     /// The voters that a requested membership change asks for. The set is needed while the leader
-    /// waits for new servers to catch up, because no log contains the change yet. Empty if no
-    /// change was requested, or if the request is not known.
+    /// waits for new servers to catch up, because no log contains the change yet. Empty if no such
+    /// request is known to be pending.
     NodeSet requestedVoters = {};
 };
 
 /// Predicts whether the cluster can commit. Each server counts majorities by its own configuration,
-/// which need not be committed. A candidate normally gets no vote from a server whose log is more
-/// up to date. Delays, partial loss and held messages are ignored, since they usually just postpone
-/// the result.
+/// which need not be committed. A candidate gets no vote from a server whose log is more up to
+/// date, unless Rule::UpToDate is off there. Delays, partial loss and held messages are ignored,
+/// since they usually just postpone the result.
 [[nodiscard]] Prospect prospectOf(const CommitProspectInput &cluster);
 
 } // namespace flotilla

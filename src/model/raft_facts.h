@@ -90,8 +90,8 @@ struct VoteDecisionInput {
 /// Decides a vote by the rules of Figure 2. Returns the first verdict that applies: StaleTerm,
 /// AlreadyVoted, LogBehind or Granted.
 [[nodiscard]] Verdict verdictOnVote(const VoteDecisionInput &vote);
-/// Decides the vote on `message`, which must be a RequestVote. `voter` and `log` are the receiver's
-/// state before it handles the message.
+/// Decides the vote on `message`, which must be a RequestVote, by the rules of Figure 2 alone.
+/// `voter` and `log` are the receiver's state before it handles the message.
 [[nodiscard]] Verdict verdictOnVote(const Message &message, const Status &voter, const Log &log);
 
 /// Returns the result of the consistency check of an AppendEntries (§5.3): NoSuchEntry,

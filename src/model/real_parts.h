@@ -52,15 +52,16 @@ struct RealParts {
     };
 
     Files files = Files::None;
-    /// The last index up to which leader_logs.db agrees with the run's ledger. Set only if `files`
-    /// is Locked or Unwritable.
+    /// The last index up to which leader_logs.db agreed with the run's ledger when the file was
+    /// checked; 0 if it could not be read. Set only if `files` is Locked or Unwritable.
     Index lastIndexInLedgerFile;
     /// The listening port of each server, or 0 while that port is closed. Empty unless the run
     /// uses the built-in servers with real sockets.
     std::vector<std::uint16_t> ports;
 
     [[nodiscard]] bool hasAllRows() const { return files == Files::Written; }
-    /// True if the ledger row at the index `at` has been written to leader_logs.db.
+    /// True if the ledger row at the index `at` is known to be in leader_logs.db. The run's ledger
+    /// must have that row.
     [[nodiscard]] bool isInLedgerFile(Index at) const
     {
         return hasAllRows() || at <= lastIndexInLedgerFile;

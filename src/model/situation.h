@@ -39,10 +39,13 @@ struct Row {
     std::optional<NodeId> votedFor = {};
     std::optional<std::uint32_t> commitIndex = {};
     bool leads = false;
-    bool isCrashed = false; ///< If true, the other fields show the state before the crash.
+    /// True if the server is down. In a typed table, the other fields then show the state before
+    /// the crash.
+    bool isCrashed = false;
 
     [[nodiscard]] std::uint32_t length() const { return static_cast<std::uint32_t>(log.size()); }
-    /// Returns the term of the entry at the 1-based `index`, or 0 if there is no such entry.
+    /// Returns the term of the entry at the 1-based `index`, or 0 if there is no such entry or its
+    /// term is unknown.
     [[nodiscard]] std::uint32_t termAt(std::uint32_t index) const
     {
         return index >= 1 && index <= log.size() ? log[index - 1].term : 0;
@@ -91,7 +94,8 @@ enum class EntryFate {
 /// Returns "safe", "open", "doomed" or "undecided".
 [[nodiscard]] const char *fateName(EntryFate fate);
 
-/// The position of a cell in a table of logs: a server and a log index.
+/// The position of a cell in a table of logs: a server and a log index. Index 0 stands for the
+/// server itself.
 struct CellPosition {
     NodeId server;
     std::uint32_t index = 0;
@@ -104,9 +108,9 @@ struct CellPosition {
 struct Annotation {
     std::string headline = {};
     std::vector<std::pair<EntryKey, EntryFate>> fates = {};
-    /// For each row, the best election result that its server could get, such as "can win" or "1 of
-    /// 5 votes". It is "" for a crashed server that cannot win. The list is empty if the situation
-    /// is impossible.
+    /// For each row, the best election result that its server could get from the servers that are
+    /// up, such as "can win" or "1 of 5 votes". It is "" for a crashed server. The list is empty if
+    /// the situation is impossible.
     std::vector<std::string> electionChanceLabels = {};
     /// The cells that make the situation impossible in Raft.
     std::vector<CellPosition> impossibleCells = {};
@@ -118,8 +122,8 @@ struct Annotation {
 /// Returns the ids in `servers`, in ascending order.
 [[nodiscard]] std::vector<NodeId> idsOf(NodeSet servers);
 
-/// Converts `view` to a table of logs. Each voter gets a row with its log, its term, and the flags
-/// `leads` and `isCrashed`.
+/// Converts `view` to a table of logs. Each voter gets a row with the terms of its log entries, its
+/// current term, and the flags `leads` and `isCrashed`.
 [[nodiscard]] Situation situationOf(const ClusterView &view);
 
 } // namespace flotilla::situation
