@@ -89,8 +89,8 @@ void checkReplyTerm(Evidence &evidence, std::size_t at, std::int64_t term)
                      .fitsUsualCause = term == 0 && before > 0});
 }
 
-/// Reports a handler that replies false, although it has set votedFor to the candidate or appended
-/// the entries. Does nothing unless the test has failed.
+/// Reports a handler that replies false to an acceptable request, although its first locked section
+/// has set votedFor to the candidate or extended the log. Does nothing unless the test has failed.
 void checkReplyFlag(Evidence &evidence, std::size_t at)
 {
     const RecordedStep &handler = evidence.step(at);

@@ -20,9 +20,9 @@ constexpr std::int64_t kHeldLockThresholdMicros = 500'000;
 
 /// Checks the fields of requests against the states of their senders.
 ///
-/// A request is built some time before it is sent, so a field is correct if it matches any state
-/// that the sender has had in that term. In general, a wrong field is a fault if it changes the
-/// receiver's answer, and a hint otherwise. Hints are reported only if the test has failed.
+/// A request is built some time before it is sent, so its fields may reflect an earlier state of
+/// the sender in that term. In general, a wrong field is a fault if it misleads the receiver, and a
+/// hint otherwise. Hints are reported only if the test has failed.
 class RequestCheck {
 public:
     explicit RequestCheck(Evidence &evidence) : m_evidence(evidence), m_history(evidence.history) {}
@@ -34,7 +34,8 @@ private:
     using Severity = RecordedFinding::Kind;
     static constexpr std::size_t kNone = RecordedStep::kNone;
 
-    /// A sent request, with its sender's states from the request's term onwards.
+    /// A sent request, with its sender's states from the request's term until shortly after the
+    /// call. The states go back neither beyond a restart nor beyond kMostSenderStates.
     struct SentRequest {
         std::size_t at;
         const RecordedStep &call;
@@ -71,7 +72,8 @@ private:
     Evidence &m_evidence;
     const StateHistory &m_history;
     std::vector<LastIndexMismatch> m_lastIndexMismatches;
-    /// The values of lastLogIndex minus the candidate's real last index, over the checked requests.
+    /// The values of lastLogIndex minus the candidate's real last index, over the checked requests
+    /// whose lastLogTerm is correct.
     std::set<std::int64_t> m_lastIndexOffsets;
     /// True if a voter has answered correctly although a wrong lastLogIndex should have misled it.
     /// The voter then evidently numbers its log with the same offset as the candidate.
@@ -202,7 +204,8 @@ void RequestCheck::checkLastLogFields(const SentRequest &sent)
 {
     const RecordedRequest &request = sent.call.request;
     // Some programs send a negative lastLogTerm for an empty log, which logEnd() turns into 0. Keep
-    // the negative value if it seems to do harm: the voter refuses, and no leader is ever elected.
+    // the negative value if it seems to do harm: the program counts entries from 1, the voter
+    // refuses, and no leader is ever elected.
     const bool isRefused = sent.handler && sent.handler->accepted() == false
                            && request.indexShift == 0 && !m_history.hasLeaders();
     auto claimed = request.logEnd();
@@ -258,9 +261,9 @@ void RequestCheck::checkLastLogFields(const SentRequest &sent)
          severity, entries});
 }
 
-/// Reports the requests whose lastLogIndex is not the candidate's real last index. If it is always
-/// off by the same amount, that may be the program's convention. A request is then reported only if
-/// it has changed a voter's answer, and no voter is known to follow the convention.
+/// Passes m_lastIndexMismatches to report(). If lastLogIndex is always off by the same amount, that
+/// may be the program's convention. A request is then reported only if it has changed a voter's
+/// answer, and no voter is known to follow the convention.
 void RequestCheck::finish()
 {
     const bool isRegular = m_lastIndexOffsets.size() == 1;
@@ -271,9 +274,9 @@ void RequestCheck::finish()
 
 /// True if prevLogIndex is beyond the end of the sender's log at the time of sending.
 ///
-/// A log change is recorded only at the unlock, so the entry may first appear after the call. It
-/// still counts as present if the request may come from the locked section that appends it. It also
-/// counts if it appears soon and has the request's prevLogTerm.
+/// A log change is recorded only at the unlock, so the entry may first appear after the call. If
+/// `sent.sender` has the entry, it still counts as present in two cases: the request may come from
+/// the locked section that appends it, or it appears soon and has the request's prevLogTerm.
 bool RequestCheck::isPrevIndexBeyondLog(const SentRequest &sent) const
 {
     const RecordedRequest &request = sent.call.request;

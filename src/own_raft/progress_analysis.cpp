@@ -12,8 +12,8 @@ namespace flotilla {
 namespace {
 
 constexpr std::int64_t kStuckMicros = 1'000'000;
-/// If a lagging server has replied this many times, over at least two seconds, the network is not
-/// the reason for its lag.
+/// If a lagging server has replied this many times, over at least two seconds of running time, the
+/// network is not blamed for its lag.
 constexpr std::ptrdiff_t kRepliesProvingReachable = 15;
 
 } // namespace
@@ -55,7 +55,8 @@ void ProgressAnalysis::recordStep(const StepWithServerStates &judged)
     const RecordedServer &sender = m_cluster.at(leader);
     if (line.kind == Kind::Handler && (!request.from || !sender.hasStarted)
         && request.term == after.term)
-        m_lastMajorityContactStep = at; // The request comes from a leader that is not recorded.
+        // The request comes from a leader that is unknown or not recorded.
+        m_lastMajorityContactStep = at;
     if (sender.role != Role::Leader || request.term.value_or(sender.term) != sender.term)
         return;
     LeaderRequestsToPeer &traffic =
@@ -117,7 +118,7 @@ std::string ProgressAnalysis::noEntryOfOwnTermWords(std::uint8_t leader) const
 }
 
 /// Returns a detail that explains why `peer` lacks the leader's entry at `index`, or has not
-/// committed it. The leader has had the entry from step `since` on.
+/// committed it. Requests that the leader sent before step `since` are ignored.
 FindingDetail ProgressAnalysis::lagReasonDetail(std::uint8_t leader, std::size_t peer,
                                                 std::int64_t index, std::size_t since) const
 {
@@ -146,9 +147,10 @@ FindingDetail ProgressAnalysis::lagReasonDetail(std::uint8_t leader, std::size_t
             .arg(serverName, requestWords(call.request), integerText(server.lastIndex())));
 }
 
-/// Looks for an entry that `leader` has had for at least kStuckMicros, but that some running server
-/// has not committed. That server may be the leader itself. The entry is reported if the test has
-/// failed, or if a server lacks it despite many replies to the leader.
+/// Looks for an entry that `leader` has had in its role for at least kStuckMicros, but that some
+/// running server has not committed. That server may be the leader itself. The entry is reported if
+/// the test has failed, or if a running server lacks it despite being reachable; see
+/// kRepliesProvingReachable.
 void ProgressAnalysis::reportStuckEntry(std::uint8_t leader, std::int64_t micros)
 {
     const RecordedServer &state = m_cluster.at(leader);

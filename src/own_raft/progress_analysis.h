@@ -19,7 +19,8 @@ class RuleJudge;
 /// Finds out what kept a recorded cluster from making progress, and describes its final state.
 ///
 /// Tests disconnect servers on purpose. So a missing leader or a stuck entry is reported only if
-/// the test has failed, or if its result is unknown and the network is not to blame.
+/// the test has failed, or if its result is unknown and the recording points to a cause other than
+/// the network.
 class ProgressAnalysis {
 public:
     ProgressAnalysis(Evidence &evidence, const RuleJudge &judge);
@@ -42,9 +43,10 @@ private:
             bool wasAskedForVote = false;
             bool hasReplyArrived = false;
             bool isGranted = false;
-            /// Why the voter refused its vote; "" if it has not refused.
+            /// Why the voter refused its vote; "" if no refusal by its handler is recorded.
             std::string refusalReason;
-            /// True if the voter started its own election in this term at about the same time.
+            /// True if the voter has handled the request after starting its own election in this
+            /// term, at about the same time as the candidate.
             bool isRivalCandidate = false;
             std::size_t handlerStep = kNone; ///< The step at which the voter handled the request.
         };
@@ -81,8 +83,8 @@ private:
 
     // progress_analysis_elections.cpp
     void trackElections(const StepWithServerStates &judged);
-    /// Returns the election of `candidate` in `term`, or nullptr if it is not among the elections
-    /// that have started since a leader was last elected.
+    /// Returns the election of `candidate` in `term`, or nullptr if it is not in
+    /// m_electionsSinceLastWin.
     [[nodiscard]] Election *findElection(std::int64_t candidate, std::optional<std::int64_t> term);
     [[nodiscard]] std::string voteRefusalWords(const StepWithServerStates &handler) const;
     [[nodiscard]] std::string electionOutcomeWords(const Election &election) const;
@@ -99,8 +101,9 @@ private:
     void addLagStalls(std::uint8_t leader);
     [[nodiscard]] Stall makeStall(Stall::Kind kind, std::uint8_t leader, std::size_t peer,
                                   std::int64_t index) const;
-    /// Adds the stall for a cluster in which no reachable server lags. Either the leader lacks the
-    /// command that the test waits for, or the cluster has done its work.
+    /// Adds the stall for a cluster in which no reachable server is known to lag. Its kind is
+    /// CommandMissing if the leader seems to lack the command that the test waits for, and
+    /// otherwise AllApplied.
     void addStallWhenNoServerLags(std::uint8_t leader);
     void reportLogTooLarge();
     void reportWrongStartIndex(std::uint8_t leader);
@@ -135,13 +138,15 @@ private:
     const RecordedCluster &m_cluster;
     /// For each server, what it did in its latest term as leader.
     std::vector<LeaderActivity> m_leaderActivityByServer;
-    /// The last step at which a leader was in contact with a majority of the servers.
+    /// The last step at which a leader counts as in contact with a majority; 0 if there is none.
+    /// Winning an election counts, and so does a request of the receiver's term from a leader that
+    /// is unknown or not recorded.
     std::size_t m_lastMajorityContactStep = 0;
     std::vector<Election> m_electionsSinceLastWin;
     std::vector<std::size_t> m_electionWinSteps;
-    /// The elections whose candidate promptly got a majority of the votes, and then stayed
-    /// candidate for longer than kPromptVoteMicros without winning. Each is paired with the time
-    /// for which the candidate had the majority, in microseconds.
+    /// The elections that were never won, although the candidate promptly got a majority of the
+    /// votes and then stayed candidate for longer than kPromptVoteMicros. Each is paired with the
+    /// running time for which the candidate had the majority, in microseconds.
     std::vector<std::pair<Election, std::int64_t>> m_electionsWithIgnoredMajority;
     std::size_t m_fewestWinningVotes = kMaxServers + 1;
     /// For each log index, the highest term in which a leader has appended an entry there, and the
@@ -153,7 +158,8 @@ private:
     std::int64_t m_endMicros = 0;
     std::vector<Stall> m_stalls;
     std::size_t m_lastElectionStep = kNone;
-    bool m_hasAnyVoteRequest = false; ///< True once any candidate has asked for a vote.
+    /// True once a RequestVote is recorded for an election that findElection() knows.
+    bool m_hasAnyVoteRequest = false;
     std::vector<NeedlessElection> m_needlessElections;
     std::vector<std::int64_t> m_heartbeatIntervals; ///< Microseconds between equal heartbeats.
     std::size_t m_firstHeartbeatStep = 0;

@@ -232,8 +232,9 @@ void ProgressAnalysis::addStallWhenNoServerLags(std::uint8_t leader)
     m_stalls.push_back(std::move(stall));
 }
 
-/// Reports the server that keeps the most log entries after its snapshot. Called if the test
-/// complains that the saved state is too large. Snapshots should keep the log short (§7).
+/// Reports the server that keeps the most log entries after its snapshot, if it keeps any. Called
+/// if the test complains that the saved state is too large. Snapshots should keep the log short
+/// (§7).
 void ProgressAnalysis::reportLogTooLarge()
 {
     const auto length = [this](std::size_t server) {
@@ -258,8 +259,9 @@ void ProgressAnalysis::reportLogTooLarge()
              .fitsUsualCause = !hasShortened});
 }
 
-/// Reports a hint that lists the first commands in the leader's log. Called if the test complains
-/// that the program's Start() has returned a wrong log index.
+/// Reports a hint that lists the first commands in the leader's log, for a test that complains
+/// about the log index from Start(). Does nothing if that log is empty, or if no leader has
+/// appended an entry.
 void ProgressAnalysis::reportWrongStartIndex(std::uint8_t leader)
 {
     const RecordedServer &state = m_cluster.at(leader);

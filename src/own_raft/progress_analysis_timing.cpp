@@ -61,8 +61,9 @@ void ProgressAnalysis::recordNeedlessElection(const StepWithServerStates &start)
                                        traffic.answeredCallSteps.size() >= kLeastSampleSize});
 }
 
-/// Reports election timeouts that are too short: "broadcastTime ≪ electionTimeout" (§5.6). Also
-/// reports followers that do not reset their timer when their leader's request arrives.
+/// Reports election timeouts that are too short: "broadcastTime ≪ electionTimeout" (§5.6). If timer
+/// resets are not recorded, it may instead conclude from the timing that followers do not reset
+/// their timer when their leader's request arrives.
 ///
 /// Timeouts are compared with the median heartbeat interval, because a busy computer may delay
 /// single heartbeats.

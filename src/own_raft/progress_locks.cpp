@@ -8,8 +8,8 @@ namespace flotilla {
 
 namespace {
 
-/// A call that lasts longer than this is stuck: the simulated network of the MIT labs fails a call
-/// after at most 7 s.
+/// A call that lasts longer than this counts as stuck: the simulated network of the MIT labs fails
+/// a call to an unreachable server after at most 7 s.
 constexpr std::int64_t kLongestCallMicros = 8'000'000;
 constexpr std::size_t kLeastUnansweredCalls = 3;
 
@@ -83,7 +83,8 @@ bool ProgressWatch::checkHeldLock(std::size_t held, bool isReleased)
 /// has passed.
 ///
 /// A new term is recorded only at the unlock. So if a request has a newer term than its sender's
-/// recorded state, the sender must still hold its lock.
+/// recorded state, the sender is assumed to still hold its lock. Only deadlocks between two such
+/// requests are found.
 bool ProgressWatch::checkRpcDeadlock(std::uint8_t server)
 {
     const auto waitsLocked = [this](std::uint8_t caller, std::size_t callee) {
@@ -112,8 +113,8 @@ bool ProgressWatch::checkRpcDeadlock(std::uint8_t server)
     return false;
 }
 
-/// Checks whether `server` has gone silent: it handles and sends nothing, and calls to it never
-/// return. Returns true if it reports this. Does nothing if the test has passed.
+/// Checks whether `server` has gone silent: it handles and sends nothing, and several calls to it
+/// never return. Returns true if it reports this. Does nothing if the test has passed.
 ///
 /// The calls are probably waiting for the server's lock. A partitioned server would still send
 /// requests, and calls to a stopped server would fail.

@@ -159,8 +159,8 @@ void ProgressWatch::handleSection(const StepWithServerStates &section)
         watched.uncommittedStreak.add(at, at, after.commit, due);
 }
 
-/// Returns a detail that quotes all fields of the reply to `call`, because extra fields may tell
-/// the leader which nextIndex to try.
+/// Returns a detail that quotes the recorded reply to `call`, including its extra fields, because
+/// these may tell the leader which nextIndex to try.
 FindingDetail ProgressWatch::refusalDetail(const RecordedStep &call) const
 {
     const RecordedStep &callReturn = step(call.returnStep);

@@ -9,12 +9,12 @@ namespace flotilla {
 
 namespace {
 
-/// A gap between two heartbeats is tolerated if it is shorter than this, because a busy computer
-/// may delay a heartbeat.
+/// A gap between two heartbeats is tolerated if its running time is shorter than this, because a
+/// busy computer may delay a heartbeat.
 constexpr std::int64_t kLeastHeartbeatGapMicros = 500'000;
 /// The longest expected time from the end of one round of heartbeats to the next round.
 constexpr std::int64_t kHeartbeatRoundMicros = 250'000;
-/// All calls of one round of heartbeats are sent within this time.
+/// The calls of one round of heartbeats are expected to be sent within this time.
 constexpr std::int64_t kSendBurstMicros = 50'000;
 /// A process that records `Alive` lines writes some line more often than this, unless it is paused.
 constexpr std::int64_t kLongestAliveGapMicros = 450'000;
@@ -52,9 +52,10 @@ void ProgressWatch::trackOutgoingRequest(const StepWithServerStates &call)
         link.repeatedSnapshotStreak = {};
 }
 
-/// Looks for a slow call that has kept `leader` from sending between step `begin` and the current
-/// step. The call must start at about step `begin`, and stay open until about now. Returns its
-/// step, or kNone if there is no such call or the leader has sent other requests in between.
+/// Looks for a slow call that may have kept `leader` from sending between step `begin` and the
+/// current step. The call must start at about step `begin`, and stay open until about now. Returns
+/// its step, or kNone if there is no such call. Also returns kNone if the leader has sent a request
+/// in that period, other than near its beginning or end.
 std::size_t ProgressWatch::findBlockingCall(std::uint8_t leader, std::size_t begin) const
 {
     const std::int64_t from = step(begin).micros;
@@ -124,8 +125,9 @@ void ProgressWatch::checkHeartbeatGap(std::uint8_t leader, std::uint8_t peer, bo
         last != kNone
         && (lastReturn == kNone || step(lastReturn).micros >= end - kHeartbeatRoundMicros);
     const bool hasArrived = last != kNone && step(last).handlerStep != kNone;
-    // The gap does harm if it makes the follower start an election. But if that took twice the
-    // usual election timeout or more, assume that a busy computer has paused both servers.
+    // The gap does harm if the follower starts an election, although the last request has arrived
+    // and the leader is not waiting for its reply. But if that took twice the usual election
+    // timeout or more, assume that a busy computer has paused both servers.
     const bool doesHarm = startsElection && hasArrived && !waits && pause < 2 * timeout;
     if (!runs || (!doesHarm && (!m_evidence.hasTestFailed() || pause < timeout)))
         return;

@@ -31,8 +31,10 @@ private:
 
     /// A series of consecutive missed opportunities to make the same progress.
     struct MissedProgressStreak {
-        std::int64_t stuckValue = 0;    ///< The index or term that should have changed.
-        std::int64_t expectedValue = 0; ///< What `stuckValue` should have reached; 0 if unused.
+        std::int64_t stuckValue = 0; ///< The index or term that should have changed.
+        /// What `stuckValue` should have reached at the first miss; 0 if unused.
+        /// ReplicationToPeer::backtrackingStreak gives both values another meaning.
+        std::int64_t expectedValue = 0;
         int missCount = 0;
         std::size_t firstStep = 0;
         std::size_t lastStep = 0;
@@ -41,7 +43,8 @@ private:
         /// opportunities count once. Starts a new streak if `stuck` differs from `stuckValue`.
         void add(std::size_t begin, std::size_t end, std::int64_t stuck, std::int64_t wanted = 0);
     };
-    /// Tracks a server's requests to one peer, mainly a leader's replication to one follower.
+    /// Tracks a server's requests to one peer, mainly a leader's replication to one follower. It is
+    /// reset when the server's term or role changes.
     struct ReplicationToPeer {
         std::size_t lastCallStep = 0;
         std::int64_t acknowledgedIndex = 0;
@@ -50,7 +53,7 @@ private:
         /// Consecutive refusals with ever lower prevLogIndex. `stuckValue` is the first refused
         /// index, and `expectedValue` the latest.
         MissedProgressStreak backtrackingStreak;
-        /// The step of the last call that was refused promptly.
+        /// The step of the last AppendEntries call that handleReply() counted as promptly refused.
         std::size_t lastRefusedCallStep = kNone;
         /// The step of the leader's last request to this peer, not counting RequestVote.
         std::size_t lastLeaderRequestStep = kNone;
@@ -68,9 +71,10 @@ private:
         MissedProgressStreak unappliedStreak;
         MissedProgressStreak ignoredNewerTermStreak;
         std::size_t startStep = 0;
-        /// The step at which the server's term or role last changed.
+        /// The step at which the server's term or role last changed; initially `startStep`.
         std::size_t termOrRoleChangeStep = 0;
-        /// The last step at which the server had a reason to reset its election timer.
+        /// The last step that may have reset the election timer, judging by the server's start, its
+        /// changes of term or role, its RequestVote calls, and the requests that it handles.
         std::size_t timerResetStep = 0;
         std::size_t commitChangeStep = 0;
         /// The step at which the server started its last election; `startStep` if there is none.
@@ -85,13 +89,14 @@ private:
         std::size_t held = kNone;
         /// The latest `LockHeld` step, even if the lock has been released since.
         std::size_t lastLockHeldStep = 0;
-        /// This server's calls in its current term as leader that return late or never.
+        /// This server's calls in its current term as leader that return late or never, not
+        /// counting RequestVote.
         std::vector<std::size_t> lateOrUnansweredCallSteps;
         /// The calls to this server since it last ran a locked section or sent a request.
         std::vector<std::size_t> incomingCallStepsWhileSilent;
     };
-    /// Tracks how servers react when a reply has a newer term than their own, for one kind of
-    /// request.
+    /// Tracks how servers react when a prompt reply has a newer term than their own, for one kind
+    /// of request.
     struct NewerTermReplies {
         bool hasAdoptedTerm = false;
         /// The weight of the evidence that such replies are ignored. An ignored reply adds 2 if a
@@ -153,12 +158,13 @@ private:
     Evidence &m_evidence;
     std::vector<WatchedServer> m_watchedServers;
     std::map<RequestKind, NewerTermReplies> m_newerTermReplies;
-    /// The places in the program's source that apply entries and that start elections.
+    /// A place in the program's source that applies entries, and one that starts elections. Each is
+    /// empty if the recording does not show it.
     SourceCodeLocation m_applySourcePlace;
     SourceCodeLocation m_electionStartSourcePlace;
     std::size_t m_lastLeaderCommitStep = kNone;
-    /// The number of heartbeats that leaders have sent while a call of an earlier round was still
-    /// unanswered. Counting stops at kManyOverlappingHeartbeats.
+    /// The number of requests without entries that leaders have sent while a call older than
+    /// kHeartbeatRoundMicros was still open. Counting stops at kManyOverlappingHeartbeats.
     int m_overlappingHeartbeatCount = 0;
     bool m_hasKillSteps = false;
     /// True if any request other than RequestVote is ever sent to another server.
@@ -168,7 +174,8 @@ private:
         false; ///< True if any locked section sets lastApplied above 0.
     bool m_isCommitIndexEverAboveZero =
         false; ///< True if any server's commitIndex is ever above 0.
-    /// True once a candidate has started a new election after waiting in vain for its previous one.
+    /// True once a candidate that had voted for itself has started a new election, more than 1 ms
+    /// after its previous one.
     bool m_hasRetriedElection = false;
 };
 
