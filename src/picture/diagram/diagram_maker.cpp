@@ -40,7 +40,8 @@ void addLanes(Diagram &diagram, const Names &names, const Theme &theme)
 
 /// Scrolls the time axis in three steps, each of which may override the one before. First the
 /// anchor, if there is one, is put at its x coordinate. Then the current time is brought into view,
-/// if the diagram follows it. Finally, empty space at the ends of the plot is avoided.
+/// if the diagram follows it. Finally, empty space at the ends of the plot is avoided; an axis that
+/// is shorter than the plot starts at the left edge.
 void scrollIntoPlace(Diagram &diagram, const DiagramSource &source)
 {
     TimeAxis &axis = diagram.axis;
@@ -210,8 +211,8 @@ const std::vector<DiagramNote> &DiagramMaker::notes(const Timeline &timeline, st
         return kept->second;
     if (m_notesByMoment.size() >= kMostKept)
         m_notesByMoment.clear();
-    // Raise the length limit for quoted commands, so that the notes keep them almost whole. They
-    // are shortened later, when the labels are placed and can be compared with each other.
+    // Raise the length limit for quoted commands. They are shortened further when the labels are
+    // placed and can be compared with each other.
     constexpr std::size_t kMostCompared = 4096;
     const SentenceRoom room(kMostCompared);
     return m_notesByMoment[moment] = diagramNotesAt(timeline, moment);

@@ -24,13 +24,15 @@ struct DiagramNote {
     };
 
     Kind kind = Kind::Plain;
-    NodeId endpoint; ///< The server or client concerned; NodeId{} for the whole cluster.
+    /// The server or client concerned; NodeId{} for the whole cluster. For Kind::LeaderWait,
+    /// diagramNotesAt() gives the endpoint of the moment that ended the wait.
+    NodeId endpoint;
     QString text;
     /// For Kind::LeaderWait, the moment at which the wait began.
     std::uint64_t waitStartMoment = 0;
 };
 
-/// Returns the notes on what changed at `moment`.
+/// Returns the notes on what changed at `moment`. The timeline's first moment has none.
 [[nodiscard]] std::vector<DiagramNote> diagramNotesAt(const Timeline &timeline,
                                                       std::uint64_t moment);
 /// Returns the note for a time without a working leader that has begun by `moment` and has not yet

@@ -149,7 +149,8 @@ private:
             drawMessageTypeMark(message, typeMarkPositionOf(arrow.line), head * 0.62, colour);
     }
 
-    /// Returns the position for an arrow's type mark: near its tip, midway between two lanes.
+    /// Returns the position for an arrow's type mark: half a lane spacing above or below its tip.
+    /// If the arrow spans less than one lane spacing, returns its middle.
     [[nodiscard]] QPointF typeMarkPositionOf(const QLineF &line) const
     {
         return line.pointAt(

@@ -111,9 +111,9 @@ void MessageHistory::recordSent(const Passage &passage, bool isRoutine)
                               || receiver.paused || receiver.blocked;
         arrow.isIdle = isRoutine && (isHeartbeat(message) || isInVain);
     } else if (const auto *reply = std::get_if<AppendEntriesReply>(&message.body)) {
-        // A reply is drawn if it answers a drawn AppendEntries. A reply does not identify its
-        // request, and a slow disk can delay it beyond the next heartbeat. So count how many drawn
-        // requests are still unanswered.
+        // A reply should be drawn if it answers a drawn AppendEntries. A reply does not identify
+        // its request, and a slow disk can delay it beyond the next heartbeat. So count how many
+        // drawn requests are still unanswered.
         FollowerReplyTracking &replies = m_replyStates[linkNumber(message.to, message.from)];
         const Index highestMatchIndex = replies.highestMatchIndex.value_or(reply->matchIndex);
         arrow.isIdle = replies.awaitedReplyCount == 0 && reply->success
@@ -160,7 +160,7 @@ bool MessageHistory::recordArrivalOrDrop(const Passage &passage, bool hasEffect)
     arrow.ended = passage.ended;
     arrow.endMoment = passage.endMoment;
     // Deleted entries get a note, so check whether this message can make the follower delete any.
-    // It cannot if prevLogTerm is the leader's own term.
+    // In correct Raft it cannot if prevLogTerm is the leader's own term.
     const auto *append = std::get_if<AppendEntries>(&message.body);
     const bool mayDelete =
         !isLost && append != nullptr && !isEmpty && append->prevLogTerm < message.term;

@@ -12,10 +12,12 @@ namespace flotilla {
 
 /// A range of a run, reduced to the messages and changes that are worth drawing.
 ///
-/// With `hidesIdle`, some messages count as idle and are not drawn. Idle heartbeats and idle
-/// dropped messages are counted instead. Routine heartbeats that change nothing are idle, and so
-/// are their replies. A leader's routine retries are idle while the link keeps dropping them. Those
-/// to a paused or blocked server are idle until they arrive.
+/// With `hidesIdle`, some messages count as idle, so that a diagram can leave them out. Idle
+/// heartbeats and idle dropped messages are counted. Routine heartbeats that change nothing are
+/// idle, and so are replies to them that report nothing new. A leader's routine retries are idle
+/// while the link keeps dropping them. Those to a paused or blocked server are idle while in
+/// flight. The first of a series of drops on a link is drawn, unless it hits an idle message to a
+/// server that is down.
 class MessageHistory {
 public:
     /// A moment that gets its own position on the time axis. Typically a drawn message is sent,
@@ -45,7 +47,7 @@ public:
 
     /// Returns the steps, keyed by moment number. The first moment that was read is always a step.
     [[nodiscard]] const std::map<std::uint64_t, Step> &steps() const { return m_steps; }
-    /// Returns the messages, keyed by message id.
+    /// Returns the messages, keyed by message id. Idle messages are included only while in flight.
     [[nodiscard]] const std::map<std::uint32_t, Arrow> &arrows() const { return m_arrows; }
     /// Returns a server's changes of term, role and health, keyed by the moment of each change.
     [[nodiscard]] const std::map<std::uint64_t, Standing> &standings(NodeId server) const
@@ -58,7 +60,7 @@ public:
     {
         return m_partitionSides;
     }
-    /// Counts the idle messages of the moments [from, to).
+    /// Counts the idle heartbeats sent and the idle messages dropped in the moments [from, to).
     [[nodiscard]] IdleMessageCounts countIdle(std::uint64_t from, std::uint64_t to) const;
 
 private:
@@ -72,7 +74,8 @@ private:
 
     /// Tracks the AppendEntries replies of one follower to one leader.
     struct FollowerReplyTracking {
-        /// The number of drawn AppendEntries that have arrived and are not yet answered.
+        /// The number of drawn AppendEntries that have arrived and are not yet answered. The
+        /// arrival of an idle heartbeat resets it to 0.
         int awaitedReplyCount = 0;
         std::optional<Index> highestMatchIndex; ///< Empty before the first reply.
     };
@@ -84,8 +87,9 @@ private:
     /// Records a sent message. A leader's message can be idle only if `isRoutine` is set. That
     /// usually means that the moment has no user action, change of state or drawn arrival.
     void recordSent(const Passage &passage, bool isRoutine);
-    /// Records that a message arrived or was dropped. `hasEffect` means that the same moment has a
-    /// change of state, a refusal or a user action. Returns true if the message is drawn.
+    /// Records that a message arrived or was dropped. If `hasEffect` is set, an idle message that
+    /// arrives is drawn after all, for example because a server's state changes at that moment.
+    /// Returns true if the message is drawn.
     bool recordArrivalOrDrop(const Passage &passage, bool hasEffect);
     void addStep(std::uint64_t moment, Instant at, bool mayHaveNotes);
 
@@ -101,7 +105,7 @@ private:
     /// The moments at which idle messages were dropped, in ascending order.
     std::vector<std::uint64_t> m_idleDropMoments;
     std::array<Standing, kMaxServers> m_latestServerStates;
-    /// One bit per directed link, set if the link dropped its last message.
+    /// One bit per directed link. A dropped message sets it, and a message that arrives clears it.
     std::bitset<kEndpoints * kEndpoints> m_linkDroppedLastMessage;
     /// Keyed by the number of the link from the leader to the follower.
     std::map<std::size_t, FollowerReplyTracking> m_replyStates;

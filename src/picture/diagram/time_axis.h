@@ -20,8 +20,8 @@ public:
         bool mayHaveNotes = false;   ///< Copied from MessageHistory::Step.
     };
 
-    /// Returns the middle of the delay range that the links have in common, but at least 10 ms.
-    /// This delay sets the scale of the axis.
+    /// Returns the middle of the links' default delay range, but at least 10 ms. The settings of
+    /// single links are ignored. This delay sets the scale of the axis.
     [[nodiscard]] static Duration typicalMessageDelay(const LinkTable &links);
     /// True if `wait` is so long, compared with `messageDelay`, that the axis folds it to a fixed
     /// width.
@@ -35,8 +35,8 @@ public:
     /// Returns one point per step, followed by the end point.
     [[nodiscard]] const std::vector<Point> &points() const { return m_points; }
     /// Returns the x coordinate of the time `at`. The function finds the last point at or before
-    /// `moment`, and interpolates between that point and the next one. The result never lies
-    /// outside those two points.
+    /// `moment`, and interpolates between that point and the next one, without going beyond either.
+    /// If one of the two points does not exist, returns the nearer end of the axis.
     [[nodiscard]] qreal x(std::uint64_t moment, Instant at) const;
     /// Returns the last point at or left of `x`, with its time interpolated to `x`. If `x` is
     /// outside the axis, returns the first or last point unchanged.

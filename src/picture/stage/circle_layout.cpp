@@ -13,8 +13,8 @@ namespace {
 
 /// The maximum radius of a server's disc, in multiples of the font size.
 constexpr qreal kLargestDisc = 4.4;
-/// The distance between the centres of two non-members, which stand beside the circle. The unit is
-/// the radius of a server's disc.
+/// The distance between the centres of adjacent non-members, which stand beside the circle. The
+/// unit is the radius of a server's disc.
 constexpr qreal kNonMemberSpacing = 2.5;
 constexpr std::size_t kMostClientsWithText = 4;
 
@@ -48,7 +48,8 @@ struct UnitCircle {
     }
 };
 
-/// Puts the clients in rows at the bottom. Returns the height that they take.
+/// Puts the clients in rows at the bottom. Returns the height that they take, including a gap above
+/// them, or 0 if there are no clients.
 qreal placeClientRows(ClusterLayout &layout, const ClusterView &view, qreal em)
 {
     const std::size_t count = view.clients.size();

@@ -25,8 +25,9 @@ bool isClientLate(const ClusterView &view, const ClientView &client, Instant at)
            || waited > view.links.commonTraits().delayMax * (kHopsOfCommit + 1);
 }
 
-/// Lists as many of the client's queued commands as fit into the width `room`, as in "then x=2,
-/// x=3". If none fits, returns just their number. Returns "" if the queue is empty.
+/// Lists as many of the commands in ClientQueue::next as fit into the width `room`, as in "then
+/// x=2, x=3", and counts the rest of the queue. If none is known or fits, gives just the count.
+/// Returns "" if the queue is empty.
 QString queueText(const Drawing &drawing, const ClientView &client, Lettering::Type type,
                   qreal room)
 {
@@ -75,7 +76,8 @@ bool fitsOnCard(const Drawing &drawing, const QLineF &row, const QString &text, 
 }
 
 /// Returns how long the client's last command took. That includes its wait in the client's queue,
-/// if ClientAnswer::timeQueued gives one. Returns "" if the time is unknown.
+/// if ClientAnswer::timeQueued gives one. Returns "" if the command has not been acknowledged, or
+/// if the time is unknown.
 QString answerLatencyText(const ClusterView &view, const ClientView &client)
 {
     const ClientAnswer *answer = view.lastAnswer(client);
@@ -110,8 +112,8 @@ QString cardTitle(const Drawing &drawing, const ClientView &client, const QLineF
                : Text::tr("Client %1").arg(name);
 }
 
-/// Draws the client's pending command or last answer, and its queued commands at the right if there
-/// is room.
+/// Draws the client's status, such as its pending command or last answer. Draws its queued commands
+/// at the right if there is room.
 void writeCommands(const Drawing &drawing, const ClientView &client, QLineF row,
                    const QString &prefix)
 {

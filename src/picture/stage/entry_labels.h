@@ -27,7 +27,8 @@ private:
         Entry entry;
         QString fullText;
         QString label = {};
-        QString halfHeightLabel = {}; ///< A one-line label for a half-height cell.
+        /// A one-line label for a half-height cell. Empty if the constructor was given no `losses`.
+        QString halfHeightLabel = {};
     };
 
     [[nodiscard]] const LabelledEntry *find(Index at, const Entry &entry) const;

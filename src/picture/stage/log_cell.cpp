@@ -36,7 +36,9 @@ qreal fontSizeOfCell(const QRectF &box, const LogCell &cell, qreal fontSize)
 struct CellTextArea {
     QRectF box;
     qreal usualFontSize = 0;
-    qreal smallFontSize = 0; ///< Used if the text does not fit in the usual size.
+    /// The size down to which a long text normally shrinks. Shortened and two-line texts start at
+    /// this size.
+    qreal smallFontSize = 0;
     /// The smallest font size allowed. In a half-height cell it may be less than `smallFontSize`,
     /// so that the cell can show the same text as a full-height cell.
     qreal leastFontSize = 0;

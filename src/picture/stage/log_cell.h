@@ -19,9 +19,11 @@ struct LogCell {
     std::vector<Term> earlierFoldedTerms = {};
     /// If true, the term is the cell's main content, as in exercises.
     bool isTermLarge = false;
-    /// If true, the cell has half its normal height, so its font may be smaller.
+    /// If true, the text is laid out for a cell of half the normal height: in one line, and in a
+    /// smaller font if necessary.
     bool isHalfHeight = false;
-    bool isShortened = false; ///< If true, `text` has already been shortened to fit the cell.
+    /// If true, `text` has already been shortened or wrapped to fit the cell.
+    bool isShortened = false;
 };
 
 /// True if a cell is tall enough to show its term above its text instead of beside it.

@@ -67,6 +67,7 @@ public:
 
     /// Draws a check mark in the row of `server`, on the entry at the leader's matchIndex for that
     /// server. In the leader's own row, the mark is on the last entry that the leader has saved.
+    /// Draws nothing if no column contains that index, as for index 0.
     void drawMatchIndex(const ServerView &leader, NodeId server) const
     {
         Index match;
@@ -133,9 +134,9 @@ std::vector<LegendItem> drawLogDecisionMarks(const Drawing &drawing, const LogTa
     const DecisionMarkPainter painter(drawing, table, columns);
     const ServerView *asked = explicitlyChosenLeader(drawing);
     const ServerView *leader = leaderWithMatchIndexTicks(drawing, table);
-    // Frames mark the entries that Raft is comparing. Omit them in an exercise, where they would
-    // give the answer away. Also omit them while the stage explains something with frames of its
-    // own, or shows a violation with two sets of servers.
+    // Frames mark the entries that Raft is comparing. Omit them in an exercise or a prediction,
+    // where they would give the answer away. Also omit them while the stage explains something with
+    // frames of its own, or shows a violation with two sets of servers.
     const bool mayFrame = table.expectsNewEntries && !drawing.options.hidesOutcome
                           && drawing.options.argument.cells.empty()
                           && !showsContradictingSets(drawing);

@@ -127,9 +127,10 @@ private:
     using enum LogColumn::Kind;
     using Priority = ColumnRequest::Priority;
 
-    /// Returns up to two indexes, neither above `newest`: the selected index, and the highest index
-    /// at which a command has just been overwritten. Other overwritten commands are left out,
-    /// because they would take the room of the entries that follow them.
+    /// Returns up to two indexes, neither above `newest`. One is the selected index. The other, if
+    /// LogTable::termColumns is 0, is the highest index at which a command has just been
+    /// overwritten. Other overwritten commands are left out, because they would take the room of
+    /// the entries that follow them.
     [[nodiscard]] std::vector<Index> focusedIndexesUpTo(Index newest) const
     {
         Index overwritten;
@@ -148,8 +149,8 @@ private:
         return subjects;
     }
 
-    /// Returns the width of the column for `at` in the latest allocation, or 0 if that column shows
-    /// no text.
+    /// Returns the width of the column for `at` in the latest allocation, or 0 if `at` has no wide
+    /// column.
     [[nodiscard]] qreal textWidthAt(Index at) const
     {
         const auto column = std::ranges::find(m_columns, at, &LogColumn::first);
@@ -233,8 +234,9 @@ private:
 
     /// Adds the columns for a table whose cells mainly show terms, as in an exercise. An index in
     /// `m_namedIndexes` gets a column even if it is a little past the end of the logs, as after a
-    /// deletion. If it holds a client's command, its column is widened for the text if there is
-    /// room. Returns false if LogTable::termColumns is 0, or if the columns do not fit.
+    /// deletion. Named columns that hold a client's command are widened for their texts, if there
+    /// is room and each of them needs at least the usual width. Returns false if
+    /// LogTable::termColumns is 0, or if the columns do not fit.
     bool tryAddTermColumns(qreal room)
     {
         constexpr std::uint32_t kMostDeleted = 4;
@@ -267,8 +269,9 @@ private:
         return true;
     }
 
-    /// Gives every entry a column of its full width, and fills the remaining width with empty
-    /// columns. Returns false, and adds nothing, if the entries do not fit.
+    /// Gives every entry a column of at least its full width, and fills the remaining width with
+    /// empty columns. Returns false, and adds nothing, if there is too little room. With
+    /// LogTable::expectsNewEntries, a narrow column for the next entry must fit too.
     bool tryAddFullWidthColumns(qreal rest)
     {
         const qreal wide = std::max(1.0, LogColumns::wideWidth(m_table));
@@ -334,8 +337,9 @@ private:
                 request.at == newest || plan.oldest <= newest ? 0 : kTightColumn * m_table.type;
             const bool keepsNeighbours =
                 request.at == m_focus.selected && request.least + between + kept <= plan.spareWidth;
-            // An entry that must be shown (Priority::Named) may lie far before `plan.oldest`. Then
-            // fold the indexes in between, rather than give each of them a narrow column.
+            // An entry of Priority::Named may lie far before `plan.oldest`. Then fold the indexes
+            // in between, unless the entry is selected and there is room to give each of them a
+            // narrow column.
             const bool standsAlone = request.priority == Priority::Named
                                      && between > m_foldedWidth + m_narrowWidth && !keepsNeighbours;
             const qreal cost = request.least + (standsAlone ? m_foldedWidth : between);
@@ -366,8 +370,8 @@ private:
             plan.spareWidth -= more;
     }
 
-    /// Shares the plan's spare width evenly among its wide columns, until each has its `fullWidth`.
-    /// The columns with Priority::Named are served first, and then all columns.
+    /// Shares the plan's spare width evenly among its wide columns, but grows none beyond its
+    /// `fullWidth`. The columns with Priority::Named are served first, and then all columns.
     static void growShortenedColumns(Plan &plan)
     {
         for (const Priority priority : {Priority::Named, Priority::Noop}) {
@@ -386,9 +390,10 @@ private:
         }
     }
 
-    /// True if the plan `folded`, which folds old entries into one column, is better than the plan
-    /// `plain`, which folds nothing. Showing the text of the newest command counts for more than
-    /// showing several older commands. `wanted` is the number of indexes that should show text.
+    /// True if the plan `folded`, which folds old entries, is better than the plan `plain`, which
+    /// folds nothing. In a table that expects new entries, showing the text of the newest command
+    /// counts for more than showing several older commands. `wanted` is the number of indexes that
+    /// should show text.
     [[nodiscard]] bool isWorthFolding(const Plan &plain, const Plan &folded,
                                       std::span<const ColumnRequest> requests,
                                       std::size_t wanted) const
@@ -424,8 +429,8 @@ private:
             !(m_wasUnfolded && plan.wideColumns.contains(m_focus.selected))
             && isWorthFolding(plan, folded, requests, wanted))
             plan = std::move(folded);
-        // Widen the columns only if one of them is much narrower than its text needs. For a small
-        // shortfall, a smaller font is enough.
+        // Give the spare width to shortened texts first if some column is much narrower than its
+        // text needs. For a small shortfall, a smaller font is enough.
         if (std::ranges::any_of(plan.wideColumns, [&](const auto &one) {
                 return one.second.fullWidth > one.second.least + m_table.type;
             }))

@@ -12,10 +12,10 @@ namespace flotilla {
 /// to; later entries are folded unless all entries fit. `named` lists the indexes that the current
 /// lesson page is about.
 ///
-/// Width goes first to the entries in `named` and `focus`, the newest entry and conflicting
-/// entries. Next come commands, newest first. Old no-ops, empty columns and an unused Values column
-/// come last. The oldest entries may be folded into one column so that more text can be shown. The
-/// cost does not grow with the length of the logs.
+/// Width goes first to the entries in `named`, those that `focus` favours, the newest entry and
+/// conflicting entries. Next come commands, newest first. Old no-ops, empty columns and an unused
+/// Values column come last. Older entries may be folded so that more text can be shown. The
+/// function examines a bounded number of entries, however long the logs are.
 [[nodiscard]] std::vector<LogColumn>
 allocateLogColumns(const LogTable &table, const ClusterView &view, std::optional<Index> anchor,
                    std::span<const Index> named, LogWidthPriorities focus);
