@@ -140,9 +140,9 @@ void Chronicler::handleInjectedMessage(const Message &message)
 }
 
 /// True if `acted` counts as part of the crash in the last step, and so needs no caption. It must
-/// affect only messages of the crashed server. In a lesson, any such action counts. Otherwise it
-/// must look like the drop that the GUI adds when the user crashes a leader right after giving it a
-/// command: a drop of AppendEntries by id, without a receiver.
+/// drop or duplicate only messages from the crashed server. That is enough for a lesson's own
+/// action. Any other must look like the drop that the GUI adds when the user crashes a leader right
+/// after giving it a command: a drop of AppendEntries by id, without a receiver.
 bool Chronicler::isPartOfCrash(const fact::GenericAction &acted) const
 {
     const StoryMemory::LastStep &lastStep = memory().lastStep;
@@ -156,8 +156,8 @@ bool Chronicler::isPartOfCrash(const fact::GenericAction &acted) const
 }
 
 /// True if the action `acted` gets a caption. The user's own actions normally get one, unless
-/// another fact describes their effect. A script's action gets none if it has little to show, such
-/// as dropping a heartbeat, or if it only arranges the messages for another step.
+/// another fact describes their effect. Other actions are filtered more strictly, to hide those
+/// that have little to show, such as dropping a heartbeat.
 bool Chronicler::isWorthAStep(const fact::GenericAction &acted) const
 {
     const StoryMemory::LastStep &lastStep = memory().lastStep;

@@ -66,8 +66,8 @@ void Chronicler::handleClientEvent(const Event &event)
     }
 }
 
-/// Handles a request that a client sends. Following a redirect adds no fact, because the redirect's
-/// caption covers it.
+/// Handles a request that a client sends. Following a redirect adds no fact, because the server's
+/// fact::Redirected covers it.
 void Chronicler::handleSentRequest(const Message &message)
 {
     using Cause = fact::SentCommand::Cause;
@@ -96,9 +96,11 @@ void Chronicler::handleSentRequest(const Message &message)
 }
 
 /// Records a client's retry. With a working leader, up to three retries get captions, since the
-/// next server may well answer. Without a working leader all retries are alike, so at most the
-/// first gets a caption. Further retries share a summary step. `isExplainedByRedirect` is true if
-/// the retry follows a reply that named no leader; such a retry gets no caption of its own.
+/// next server may well answer. Without one, at most the first does. The count restarts when the
+/// situation changes (see ClientRetries). Further retries go to addFailedRetry().
+/// `isExplainedByRedirect` is true if the retry follows a reply that named no leader, and meets no
+/// obstacle. Such a retry gets no caption, and goes to addFailedRetry() only if the cluster has no
+/// working leader and cannot commit.
 void Chronicler::recordClientRetry(NodeId client, fact::SentCommand sent,
                                    bool isExplainedByRedirect)
 {
@@ -120,8 +122,8 @@ void Chronicler::recordClientRetry(NodeId client, fact::SentCommand sent,
                                             .reachableServers = runningAmong(m_scene.servers),
                                             .quorum = latestQuorum()};
     failedRetries.command = sent.command;
-    // Use NoMajority if a server is paused. The caption for TooFewRunning advises a restart, which
-    // would not help that server.
+    // Replace TooFewRunning if a server is paused. The caption for that cause advises a restart,
+    // which would not help that server.
     if (failedRetries.cause == Cause::TooFewRunning
         && std::ranges::any_of(m_scene.servers, &ServerView::paused))
         failedRetries.cause = Cause::NoMajority;
@@ -199,7 +201,9 @@ void Chronicler::handleClientTraffic(const ServerEventContext &change)
 }
 
 /// Handles a request that a leader has neither appended nor redirected. Such a request is a read,
-/// or a duplicate of an earlier command. It gets no fact if the story has already covered it.
+/// or a duplicate of an earlier command. It gets no fact if the client's ClientRetries already show
+/// such a fact or a summary step. A read also gets none if the client no longer waits for it, or if
+/// the leader has no peers.
 void Chronicler::recordReadOrDuplicate(const Message &message)
 {
     using Method = fact::AcceptedRead::Method;

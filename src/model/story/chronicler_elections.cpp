@@ -10,8 +10,8 @@ namespace flotilla {
 
 namespace {
 
-/// Converts the verdict on a RequestVote to a vote's answer. Returns nullopt if the run does not
-/// show why the vote was refused.
+/// Converts the verdict on a RequestVote to a vote's answer. Returns nullopt if no answer matches,
+/// as for Verdict::Plain.
 std::optional<fact::Voted::Answer> voteAnswerOf(Verdict verdict)
 {
     using Answer = fact::Voted::Answer;
@@ -38,7 +38,8 @@ fact::FailedRetries droppedVoteRetriesOf(NodeSet candidates, const TermVotes &te
     return failedRetries;
 }
 
-/// True if the last configuration in the log of `server` is committed and does not include `other`.
+/// True if `server` knows that the last configuration in its log is committed, and that
+/// configuration does not include the server `other`.
 bool isRemovedIn(const ServerView &server, NodeId other)
 {
     const auto last = server.log.membersAt(server.log.lastIndex());
@@ -121,8 +122,9 @@ void Chronicler::trackLeaderContact(const ServerEventContext &change)
         contact.at = m_now;
 }
 
-/// Adds a fact if a built-in server's leadership transfer has timed out. The leader aborts the
-/// transfer without an event, so the timeout is noticed when the leader receives its next message.
+/// Adds a fact if the leadership transfer in StoryMemory::transfer has timed out on a built-in
+/// server. The leader aborts the transfer without an event, so the timeout is noticed when the
+/// leader receives its next message.
 void Chronicler::checkTransferTimeout(const ServerEventContext &change)
 {
     const StoryMemory::Transfer &transfer = memory().transfer;
@@ -235,8 +237,8 @@ Chronicler::cutOffRetriesOf(NodeId candidate, const fact::StartedElection &candi
         .reachesElectableServer = !(serversWithMajority() & candidacy.reachableServers).empty()};
 }
 
-/// Returns a summary fact whose cause says why the election round before `candidacy` has produced
-/// no leader. The cause is NoWinner if no more specific one is known.
+/// Returns a summary fact whose cause says why the recent election rounds before `candidacy` have
+/// produced no leader. The fallback cause is NoWinner.
 fact::FailedRetries Chronicler::whyLastRoundFailed(const ServerEventContext &change,
                                                    const fact::StartedElection &candidacy,
                                                    ElectionRounds rounds) const
@@ -283,9 +285,9 @@ fact::FailedRetries Chronicler::whyLastRoundFailed(const ServerEventContext &cha
             .term = lastNetworkDefeat.term};
 }
 
-/// Records a candidacy. If the candidate cannot reach a majority, it gets no caption while the
-/// majority has work to do. It may still get one then if an action has forced its timeout, or
-/// if it can depose a leader.
+/// Records a candidacy. It gets a caption if an action has forced it. Otherwise it gets none if it
+/// is a repeated failure (see failedRetriesOf()), or if it is a side issue: the candidate reaches
+/// no majority and no leader that it could depose, while the majority has work to do.
 void Chronicler::recordCandidacy(const ServerEventContext &change)
 {
     const NodeId id = change.server.id;
@@ -343,9 +345,9 @@ NodeSet Chronicler::splitVoteRivalsOf(NodeId candidate, const TermVotes &termVot
     });
 }
 
-/// True if `candidate` would lack a majority even without rivals. It is credited with the votes
-/// that went to rivals, except those of voters with more up-to-date logs. False if Rule::UpToDate
-/// is disabled on the candidate.
+/// True if `candidate` lacks a majority even when it is credited with the voters that refused it
+/// for a rival, except those with more up-to-date logs. Voters that have not answered do not count.
+/// False if Rule::UpToDate is disabled on the candidate.
 bool Chronicler::wouldLoseByLogAnyway(NodeId candidate, const TermVotes &termVotes) const
 {
     const TermVotes::CandidateVotes &own = termVotes.of(candidate);
@@ -417,10 +419,10 @@ fact::NotElected Chronicler::defeatOf(const ServerEventContext &change) const
     return because(hasBuiltInServers() ? Reason::VotesLate : Reason::Unknown);
 }
 
-/// Sets the former leader and the time without a leader in `elected`, if the election ends such a
-/// time, and nothing was committed during it. Does nothing if there was no earlier leader. Also
-/// does nothing if the run does not show when a leader stops working, as for a watched cluster or a
-/// recording of another program.
+/// Sets the former leader and the time without a working leader in `elected`, if the election ends
+/// such a time, and nothing was committed during it. Does nothing if there was no earlier working
+/// leader, or if the winner lacks a majority. Also does nothing if the run does not show when a
+/// leader stops working, as for a watched cluster or a recording of another program.
 void Chronicler::fillInTimeWithoutLeader(NodeId winner, fact::Elected &elected) const
 {
     const Series<Reign> &reigns = m_builder.reigns();
@@ -468,7 +470,7 @@ void Chronicler::recordElectionWin(const ServerEventContext &change)
     const auto hasLast = [&](NodeId one) {
         return server(one).log.mayHold(last, log.hashAt(last));
     };
-    // hasPendingOlderEntry stays false if a running server has a longer log than the new leader.
+    // hasPendingOlderEntry stays false if a server that is up has a longer log than the new leader.
     // Those extra entries may be overwritten (Figure 8), which matters more to the reader.
     const auto hasMore = [last](const ServerView &one) {
         return one.up && one.log.lastIndex() > last;

@@ -36,7 +36,8 @@ const ServerView &mostUpToDate(const std::vector<ServerView> &servers)
     });
 }
 
-/// True unless a configuration without the server `id` is known to be committed.
+/// True if the server `id` is in the configuration that the most up-to-date log has in force at the
+/// index `committed`. Also true if that log shows no such configuration.
 bool isCommittedMember(NodeId id, const std::vector<ServerView> &servers, Index committed)
 {
     const ServerView &best = mostUpToDate(servers);
@@ -62,9 +63,10 @@ std::optional<fact::LostState> combinedLostState(std::optional<fact::LostState> 
 
 } // namespace
 
-/// True if the event's server still counts as a member of the cluster: it is the working leader, it
-/// is in the newest configuration, or its removal is not committed yet. A stale leader may have
-/// missed the removal, so the most up-to-date log is then used instead of that leader's.
+/// True if the event's server counts as a member of the cluster: it is the working leader, it is in
+/// the leader's configuration, or isCommittedMember() holds. If there is no leader, or the most
+/// up-to-date log ends in a later term than the leader's, the server with that log takes the
+/// leader's place.
 bool Chronicler::isMember(const ServerEventContext &change) const
 {
     const NodeId id = change.server.id;
@@ -254,8 +256,8 @@ void Chronicler::recordMajorityOutlook()
     bool isWorthReporting = health != nullptr;
     if (future == Prospect::CannotCommit) {
         outlook = noMajorityOutlook();
-        // If only links have changed, report the missing majority in two cases: there was a
-        // majority before, or links were healed and that was not enough.
+        // If only links have changed, report the missing majority in two cases: the story does not
+        // say yet that it is missing, or links were healed and that was not enough.
         isWorthReporting = isWorthReporting || !memory().lacksMajority
                            || (network != nullptr && network->healedLinkCount > 0);
     } else if (future == Prospect::CanCommit) {

@@ -25,7 +25,7 @@ bool holdsCommandAt(const ServerView &server, Index at)
 }
 
 /// True if the entries from `from` to `to` end with a housekeeping entry, and contain only
-/// housekeeping entries and no-ops.
+/// housekeeping entries and no-ops. Entries that the log no longer has are ignored.
 bool areHousekeeping(const ServerView &server, Index from, Index to)
 {
     for (Index at = to; at >= from && server.log.has(at); at = at.previous())
@@ -34,8 +34,8 @@ bool areHousekeeping(const ServerView &server, Index from, Index to)
     return holdsHousekeepingAt(server, to);
 }
 
-/// Returns the index of the last command from `from` to `to`, or 0 if there is no command in that
-/// range.
+/// Returns the index of the last command from `from` to `to` that the log still has, or 0.
+/// Configurations and housekeeping entries do not count. Returns 0 if the log lacks `to`.
 Index lastCommandIn(const ServerView &server, Index from, Index to)
 {
     for (Index at = to; at >= from && server.log.has(at); at = at.previous())
@@ -45,7 +45,7 @@ Index lastCommandIn(const ServerView &server, Index from, Index to)
 }
 
 /// Returns the entry by which a caption refers to the commit of the entries `from` to `to`. That is
-/// the last command in this range, if it has one.
+/// the last command in this range, if lastCommandIn() finds one.
 fact::EntrySummary entryNamingCommit(const ServerView &leader, Index from, Index to)
 {
     if (const Index command = lastCommandIn(leader, from, to); command != Index{})
@@ -57,8 +57,9 @@ fact::EntrySummary entryNamingCommit(const ServerView &leader, Index from, Index
     return fact::EntrySummary::of(leader.log, to);
 }
 
-/// Returns the voters before the index `at`, or `first` if the log has no configuration. For a
-/// joint configuration, these are the old voters. Returns an empty set if a snapshot hides them.
+/// Returns the voters before the index `at`, or `first` if the log shows no earlier configuration.
+/// For a joint configuration, these are the old voters. Returns an empty set if a snapshot with a
+/// configuration hides them.
 NodeSet votersBefore(const Log &log, Index at, NodeSet first)
 {
     const auto members = log.membersAt(at.previous());
@@ -67,8 +68,8 @@ NodeSet votersBefore(const Log &log, Index at, NodeSet first)
     return members->index < at ? members->configuration.voters : NodeSet();
 }
 
-/// The maximum number of entries to search for a duplicate of a command. A client usually retries
-/// soon, so a duplicate tends to be close to the original.
+/// How far, in entries, to search for a duplicate of a command. A client usually retries soon, so a
+/// duplicate tends to be close to the original.
 constexpr std::size_t kMostCopyDistance = 1024;
 
 /// Returns the first index from `from` to `to` that has the same client command as `entry`, or 0.
@@ -118,8 +119,7 @@ void Chronicler::handleLeaderEvent(const ServerEventContext &change)
 void Chronicler::recordAppend(const ServerEventContext &change, Index at)
 {
     const ServerView &leader = change.server;
-    // Record nothing when etcd appends a housekeeping entry. Such an entry gets a caption only when
-    // it is committed.
+    // Record nothing when etcd appends a housekeeping entry. Recording its commit is enough.
     if (holdsHousekeepingAt(leader, at))
         return;
     const Entry &entry = leader.log.at(at);
@@ -152,8 +152,9 @@ void Chronicler::recordAppend(const ServerEventContext &change, Index at)
 }
 
 /// Returns the voters whose copies the leader has counted for its new commitIndex, or an empty set
-/// if the run does not show them. A leader may commit before it has saved the entry itself
-/// (dissertation, 10.2.1); it is then left out.
+/// if the run does not show enough of them. A leader may commit before it has saved the entry
+/// itself (dissertation, 10.2.1). So it is left out if the other copies suffice, and its own does
+/// not count as saved.
 NodeSet Chronicler::serversCountedForCommit(const ServerEventContext &change,
                                             const fact::Quorum &quorum) const
 {
@@ -291,9 +292,9 @@ void Chronicler::handleAppendEntries(const ServerEventContext &change, const App
                                 fact::EntrySummary::of(log, at)});
 }
 
-/// Records that new entries from the working leader were lost, or dropped by an action. Skips
-/// entries whose drop is already recorded for that follower. Applies only to the built-in servers.
-/// Does nothing while only commits get captions.
+/// Records that entries from the working leader were dropped by a link's loss rate or by an action.
+/// Skips the message unless it ends after the last entries whose drop is remembered for that
+/// follower. Applies only to the built-in servers. Does nothing while only commits get captions.
 void Chronicler::recordDroppedEntries(const what::Drop &drop)
 {
     const Message &message = *drop.message;
@@ -319,9 +320,9 @@ void Chronicler::recordIfFromFormerLeader(const ServerEventContext &change, std:
         add(change.server.id, fact::FromFormerLeader{sender.id, term});
 }
 
-/// Records that a server refuses an AppendEntries. A repetition of its last refusal is left out,
-/// because the leader resends the message until the refusal arrives. A refusal for a stale term is
-/// recorded only if the sender still acts as leader of that term.
+/// Records that a server refuses an AppendEntries. Until the server catches up, a repetition of its
+/// last refusal is left out, because a leader resends unanswered messages. A refusal for a stale
+/// term is recorded only if the sender still acts as leader of that term.
 void Chronicler::recordAppendEntriesRefusal(const ServerEventContext &change,
                                             const AppendEntries &request)
 {
@@ -367,8 +368,7 @@ void Chronicler::recordStoredEntries(const ServerEventContext &change, const App
                    matchesLeaderLog || !hasDeleted);
     }
     // Record nothing for routine entries from the working leader: while only commits get captions,
-    // if the entries are already committed, or for a lone no-op. The no-op is shown when it is
-    // committed.
+    // if the entries are already committed, or for a lone no-op.
     if (works
         && (memory().captionsOnlyCommits() || last <= memory().committed
             || (last == firstNew && log.has(last) && !log.at(last).command)))

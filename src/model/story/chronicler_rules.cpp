@@ -1,4 +1,4 @@
-// The part of Chronicler that detects behaviour that a disabled rule would have prevented.
+// Checks by which Chronicler detects behaviour that a disabled rule would have prevented.
 
 #include "model/story/chronicler.h"
 
@@ -77,8 +77,8 @@ void Chronicler::checkReplyRules(const ServerEventContext &change)
         addBreach(id, {Rule::CountOnce, sender, term});
 }
 
-/// Checks whether a disabled rule has affected how a follower handled `request`. Call it only if
-/// the follower has accepted the request.
+/// Checks whether a disabled rule has affected how a follower handled `request`. Do not call it if
+/// the follower has refused the request for a stale term or a failed consistency check.
 void Chronicler::checkFollowerRules(const ServerEventContext &change, const AppendEntries &request)
 {
     const NodeId id = change.server.id;

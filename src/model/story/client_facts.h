@@ -23,8 +23,8 @@ struct SentCommand {
     NodeId to = {};
     Cause cause = {};
     Obstacle obstacle = {};
-    /// For a retry, the server that gave no answer or knew no leader. For Cause::NamedLeaderTried,
-    /// it is instead the leader that a redirect has named, and that the client has already tried.
+    /// For a retry, the server that the client asked last. For Cause::NamedLeaderTried, it is
+    /// instead the leader that a redirect has named, and that the client has already tried.
     NodeId triedServer = {};
     /// True if an action of the autopilot has directly caused this sending; false for a retry.
     bool isAutopilotCommand = false;
@@ -40,12 +40,13 @@ struct SentCommand {
     }
 };
 
-/// A server declines a client's command, and names the leader if it knows one.
+/// A server declines a client's command, and may name a leader to ask instead.
 struct Redirected {
     static constexpr const char *kName = "redirect";
 
     NodeId client = {};
-    NodeId leader = {}; ///< The leader named in the reply; NodeId{} if the server knows no leader.
+    /// The leader named in the reply; NodeId{} if the reply names none.
+    NodeId leader = {};
     bool isLeaderOutdated = false; ///< True if the named server is no longer leader.
     bool isTransferringLeadership = false;
     bool isReplyDropped = false; ///< True if the reply is dropped as soon as it is sent.
@@ -60,7 +61,7 @@ struct Redirected {
     }
 };
 
-/// A leader receives a command that it has already appended, and does not append it again.
+/// A leader recognises a client's command as a duplicate, and does not append it.
 struct DuplicateCommand {
     static constexpr const char *kName = "repeat";
 
@@ -105,12 +106,12 @@ struct Answered {
     Kind result = {};
     Excerpt value = {};    ///< The value that a read has returned.
     Duration latency = {}; ///< The time from first sending the command to its result; 0 if unknown.
-    /// True if some client is still waiting for the answer to another command. A command counts
-    /// only if it was sent to a server that can answer it.
+    /// True if some client is still waiting for the answer to another command. See
+    /// Chronicler::hasOpenCommand() for which commands count.
     bool hasMoreCommands = false;
     std::uint64_t op = 0; ///< The command's serial number.
-    /// True if the command counts as part of a long series (see Chronicler::isLongCommandSeries()).
-    /// While more commands follow, the routine steps of such a series get no captions.
+    /// True if the command counts as part of a long series, which the story tells more briefly (see
+    /// Chronicler::isLongCommandSeries()).
     bool isInLongSeries = false;
 
     static void fields(auto &it, auto &&visit)

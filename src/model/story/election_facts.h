@@ -49,7 +49,7 @@ struct StartedElection {
     }
 };
 
-/// Gives the reason why a candidate had not won when its election timer expired.
+/// Gives the reason why a candidate had not won when it began its next election or pre-vote.
 struct NotElected {
     static constexpr const char *kName = "notElected";
     enum class Reason {
@@ -72,19 +72,20 @@ struct NotElected {
     Term term = {};
     Reason reason = {};
     NodeSet countedServers = {};
-    /// The servers that `reason` refers to: the rival candidates, the servers that refused their
-    /// vote, or the servers whose request or vote was dropped.
+    /// The servers that `reason` refers to: the rivals for Outvoted and SplitVote, the refusing
+    /// servers for LogBehind and Refused, and the servers whose request or vote was dropped for
+    /// VotesDropped. Otherwise empty.
     NodeSet responsibleServers = {};
-    /// True if the term's winner still leads, and its configuration does not include the candidate.
-    /// Set only for the built-in servers.
+    /// True if the term's winner still leads that term, and does not have the candidate among its
+    /// Status::peers. Set only for the built-in servers.
     bool isNonMember = false;
     /// For Reason::VotesDropped: the voters that were down, if their absence explains the defeat.
     /// Empty if the defeat is blamed on the network, which has dropped a request or a vote.
     NodeSet downVoters = {};
     /// For Reason::VotesLate: true if messages are held for manual delivery.
     bool areMessagesHeld = false;
-    /// For Reason::SplitVote: true if the candidate's log is so far behind that it would have lost
-    /// even without rivals.
+    /// For Reason::SplitVote: true if the defeat is also blamed on the candidate's log (see
+    /// Chronicler::wouldLoseByLogAnyway()).
     bool isLogBehind = false;
 
     static void fields(auto &it, auto &&visit)
@@ -100,13 +101,14 @@ struct NotElected {
     }
 };
 
-/// A candidate's RequestVote, or a vote for it, is dropped.
+/// A candidate's RequestVote, or a vote for it, is dropped. Pre-votes are not recorded.
 struct VoteDropped {
     static constexpr const char *kName = "voteLost";
 
     Term term = {};
     NodeId voter = {};
-    bool isVoterDown = false; ///< The request is dropped because the voter is down.
+    /// True if the request is dropped because the voter was down at some time since it was sent.
+    bool isVoterDown = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -116,7 +118,7 @@ struct VoteDropped {
     }
 };
 
-/// A server handles a RequestVote.
+/// A server handles a RequestVote, and the run shows that it grants its vote or why it does not.
 struct Voted {
     static constexpr const char *kName = "vote";
     enum class Answer { Granted, StaleTerm, AlreadyVoted, LogBehind, HearsLeader, Removed };
@@ -164,15 +166,17 @@ struct Elected {
     static constexpr const char *kName = "elected";
 
     Term term = {};
-    /// The servers whose votes the winner has counted. Usually empty if the run shows too few.
+    /// The servers whose votes the winner is known to have counted. Emptied if they are too few,
+    /// although the winner has no rule disabled and StoryMemory::assumptionsHold is set.
     NodeSet countedServers = {};
     Quorum quorum = {};
     bool appendsNoop = false;
     /// The previous working leader, if this election is known to end a time without a working
-    /// leader. Otherwise NodeId{}.
+    /// leader and without commits. Otherwise NodeId{}.
     NodeId formerLeader = {};
-    /// Why `formerLeader` stopped working. LeaderLoss::None if that server is the winner. Also None
-    /// if the reason is outdated, because the server has since failed, resumed or won again.
+    /// Why `formerLeader` stopped working. LeaderLoss::None if there is no such server, if it is
+    /// the winner, or if no listed reason fits. Also None if the reason is outdated, because the
+    /// server has since failed, paused, resumed or won again.
     LeaderLoss formerLeaderLoss = {};
     Duration timeWithoutLeader = {};
     /// The running servers that still act as leaders of earlier terms. Set only for the built-in
@@ -186,13 +190,13 @@ struct Elected {
     /// The learners in the leader's configuration, which a new leader does not promote. Set only
     /// for the built-in servers, and not during joint consensus.
     NodeSet learners = {};
-    /// True if this election follows so many failed rounds that its votes got no caption (see
+    /// True if this election follows so many failed rounds that ordinary votes get no caption (see
     /// ElectionRounds::areSummarised()).
     bool followsSummarisedElections = false;
     /// True if the caption may explain why the leader cannot commit its last entry yet. That entry
     /// is then from an older term and stored on a majority, and the leader appends no no-op.
-    /// Chronicler::recordElectionWin() has further conditions; for example, no running server may
-    /// have a longer log.
+    /// Chronicler::recordElectionWin() has further conditions; for example, no server that is up
+    /// may have a longer log.
     bool hasPendingOlderEntry = false;
     /// True if `hasPendingOlderEntry` is set, and an earlier leader has committed that entry.
     bool isOlderEntryCommitted = false;
@@ -232,7 +236,8 @@ struct Yielded {
     Term term = {}; ///< The server's term before it stepped down.
     Term newTerm = {};
     Cause cause = {};
-    /// The sender of the message that caused the step-down; NodeId{} if there was no message.
+    /// The sender of the message that caused the step-down; NodeId{} if the run shows no such
+    /// message.
     NodeId sender = {};
     /// True if a leader is known to step down because of a RequestVote from a removed server that
     /// is still up. Set only for the built-in servers.
@@ -249,8 +254,9 @@ struct Yielded {
     }
 };
 
-/// A candidate becomes a follower because of a leader's message. This fact supports the main fact
-/// of its step, which says what else the message has caused, such as storing entries.
+/// A candidate or pre-candidate becomes a follower because of a leader's message. This fact
+/// supports the main fact of its step, which says what else the message has caused, such as storing
+/// entries.
 struct Conceded {
     static constexpr const char *kName = "concede";
 
@@ -259,7 +265,7 @@ struct Conceded {
     static void fields(auto &it, auto &&visit) { visit("leader", it.leader); }
 };
 
-/// A leader begins to transfer its leadership.
+/// An action tells a leader to transfer its leadership.
 struct StartedTransfer {
     static constexpr const char *kName = "handOver";
 

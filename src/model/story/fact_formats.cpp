@@ -12,7 +12,7 @@ namespace flotilla {
 
 namespace {
 
-// A fact is packed as a row of numbers, most of which equal those of the previous fact of the same
+// A fact is packed as a row of numbers, which often equal those of the previous fact of the same
 // kind. A bit mask therefore says which of the first 64 numbers differ, and only the differences
 // follow. Any further numbers are written in full.
 
@@ -114,9 +114,9 @@ void makeBody(FactBody &body, std::size_t kind, std::index_sequence<kinds...>)
     ((kind == kinds ? void(body.emplace<kinds>()) : void()), ...);
 }
 
-/// Returns the first 20 characters of a command or value, with an ellipsis if it has more. If
-/// `mayHaveQuotes` is set, surrounding quotes are kept and not counted. Programs that read the JSON
-/// rely on exactly this length.
+/// Returns the first 20 characters of `shown`, the text of an Excerpt, with an ellipsis if it has
+/// more. If `mayHaveQuotes` is set, surrounding quotes are kept and not counted. Programs that read
+/// the JSON may rely on this length.
 std::string beginningForJson(std::string_view shown, bool mayHaveQuotes)
 {
     constexpr std::size_t kCharacters = 20;
