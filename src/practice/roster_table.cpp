@@ -121,8 +121,8 @@ RosterTable tableWithHeading(const QString &text, const QString &separators)
     return best;
 }
 
-/// Guesses the column titles from the contents of the cells. Returns an empty list if it is unclear
-/// which columns hold the names.
+/// Guesses the column titles from the contents of the cells. Returns an empty list if a column
+/// mixes ids with other text, or if too many columns look like names.
 QStringList guessHeading(const RosterRows &rows)
 {
     QStringList heading;
@@ -169,7 +169,7 @@ RosterTable tableWithoutHeading(QString text, const QString &separators)
         text = rest;
     if (!hasPattern(text, kTableSyntaxPattern))
         return {{QStringLiteral("Name")}, splitIntoCells(text, u'\n'), hasTitle ? 1 : 0};
-    // The comma is the last separator to be tried, because it may be part of a name.
+    // Of the default separators, the comma is tried last, because it may be part of a name.
     const auto separator = std::find_if(separators.begin() + 1, separators.end() - 1,
                                         [&](QChar c) { return text.contains(c); });
     const RosterRows rows = splitIntoCells(text, *separator);

@@ -10,8 +10,10 @@ namespace flotilla::practice {
 struct RosterTable {
     /// The column titles. They are guessed if the file has no heading; empty if that guess fails.
     QStringList heading;
-    QList<QStringList> rows;          ///< The non-empty rows below the heading, with trimmed cells.
-    qsizetype skippedTopRowCount = 0; ///< The number of title rows skipped above the table.
+    QList<QStringList> rows; ///< The non-empty rows below the heading, with trimmed cells.
+    /// The number of title rows skipped above the table. Empty rows do not count, and neither does
+    /// a preamble such as a "sep=" line or a "# " comment.
+    qsizetype skippedTopRowCount = 0;
     bool fileHasHeadingRow = false;
     /// The column with the whole name, or the columns with the first and the last name. One or both
     /// of these may be missing.

@@ -12,13 +12,13 @@ namespace flotilla::practice {
 /// such as startElection() adds lines to the scenario, and also updates cluster().
 ///
 /// Unless the caller adds lines that change these settings, messages take 10 ms, and the timeouts
-/// are so long that no timer expires on its own.
+/// are so long that no timer expires on its own in the first few seconds.
 class Demo {
     Q_DECLARE_TR_FUNCTIONS(Demo)
 
 public:
-    /// Writes the lines that set up the state `start`. `options` is appended to the scenario's
-    /// "cluster" line.
+    /// Writes the lines that set up the state `start`, except that a candidate begins as a
+    /// follower. `options` is appended to the scenario's "cluster" line.
     Demo(MiniCluster start, const QString &title, const QString &options = {});
 
     [[nodiscard]] const MiniCluster &cluster() const { return m_cluster; }

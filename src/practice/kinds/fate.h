@@ -12,8 +12,8 @@ namespace flotilla::practice {
 /// Determines whether a log entry can still be lost or committed, assuming that crashed servers may
 /// restart.
 ///
-/// Each result rests on a proof or on an example run, not on a bounded search. If neither is
-/// available for an entry, no question is asked about that entry.
+/// Each result rests on a proof or on an example run, not on a bounded search. For some entries
+/// neither is found, so an empty result does not prove the opposite.
 class Fate {
     Q_DECLARE_TR_FUNCTIONS(Fate)
 
@@ -28,9 +28,11 @@ public:
     /// ends in a later term. That majority never votes for a server without the entry, so every
     /// future leader has it.
     [[nodiscard]] std::optional<unsigned> indexProvingSafety() const;
-    /// Returns a server that lacks the entry and can be elected now, if there is one.
+    /// Returns a server that lacks the entry and whose log a majority would accept in an election,
+    /// if there is one. Crashed servers count as candidates and as voters.
     [[nodiscard]] std::optional<NodeId> electableWithoutEntry() const;
-    /// Returns a server that has the entry and can be elected now, if there is one.
+    /// Returns a server that has the entry and whose log a majority would accept in an election, if
+    /// there is one. Crashed servers count as candidates and as voters.
     [[nodiscard]] std::optional<NodeId> electableWithEntry() const;
     /// Looks for a safe entry that conflicts with the examined entry, so that no log can hold both.
     /// If one is returned, the examined entry can never be committed.

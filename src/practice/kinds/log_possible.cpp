@@ -123,9 +123,10 @@ public:
     }
 
 private:
-    /// Gives m_shownState the flaw that m_rightOption names, if any, by changing the log or the
-    /// term of a random server. For BadElection, all servers also move to a new term. Returns false
-    /// if the random choices do not allow that flaw; m_shownState must then be discarded.
+    /// Tries to give m_shownState the flaw that m_rightOption names, if any, by changing the log or
+    /// the term of a random server. For BadElection, all servers also move to a new term. Returns
+    /// false if the random choices are unsuitable; m_shownState must then be discarded. Otherwise
+    /// the caller must still check hasOnlyIntendedFlaw().
     bool introduceFlaw(Dice &dice, bool lowersTerm)
     {
         m_changedServer = dice.randomServerOf(m_reachableState.all());

@@ -30,7 +30,7 @@ NodeSet Loss::votersForLeader(const MiniCluster &cluster)
 }
 
 /// Elects a new leader, and chooses one of its voters to forget the vote. Also chooses a rival
-/// candidate, for which that voter can then vote in the same term. Returns false if there is no
+/// candidate, for which that voter can then vote in the same term. Returns false if it finds no
 /// such rival, or if the outcome does not match m_lossViolatesSafety.
 ///
 /// The loss is safe if the leader's other voters are still a majority. They will not vote for

@@ -112,7 +112,8 @@ public:
     /// Appends one entry to the leader's log.
     void propose(NodeId leader);
     /// Replicates the leader's whole log to `follower`, and then advances the leader's commitIndex
-    /// if possible. The follower's term must not be higher than the leader's.
+    /// if possible. `leader` must be the most recently elected leader, and the follower's term must
+    /// not be higher than the leader's.
     void replicate(NodeId leader, NodeId follower);
     void crash(NodeId server);
     void restart(NodeId server);
@@ -138,13 +139,15 @@ private:
 /// Generates a random cluster state in which `leaders` leaders have been elected in succession.
 /// Each leader replicates its log to some random followers, possibly to none. The last leader still
 /// leads; the others have crashed and restarted. No log is longer than kMostLogEntries. Within that
-/// limit, the first leader commits at least `leastCommitted` entries.
+/// limit, the first leader commits at least `leastCommitted` entries. `servers` must be odd and at
+/// least 3.
 [[nodiscard]] MiniCluster generateCluster(Dice &dice, unsigned servers, unsigned leaders,
                                           unsigned leastCommitted = 1);
 inline constexpr unsigned kMostLogEntries = 8;
 
 /// Repeats elections until `candidate` is the leader. Its RequestVote reaches just enough random
-/// servers for a majority, plus the servers in `alsoReached`.
+/// servers for a majority, plus the running servers in `alsoReached`. The candidate must be
+/// electable among the running servers, or the call never returns.
 void electByBareMajority(MiniCluster &cluster, Dice &dice, NodeId candidate, NodeSet alsoReached);
 
 } // namespace flotilla::practice

@@ -23,8 +23,8 @@ public:
     /// verdict is ignored: judge() replaces it with "Right."
     [[nodiscard]] virtual Feedback feedbackFor(const Question &question,
                                                const Answer &answer) const = 0;
-    /// Returns a scenario that leads from empty logs to the state in the question, or "" if there
-    /// is no such scenario.
+    /// Returns a scenario that leads from empty logs to the state in the question, or "" if no such
+    /// scenario is known.
     [[nodiscard]] virtual QString historyScenario(const Question &question) const = 0;
 };
 

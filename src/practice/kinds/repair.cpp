@@ -11,7 +11,8 @@ namespace flotilla::practice {
 namespace {
 
 /// Returns the prevLogIndex of each AppendEntries that a new leader sends to `follower`, up to and
-/// including the first one that the follower accepts.
+/// including the first one that the follower accepts. `leader` has the log with which it was
+/// elected. No message is lost, and after a rejection the leader skips entries as in §5.3.
 std::vector<unsigned> prevLogIndexesTried(const MiniServerState &leader,
                                           const MiniServerState &follower)
 {
