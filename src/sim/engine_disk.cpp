@@ -10,7 +10,8 @@ namespace flotilla {
 namespace {
 
 /// Returns a PowerFailure event that lists the entries, term and vote that a server has lost.
-/// `before` is the server before the crash. The caller fills in the event's disk.
+/// `before` is the server before the crash. The caller fills in the event's `disk` and
+/// `losesCache`.
 what::PowerFailure makePowerFailureEvent(const ServerView &before,
                                          const PersistentState &survivingState)
 {
@@ -284,8 +285,9 @@ std::optional<Error> Engine::whyNotRestarted(NodeId id) const
     return std::nullopt;
 }
 
-/// Replaces a server's damaged file with a valid file that holds everything still readable. The log
-/// is truncated at the first unreadable entry. Used with rule.refuseDamaged=off.
+/// Replaces a server's damaged or lost file with a valid file that holds what is left of its saved
+/// state, which may be nothing. The log is truncated at the first unreadable entry. Used with
+/// rule.refuseDamaged=off.
 Result<Done> Engine::salvageFile(NodeId id)
 {
     const ServerView &server = m_run.servers[id.value];

@@ -12,16 +12,16 @@
 
 namespace flotilla {
 
-/// Returns the last index up to which two logs agree, but at most `limit`. Entries that a snapshot
-/// has replaced count as agreeing.
+/// Returns the last index up to which two logs agree, but at most `limit`. Entries that either log
+/// has forgotten (Log::isForgotten()) count as agreeing.
 [[nodiscard]] Index sharedUpTo(const Log &one, const Log &other, Index limit);
 
 /// Simulates a server's disk and its write cache in virtual time. It is a copyable value, and
 /// outlives a crash of the server.
 ///
 /// A persistent state passes through three stages: the save in progress, the cache (saved()), and
-/// the disk itself (flushed()). If the server has a real file, that file holds saved(), because a
-/// program that reads a file also sees the data in the cache.
+/// the disk itself (flushed()). If the server has an undamaged real file, that file holds saved(),
+/// because a program that reads a file also sees the data in the cache.
 class VirtualDisk {
 public:
     using State = std::shared_ptr<const PersistentState>;
@@ -64,8 +64,8 @@ public:
     void flush();
 
     /// Updates the disk's record of the server's log and of the messages that wait for a save. Call
-    /// it after either may have changed. If some of the `waiting` messages need a further save,
-    /// `coveredBySave` is the number of those that need only the save in progress.
+    /// it after either may have changed. If the state has changed during the save in progress,
+    /// `coveredBySave` is the number of `waiting` messages that need no further save.
     void trackLogAndWaitingMessages(const Log &log, const std::vector<MessagePtr> &waiting,
                                     std::optional<std::uint32_t> coveredBySave, Instant now);
 
@@ -96,7 +96,8 @@ private:
         [[nodiscard]] DiskContent content() const;
 
         State state;
-        /// The last index up to which this copy agrees with the server's current log.
+        /// The index up to which this copy is known to agree with the server's log, or with the
+        /// saved log if the server is down.
         Index matchesLogUpTo;
     };
     struct PendingSave {
@@ -105,8 +106,8 @@ private:
         Instant begin;
         Instant end;
     };
-    /// Messages that wait for the same save. The batch stores only the first message and counts of
-    /// the others. This keeps it cheap to copy the disk, which happens in each turn.
+    /// Messages that wait for the same save. The batch stores its first message and a summary
+    /// instead of all messages. This keeps it cheap to copy the disk, which happens in each turn.
     struct MessageBatch {
         MessagePtr first;
         std::size_t count = 0;

@@ -9,9 +9,9 @@
 
 namespace flotilla::search {
 
-/// The move limit for runs that hold back a message, if ViolationSearchQuery::late is empty. The
-/// search tries longer runs only without held-back messages, because such messages multiply the
-/// number of states.
+/// The upper limit on moves for runs that hold back a message, if ViolationSearchQuery::late is
+/// empty. The search tries longer runs only without held-back messages, because such messages
+/// multiply the number of states.
 inline constexpr std::uint32_t kMostMovesWithLateMessage = 8;
 
 /// The parameters of a search for a shortest run that starts from empty logs and violates a safety
@@ -28,7 +28,7 @@ struct BreakingAnswer : ShortestRunResult {
     Problem problem; ///< The problem of the last search. Use it to replay the moves.
 };
 
-/// Searches for a shortest run that violates a safety property. If `breaking.late` is empty, it
+/// Searches for a shortest run that reaches anyViolationGoal(). If `breaking.late` is empty, it
 /// first tries short runs that may hold back one message at a time. If that search stops at
 /// kMostMovesWithLateMessage, a second search tries longer runs that hold back none, as far as
 /// `effort` allows. The reported number of states covers both searches.

@@ -9,8 +9,8 @@
 
 namespace flotilla::search {
 
-/// A thread pool for parallel loops. The calling thread runs jobs too, so no job has to wait for a
-/// worker to start. Workers are created when run() first needs them.
+/// A thread pool for parallel loops. The calling thread runs jobs too, so a loop advances even
+/// before a worker has woken up. Workers are created when run() first needs them.
 class Crew {
 public:
     /// Creates a pool of `threads` threads, counting the caller. 0 means one per hardware thread.
@@ -29,7 +29,7 @@ private:
 
     unsigned m_threadCount;
     std::vector<std::thread> m_threads;
-    std::mutex m_mutex; ///< Guards all members below.
+    std::mutex m_mutex; ///< Guards the counters and the flag below, and writes to `m_job`.
     std::condition_variable m_jobsAvailable;
     std::condition_variable m_allJobsDone;
     const std::function<void(std::size_t)> *m_job = nullptr;

@@ -84,7 +84,7 @@ struct IdSlot {
 };
 
 /// Whether a call may add to the search's tables. Several threads may make calls with
-/// TableAccess::Read at the same time.
+/// TableAccess::Read at the same time, as long as no thread writes.
 enum class TableAccess { Read, Write };
 
 } // namespace flotilla::search

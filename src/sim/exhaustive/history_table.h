@@ -17,9 +17,11 @@ using HistoryId = std::uint32_t; ///< An index in a HistoryTable; 0 is the empty
 /// The past leaders and commits of a run. They are needed to check the safety properties, and
 /// cannot be read from the servers' current state.
 struct SafetyHistory {
-    /// For each server, a bit mask of the terms in which it has been leader.
+    /// For each server, a bit mask of the terms in which it has been leader. The masks stay 0 if
+    /// the table does not track leaders.
     std::array<std::uint64_t, kMostServers> termsLedMasks{};
-    /// The longest log prefix that any server has known to be committed.
+    /// The longest log prefix that any server has known to be committed. Commits that
+    /// HistoryTable::withCommitRecorded() ignores count neither here nor in `commitTerms`.
     InternedLogId committedLog = 0;
     /// For each entry of `committedLog`, the lowest term in which a server knew it to be committed.
     std::vector<std::uint8_t> commitTerms;
@@ -33,7 +35,8 @@ struct SafetyHistory {
 class HistoryTable {
 public:
     /// Creates a table that holds the empty history. Pass false for `tracksLeaders` if Election
-    /// Safety is not checked; the search then has fewer states.
+    /// Safety is not checked; the search can then merge states that differ only in their past
+    /// leaders.
     HistoryTable(ServerTable &servers, bool tracksLeaders);
 
     [[nodiscard]] const SafetyHistory &operator[](HistoryId id) const { return m_histories[id]; }
@@ -44,8 +47,9 @@ public:
                                                               const ServerState &state,
                                                               TableAccess access);
     /// Returns the history `before`, extended by the entries that a server in `state` knows to be
-    /// committed. Adds nothing if they contradict earlier commits. Returns std::nullopt if the
-    /// result is not cached yet and `access` is Read.
+    /// committed. Adds nothing if they contradict earlier commits, or if the server's commitIndex
+    /// is beyond its log. Returns std::nullopt if the result is not cached yet and `access` is
+    /// Read.
     [[nodiscard]] std::optional<HistoryId>
     withCommitRecorded(HistoryId before, const ServerState &state, TableAccess access);
 

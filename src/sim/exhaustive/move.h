@@ -13,11 +13,11 @@ namespace flotilla::search {
 enum class MoveKind : std::uint8_t {
     Timeout, ///< The server starts an election.
     Vote,    ///< The peer receives the server's RequestVote, and the server receives the reply.
-    Append,  ///< The peer receives one AppendEntries, and the server receives the reply.
+    Append,  ///< The peer receives one AppendEntries, and the server receives any reply.
     Command, ///< The server, which is a leader, appends an entry.
     Reboot,  ///< The server crashes and restarts. Messages in flight to it are dropped.
     /// A held-back message from the server reaches the peer. If the message is a request, the
-    /// server receives the reply at once.
+    /// server receives any reply at once.
     Release,
 };
 inline constexpr std::size_t kMoveKindCount = 6;
@@ -27,7 +27,7 @@ inline constexpr std::size_t kMoveKindCount = 6;
 enum class HeldBackMessage : std::uint8_t { None, Request, Reply };
 
 /// One step of a searched run, such as an election timeout, or a request together with its reply. A
-/// message that no move delivers is dropped.
+/// message that no move delivers does not arrive.
 struct Move {
     MoveKind kind = MoveKind::Timeout;
     NodeId server;

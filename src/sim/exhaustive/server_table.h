@@ -33,7 +33,7 @@ struct ServerInput {
 };
 
 /// The cached result of one input in one server state: the next state, and the message that the
-/// server sends to the input's peer (0 if it sends nothing).
+/// server sends to the input's peer (0 if it sends nothing, or if the input is a reply).
 struct ServerTransition {
     std::uint64_t key = 0;
     ServerStateId nextState = 0;
@@ -49,6 +49,7 @@ struct ServerState {
     InternedLogId log = 0;
     InternedMessageId voteRequest = 0; ///< A candidate's RequestVote; 0 in other roles.
     /// The peers that can no longer receive `voteRequest`, because they rebooted after it was sent.
+    /// The ids are offsets, like ServerInput::peer.
     NodeSet voteRequestDroppedTo;
     std::uint8_t currentTerm = 0;
     std::uint8_t lastLogIndex = 0;
@@ -107,7 +108,7 @@ private:
     void initializeHost(CoreHost &host, std::size_t server) const;
     void replayToState(CoreHost &host, ServerStateId state);
     /// Applies the input to the core in `host`. Returns the message that the core sends to the
-    /// input's peer, or null.
+    /// input's peer. Returns null if there is none, or if the input is a reply.
     MessagePtr applyInput(CoreHost &host, ServerInput serverInput);
     [[nodiscard]] ServerStateId intern(const CoreHost &host, ServerStateId parentState,
                                        ServerInput parentInput);
