@@ -35,10 +35,10 @@ public:
     [[nodiscard]] bool isEmpty() const { return m_waitingActions.empty(); }
     /// Removes and returns the oldest action.
     [[nodiscard]] Item take();
-    /// Notes that the action from take() has been recorded. Returns true for the first recorded
-    /// action of a click, which is the point that Undo goes back to.
+    /// Notes that the action from take() has been recorded. Returns true if its click had no Undo
+    /// point yet. The action then becomes the point that Undo goes back to.
     [[nodiscard]] bool claimUndoPoint();
-    /// True if an action of the current click has been recorded.
+    /// True if the click of the action from take() already has a point that Undo goes back to.
     [[nodiscard]] bool hasUndoPoint() const { return m_hasUndoPoint; }
 
 private:

@@ -7,7 +7,8 @@ namespace flotilla {
 namespace {
 
 constexpr std::uint64_t kEventsAtOnce = 48;
-/// The least virtual time that a step covers if the forecast finds no story step to show.
+/// The least virtual time that stepEndAfter() goes ahead if it finds neither the end of a step nor
+/// a lesson's page.
 constexpr Duration kEmptyStepLength = Duration::millis(50);
 
 } // namespace

@@ -25,9 +25,9 @@ public:
                                        bool showsStep);
     /// Returns the lesson's fast-forwards that the simulation has reached so far.
     [[nodiscard]] std::span<const FastForward> fastForwards();
-    /// Returns the point of the script's first bookmark after `from`, if the simulation has reached
-    /// one. Bookmarks that are only flags on the timeline are ignored, because Step does not stop
-    /// there.
+    /// Returns the point of the script's first bookmark after `from` (see isClearlyBefore()), if
+    /// the simulation has reached one. Returns nothing without Driver::lesson(). Bookmarks that are
+    /// only flags on the timeline are ignored, because Step does not stop there.
     [[nodiscard]] std::optional<BranchPoint> bookmarkStopAfter(const BranchPoint &from);
     /// Returns the timeline as far as it has been simulated.
     [[nodiscard]] const Timeline &timeline() const { return m_timeline; }

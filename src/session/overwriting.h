@@ -5,7 +5,7 @@
 namespace flotilla {
 
 /// True if the action `later` would change or reset a Raft, disk or network setting that the action
-/// `change` has made.
+/// `change` has made. A switch from automatic to manual delivery does not count.
 [[nodiscard]] bool overwritesSetting(const Action &later, const Action &change);
 
 } // namespace flotilla

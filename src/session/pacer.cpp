@@ -7,8 +7,8 @@ namespace flotilla {
 
 namespace {
 
-/// The most virtual time that is run in one piece. The frame's deadline is checked between pieces,
-/// so they must be short.
+/// The longest slice that takeVirtualTimeSlice() returns. The frame's deadline is checked between
+/// slices, so they must be short.
 constexpr double kSliceMicros = 5'000;
 /// The most wall-clock time that counts for one frame, so that virtual time does not jump after the
 /// computer has slept.

@@ -19,7 +19,8 @@ public:
     /// True if the option to play the story step by step is on. Whether steps are played also
     /// depends on the speed; see playsSteps().
     [[nodiscard]] bool isFollowingStory() const { return m_isFollowingStory; }
-    /// True if Play goes through the steps of the story, each at its own speed.
+    /// True if the settings ask Play to go through the steps of the story, each at its own speed.
+    /// The back end also needs Capabilities::repeats for that.
     [[nodiscard]] bool playsSteps() const { return m_isFollowingStory && m_speed < 1; }
     /// Returns how many times faster than normal a step is played.
     [[nodiscard]] double stepSpeedFactor() const { return std::min(m_speed, 1.0) / kNormalSpeed; }
@@ -35,8 +36,9 @@ public:
     /// since the last frame or restart.
     double restart();
 
-    /// Adds the virtual time that is due since the last frame to the budget. Returns the wall-clock
-    /// seconds since that frame, at most 0.1.
+    /// Adds the virtual time that is due for this frame to the budget, after dropping a backlog of
+    /// a full slice or more. Returns the wall-clock seconds since the last frame or restart, at
+    /// most 0.1.
     double beginFrame();
     /// Takes the next slice of virtual time from the budget. Returns 0 when the frame's budget is
     /// used up.
@@ -46,7 +48,8 @@ private:
     QElapsedTimer m_wallTimer;
     double m_dueVirtualMicros = 0; ///< Virtual time that is due but has not passed yet.
     double m_speed = kNormalSpeed;
-    double m_userSpeed = kNormalSpeed; ///< The last speed that the user has chosen.
+    /// The last speed given to setSpeed() without `isSuggested`.
+    double m_userSpeed = kNormalSpeed;
     bool m_isFollowingStory = false;
 };
 

@@ -17,7 +17,9 @@ std::vector<UserAction> asUndoableActions(std::size_t count)
     return actions;
 }
 
-/// True if `branch` was started by the action at index `place` of its recording.
+/// True if the action at index `place` of the recording has the time and the text of the action
+/// that started `branch`, and the action before it does not. False if an Undo has renamed the
+/// branch.
 bool isFirstActionOfBranch(const BranchFacts &branch, const Engine &engine, std::size_t place)
 {
     const auto fits = [&](std::size_t at) {

@@ -67,17 +67,17 @@ public:
     [[nodiscard]] RunSwitch planRedo() const;
     /// Plans a Repeat: simulates the later actions of the parent branch in the current branch.
     /// Requires parentEndCheckpoint(). The plan's BranchArrival holds the RepeatReport and the
-    /// point that the window should show. That point is `shown` if no repeated action precedes it,
-    /// and otherwise the last moment up to the same time in the new timeline.
+    /// point that the window should show. That point is `shown` if the new timeline has the first
+    /// repeated action after it, and otherwise the last moment up to the same time.
     [[nodiscard]] Result<RunSwitch> planRepeat(Backend &backend, const Driver &driver,
                                                const BranchPoint &shown) const;
     /// Records a switch that `backend` has carried out. `left` is the state before the switch.
     void commit(const RunSwitch &done, SessionCheckpoint left, const Backend &backend);
 
-    /// Returns the Undo that was committed since the last call, if there is one.
+    /// Returns the latest Undo that was committed since the last call, if there is one.
     [[nodiscard]] std::optional<RunSwitch::Undo> takeLastUndo();
-    /// Returns the BranchArrival of a switch that was committed since the last call, if there is
-    /// one.
+    /// Returns and clears the pending BranchArrival, if there is one. commit() sets it for a
+    /// Repeat, and for a switch with `showsForkPoint`.
     [[nodiscard]] std::optional<BranchArrival> takeBranchArrival();
     /// Fills in the fields of `now` that describe the branches, the marks, and what Undo, Redo and
     /// Repeat would do.
@@ -94,8 +94,8 @@ private:
     };
 
     // run_history.cpp
-    /// Returns the scenario line of the action that Undo takes back, or a description if it takes
-    /// back a Repeat.
+    /// Returns the scenario line of the main action of the click that Undo takes back, or a
+    /// description if Undo takes back a Repeat.
     [[nodiscard]] QString lastActionText(const Engine &engine) const;
     void commitUndo(const RunSwitch::Undo &undo, SessionCheckpoint left, Instant now);
     void commitRedo(SessionCheckpoint left);
@@ -107,8 +107,8 @@ private:
     void addParentDiffToSnapshot(const Engine &engine, Snapshot &now);
 
     std::vector<UserAction> m_undoableActions;
-    /// The states that Redo can restore, with the latest Undo last. A new action or a branch switch
-    /// clears the stack.
+    /// The states that Redo can restore, with the latest Undo last. The stack is cleared by
+    /// addAction(), and by a RunSwitch other than Undo and Redo.
     std::vector<RedoEntry> m_redoStack;
     BranchTree m_branches;
     std::vector<Mark> m_marks;

@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::chrono::milliseconds kWindowFrameInterval{16};
 /// The frame interval of a non-interactive run. Commands of external clients are picked up once per
-/// frame, so the interval is about as short as the simulated network's lowest latency.
+/// frame, so the interval is as short as the simulated network's default minimum delay.
 constexpr std::chrono::milliseconds kHeadlessFrameInterval{5};
 /// How often finishScript() polls a real-time back end.
 constexpr std::chrono::milliseconds kScriptPollInterval{2};
@@ -140,7 +140,7 @@ void Session::connectBackend(Backend *backend)
         return m_run && m_run->backend.get() == known;
     };
     // `later` handles a signal through post(). A request that is being carried out thus finishes
-    // first. Signals of a back end that is no longer current are dropped.
+    // first. The signal is dropped if its back end is no longer current by then.
     const auto later = [=, this]<typename... Values>(void (Backend::*signal)(Values...),
                                                      auto slot) {
         connect(backend, signal, this, [=, this](Values... values) {

@@ -47,21 +47,25 @@ public:
     // The following functions block until their work is done. Call them while the back end is idle,
     // or through post().
 
-    /// Replaces the current run with a new one. The new run is normally paused. It plays if its
-    /// back end follows the wall clock, or if a lesson needs more time to reach its first page. A
-    /// real-time back end may still be starting when this returns.
+    /// Replaces the current run with the run of `source`; the old run is left even on an error. The
+    /// new run is normally paused. It plays if its back end follows the wall clock, or if a lesson
+    /// needs more time to reach its first page. A real-time back end may still be starting when
+    /// this returns.
     Result<Done> start(const RunSource &source);
-    /// Plays the run's script to its end, as fast as possible.
+    /// Plays the run's script as fast as the back end allows, until it ends or an error occurs. The
+    /// run must have a script.
     [[nodiscard]] ScriptResult finishScript();
-    /// Plays one line of a scenario in virtual time. If the line lets time pass, `isInterrupted` is
-    /// polled meanwhile. If it returns true, the line ends with an error.
+    /// Plays one line of a scenario in virtual time. It returns early, without an error, if the
+    /// back end is busy. If the line lets time pass, `isInterrupted` is polled between slices of
+    /// that time. If it returns true, the line ends with an error.
     Result<ActionResult> execute(const Statement &statement,
                                  const std::function<bool()> &isInterrupted = {});
     /// Returns the back end of the current run, or nullptr if there is no run or it is still
     /// starting.
     [[nodiscard]] Backend *backend() const;
 
-    // The following functions are requests. Their results arrive as signals.
+    // The following functions are requests. Their results arrive as signals. Most of them do
+    // nothing while backend() is null. A finished trace refuses to play or step.
 
     /// Opens a run as start() does. Emits failed() on an error, or opened() once an interactive run
     /// has started.
@@ -73,12 +77,14 @@ public:
     /// Sets whether the user is choosing something, for example in a menu. Meanwhile, Play does not
     /// advance a run in virtual time.
     void setUserChoosing(bool isChoosing);
-    /// Pauses, and handles one event. Does nothing with a wall clock, or while a file is locked.
+    /// Pauses, and handles one event, or one action of the script or the autopilot. A real-time
+    /// back end takes a step of its own kind (see Backend::step()). Does nothing with a wall clock,
+    /// or while a file is locked.
     void step();
-    /// Plays one step of the story, and pauses. A second call during the step finishes it at once.
-    /// A back end without Capabilities::repeats instead runs until the cluster is quiet, for a
-    /// limited time (see Snapshot::aheadFrom). Does nothing with a wall clock, or while a file is
-    /// locked.
+    /// Plays one step of the story and pauses, unless it emits taskNeedsAction(). A second call
+    /// during the step finishes it at once. A back end without Capabilities::repeats instead runs
+    /// until the cluster is quiet, for a limited time (see Snapshot::aheadFrom). Does nothing with
+    /// a wall clock, or while a file is locked.
     void playStoryStep();
     /// Finishes at once the step that playStoryStep() is playing, if there is one. Does nothing
     /// without Capabilities::repeats, or while a file is locked.
@@ -86,26 +92,30 @@ public:
     /// Sets the ratio of run time to wall-clock time, from 1/1000 to infinity. A real-time back end
     /// is limited to 1. Does nothing with a wall clock.
     void setSpeed(double speed);
-    /// Sets a speed that the user has not chosen. If Play then goes through story steps, they keep
-    /// the user's pace, or get the normal pace if the user's speed is 1 or more.
+    /// Sets a speed that the user has not chosen. In virtual time, the user's own pace may replace
+    /// it; see Pacer::setSpeed().
     void suggestSpeed(double speed);
     /// Sets whether Play goes through the story step by step. This needs Capabilities::repeats and
     /// a speed below 1. The speed then sets the pace of the steps, and kNormalSpeed is the normal
     /// pace.
     void setFollowing(bool follows);
-    /// Plays as fast as possible until `stop` is met, and pauses. Emits refused() if its time limit
-    /// passes first. Other causes, such as a safety violation, can pause the run earlier.
+    /// Plays as fast as possible until `stop` is met, and pauses. Emits refused() if it is not met
+    /// within its time limit. Other causes, such as a safety violation, can pause the run earlier.
+    /// With a wall clock, a stop condition that counts events is ignored.
     void runTo(const StopCondition &stop);
     /// Plays a lesson as fast as possible up to its next page. Does nothing while the run is
     /// paused.
     void skipToNextPage();
-    /// Cancels runTo() and pauses. Does not pause Play if no stop condition is active.
+    /// Cancels the active stop condition, such as that of runTo(), and pauses. Does not pause Play
+    /// if no stop condition is active.
     void cancel();
     void setAutopilot(const Autopilot &autopilot);
     /// Solves the current task of a lesson for the reader, and plays on. With `isStep` and
     /// Capabilities::repeats, it pauses after one step of the story.
     void solveTask(bool isStep = false);
-    /// Applies an action of the user as soon as the back end is not busy.
+    /// Queues an action of the user, to be applied once the back end has started and is not busy.
+    /// The action is dropped if branchAt() has refused its click, or if the run first switches to
+    /// another state.
     void act(const Action &action);
     /// Makes the server `name` a voter, as soon as a leader can add it. Does nothing if the server
     /// does not exist, or if it must be running to be added and is down.
@@ -120,27 +130,31 @@ public:
     /// is sent first.
     void answerSyncRequest();
 
-    /// Takes back the user's last click, and returns to the time before it. If the click started
-    /// the current branch, the branch is removed too, unless it has a name or children. After such
-    /// a removal the parent branch is live, and Snapshot::undoneAt has the point of the click.
+    /// Takes back the user's last click, and returns to the time before it. This needs
+    /// Capabilities::repeats. A click that still waits for a locked file is just dropped. If the
+    /// click started the current branch, the branch is removed too, unless it has a name or
+    /// children. The parent branch is then live; see Snapshot::undoneAt.
     void undo();
-    /// Restores the state before the last undo(), unless the user has acted or switched branches
-    /// since.
+    /// Restores the state before the last undo() of a recorded click. Does nothing if the user has
+    /// made an undoable click or switched branches since.
     void redo();
     /// Starts a new branch at `point` of the history, and applies `action` in it. This needs
-    /// Capabilities::repeats. The script does not continue in the new branch. With `plays`, the run
-    /// plays on after the action.
+    /// Capabilities::repeats. No branch is started if the engine would refuse the action without
+    /// recording it, or if there are too many branches. The script does not continue in the new
+    /// branch. With `plays`, the run plays on after the action.
     void branchAt(const BranchPoint &point, const Action &action, bool plays = false);
-    /// Emits checkpointTaken() with the current state, or refused() if no checkpoint can be taken.
+    /// Emits checkpointTaken() with the current state, without the script and the autopilot. Emits
+    /// refused() without Capabilities::repeats, or if the checkpoint fails.
     void takeCheckpoint();
     /// Prepares to replay `wait`, a wait for a leader or a reply in the current branch, with other
     /// random values. Emits rerunsPrepared() if the wait can be replayed.
     void prepareReruns(const Wait &wait);
-    /// Starts a new branch, and plays the script of `branch` in it.
+    /// Starts a new branch, and plays the script of `branch` in it up to ScriptedBranch::playTo.
+    /// This needs Capabilities::repeats.
     void playBranch(const ScriptedBranch &branch);
     void goToBranch(int id);
     /// Switches to the parent of the current branch. Snapshot::arrival then has the point at which
-    /// the branch forked.
+    /// the branch forked. Does nothing without a parent, or without Capabilities::repeats.
     void returnToParent();
     /// Replays the current branch from its last action, and adds the later actions of its parent
     /// branch that can be repeated. One undo() takes all of them back. `shown` is the point of the
@@ -157,9 +171,8 @@ public:
 
 Q_SIGNALS:
     void opened(const flotilla::Snapshot &snapshot);
-    /// Emitted when the run has switched to another branch, or when undo(), redo() or
-    /// repeatLaterActions() has replaced its state. The snapshot's feed lists the events from the
-    /// beginning again.
+    /// Emitted when an interactive run has switched to another branch, or when undo(), redo() or
+    /// repeatLaterActions() has replaced its state. The snapshot's feed starts afresh.
     void branched(const flotilla::Snapshot &snapshot);
     void snapshotTaken(const flotilla::Snapshot &snapshot);
     /// Emitted when a stop condition of Kind::Condition is met at the time `at`. `after` is the run
@@ -179,7 +192,8 @@ Q_SIGNALS:
     /// has no entry of its own term.
     void memberChangeFailed(const flotilla::MemberChangeOutcome &outcome,
                             const flotilla::Names &names);
-    /// Emitted if the run cannot start or continue.
+    /// Emitted if the run cannot start or continue. start() and execute() return their own errors
+    /// instead.
     void failed(const QString &message);
     void syncAnswered();
     void closed();
@@ -202,7 +216,8 @@ private:
         bool isMet = false;
     };
     using CallOnRun = std::function<void(SessionRun &)>;
-    /// How long the back end may work in one frame. The rest of the frame is left for requests.
+    /// The working time after which a frame stops advancing the run. It is checked between calls of
+    /// the back end. The rest of the frame is left for requests.
     static constexpr qint64 kFrameWorkBudgetNanos = 12'000'000;
 
     // session.cpp
@@ -215,7 +230,7 @@ private:
     void beginRun(SessionRun &run);
     void reportRefusal(const Error &error);
     /// Starts or stops the frame timer. For an interactive run, also passes the speed to the back
-    /// end and sends a snapshot.
+    /// end, and sends a snapshot or marks one as due. Does nothing while backend() is null.
     void update();
     void sendSnapshotIfWindowReady();
     [[nodiscard]] Snapshot makeSnapshot();
@@ -225,8 +240,8 @@ private:
     /// Applies the user's queued actions until the queue is empty or the back end is busy.
     void applyQueuedActions(SessionRun &run);
     void requestVoter(SessionRun &run, const std::string &name);
-    /// Applies an action of the user. Undo restores `driverForUndo`, which is the driver as it was
-    /// before the action's click.
+    /// Applies an action of the user. If the action becomes the Undo point of its click, Undo
+    /// restores the driver `driverForUndo`.
     void applyAction(SessionRun &run, const Action &action, const Driver &driverForUndo);
     void refuseAction(SessionRun &run, const Action &action, const Error &error);
     void handleMemberChangeOutcomes(SessionRun &run);
@@ -269,8 +284,9 @@ private:
     void runAhead(SessionRun &run);
 
     // session_branches.cpp
-    /// Pauses, and restores the state that RunHistory has planned. If the plan is an error or the
-    /// restore fails, emits refused(), keeps the current state and returns false.
+    /// Pauses, and restores the state that RunHistory has planned. If the plan is an error, or
+    /// saving or restoring a state returns one, emits refused(), keeps the current state and
+    /// returns false. etcd reports a failed restore through failed() instead.
     bool switchTo(SessionRun &run, const Result<RunSwitch> &plan);
     /// Emits refused(), because the back end cannot continue from a point of the history.
     void refuseBranching(const SessionRun &run);
