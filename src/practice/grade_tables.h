@@ -22,12 +22,13 @@ namespace flotilla::practice {
 /// The column of a course platform's gradebook that receives the points.
 struct GradebookColumn {
     QString title;
-    /// The maximum grade, to which the points are scaled; 0 if the roster specifies no maximum.
+    /// The maximum grade, to which the points are scaled. It is 0 if none was read from the roster;
+    /// the points are then left unscaled.
     double maximumGrade = 0;
 };
-/// Finds the gradebook column for `assignment`. For a Canvas roster, returns an error if several
-/// columns match the assignment's title. For a Moodle worksheet, returns an error unless all
-/// students have the same positive maximum grade.
+/// Returns the gradebook column for `assignment`, which need not exist in `roster` yet. For a
+/// Canvas roster, returns an error if several columns match the assignment's title. For a Moodle
+/// worksheet, returns an error unless all students have the same positive maximum grade.
 [[nodiscard]] Result<GradebookColumn> gradebookColumnOf(const Assignment &assignment,
                                                         const Roster &roster);
 

@@ -28,9 +28,9 @@ GradedFile damagedFileRow(const QString &name, const Error &why)
     return {name, FileState::Damaged, QString::fromStdString(why.message)};
 }
 
-/// Returns one result row per hand-in in the file `name`, or one row that explains why it has none.
-/// `bytes` is the start of the file. If `bytes` is longer than kMostHandInBytes, the file counts as
-/// truncated, which may add an error row.
+/// Returns one result row per distinct hand-in in the file `name`, or one row that explains why it
+/// has none. `bytes` is the start of the file. If `bytes` is longer than kMostHandInBytes, the file
+/// counts as truncated, which may add an error row.
 GradedFiles readHandInsFromBytes(const QString &name, const Result<QByteArray> &bytes)
 {
     if (!bytes)
@@ -193,10 +193,10 @@ void gradeHandIn(const std::vector<Assignment> &editions, GradedFile &file)
     }
 }
 
-/// Sets `file.rosterIndex` to the student who submitted `file`. Moodle and Canvas put the sender
-/// into the file's path; this normally takes precedence over the name typed into the hand-in. A
-/// graded file becomes NotInRoster if no student is found, and Conflict if the typed name is
-/// another student's.
+/// Sets `file.rosterIndex` to the student who submitted `file`. Roster::uploaderOf() decides this
+/// from the name typed into the hand-in and from the file's path, into which Moodle and Canvas put
+/// the sender. A graded file becomes NotInRoster if no student is found, and Conflict if the typed
+/// name is another student's.
 void matchToRoster(const Roster &roster, GradedFile &file)
 {
     const auto named =
@@ -237,8 +237,8 @@ void flagCopiedHandIns(const Roster &roster, GradedFiles &files)
     }
 }
 
-/// Flags several hand-ins from one student. Identical ones become duplicates. Differing ones become
-/// conflicts, and the teacher decides which of them counts.
+/// Flags several graded hand-ins from one student. A repeat of an earlier hand-in becomes a
+/// Duplicate. Differing hand-ins become conflicts, and the teacher decides which of them counts.
 void flagRepeatedHandIns(GradedFiles &files)
 {
     std::map<QString, std::vector<GradedFile *>> byStudent;

@@ -14,22 +14,24 @@ namespace flotilla::practice {
 
 class Roster;
 
-/// One row of the grading results: a hand-in, a file without a hand-in, or a student without a
-/// graded hand-in.
+/// One row of the grading results: a hand-in, a problem with a file, or a student without a graded
+/// hand-in.
 struct GradedFile {
     enum class State {
         Graded,
-        /// Graded, but the student also sent different answers, or the hand-in may be someone
+        /// Graded, but the student also sent a different hand-in, or this one may be someone
         /// else's.
         Conflict,
-        Duplicate, ///< Repeats an earlier hand-in.
+        Duplicate, ///< Repeats an earlier hand-in of the same student.
         Damaged,
         NotForThisAssignment, ///< Contains no hand-in, or a hand-in for another assignment.
         NotInRoster,          ///< Graded, but matches no single student of the roster.
         Missing,              ///< A student of the roster who has no graded hand-in.
     };
 
-    QString file; ///< The path, relative to the graded folder or zip; empty for State::Missing.
+    /// The path, relative to the graded folder or zip. If a single file is graded, the path begins
+    /// with that file's name. Empty for State::Missing.
+    QString file;
     State state = State::Graded;
     QString note = {};                ///< Explains `state`; empty for Graded and Missing.
     HandIn handIn = {};               ///< Empty or incomplete if no hand-in could be read.

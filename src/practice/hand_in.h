@@ -18,10 +18,10 @@ inline constexpr qint64 kMostHandInBytes = qint64{1024} * 1024;
 /// because grading checks the answers again.
 struct HandIn {
     QString assignment; ///< The Assignment::id() of the assignment.
-    QString student;    ///< The name as the student typed it.
+    QString student;    ///< The name or student number that the student entered.
     /// The answers, keyed by task index from 0. The text is serializeAnswer() for a question, and
-    /// serializePuzzleMoves() for a puzzle. For a prediction, it is the option's number or
-    /// kSkippedAnswer.
+    /// serializePuzzleMoves() for a puzzle. For a prediction, it is the option's number, counted
+    /// from 1, or kSkippedAnswer.
     std::map<std::size_t, QString> answers;
     /// The number of hints taken, keyed by task index. Tasks without hints are absent.
     std::map<std::size_t, int> hints = {};
@@ -31,7 +31,9 @@ struct HandIn {
     /// only in a closing note for human readers.
     [[nodiscard]] QByteArray write(const QString &title) const;
     /// Extracts the distinct hand-ins from `bytes`, which may be a hand-in file, a saved mail, a
-    /// web page, RTF or a table. A damaged hand-in yields an error that does not name the file.
+    /// web page, RTF or a table. Tries several decodings, and uses the one that yields the most
+    /// intact hand-ins. A damaged hand-in whose opening marker is found there yields an error,
+    /// which does not name the file.
     [[nodiscard]] static std::vector<Result<HandIn>> read(const QByteArray &bytes);
     /// Returns a file name such as "Week 3 - Ada.hand-in.txt". `title` and the student's name are
     /// shortened, and characters that a file system might reject become spaces.

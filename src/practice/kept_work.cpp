@@ -70,8 +70,8 @@ QByteArray bytesOfWorkFile(const QString &name)
     return file.isOpen() ? file.readAll() : QByteArray();
 }
 
-/// True if `file` has a name that write() generates. Other files, such as a user's backup copies,
-/// are read but never deleted or renamed.
+/// True if `file` has a name that write() generates. Other .work files, such as a user's backup
+/// copies, are read but never deleted or renamed.
 bool hasGeneratedName(const QString &file)
 {
     static const QRegularExpression given(QStringLiteral("^[0-9a-f]{32}$"));

@@ -58,7 +58,7 @@ private:
     void read();
     [[nodiscard]] Result<Done> write();
 
-    QStringList m_filesAtLastRead; ///< The files in the folder at the last read().
+    QStringList m_filesAtLastRead; ///< The .work files in the folder at the last read().
     QStringList m_intactFiles;     ///< The listed files that were read completely, without damage.
     Items m_storedItems;
     Items m_unsavedItems;

@@ -25,8 +25,8 @@ struct ProgressText {
 constexpr std::string_view kFormat = "flotilla-progress/1";
 constexpr std::int64_t kLargestProgressValue = 1'000'000;
 
-/// True if `key` holds progress, and may therefore be exported and imported. Unknown keys below
-/// "practice/" are accepted, so that progress from a later release is preserved.
+/// True if `key` has the form of a progress key, and may therefore be exported and imported. A key
+/// below "practice/" need not be known, so that progress from a later release is preserved.
 bool isProgressKey(const QString &key)
 {
     static const QRegularExpression form(

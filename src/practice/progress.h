@@ -14,7 +14,7 @@ namespace flotilla::progress {
 // valid when lists are reordered.
 
 /// Returns the key that counts the questions of `kind` and difficulty `grade` that were answered
-/// correctly at the first attempt.
+/// correctly at the first attempt. The tasks of an assignment are not counted.
 [[nodiscard]] QString rightAnswerCountKey(const QString &kind, const QString &grade);
 /// Returns the key that holds the fewest moves in which puzzle `id` was solved without hints.
 [[nodiscard]] QString unhintedBestMovesKey(const QString &id);
@@ -24,11 +24,12 @@ namespace flotilla::progress {
 /// without folder and suffix. The key's value is 1 once the student has predicted correctly.
 [[nodiscard]] QString predictionKey(const QString &lesson, int number);
 /// Returns the key that counts the decisions in "You are S2" that were right at the first attempt.
+/// The tasks of an assignment are not counted.
 [[nodiscard]] QString rolePlayRightCountKey();
 
 /// Returns the number stored under `key`, or 0 if there is none.
 [[nodiscard]] int of(const QString &key);
-/// Returns how many predictions of `lesson` the student has answered correctly.
+/// Returns how many predictions of the built-in `lesson` the student has answered correctly.
 [[nodiscard]] int rightPredictionCount(const QString &lesson);
 /// Stores `number` under `key` if it is positive and better than the stored value. Lower is better
 /// for the moves of a puzzle; higher is better for other keys.
@@ -44,7 +45,7 @@ void increment(const QString &key);
 /// Returns the KeptWork key of the table of logs that the user has entered.
 [[nodiscard]] QString userEnteredLogsKey();
 /// Imports into KeptWork the progress, answers and own logs that earlier releases stored in
-/// `settings`. The settings are left unchanged, and a second call has no effect.
+/// `settings`. The settings are left unchanged, and importing the same values again adds nothing.
 void adoptSettings(const QSettings &settings);
 
 } // namespace flotilla::progress

@@ -16,8 +16,9 @@ namespace flotilla::practice {
 
 namespace {
 
-/// Adds to `named` the servers that the condition `goal` mentions by name. Returns false if puzzles
-/// do not support this kind of condition. The supported kinds depend only on the servers' state.
+/// Adds to `named` the servers that the condition `goal` refers to. A condition on the leader's
+/// fields refers to every server. Returns false unless `goal` is one of the supported conditions on
+/// the servers' state. For a violation as the goal, see handleViolationGoal().
 bool addServersOfGoal(const Condition &goal, const Names &names, NodeSet &named)
 {
     if (const auto *server = std::get_if<condition::ServerIs>(&goal.what)) {

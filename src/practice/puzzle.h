@@ -19,7 +19,8 @@ struct Puzzle {
     QString title;
     QString text;
     QString textWhenSolved;
-    /// The length of a shortest solution, usually as the level's file states it; empty if unknown.
+    /// The length of a shortest solution; empty if unknown. puzzleOf() takes it from the level's
+    /// `moves` line without checking it.
     std::optional<int> par;
     search::Problem problem;
     std::vector<QString> goalConditions; ///< The goal conditions, in the scenario language.
@@ -28,7 +29,8 @@ struct Puzzle {
 
 /// True if a scenario has a `goal` or a `moves` line.
 [[nodiscard]] bool isPuzzle(const Script &script);
-/// Converts a scenario into a puzzle. An error names the file and the line.
+/// Converts a scenario into a puzzle. An error names the file and the line, or line 1 if it
+/// concerns the puzzle as a whole.
 [[nodiscard]] Result<Puzzle> puzzleOf(const Script &script);
 
 /// The list entry for a built-in puzzle. Its texts are translated.

@@ -48,8 +48,9 @@ public:
     explicit PuzzleGame(Puzzle puzzle);
 
     [[nodiscard]] const Puzzle &puzzle() const { return m_puzzle; }
-    /// Returns the moves that can be played now, sorted by server. Empty once the puzzle is solved
-    /// or search::kMostMoves moves have been played.
+    /// Returns the moves that can be played now, sorted by server. A repeated vote request is left
+    /// out if it would change nothing. Empty once the puzzle is solved or search::kMostMoves moves
+    /// have been played.
     [[nodiscard]] const std::vector<PuzzleMove> &possibleMoves() const { return m_possibleMoves; }
     /// Plays `move`. Returns false, and does nothing, if the move is not possible now.
     bool play(const search::Move &move);
@@ -73,17 +74,17 @@ public:
         return m_stagedRun.violations;
     }
 
-    /// Returns the current cluster state. Messages that a move could still deliver are shown
-    /// waiting at their receivers.
+    /// Returns the current cluster state. Messages that are still in flight are shown waiting at
+    /// their receivers.
     [[nodiscard]] ClusterView view() const { return viewDuringLastMove(1); }
     /// Returns the cluster state during the last move, for animation. `share` runs from 0 (the
     /// start of the move) to 1 (the current state).
     [[nodiscard]] ClusterView viewDuringLastMove(double share) const;
-    /// Returns the played moves as a scenario script that real servers can run. If the puzzle is
+    /// Returns the played moves as a scenario script for the built-in servers. If the puzzle is
     /// solved, the script ends with an `expect` line for each goal.
     [[nodiscard]] QString scenario() const;
-    /// Returns the played moves as a lesson script, with one page per move. The lesson ends at the
-    /// first safety violation, if there is one.
+    /// Returns the played moves as a lesson script: a page with the puzzle's text, then one page
+    /// per move. The lesson ends at the first safety violation, if there is one.
     [[nodiscard]] QString lesson() const;
 
 private:
