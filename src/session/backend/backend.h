@@ -35,7 +35,7 @@ using BackendCheckpointPtr = std::shared_ptr<const BackendCheckpoint>;
 struct LoadedHistory {
     std::size_t actionCount = 0; ///< The number of actions in the current branch.
     Branches branches = {};      ///< Ignored if `branchEndCheckpoints` is empty.
-    /// The end states of the other branches, by branch id.
+    /// The end states of the other branches, by branch id. Empty if one of them cannot be replayed.
     std::map<int, BackendCheckpointPtr> branchEndCheckpoints = {};
 };
 
@@ -74,7 +74,7 @@ public:
         return apply(action);
     }
     /// Handles all events before `until`, and moves the clock to that time. A real-time back end
-    /// only lets its clock run.
+    /// only lets its clock run. A run from a file stops with an error if `until` is past its end.
     virtual Result<Done> run(Instant until) = 0;
     /// Handles the next event. Returns false if no event is due before the time `before`. A
     /// real-time back end ignores `before`, and takes a step of its own kind, or none at all.
@@ -89,12 +89,12 @@ public:
     /// True while an action, such as an etcd membership change, still needs time to complete,
     /// although the cluster may look idle.
     [[nodiscard]] virtual bool hasActionInProgress() const { return false; }
-    /// Returns the engine of the run, or nullptr without Capabilities::repeats.
+    /// Returns the engine of the run, or nullptr without Capabilities::repeats or after suspend().
     [[nodiscard]] virtual const Engine *engine() const { return nullptr; }
-    /// Sets the ratio of run time to wall-clock time, which is 0 in a pause. The session of an
-    /// interactive run calls this whenever it updates the window.
+    /// Sets the wanted ratio of run time to wall-clock time, which is 0 in a pause. The session of
+    /// an interactive run calls this whenever it updates the window.
     virtual void setSpeed(double) {}
-    /// Does periodic housekeeping. Called between events while a run plays in virtual time.
+    /// Does periodic housekeeping, such as writing the journal. Call this between events.
     virtual void maintain() {}
     /// Repairs run files that other programs have changed, and retries files that could not be
     /// written. Returns true if the caller should make a new report, for example because the files
@@ -107,7 +107,7 @@ public:
     virtual Result<Done> handle(const BackendRequest &) { return Done{}; }
 
     /// Returns a checkpoint of the current state. With Capabilities::repeats, `earlier` may name an
-    /// earlier place of the run instead.
+    /// earlier place of the run instead. The default implementation returns an error.
     [[nodiscard]] virtual Result<BackendCheckpointPtr> checkpoint(std::optional<RunPlace> earlier);
     /// Continues from a checkpoint that this back end has made, with a new trace. The phase may be
     /// Starting afterwards.
@@ -118,7 +118,7 @@ public:
     [[nodiscard]] virtual Result<BackendCheckpointPtr>
     simulate(const BackendCheckpoint &from, const std::function<bool(Engine &)> &playNext);
     /// Returns the actions and branches that start() has loaded from a PrePlayedScenario or a
-    /// RecordedRun. Returns nothing on later calls, and for other kinds of run.
+    /// RecordedRun. Returns nothing on later calls, and if start() has not replayed such a run.
     [[nodiscard]] virtual std::optional<LoadedHistory> takeLoadedHistory() { return std::nullopt; }
 
 Q_SIGNALS:
@@ -138,8 +138,8 @@ Q_SIGNALS:
     /// Emitted with a line for standard error. If `isError` is true, the command should end with
     /// the exit code for disk errors.
     void logged(const QString &line, bool isError = false);
-    /// Emitted when a run is resumed from a folder in which the file of `server` is lost or
-    /// damaged. That server stays down.
+    /// Emitted when a run is resumed from the servers' saved data, and the file of `server` is lost
+    /// or damaged. That server stays down.
     void staysDown(flotilla::NodeId server, const QString &name, const QString &why);
     /// Emitted with output for the Terminal panel or the command line.
     void printed(const QString &text);

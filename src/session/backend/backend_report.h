@@ -53,18 +53,19 @@ struct ScriptPlayOutcome {
 /// of the back end.
 struct Capabilities {
     enum class Clock {
-        Virtual,  ///< Events happen only inside Backend::run() and Backend::step().
+        Virtual,  ///< Events happen only inside Backend::run(), step() and apply().
         Slowed,   ///< Events happen in real time, which can be slowed down, paused and stepped.
         Wall,     ///< Events happen in real time, which cannot be controlled.
         Finished, ///< All events have already happened. A script can move through them.
     };
-    /// Which properties are checked: none, Raft's safety properties, or linearizability as well.
+    /// Which properties the back end can check: none, Raft's safety properties, or linearizability
+    /// as well.
     enum class Safety { None, Servers, All };
 
     Clock clock = Clock::Virtual;
     Safety safety = Safety::All;
-    /// True if the run is deterministic: its setup and actions determine all events. It can then be
-    /// saved as a scenario, undone and searched, and Backend::engine() is not null.
+    /// True if the run is deterministic: its setup and actions determine all events. Such a run has
+    /// a Backend::engine(), which is needed to save it as a scenario, to undo and to search.
     bool repeats = false;
     bool files = true;  ///< False for simulated servers, which have no database files.
     bool ports = false; ///< True if request::TakeClients is supported.
@@ -92,8 +93,8 @@ struct BackendReport {
     /// Null unless the run was opened as a PrePlayedScenario.
     std::shared_ptr<const ScriptPlayOutcome> playedLines;
     std::vector<FeedLine> feed; ///< The new lines for the event list since the last report.
-    /// The output of the servers' processes in this branch, in order. Null without
-    /// Capabilities::hasTerminal.
+    /// The output of the servers' processes in this branch, in order. The oldest lines of a long
+    /// output are dropped. Null without Capabilities::hasTerminal.
     std::shared_ptr<const std::vector<std::shared_ptr<const OutputLine>>> output;
     QString nextEvent; ///< Describes the next event, for display; "" if there is none to describe.
     /// The next scheduled events in order, followed by the messages that wait for the user or for a
@@ -102,8 +103,8 @@ struct BackendReport {
     /// The number of events so far; 0 for a run that is read from a file. Without
     /// Capabilities::repeats, it is only an approximation.
     std::uint64_t turns = 0;
-    /// The number of actions so far, whether by the user, a scenario or the autopilot; 0 without
-    /// Capabilities::repeats.
+    /// The number of recorded actions so far, whether by the user, a scenario or the autopilot; 0
+    /// without Capabilities::repeats.
     std::uint64_t acts = 0;
     std::uint64_t runHash = 0; ///< A hash of all events so far; 0 without Capabilities::repeats.
     std::uint64_t seed = 1;

@@ -11,11 +11,11 @@
 
 namespace flotilla {
 
-/// Requests that only some back ends support (see Capabilities). Unlike actions, they are not part
-/// of a scenario.
+/// Requests that only some back ends support (see Capabilities). The others ignore or refuse them.
+/// Unlike actions, requests are not part of a scenario.
 namespace request {
 
-/// Holds a message in flight back until the user delivers it.
+/// Holds a message in flight back so that the user can decide when it arrives.
 struct HoldMessage {
     std::uint32_t id = 0;
 };
@@ -41,10 +41,12 @@ struct MakeRunRecord {
 /// Opens or closes the ports for external clients.
 struct TakeClients {
     bool isOpen = true;
-    std::uint16_t firstPort = 0; ///< The first server's port; 0 chooses any free ports.
+    /// The first server's port; 0 chooses any free ports. Ignored if the ports have already been
+    /// opened since the run was started or resumed.
+    std::uint16_t firstPort = 0;
 };
 /// Stores the list of branches with the run. The session of an interactive run sends this request
-/// whenever the list changes.
+/// when a run or a branch is opened, and when a branch is renamed or deleted.
 struct StoreBranches {
     BranchesPtr branches;
 };

@@ -19,7 +19,7 @@ class TraceFold;
 struct Moment;
 
 /// The state of a cluster, in the form on which conditions are evaluated. It only refers to the
-/// data of its source, so it is cheap to create, and valid only until the next event.
+/// data of its source, so it is cheap to create, and valid only until the next event or action.
 struct ClusterState {
     Instant now;
     const Names &names;
@@ -32,7 +32,7 @@ struct ClusterState {
     /// Returns the command in the ledger row at an index, or nothing if there is no such row. If
     /// this std::function is empty, conditions read the committed log entries instead.
     std::function<std::optional<std::string>(Index)> ledgerText = {};
-    /// Returns true if one of Raft's rules has been switched off on a server.
+    /// Returns true if one of Raft's rules is known to be switched off on a server.
     std::function<bool(NodeId, Rule)> breaks = [](NodeId, Rule) { return false; };
     /// Returns the last saved log index of a server that has no DiskView. If this function is
     /// empty, all entries count as saved.
@@ -42,11 +42,12 @@ struct ClusterState {
 };
 
 [[nodiscard]] ClusterState stateOf(const Engine &engine);
-/// Returns the state after the events of a trace so far.
+/// Returns the state after the events of a trace so far. The result lacks the violations, and the
+/// Raft rules that are switched off.
 [[nodiscard]] ClusterState stateOf(const TraceFold &trace, Instant now);
 /// Returns the state after `moment` of `timeline`; `view` is the view of that moment. The result
-/// lacks the number of messages sent, the Raft rules that are switched off, and the names of
-/// violated properties.
+/// lacks the number of messages sent, and the Raft rules that are switched off. If there have been
+/// violations, a single blank Violation stands for them.
 [[nodiscard]] ClusterState stateOf(const Timeline &timeline, const Moment &moment,
                                    const ClusterView &view);
 

@@ -15,8 +15,8 @@ namespace flotilla {
 namespace {
 
 /// The back end for a run that is read from a file. report() shows the end of the run, with its
-/// whole history. state() shows the position that run() and step() have reached, so a script can
-/// move through the run from its start.
+/// timeline. state() shows the position that run() and step() have reached, so a script can move
+/// through the run from its start.
 class FileBackend final : public Backend {
     Q_DECLARE_TR_FUNCTIONS(FileBackend)
 

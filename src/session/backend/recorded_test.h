@@ -21,12 +21,12 @@ struct RecordedTest {
     Diagnosis diagnosis;
     std::uint64_t lineCount = 0;
     std::int64_t durationMicros = 0; ///< How long the recorded test ran.
-    /// True if the last line of the recording was incomplete.
+    /// If true, a damaged or incomplete line at the end of the test has been left out.
     bool isCutOff = false;
 };
 
 /// Returns the recordings (*.raft) in `folder` and its subfolders, in natural order of their paths.
-/// Skips files that the operating system has added.
+/// Skips hidden files and folders, and files that the operating system has added.
 [[nodiscard]] QStringList recordingFilesIn(const QString &folder);
 
 /// Reads and checks one recording, which may consist of one file per machine of a cluster. Returns

@@ -23,9 +23,11 @@ struct NewRun {
     RunSetup setup;
     std::optional<Script> script = {};
     /// The page, counted from 1, at which a reader begins the script as a lesson. With 0, the
-    /// script is played without pauses.
+    /// script does not wait at its pages.
     std::size_t firstPage = 0;
-    Instant playTo = {}; ///< The script is played at least to this time before the run is shown.
+    /// The time up to which the script is played before the run is shown. A task that waits for the
+    /// reader can stop it earlier. Ignored on a real-time back end.
+    Instant playTo = {};
 };
 
 /// A scenario that is played to its end before it is shown. A failing line does not stop it.
@@ -33,7 +35,7 @@ struct PrePlayedScenario {
     std::shared_ptr<const Script> script;
 };
 
-/// A run that is replayed from its record, and then continues from the end of that record.
+/// A run that is replayed from its record, so that it can be continued.
 struct RecordedRun {
     RunRecord record;
     PastBranches branches = {};
@@ -64,14 +66,14 @@ struct RunSource {
     QString engine = kBuiltInEngine;
     QVariantMap settings = {}; ///< Settings for the chosen back end, whose header lists the keys.
     ClusterOptions options = {};
-    /// The folder to which the run's journal is written. With "", no journal is written, unless the
-    /// run is resumed from a folder that already has one.
+    /// The folder to which the built-in back end writes the run's journal. With "", no journal is
+    /// written, unless the run is resumed from a folder that already has one.
     QString journalFolder = {};
-    /// True if the run is shown in the window. Otherwise it keeps no history by default, sends no
+    /// True if the run is shown in the window. Otherwise it need not keep a history, sends no
     /// Snapshot, and is not paused at a violation.
     bool isInteractive = true;
     /// Keeps the run resumable. When another run replaces this one, the session suspends this run,
-    /// and keeps it as long as the caller holds a copy of the token.
+    /// and keeps it until the caller drops the token or closes the session.
     std::shared_ptr<const void> token = {};
     /// True if the data folder holds an earlier run that has not been played yet. The new run may
     /// then overwrite it without a backup.

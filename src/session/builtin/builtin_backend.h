@@ -24,10 +24,11 @@ class FolderHistory;
 /// The back end of Flotilla's own servers, real or simulated, with their journal and their ports
 /// for external clients.
 ///
-/// Each switch to a branch starts new servers with a new epoch, a number that makes them reject the
-/// frames of the old servers. The new servers start without files, and then take over the old
-/// servers' files. If the files of an interactive run cannot be written, the servers continue
-/// without them until they work again. But time waits while another program has locked a file.
+/// With real servers, each switch to a branch starts new ones with a new epoch, a number that makes
+/// them reject the frames of the old servers. The new servers start without files, and then take
+/// over the old servers' files. If the files of an interactive run cannot be written, the servers
+/// continue without them until they work again. But time waits while another program has locked a
+/// file.
 ///
 /// RunSource::settings has two bool keys. With "endless", the engine discards old actions once the
 /// journal has stored them. With "story", a non-interactive run keeps its timeline.
@@ -81,16 +82,18 @@ private:
     void reportRejectedConnection(NodeId server, const QString &why);
 
     // builtin_servers.cpp
-    /// Returns the cluster of real servers, or nullptr if the servers are simulated or suspended.
+    /// Returns the cluster of real servers, or nullptr if the servers are simulated, suspended or
+    /// not yet started.
     [[nodiscard]] Cluster *realCluster() const;
     Result<Done> startNewRun(const NewRun &plan);
-    /// Starts servers with new files, or with the folder's existing files if the run is resumed. An
+    /// Starts servers from `setup`, or from the folder's existing files if the run is resumed. An
     /// earlier record in the journal's folder is moved aside, unless nothing happened in it.
     Result<Done> startFromSetup(RunSetup setup);
     /// Starts servers that take over the files of a run that has not been played yet.
     Result<Done> startInPlaceOfUnplayedRun(RunSetup setup);
     Result<Done> setNetwork(const std::optional<act::Net> &network);
-    /// Starts servers at a checkpoint, and gives them the journal and the files of the open folder.
+    /// Starts servers at a checkpoint, rewrites the journal, and then calls attachFiles(). If the
+    /// files cannot be written, the servers run without them.
     Result<Done> continueFrom(const BuiltInCheckpoint &checkpoint);
     [[nodiscard]] ServersResult startServersFrom(const BuiltInCheckpoint &checkpoint);
     [[nodiscard]] ServersResult launchServers(std::unique_ptr<LiveCluster> cluster,
@@ -101,7 +104,7 @@ private:
     // builtin_files.cpp
     Result<Done> openFolder(bool mayHaveRun);
     /// Gives the servers their database files and writes the run to them, or records why that
-    /// fails.
+    /// fails. Does nothing for simulated servers, or without a data folder.
     void attachFiles();
     void recordFilesProblem(const QString &why);
     /// Creates or deletes pending.flotilla. That file tells the next start that the databases may
@@ -150,8 +153,8 @@ private:
     std::optional<Result<BackendCheckpointPtr>> m_suspendedState;
     std::unique_ptr<ClientPorts> m_clientPorts; ///< Null until opened, and again after suspend().
     bool m_acceptsExternalClients = false;
-    /// The current servers; null while the run is suspended. Declared last, because they use the
-    /// members above.
+    /// The current servers; null before start() and while the run is suspended. Declared last,
+    /// because they use the members above.
     std::unique_ptr<Servers> m_servers;
 };
 

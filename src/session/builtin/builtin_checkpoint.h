@@ -11,7 +11,8 @@ namespace flotilla {
 
 /// The state from which new built-in servers continue a run.
 struct BuiltInCheckpoint : BackendCheckpoint {
-    /// Engine checkpoints from earlier in the branch, from which past states are recomputed.
+    /// Engine checkpoints of the branch, from which past states are recomputed. If `engine` is a
+    /// past state itself, some of them may be later than it.
     Checkpoints earlierCheckpoints;
     std::vector<FeedLine> feed;
     Observations observations;
