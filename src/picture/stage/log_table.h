@@ -17,11 +17,13 @@ namespace flotilla {
 struct LogTable {
     QRectF rect;
     QRectF legend;           ///< The area of the legend; empty if the legend is not shown.
-    qreal type = 0;          ///< The font size of the table's labels.
+    qreal type = 0;          ///< The base font size of the rows.
     qreal titleY = 0;        ///< The vertical centre of the headings "Logs" and "Values".
     qreal indexNumbersY = 0; ///< The vertical centre of the index numbers; may equal `titleY`.
     qreal cellsLeft = 0;
-    qreal cellsRight = 0; ///< The right end of the log cells, where the Values column begins.
+    /// The usual right end of the log cells, where the Values column begins if there is one. The
+    /// cells may take over that column; see LogColumns::right().
+    qreal cellsRight = 0;
     qreal rowsTop = 0;
     qreal pitch = 0; ///< The distance from one row to the next.
     qreal cellHeight = 0;
@@ -31,8 +33,8 @@ struct LogTable {
     /// If true, an empty column is usually kept free for the next entry. False in exercises.
     bool expectsNewEntries = true;
     bool hasLedger = true; ///< True if the leader_logs.db row and Values column may be shown.
-    /// 0 for a normal table. Otherwise the cells show their terms in a large font, as in exercises
-    /// and some lessons, and the table has at least this many columns if they fit.
+    /// 0 for a normal table. Otherwise the cells mainly show their terms, as in exercises and some
+    /// lessons, and the table has at least this many columns if they fit.
     std::uint32_t termColumns = 0;
 
     /// Returns the rectangle of a server's whole row, which is as high as its cells. NodeId{}
@@ -44,7 +46,7 @@ struct LogTable {
 /// Returns the height of a table whose rows are `pitch` apart. It includes the row of
 /// leader_logs.db, but neither the legend nor a separate line for the headings.
 [[nodiscard]] qreal logTableHeight(std::size_t servers, qreal pitch, qreal em);
-/// Selects the optional parts of a log table.
+/// Selects the optional parts of a log table. The legend is left out if there is too little height.
 struct LogTableParts {
     bool ledger = true;
     /// Reserves the Values column right of the logs. An exercise may show the servers' election
@@ -52,8 +54,8 @@ struct LogTableParts {
     bool values = true;
     bool legend = true;
 };
-/// Lays out a log table in `rect`. `em` is the font size of labels, and `nameWidth` is the width of
-/// the longest server name at that size.
+/// Lays out a log table in `rect`. `em` is the font size of labels, and `nameWidth` is the width to
+/// reserve for the server names at that size.
 [[nodiscard]] LogTable logTableOf(std::size_t servers, const QRectF &rect, qreal em,
                                   qreal nameWidth, LogTableParts parts = {});
 
@@ -68,8 +70,8 @@ struct LogColumn {
     qreal width = 0;
 };
 
-/// The selected entry and the entries that were just lost or overwritten. When the table is short
-/// of width, the selected entry and the newest overwritten command get priority.
+/// The selected entry and the entries that were just lost or overwritten. allocateLogColumns() uses
+/// them to decide which columns get priority when the table is short of width.
 struct LogWidthPriorities {
     Index selected = {};
     std::span<const LostEntries> losses = {};
@@ -79,8 +81,8 @@ struct LogWidthPriorities {
 class LogColumns {
 public:
     /// Lays out the columns for `view`. `anchor` is the index that the user has scrolled back to;
-    /// later entries are folded unless all entries fit. `named` lists the indexes that the current
-    /// lesson page is about.
+    /// later entries are folded if the table is short of width. `named` lists the indexes that the
+    /// current lesson page is about.
     LogColumns(const LogTable &table, const ClusterView &view, std::optional<Index> anchor = {},
                std::span<const Index> named = {}, LogWidthPriorities focus = {});
 
@@ -100,11 +102,12 @@ public:
     [[nodiscard]] QRectF cell(NodeId server, const LogColumn &column) const;
     /// Shrinks a cell to its lower half.
     void makeHalfHeight(NodeId server, const LogColumn &column);
-    /// Returns the x coordinate of the boundary between index `at` and the next index.
+    /// Returns the x coordinate of the boundary between index `at` and the next index. Inside a
+    /// folded column or past the last column, the result is an estimate.
     [[nodiscard]] qreal xAfterIndex(Index at) const;
 
-    /// Returns the entry at `point`. Elsewhere in a row, returns that row with index 0. Outside the
-    /// rows, returns an empty Hit.
+    /// Returns the entry at `point`; for a folded column, that is the row's last entry in it.
+    /// Elsewhere in a row, returns that row with index 0. Outside the rows, returns an empty Hit.
     [[nodiscard]] Hit hitAt(const ClusterView &view, QPointF point) const;
     /// Returns the cell of `entry`. Returns its whole row if no column contains its index, as for
     /// index 0. Returns a null rectangle if the server has no row, or if the index is past the end
@@ -118,7 +121,8 @@ private:
     std::vector<EntryHit> m_halfHeightCells;
 };
 
-/// Returns the last index of a server's log. NodeId{} stands for the committed entries.
+/// Returns the last index of a server's log. NodeId{} stands for leader_logs.db or, in a run
+/// without that file, for the committed log.
 [[nodiscard]] Index lastIndexOfRow(const ClusterView &view, NodeId server);
 /// Returns the entry at index `at` in leader_logs.db or, in a run without that file, in the
 /// committed log. Returns nothing if there is no such entry.

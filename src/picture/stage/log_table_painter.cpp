@@ -246,8 +246,8 @@ private:
     }
 
     /// Returns the text that replaces the log of a server whose entries are unknown, such as a
-    /// watched etcd member. The text gives the server's commit index, and how far the server is
-    /// behind the leader. It is "unknown" if there is nothing to report.
+    /// watched etcd member. As far as they are known, the text gives the server's commit index and
+    /// its lag behind the leader's commit index. It is "unknown" if there is nothing to report.
     [[nodiscard]] QString watchedMemberText(const ServerView &server) const
     {
         QStringList parts;
@@ -262,8 +262,8 @@ private:
         return parts.isEmpty() ? Text::tr("unknown") : parts.join(QStringLiteral(", "));
     }
 
-    /// Draws each server's key-value pairs. A long line is shortened, if possible so that it still
-    /// differs from the lines of the other servers. That keeps a stale value recognisable.
+    /// Draws each server's lines from valueLines(). A long line is shortened, if possible so that
+    /// it still differs from the lines of the other servers. That keeps a stale value recognisable.
     void drawValues(AppliedValues &values) const
     {
         Lettering &lettering = m_drawing.lettering;
@@ -330,7 +330,7 @@ private:
     }
 
     /// Returns as many of a server's key-value pairs as fit, but at most six, in up to three lines.
-    /// The first pair is returned even if it is too long.
+    /// One pair is returned even if it is too long. A count or an ellipsis stands for the rest.
     [[nodiscard]] QStringList valueLines(const std::optional<ServerValues> &values,
                                          qreal room) const
     {
@@ -410,7 +410,8 @@ private:
         }
     }
 
-    /// Marks the entry that a question asks about, and the entries that the student has picked.
+    /// Marks the entry that a question asks about, and the entries that the student has picked. A
+    /// picked entry in a folded column gets no mark.
     void drawQuestionMarkers() const
     {
         if (const auto *asked = std::get_if<EntryHit>(&m_drawing.options.asked)) {

@@ -17,8 +17,7 @@ std::vector<Label> placePorts(const Drawing &drawing, Room &room)
     for (const ServerPlace &server : layout.servers)
         middle += server.centre / static_cast<qreal>(ports.size());
     const Lettering::Type type{std::max(10.0, layout.readingSize * 0.88)};
-    // The distance of a label from the server's centre. It keeps the label clear of the selection
-    // highlight, and of an outline around a group of servers.
+    // The distance of a label from the server's centre. It leaves room for the selection highlight.
     const qreal clear = layout.discRadius * 1.17 + 3;
     for (std::size_t i = 0; i < ports.size(); ++i) {
         const QString text =

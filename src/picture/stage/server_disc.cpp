@@ -173,8 +173,8 @@ private:
         return own.empty() ? m_drawing.view.voters : own;
     }
 
-    /// Returns the cache key of the disc's image. The key must cover everything that drawFigure()
-    /// reads.
+    /// Returns the cache key of the image that drawFigure() paints. Discs with equal keys share
+    /// their cached images; see Stamps::Look.
     [[nodiscard]] Stamps::Look look() const
     {
         const Status &status = m_server.status;
@@ -255,8 +255,8 @@ private:
     }
 
     /// Draws the server's name, `offsetY` radii below the centre. That position depends on the
-    /// role, and the disc is narrower further up. A long name is always fitted to the narrowest
-    /// position, so that it is shortened the same way in every role.
+    /// role, and the disc is narrower further up. A long name is fitted to a width that ignores
+    /// `offsetY`, so that it is shortened the same way in every role.
     void writeName(qreal offsetY, Lettering::Type type, const QColor &colour)
     {
         Lettering &lettering = m_drawing.lettering;
@@ -280,7 +280,7 @@ private:
     }
 
     /// Draws a line of text `offsetY` radii below the centre. A text that is too long gets a
-    /// smaller font, and is then elided.
+    /// smaller font, down to leastFontSizeOf(), and is elided if that is not enough.
     void write(qreal offsetY, const QString &text, Lettering::Type type, const QColor &colour)
     {
         Lettering &lettering = m_drawing.lettering;
@@ -291,7 +291,7 @@ private:
         lettering.draw(at(offsetY), lettering.fitted(text, type, room + 1), type, colour);
     }
 
-    /// Draws one dot per voter. A dot is filled if that voter has granted its vote.
+    /// Draws one dot per voter. A dot is filled if this server has that voter in `votesGranted`.
     void drawVotes()
     {
         const auto count = static_cast<qreal>(electorate().size());

@@ -15,8 +15,8 @@ namespace flotilla {
 
 namespace {
 
-/// In a cluster with at least this many servers, an Argument::Group is shown by a badge on each of
-/// its members. An outline could not show clearly which servers it excludes.
+/// In a cluster with at least this many servers, a group from Argument::groups is shown by a badge
+/// on each of its members. An outline could not show clearly which servers it excludes.
 constexpr std::size_t kLeastServersForBadges = 9;
 
 /// A set of servers as it is drawn: a shape behind the servers, and a label.
@@ -30,8 +30,8 @@ struct DrawnSet {
     bool isSide = false; ///< True if the set is one side of a partition.
 };
 
-/// Returns the configuration that decides whether `side`, one side of a partition, has a majority.
-/// It is normally taken from the most up-to-date log on that side (§6).
+/// Returns the configuration that decides whether `side`, the running servers on one side of a
+/// partition, is a majority. It is normally taken from the most up-to-date log among them (§6).
 Configuration membersOfSide(const ClusterView &view, NodeSet side)
 {
     const ServerView *best = nullptr;
@@ -157,7 +157,8 @@ public:
     {
     }
 
-    /// Returns the best box of `size` for the label of `set`, or a null rectangle if none fits.
+    /// Tries positions near `set` for a label of `size`. Returns the chosen box, or a null
+    /// rectangle if none of those positions is free.
     [[nodiscard]] QRectF place(const DrawnSet &set, QSizeF size) const
     {
         // If there is only one set, prefer the outside of the circle, where few messages pass.
@@ -230,8 +231,8 @@ private:
         if (!m_room.fits(box))
             return kNoRoomCost;
         qreal cost = radius * 6 * static_cast<qreal>(wallsCrossed(box, anchor));
-        // During a partition, avoid the links between the set's servers, where messages would cross
-        // the label. Without a partition, messages pass everywhere, so skip this check.
+        // If there are partition walls, avoid the links between the set's servers, where messages
+        // would cross the label. Without walls, messages may pass anywhere, so skip this check.
         bool isOnLink = false;
         set.group.servers.forEach([&](NodeId from) {
             set.group.servers.forEach([&](NodeId to) {
@@ -319,17 +320,16 @@ void drawShapeOf(const Drawing &drawing, const Argument::Group &group, const QPa
     const Theme &theme = drawing.theme;
     const bool isPlain = group.term == Term{};
     if (!isPlain && !group.isHypothetical && drawing.options.argument.groups.size() == 1) {
-        // Draw only an outline. The servers are tinted in this term's colour, and would vanish in a
-        // shape of the same tint.
+        // Draw only an outline. Servers in this term are tinted in its colour, and would vanish in
+        // a shape of the same tint.
         drawing.painter.strokePath(shape, QPen(theme.ink, drawing.line(1.8)));
         return;
     }
     QPen edge(mixed(theme.termEdge(group.term), theme.paper, 0.6), drawing.line(1.2));
     if (group.isHypothetical)
         edge.setDashPattern({4, 3});
-    // A shape normally needs no outline; for example, walls already separate the sides of a
-    // partition. Draw one if the theme does not rely on colours, if there are several groups, or if
-    // the group is hypothetical.
+    // A tinted shape normally needs no outline. Draw one if the theme does not rely on colours, if
+    // there are several groups, or if the group is hypothetical.
     const bool hasEdge =
         theme.spellsOut || drawing.options.argument.groups.size() > 1 || group.isHypothetical;
     drawing.painter.setPen(hasEdge ? edge : QPen(Qt::NoPen));

@@ -73,8 +73,9 @@ QPointF middleOfCircle(const ClusterLayout &layout)
     return sum / std::max(count, 1);
 }
 
-/// Returns the polygon `hull` with extra corners, so that its edges avoid the points in `others`.
-/// An edge that comes closer to such a point than `clearance` is bent towards `middle`.
+/// Returns the polygon `hull` with extra corners that steer its edges away from the points in
+/// `others`. An edge that passes such a point closer than `clearance` is bent towards `middle`,
+/// unless the point itself is within `clearance` of `middle`.
 Points bentAroundOthers(const Points &hull, const Points &others, QPointF middle, qreal clearance)
 {
     Points bent;
@@ -141,7 +142,8 @@ QLineF clipped(const QLineF &line, const DividingLine &divide)
     return first > 0 ? QLineF(crossing, line.p2()) : QLineF(line.p1(), crossing);
 }
 
-/// Returns the part of a dividing line that crosses the circle of the servers.
+/// Returns the part of a dividing line that crosses the circle of the servers, clipped to
+/// `layout.rect`.
 QLineF chordAcrossCircle(const ClusterLayout &layout, const DividingLine &divide)
 {
     const QPointF middle = middleOfCircle(layout);
@@ -230,9 +232,9 @@ std::vector<Wall> wallsBetween(const ClusterLayout &layout, const std::vector<No
                 const auto &fromB = divides[b * count + third];
                 if (!fromA || !fromB || line.isNull())
                     continue;
-                // A third side has one dividing line with side `a` and one with side `b`. Clip the
-                // wall at each of these lines in turn, and keep the longer piece, so that the walls
-                // meet without a gap.
+                // This third side has one dividing line with side `a` and one with side `b`. Clip
+                // the wall at each of these lines separately, and keep the longer piece, to avoid a
+                // gap where the walls meet.
                 const QLineF one = clipped(line, *fromA);
                 const QLineF other = clipped(line, *fromB);
                 line = one.length() > other.length() ? one : other;

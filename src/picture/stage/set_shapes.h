@@ -20,13 +20,13 @@ namespace flotilla {
 struct Wall {
     NodeSet one;
     NodeSet other;
-    QLineF line; ///< Null if other walls already separate the two sides.
+    QLineF line; ///< Null if the wall is clipped away, as when a third side lies in between.
 };
 
 /// Returns a wall for each pair of sides that have a wide enough straight gap between them.
 [[nodiscard]] std::vector<Wall> wallsBetween(const ClusterLayout &layout,
                                              const std::vector<NodeSet> &sides);
-/// True if one of the walls is between these servers.
+/// True if `walls` has a wall between the sides of these servers, even one whose line is null.
 [[nodiscard]] bool isWalledOff(const std::vector<Wall> &walls, NodeId one, NodeId other);
 
 } // namespace flotilla

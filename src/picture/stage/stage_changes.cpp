@@ -9,7 +9,7 @@ namespace flotilla {
 
 namespace {
 
-/// With more boxes than this, repainting their bounding box is faster than using a QRegion of them.
+/// More boxes than this are replaced by their bounding box, because a complex QRegion is slow.
 constexpr std::size_t kMostMovedBoxes = 48;
 
 /// True if two views of a server are equal apart from their timers. A save in progress counts as a
@@ -30,7 +30,7 @@ bool haveSameHistory(const ViewHistory &one, const ViewHistory &other)
 }
 
 /// True if Raft is comparing the same log entries in both views, for a log repair or a vote. The
-/// log table draws frames around those entries, and they depend on the messages in flight.
+/// log table may draw frames around those entries, and they depend on the messages in flight.
 bool haveSameComparedEntries(const ClusterView &one, const ClusterView &other)
 {
     const auto probesAlike = [&](const ServerView &server) {

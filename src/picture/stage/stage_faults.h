@@ -6,8 +6,8 @@
 
 namespace flotilla {
 
-/// Checks the servers, the clients and the log table for overlaps, clipping and illegible sizes.
-/// Returns one line of text for each fault that it finds.
+/// Looks for faults in a layout, such as overlapping servers, clipped clients or illegible log
+/// rows. Returns one line of text for each fault that it finds.
 [[nodiscard]] QStringList stageFaults(const StageLayout &layout, const LogColumns &columns);
 
 } // namespace flotilla

@@ -12,7 +12,8 @@ namespace flotilla {
 
 namespace {
 
-/// The size of the stage in a 1366x768 window. Labels have a 13-pixel font at this size.
+/// Roughly the size of the stage in a 1366x768 window. Labels have a 13-pixel font at this size, if
+/// Theme::scale is 1.
 constexpr QSizeF kReferenceStageSize(980, 540);
 constexpr qreal kLineHeight = 1.36;
 
@@ -53,7 +54,7 @@ void makeRoomForSwitch(StageLayout &layout, QSize button)
         layout.title.width() - 2 * button.width() >= layout.titleSize * kLeastTitle;
     QRectF &row = isAtTop ? layout.title : layout.foot;
     if (!isAtTop && row.height() < button.height())
-        return; // A presentation's one-line footer is not tall enough for the button.
+        return; // The footer is missing or too low for the button, as in a presentation.
     const qreal width = button.width() * (isAtTop ? 2 : 1);
     const qreal height = std::min<qreal>(button.height(), row.height());
     layout.viewSwitch = QRectF(row.right() - width, row.center().y() - height / 2, width, height);

@@ -14,7 +14,7 @@ struct StageOptions {
     /// The servers and clients that the user has dragged elsewhere. Their positions are fractions
     /// of the width and height of ClusterLayout::rect.
     LayoutWishes wishes;
-    /// Reserves a footer, for text about the selection or for the diagram's legend.
+    /// Reserves a footer, for text such as a description of the selection or the diagram's legend.
     bool hasFooter = false;
     bool isForLogs = false;    ///< Gives the logs priority over the circle, as exercises need.
     bool hidesCommits = false; ///< See PaintOptions::hidesCommits.
@@ -33,8 +33,8 @@ struct StageOptions {
     bool operator==(const StageOptions &) const = default;
 };
 
-/// The geometry of the stage. It depends on the servers, members and clients and on the available
-/// space, but not on events. `foot` and `viewSwitch` are empty if they are not shown.
+/// The geometry of the stage. It can be kept from one view to the next while haveSameLayout() holds
+/// for them. `foot` and `viewSwitch` are empty if they are not shown.
 struct StageLayout {
     QRectF rect;
     qreal em = 0; ///< The font size of labels, in pixels.
@@ -45,7 +45,7 @@ struct StageLayout {
     QRectF body; ///< The area that contains the circle and the log table.
     ClusterLayout circle;
     LogTable table;
-    bool hasLogs = true; ///< If false, the log table is neither drawn nor hit-tested.
+    bool hasLogs = true; ///< If false, the log table is not drawn, and stageHit() ignores it.
     QRectF foot;
     /// The switch between stage and diagram: two buttons beside the title, or one beside the
     /// footer.
@@ -69,7 +69,7 @@ struct StageLayout {
 /// affects the stage's layout.
 [[nodiscard]] bool haveSameLayout(const ClusterView &one, const ClusterView &other);
 
-/// Returns the server, client, message, link or entry at a point.
+/// Returns the server, client, message, link, entry or log row at a point, or else an empty Hit.
 [[nodiscard]] Hit stageHit(const StageLayout &layout, const LogColumns &columns,
                            const ClusterView &view, QPointF point);
 
