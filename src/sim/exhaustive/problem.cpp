@@ -11,8 +11,8 @@ namespace flotilla::search {
 namespace {
 
 /// True if `options` has default values, except for a few options that the search supports and for
-/// those that optionsDrivenOnlyByMoves() overrides. Such a server sends only the messages of Figure
-/// 2.
+/// those that optionsDrivenOnlyByMoves() overrides. A server with such options sends only the
+/// messages of Figure 2.
 bool hasSearchableOptions(const RaftOptions &options)
 {
     RaftOptions plain;

@@ -10,7 +10,8 @@
 
 namespace flotilla::search {
 
-/// How far a search has come.
+/// How far a search has come. If findBreakingRun() makes two searches, it adds up their `states`,
+/// and reports the higher `depth` and `peakBytes`.
 struct Progress {
     std::uint64_t states = 0;  ///< The number of distinct states reached.
     std::uint32_t depth = 0;   ///< All runs of up to this many moves have been covered.
@@ -39,7 +40,8 @@ enum class SearchOutcome {
 
 struct ShortestRunResult {
     SearchOutcome outcome = SearchOutcome::Exhausted;
-    /// The run, if `outcome` is Found. It is empty if the search starts in a goal state.
+    /// The run without any initial moves, if `outcome` is Found. It is empty if the search starts
+    /// in a goal state.
     std::vector<Move> moves;
     Progress progress;
 };

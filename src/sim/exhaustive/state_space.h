@@ -12,7 +12,8 @@
 
 namespace flotilla::search {
 
-/// A message that is held back, so that a later Release move can deliver it.
+/// A message with its sender and receiver. A PackedState stores the messages that are held back, so
+/// that a later Release move can deliver them.
 struct LateMessage {
     InternedMessageId message : 26 = 0; ///< 0 means that the slot is free.
     std::uint32_t from : 3 = 0;
@@ -46,8 +47,9 @@ public:
     /// Returns a hash, never 0, that is the same for states that differ only in the names of
     /// interchangeable servers.
     [[nodiscard]] std::uint64_t keyOf(const PackedState &state) const { return keyOf(state, true); }
-    /// Returns the key that `state` would have if the RequestVotes that reboots have dropped were
-    /// still in flight. Returns 0 if no current candidate has lost a request in this way.
+    /// Returns the key that `state` would have if the current candidates' RequestVotes that reboots
+    /// have dropped were still in flight. Held-back copies are not restored. Returns 0 if no
+    /// current candidate has lost a request to a reboot.
     [[nodiscard]] std::uint64_t keyIgnoringDroppedRequests(const PackedState &state) const;
     /// True if `state` satisfies the goal. It may add to the tables, so no other thread may use
     /// them during the call.

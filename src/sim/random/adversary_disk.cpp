@@ -8,8 +8,8 @@
 namespace flotilla::explore {
 
 /// Chooses the disk options, and how likely each kind of disk fault is. A fault is enabled only if
-/// `plan` or its starting state calls for it. The function has its own random generator, so it does
-/// not disturb the adversary's other random choices.
+/// `plan` or its starting state calls for it. The function has its own random generator, so it
+/// takes no numbers from `m_dice`.
 void Adversary::drawDisks(const Plan &plan)
 {
     const auto startsDamaged = [](const RaftOptions &options) {
@@ -32,7 +32,8 @@ void Adversary::drawDisks(const Plan &plan)
     m_disks.push_back({{}, {std::pair(Duration{most.micros / 4}, most), dice.chance(0.3)}});
 }
 
-/// Returns an action that gives a random server a new save delay, from zero to 500 ms.
+/// Returns an action that gives a random server a new save delay, from zero to 500 ms, and turns
+/// `blocking` on or off at random.
 Action Adversary::slowDisk()
 {
     const NodeId server = anyServer();
@@ -56,7 +57,8 @@ std::optional<Action> Adversary::powerFailure(const Engine &engine)
 }
 
 /// Returns an action that damages the intact file of a crashed server, or nothing if no server
-/// qualifies. The server must have rule.refuseDamaged=off, or else it would refuse to restart.
+/// qualifies. The server must have rule.refuseDamaged=off, or else it would refuse to restart. The
+/// engine may still refuse the action, for example if it reaches into a snapshot.
 std::optional<Action> Adversary::damage(const Engine &engine)
 {
     using How = act::Damage::How;

@@ -44,8 +44,9 @@ struct Reruns {
     bool startsBeforeTriggeringAction = false;
     /// False if a `set` action occurred during the original wait.
     bool areSettingsUnchanged = true;
-    /// The actions from the checkpoint to the end of the original wait, except `set` and `reseed`.
-    /// Reruns repeat them at the same times.
+    /// The actions from the checkpoint to the end of the original wait (or of the timeline, if the
+    /// wait has not ended), except `set` and `reseed`. A rerun repeats them at the same times, for
+    /// as long as it lasts.
     std::vector<RecordedAction> actions;
 
     /// Returns how long a rerun may wait before it counts as never ending.

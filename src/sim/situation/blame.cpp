@@ -158,9 +158,10 @@ Reason explainLostElection(const Situation &situation, const LogTree &tree,
             others};
 }
 
-/// Looks for an election that cannot be won, and explains it. It first lets each leader win with
-/// its own vote alone. It then requires a majority for one election after another, until no history
-/// remains. If even the first search finds no history, it tries to blame a given vote instead.
+/// Looks for an election that cannot be won, and explains it. It first lets the marked leaders, and
+/// the leaders of the terms in the logs, win with their own vote alone. It then requires a majority
+/// for one election after another, until no history remains. If even the first search finds no
+/// history, it tries to blame a given vote instead.
 std::optional<Reason> blameElection(const Situation &situation, SearchBudget &budget)
 {
     RuleRelaxation relaxation;

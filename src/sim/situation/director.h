@@ -14,8 +14,9 @@ namespace flotilla::situation {
 /// Drives the reference simulation through a run that a search has found, using ordinary actions
 /// such as timeouts, crashes and dropped messages. It records each action as a line of a lesson.
 ///
-/// A message is dropped right after it is sent, unless the function that causes it delivers or
-/// holds it. A held message stays in flight until a later call delivers or drops it.
+/// The functions for elections and replication drop the messages that they neither deliver nor
+/// hold. A held message stays in flight until a later call delivers or drops it, or crashes its
+/// receiver.
 class Director {
 public:
     /// Starts a run from `setup`, whose options must come from search::optionsDrivenOnlyByMoves().
@@ -37,7 +38,8 @@ public:
     /// Specifies which messages of an election are delivered.
     struct ElectionMessageRouting {
         NodeSet requestRecipients = {}; ///< These servers get the RequestVote at once.
-        /// The RequestVote to these servers is held for deliverHeldRequest().
+        /// The RequestVote to these servers is held for deliverHeldRequest(), unless they are also
+        /// in `requestRecipients`.
         NodeSet heldRequestRecipients = {};
         NodeSet heartbeatRecipients = {}; ///< These servers get the winner's first heartbeat.
         bool deliversReplies = false;
@@ -69,7 +71,7 @@ private:
     using MessageFilter = std::function<bool(const Message &)>;
 
     /// Routes the messages in flight that are not held yet. Delivers those that `shouldDeliver`
-    /// selects, holds those that `shouldHold` selects, and drops the rest.
+    /// selects. Of the others, it holds those that `shouldHold` selects, and drops the rest.
     void routeNewMessages(const MessageFilter &shouldDeliver, const MessageFilter &shouldHold = {});
     void deliverMatching(const MessageFilter &wanted);
     void stepDown(NodeId leader);

@@ -18,7 +18,8 @@ std::uint32_t lastIndexOfTerm(const Row &row, std::uint32_t term)
     return index;
 }
 
-/// Returns the first index at which two logs have different entries, or one of them ends.
+/// Returns the first index at which two logs have different entries, or one of them has no entry.
+/// An empty command matches any command.
 std::uint32_t firstDifference(const Row &one, const Row &other)
 {
     const auto fits = [](const Cell &a, const Cell &b) {

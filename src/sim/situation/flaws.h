@@ -45,7 +45,7 @@ struct LogMatchingFlaw {
 
 /// Returns the names of `servers` as a list in the user's language, such as "S1, S2 and S3".
 [[nodiscard]] std::string namesOf(const Situation &situation, NodeSet servers);
-/// Returns the cells of all logs that contain `entry`.
+/// Returns the cell of `entry` in each log that contains it.
 [[nodiscard]] std::vector<CellPosition> cellsHolding(const Situation &situation, EntryKey entry);
 /// Joins the non-empty `parts` with spaces.
 [[nodiscard]] std::string joinWithSpaces(const std::vector<std::string> &parts);
