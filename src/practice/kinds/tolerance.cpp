@@ -135,8 +135,8 @@ private:
     }
 
     /// Returns a server whose crash would leave bestPartitionSide() without a quorum. If there is
-    /// no such server, returns m_firstLeader, provided that it is on that side. Otherwise returns
-    /// the side's first server.
+    /// no such server, returns m_firstLeader, provided that it is running on that side. Otherwise
+    /// returns the side's first running server.
     [[nodiscard]] NodeId mostCriticalServer() const
     {
         const NodeSet group = bestPartitionSide();

@@ -16,7 +16,7 @@ class WhoWinsCase : public MiniClusterCase {
 public:
     WhoWinsCase(Dice &dice, Grade grade)
     {
-        // The number of servers that must have a shorter timeout than the winner.
+        // The number of running servers that must have a shorter timeout than the winner.
         const unsigned quicker = dice.between(0, 2);
         do {
             m_cluster = generateCluster(dice, 5, valueForDifficulty(grade, 1U, 2U, 3U));
@@ -171,7 +171,7 @@ private:
     }
 
     /// Explains why `chosen` wins or loses. For the winner, it first explains what happens to each
-    /// server with a shorter timeout.
+    /// running server with a shorter timeout.
     [[nodiscard]] QString reasonFor(NodeId chosen) const
     {
         QStringList stories;

@@ -139,7 +139,7 @@ Result<Done> Cluster::useFiles(std::shared_ptr<DataFolder> files, bool mayBeEdit
 
 /// Prepares the folder's databases for being rewritten. A database that another program has changed
 /// is preserved under a new name. So is the file of a server that is marked as lost. The files of
-/// servers that the current branch does not have are discarded.
+/// wiped servers, and of servers that the current branch does not have, go to discard().
 Result<Done> Cluster::makeRoom(bool mayBeEdited)
 {
     const RunDirectory &directory = folder()->directory();
@@ -338,8 +338,8 @@ QString Cluster::missingRowsWords(const QString &count)
 }
 
 /// Preserves `file` under a new name if `change` says that another program has changed it. A
-/// missing file whose WrittenMark is absent or 0 is ignored, because the file may never have
-/// existed.
+/// missing or empty file whose WrittenMark is absent or 0 is ignored, because the file may never
+/// have been written.
 Result<Done> Cluster::keepIfChanged(const QString &file, FileChange change)
 {
     const bool isNew = change == FileChange::Deleted && WrittenMark(file).read() == 0U;

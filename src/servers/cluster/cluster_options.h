@@ -24,8 +24,8 @@ inline constexpr bool kHasRealServers = true;
 /// keep their files.
 struct ClusterOptions {
     /// The folder for the run's files. It must be new or empty, unless a stored run is continued
-    /// (see `resume`) or replaced. With "", real servers get a temporary folder that is deleted
-    /// with the cluster, and simulated servers get no folder.
+    /// (see `resume`) or replaced. With "", real servers with `stores` get a temporary folder that
+    /// is deleted with the cluster, and simulated servers get no folder.
     QString dataFolder;
     /// If true, the run continues from an earlier run's files in `dataFolder`.
     bool resume = false;
@@ -38,7 +38,8 @@ struct ClusterOptions {
     Durability durability = Durability::Full;
     bool stores = true; ///< If false, the cluster starts without files, as in benchmarks.
     bool oracle = true; ///< If true, the run is compared with the reference simulation.
-    /// If true, the run's history is kept, so that the user can go back in time.
+    /// If true, the run's history is kept, so that the user can go back in time. To branch from an
+    /// earlier time, real servers also need `oracle`.
     bool timeline = true;
     /// If true, an endpoint that is asked to handle a message first waits until that message has
     /// arrived on its socket. This keeps the run deterministic. Only a test of determinism turns it
@@ -49,12 +50,13 @@ struct ClusterOptions {
     /// A number that the endpoints send in their frames. It is raised when the servers are started
     /// from a checkpoint, as for a branch switch.
     std::uint32_t epoch = 1;
-    /// How long to wait for a thread's answer. After that the thread counts as stuck, and the run
-    /// ends with an error.
+    /// How long to wait while none of the threads answers. After that they count as stuck, and the
+    /// run ends with an error.
     std::chrono::milliseconds patience = std::chrono::minutes(1);
     Grant grant = Grant::Window;
-    /// True for an interactive run, as in Flotilla's main window. The run then continues in memory
-    /// if its files cannot be written, and an Observation is recorded for each event.
+    /// True for an interactive run, as in Flotilla's main window. Real servers then continue in
+    /// memory if writing a file fails after the start, and an Observation is recorded for each
+    /// event.
     bool isWatched = false;
     /// The DataFolder for `dataFolder`, if the caller has already opened it; otherwise null.
     std::shared_ptr<DataFolder> openFolder = {};
@@ -62,7 +64,7 @@ struct ClusterOptions {
     int (*interruption)() = nullptr;
 };
 
-/// The result of comparing each event with the reference simulation.
+/// The result of comparing a run with the reference simulation, up to the first difference.
 struct DeterminismReport {
     std::uint64_t turnsCompared = 0;
     bool equal = true;

@@ -16,15 +16,16 @@ namespace flotilla {
 
 /// Makes the files of a data folder agree on one history before a run continues there.
 ///
-/// A folder can hold several histories for two reasons. Earlier versions of Flotilla kept branches
-/// in subfolders. Or the program ended while the databases differed from the journal.
+/// A folder can hold several histories, for example because an earlier version of Flotilla kept
+/// branches in subfolders, or because the program ended while the databases differed from the
+/// journal.
 class FolderHistory {
     Q_DECLARE_TR_FUNCTIONS(FolderHistory)
 
 public:
     explicit FolderHistory(std::shared_ptr<DataFolder> folder) : m_folder(std::move(folder)) {}
 
-    /// True if settleFiles() has work to do: `directory` has a pending file
+    /// True if settleFiles() may have work to do: `directory` has a pending file
     /// (RunDirectory::pendingFile()) or branch folders of an earlier version.
     [[nodiscard]] static bool isUnsettled(const RunDirectory &directory);
     /// Runs the simulation from `state`, without further actions, until its ledger contains all
@@ -44,7 +45,7 @@ public:
     /// note for the user.
     [[nodiscard]] Result<Done> backUpStoredRun();
     /// Returns the rows of leader_logs.db whose checksums are valid. Returns no rows if the file
-    /// belongs to another cluster.
+    /// cannot be read, or belongs to another cluster.
     [[nodiscard]] std::vector<LedgerRow> intactLedgerRows() const;
     /// Returns the messages for the user that the other functions have collected.
     [[nodiscard]] const QStringList &notes() const { return m_notesForUser; }

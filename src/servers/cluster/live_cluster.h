@@ -37,8 +37,8 @@ public:
     ~LiveCluster() override;
 
     [[nodiscard]] virtual Engine &engine() = 0;
-    /// Returns the engine's state at `place`, by replaying the run from the nearest checkpoint.
-    /// Fails if the run has no checkpoints.
+    /// Returns the engine's state at `place`, by replaying the run from the latest checkpoint at or
+    /// before `place`. Fails if there is no such checkpoint, or if the replay fails.
     [[nodiscard]] Result<EngineCheckpoint> checkpointAt(const RunPlace &place);
     [[nodiscard]] const Checkpoints &checkpoints() const { return m_checkpoints; }
     /// Returns the path of the data folder, or "" while this cluster uses none.
@@ -46,8 +46,9 @@ public:
     /// Returns the path of leader_logs.db, or "" while this cluster uses no such file.
     [[nodiscard]] virtual QString ledgerFile() const { return {}; }
     [[nodiscard]] virtual DeterminismReport determinism() const { return {}; }
-    /// Returns a warning about a connection whose send queue is growing because the receiver reads
-    /// too slowly. The run ends if that queue fills up. Returns "" if there is no such connection.
+    /// Returns a warning about a connection whose send queue has reached kPressureStep bytes,
+    /// because the receiver reads too slowly. The run ends if that queue fills up. Returns "" if
+    /// there is no such connection.
     [[nodiscard]] virtual QString pressure() const { return {}; }
     /// True if sockets or threads have failed, so that the run cannot continue.
     [[nodiscard]] virtual bool isBroken() const { return false; }

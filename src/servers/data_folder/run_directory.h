@@ -28,8 +28,8 @@ namespace flotilla {
 /// databases.
 struct StoredSetup {
     RunSetup setup;
-    /// True if a server has a file, but is missing from the recorded setup, or if there is no such
-    /// setup. That setup comes from run.ini or the journal.
+    /// True if a server has a file, but is not known from the recorded setup. That setup comes from
+    /// run.ini or the journal, and may be missing altogether.
     bool isGuess = false;
 };
 
@@ -52,7 +52,7 @@ struct PastRun {
 
 /// The view settings that the window restores when it reopens a run.
 struct StoredView {
-    /// The playback speed; empty if no speed is stored.
+    /// The playback speed; empty if no valid speed is stored.
     std::optional<double> speed = {};
     /// The positions of the servers and clients that the user has dragged; see LayoutWishes::moved.
     std::vector<std::pair<NodeId, QPointF>> moved = {};
@@ -82,17 +82,18 @@ public:
 
     [[nodiscard]] const QString &path() const { return m_path; }
 
-    /// Returns the description of the run for listing and opening it, or nothing if the directory
-    /// holds no run.
+    /// Returns the description of the run for listing and opening it. Returns nothing if the files
+    /// name no server, or more than kMaxServers.
     [[nodiscard]] std::optional<PastRun> describe() const;
     /// Returns the setup that matches the servers' files in this directory, ignoring run.ini and
-    /// branch folders. Returns nothing if the directory holds no run.
+    /// branch folders. Returns nothing if the files name no server, or more than kMaxServers.
     [[nodiscard]] std::optional<StoredSetup> storedSetup() const;
-    /// Reads the journal of the current branch. Fails if the journal is damaged or has lost an
-    /// action.
+    /// Reads the journal of the current branch. Fails if the journal cannot be read, is damaged, or
+    /// has lost an action.
     [[nodiscard]] Result<JournalledRun> readJournal() const;
-    /// Reads the run's branches, and skips those whose journal cannot be read. If branches.ini is
-    /// lost, the branches are recovered from their journals, without names.
+    /// Reads the run's branches. A branch other than the current one is skipped if its journal
+    /// cannot be read. If branches.ini is lost, the branches are recovered from their journals,
+    /// without names.
     [[nodiscard]] PastBranches readBranches() const;
     [[nodiscard]] std::vector<RunBookmark> bookmarks() const;
     [[nodiscard]] StoredView view() const;
@@ -113,7 +114,7 @@ public:
     /// Returns when run.ini was last written, or an invalid time if that file does not exist.
     [[nodiscard]] QDateTime lastPlayed() const;
 
-    /// Returns the content of servers.txt; empty if it is missing or damaged.
+    /// Returns the content of servers.txt; empty if it is missing, unreadable or damaged.
     [[nodiscard]] std::optional<MemberList> memberList() const;
     /// Replaces servers.txt. A failure is ignored, because the list has other sources, such as the
     /// copies in the servers' files.
@@ -141,8 +142,9 @@ public:
     [[nodiscard]] Result<Done> copyServerFilesFrom(const RunDirectory &from) const;
 
     /// Moves the recorded run (journals, branches and bookmarks) to a new folder earlier-N, and
-    /// returns that folder's path. Returns "" and moves nothing if nothing beyond a setup was
-    /// recorded. After an error, the files are moved back.
+    /// returns that folder's path. Returns "" and moves nothing if no run was recorded, or if its
+    /// journal shows that nothing has happened; see setupIfNothingHappened(). After an error, tries
+    /// to move the files back.
     [[nodiscard]] Result<QString> moveRecordToEarlierFolder() const;
     /// Copies the recorded run and the databases to a new folder earlier-N. Returns that folder's
     /// path.
@@ -156,11 +158,12 @@ public:
                                                              FileChange change);
     /// Deletes a database and its companion files. Returns false if one of them cannot be deleted.
     static bool removeDatabase(const QString &file);
-    /// Returns the paths of the servers' databases. A missing database is included if its -wal or
-    /// -mark file still exists.
+    /// Returns the database paths of serversWithFiles(), at most kMaxServers of them. The list can
+    /// include a database that is lost.
     [[nodiscard]] QStringList serverFiles() const;
     /// True if deleting the directory would lose more than the current branch: other branches,
-    /// earlier runs, or files and tables that Flotilla has not written.
+    /// earlier runs, or files and tables that Flotilla has not written. Also true if the directory
+    /// is a symbolic link.
     [[nodiscard]] bool hasAdditions() const;
     /// Returns the path of a database that another program has locked, or "" if no database is
     /// locked.
@@ -175,7 +178,7 @@ public:
     /// Returns the path of the current branch's journal.
     [[nodiscard]] QString journalFile() const;
     /// Returns the path of a marker file. If it exists, the databases may differ from the journal.
-    /// During a branch switch, the file holds the journal of the new branch.
+    /// While real servers switch branches, the file holds the journal of the new branch.
     [[nodiscard]] QString pendingFile() const;
     /// Returns the path left-N.flotilla, which holds the journal of `branch` while that branch is
     /// not the current one.
@@ -184,8 +187,8 @@ public:
     /// names differ only in case, one server gets the plain file name, and the others get a suffix.
     [[nodiscard]] QString serverFile(const Names &names, NodeId server) const;
     /// Returns the names of the servers that have a database here, or the -mark or -wal file of a
-    /// lost database. A user's copy or an unrelated file does not usually count, unless servers.txt
-    /// lists a server of that name.
+    /// lost database. Unless servers.txt lists the server, its file must pass further tests, which
+    /// keep out a user's copies and unrelated files; see isDatabaseOf() in run_directory.cpp.
     [[nodiscard]] std::vector<std::string> serversWithFiles() const;
 
 private:
