@@ -155,9 +155,9 @@ void Session::handleMemberChangeOutcomes(SessionRun &run)
     for (const MemberChangeOutcome &outcome : run.driver.members().takeOutcomes()) {
         if (outcome.kind == Kind::Lost || outcome.kind == Kind::Blocked)
             Q_EMIT memberChangeFailed(outcome, run.backend->state().names);
-        // The change had to wait for a leader, so its click has recorded no action until now. Add
-        // the Undo entry for that click. Skip this while a script plays, because an Undo would end
-        // the script.
+        // The change had to wait until a leader could accept it, so its click has recorded no
+        // action until now. Add the Undo entry for that click. Skip this while a script plays,
+        // because an Undo would end the script.
         if (outcome.kind == Kind::Sent && outcome.origin == MemberChanges::Origin::WholeClick
             && run.can().repeats && run.driver.script() == nullptr)
             run.history.addAction({outcome.actionIndex, {}});

@@ -1,6 +1,6 @@
 // Implements Step for back ends whose next events cannot be simulated in advance, such as etcd. The
-// run goes ahead until the cluster is quiet, and the window then steps through the recorded
-// history.
+// run goes ahead until the cluster is quiet or a time limit is reached. The window then steps
+// through the recorded history.
 
 #include "model/story/run_story.h"
 #include "model/working_leader.h"
@@ -16,14 +16,15 @@ namespace {
 /// A cluster counts as quiet once isSettled() holds and this many heartbeat intervals have passed
 /// without a step of the story.
 constexpr int kQuietHeartbeats = 3;
-/// A cluster that does not become quiet is paused after this many maximum election timeouts.
+/// The time limit for going ahead, in maximum election timeouts of the first server. An action in
+/// progress can delay the pause beyond this limit.
 constexpr int kMostAheadElectionTimeouts = 2;
 /// The virtual time that passes in one frame while the run goes ahead. Not used for real-time back
 /// ends.
 constexpr Duration kAheadSlice = Duration::millis(50);
 
-/// True if there is a working leader, the members that it reaches have committed its whole log, and
-/// no client waits for a reply.
+/// True if there is a working leader, the members among its reachableSupportersOf() have committed
+/// its whole log, and no client waits for a reply.
 bool isSettled(const ClusterView &view, ServerOptions options)
 {
     const ServerView *leader = workingLeaderAmong(view.servers, view.links, options);
@@ -62,8 +63,8 @@ void Session::beginRunAhead(SessionRun &run)
 }
 
 /// Lets the run go ahead for one frame, and pauses once the cluster is quiet or the time limit is
-/// reached. It does not pause during an action, because the request timeouts of real servers keep
-/// running during a pause.
+/// reached. That pause waits for an action in progress, because the request timeouts of real
+/// servers keep running during a pause.
 void Session::runAhead(SessionRun &run)
 {
     if (!run.can().isRealTime())

@@ -12,7 +12,8 @@
 
 namespace flotilla {
 
-/// An action that the user can undo.
+/// An entry for Undo: the first recorded action of a click or of a Repeat, or one action of an
+/// opened run.
 struct UserAction {
     std::size_t recordingIndex = 0; ///< The index of the action in the engine's recording.
     /// The driver that Undo restores; null if none was saved.
@@ -22,7 +23,8 @@ struct UserAction {
     SessionCheckpointPtr checkpointBeforeRepeat = {};
 };
 
-/// A state that a session can continue from.
+/// A saved state of a run, from which a session can continue. Without Capabilities::repeats, the
+/// end state of a branch holds just a timeline for viewing.
 struct SessionCheckpoint {
     BackendCheckpointPtr backend;
     Driver driver = {};

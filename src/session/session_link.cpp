@@ -109,7 +109,7 @@ void SessionLink::enableSyncRequests()
 }
 
 /// At most one sync request is pending. Calls in the meantime are merged into one further request,
-/// so a thousand pasted commands need only two round trips to the session.
+/// so a burst of commands needs only two round trips to the session.
 void SessionLink::awaitAnswer()
 {
     if (!m_isSyncEnabled || m_isOpeningRun)

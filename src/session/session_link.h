@@ -21,7 +21,7 @@
 namespace flotilla {
 
 /// The window's interface to a Session. Widgets emit its request signals and connect to its result
-/// signals. The requests have no effect until SessionThread::serve() has connected them.
+/// signals. The requests reach the session once SessionThread::serve() has connected them.
 ///
 /// It also holds the snapshots that the window works with. Widgets connect to signals such as
 /// frameChanged(), and call shown() to read the state at other times.
@@ -31,9 +31,9 @@ class SessionLink : public QObject {
 public:
     explicit SessionLink(QObject *parent = nullptr);
 
-    /// Requests a user's action at the time that the window shows. If that time is in the history,
-    /// the action normally starts a branch. The exception is the part of the history that Step has
-    /// run ahead, from Snapshot::aheadFrom on. An action there goes to the live run.
+    /// Requests a user's action at the time that the window shows. In the history, this asks for a
+    /// new branch, which Session::branchAt() may refuse. The exception is the part of the history
+    /// that Step has run ahead, from Snapshot::aheadFrom on. An action there goes to the live run.
     void act(const Action &action);
     /// Requests that the server `name` becomes a voter as soon as a leader can add it.
     /// `preparation` creates or restarts the server in the same click, and may start a branch as in
@@ -58,16 +58,17 @@ public:
     [[nodiscard]] bool isBehind() const { return m_syncTimeout.isActive(); }
     /// Makes isBehind() true until the session has handled the requests so far. An action may then
     /// still wait for a busy back end. Does nothing before enableSyncRequests(), or while a run is
-    /// being opened. After a timeout, isBehind() stays false until the overdue answer arrives.
+    /// being opened. If a timeout or setOpening() has ended a wait, isBehind() stays false until
+    /// the outstanding answer arrives.
     void awaitAnswer();
     void handleSyncAnswer();
     /// Sets how long isBehind() stays true without an answer.
     void setSyncTimeout(std::chrono::milliseconds timeout) { m_syncTimeout.setInterval(timeout); }
 
-    /// Returns the last snapshot of the session that the window has accepted, without its feed.
+    /// Returns the last snapshot that the window has passed to setLive(), without its feed.
     [[nodiscard]] const Snapshot &live() const { return m_liveSnapshot; }
     /// Returns the state that the window shows, without its feed: the live run, or a time in its
-    /// history. The view is null if there is no run.
+    /// history. The view is null if there is no run, and from beginSwitch() to the next show().
     [[nodiscard]] const Snapshot &shown() const { return m_shownSnapshot; }
     /// Sets live(), and emits liveChanged().
     void setLive(const Snapshot &snapshot);
@@ -118,7 +119,8 @@ Q_SIGNALS:
     // Requests to show a point of the history. The window handles these itself.
     void instantRequested(flotilla::Instant at);
     void pointRequested(const flotilla::BranchPoint &point);
-    /// Asks for a short animation that ends at `moment`, or at the time `at` if that is later.
+    /// Asks for a short animation that ends at `moment`, or at the time `at` if that is later. If
+    /// `at` is Instant::never(), it ends at the live state.
     void glideToMomentRequested(quint64 moment, flotilla::Instant at);
     /// Asks to show the moment that the trace event `seq` belongs to.
     void lookRequested(flotilla::Instant at, quint64 seq);
@@ -148,12 +150,14 @@ Q_SIGNALS:
     void saved(const QString &file);
     void recorded(const flotilla::RunRecord &run);
     void openingProgressed(int percent);
-    /// Emitted when the wait for the session's answer has ended, and isBehind() is false.
+    /// Emitted when a wait for the session ends, by its answer or by the timeout, and by
+    /// setOpening(true). It is not emitted if a further wait begins at once.
     void caughtUp();
 
     // Signals about the shown run. Slots are called in the order in which they were connected.
-    /// Emitted before the first frame of another run or branch, and after an Undo. The history
-    /// shown so far is no longer valid. The view of `next` is null if the run could not start.
+    /// Emitted before the first frame of another run or branch, or of the state after an Undo, Redo
+    /// or Repeat. The history shown so far is no longer valid. The view of `next` is null if the
+    /// run could not start.
     void aboutToSwitch(const flotilla::Snapshot &next, bool isOtherRun);
     /// Emitted after the first frame that follows aboutToSwitch().
     void switched(const flotilla::Snapshot &live, bool isOtherRun);
@@ -165,8 +169,8 @@ Q_SIGNALS:
     void textsChanged(const flotilla::Snapshot &shown);
 
 private:
-    /// Runs `request` at once, or defers it while an Undo, Redo or branch switch is pending,
-    /// because those replace the history that it refers to. Drops it while another run is being
+    /// Runs `request` at once, or defers it while isBehind() waits for a request such as Undo,
+    /// which replaces the history that `request` refers to. Drops it while another run is being
     /// opened. The window already delays keyboard and mouse input, but screen readers and native
     /// menus bypass that delay.
     void callAfterHistorySwitch(std::function<void()> request);
@@ -178,8 +182,9 @@ private:
     QElapsedTimer m_sinceTextsChanged;
     bool m_isOpeningRun = false;
     bool m_isSyncEnabled = false;
-    bool m_isSyncPending = false;    ///< True while syncRequested() is unanswered.
-    bool m_needsAnotherSync = false; ///< True if a request has followed the pending sync.
+    bool m_isSyncPending = false; ///< True while syncRequested() is unanswered.
+    /// True if awaitAnswer() has asked for another sync while one is pending.
+    bool m_needsAnotherSync = false;
     /// True while isBehind() waits for a request that replaces the history, such as Undo.
     bool m_isHistorySwitchPending = false;
     QTimer m_syncTimeout;

@@ -21,7 +21,7 @@ namespace flotilla {
 /// The state that a Session has for one run.
 struct SessionRun {
     EventCounter eventCounter;
-    /// The run's back end. In an interactive run, it sends its events to `eventCounter`.
+    /// The run's back end. In an interactive run, `eventCounter` is one of its sinks.
     std::unique_ptr<Backend> backend;
     std::weak_ptr<const void> token;
     bool isInteractive = true;
@@ -30,7 +30,9 @@ struct SessionRun {
     std::optional<NewRun> pendingNewRun;
 
     StepClock stepClock;
-    std::unique_ptr<Forecast> forecast; ///< Null until a step is planned.
+    /// The forecast from which story steps are planned. Null until a step is planned, after
+    /// dropForecast(), and if the checkpoint for the forecast has failed.
+    std::unique_ptr<Forecast> forecast;
     /// The place of the run that `stepClock` has last been synchronized with.
     RunPlace stepClockPlace;
     std::optional<BranchPoint> aheadFrom; ///< See Snapshot::aheadFrom.
@@ -39,10 +41,11 @@ struct SessionRun {
     Player player; ///< Plays the lines given to Session::execute().
     ClickQueue clicks;
     RunHistory history;
-    /// A copy of the engine's recorded actions, which snapshots share until an action is added.
+    /// A cached copy of the engine's recorded actions, which snapshots share.
+    /// Session::makeSnapshot() renews it if it is null or the number of actions has changed.
     std::shared_ptr<const Recording> recordedActions;
-    /// The script's bookmark at which a single Step is planned to end, unless a fast-forward moves
-    /// that end. Empty if no such bookmark is planned.
+    /// The script's bookmark at which the last planned step ends, unless a fast-forward moves that
+    /// end. Empty if that step was planned for Play, or reaches no bookmark.
     std::optional<BranchPoint> bookmarkEndingStep;
     double realTimeSpeed = 1;
     std::size_t seenViolationCount = 0;
@@ -57,7 +60,7 @@ struct SessionRun {
     {
         return !can().isRealTime() && backend->phase() == Backend::Phase::Busy;
     }
-    /// True once a lesson has shown a page.
+    /// True if the driver has a lesson that has reached at least one page.
     [[nodiscard]] bool hasLessonPages()
     {
         return driver.lesson() != nullptr && !driver.lesson()->state()->pages.empty();
@@ -69,19 +72,22 @@ struct SessionRun {
         stepClock.forgetAim();
         forecast.reset();
     }
-    /// Returns the current place of the run, with the number of steps whose captions have appeared.
+    /// Returns the current place of the run, with the number of steps that have been shown or
+    /// skipped.
     [[nodiscard]] StoryPlace currentStoryPlace(const Timeline &past) const
     {
         return {past.end() - 1, now(), stepClock.steps()};
     }
     /// True if a safety violation has happened, but its caption has not appeared yet because the
-    /// steps before it are still being shown.
+    /// steps before it are still being shown. False unless the run is interactive and has
+    /// Capabilities::repeats.
     [[nodiscard]] bool hasUncaptionedViolation() const
     {
         return isInteractive && can().repeats && seenViolationCount > 0
                && violationAfter(backend->timeline(), stepClock.steps());
     }
-    /// Discards the forecast, and shows the caption of the latest step.
+    /// Discards the forecast, and moves `stepClock` to the present. The latest step's caption is
+    /// shown unless it has expired (see stepShownAt()).
     void showLatestStep()
     {
         const Timeline past = backend->timeline();
@@ -103,7 +109,7 @@ struct SessionRun {
         if (backend->engine() && backend->engine()->place() != stepClockPlace)
             showLatestStep();
     }
-    /// Shows `news` in the headline. If it has no title, the latest step is shown instead.
+    /// Calls showLatestStep(), and then puts `news` in place of the caption if `news` has a title.
     void setNotice(News news)
     {
         showLatestStep();

@@ -7,8 +7,8 @@ namespace flotilla {
 class Session;
 class SessionLink;
 
-/// Runs a Session on its own thread. The session and the window exchange only queued calls and
-/// values, so neither waits for the other.
+/// Runs a Session on its own thread. The session and the window exchange queued calls and values,
+/// so a request does not block the window.
 class SessionThread {
 public:
     SessionThread();

@@ -182,8 +182,8 @@ void Session::skipToNextPage()
     });
 }
 
-/// Makes the run play as fast as possible up to the lesson's next page. It sets a stop condition
-/// that is never met, and relies on the page to pause the run.
+/// Makes a run that is playing go as fast as possible up to the lesson's next page. It sets a stop
+/// condition that is never met, and relies on the page to pause the run.
 void Session::runFastToNextPage(const SessionRun &run)
 {
     const StopCondition stop{.kind = StopCondition::Kind::Condition,
@@ -193,8 +193,9 @@ void Session::runFastToNextPage(const SessionRun &run)
     m_activeStopCondition = {stop, run.now(), 0};
 }
 
-/// Plays a lesson up to its first page before the window shows it. If that takes many events, the
-/// rest is played in frames, so that the user can cancel it or close the window.
+/// Plays a lesson towards its first page before the window shows it. In real time, or if an
+/// interactive run needs many events, the rest is played in frames. The user can then cancel it or
+/// close the window.
 void Session::playToFirstPage(SessionRun &run)
 {
     const bool isRealTime = run.can().isRealTime();
@@ -336,9 +337,10 @@ void Session::observeRealTimeEvent(SessionRun &run)
         m_frameTimer->start();
 }
 
-/// Plays the script up to `until`; does nothing in real time. It turns the pages of a lesson, but
-/// does not solve a task that waits for the reader. A failing line emits no signal, but an error of
-/// the environment, such as a disk error, does.
+/// Plays the script up to `until`, or until neither the time nor the page advances; does nothing in
+/// real time. It turns the pages of a lesson, but does not apply the answers of a task that waits
+/// for the reader. A failing line is not reported, but an error of the environment, such as a disk
+/// error, emits failed().
 void Session::playScriptTo(SessionRun &run, Instant until)
 {
     const auto place = [&run] {
@@ -383,8 +385,9 @@ void Session::handleAdvanceResult(SessionRun &run, const Result<Done> &result)
     run.stepClock.showNotice({}); // The page describes the state, so hide the step's caption.
 }
 
-/// Pauses at a safety violation. In virtual time, it also advances a lesson without letting time
-/// pass, so that a lesson that has been waiting for the violation shows its next page.
+/// Pauses at a safety violation. In virtual time, it also advances a lesson with pages, unless a
+/// page waits to be read. No time passes, but a lesson that has been waiting for the violation can
+/// show its next page.
 void Session::pauseForViolation(SessionRun &run)
 {
     run.showLatestStep();
@@ -394,8 +397,8 @@ void Session::pauseForViolation(SessionRun &run)
         handleAdvanceResult(run, run.driver.advance(*run.backend, run.now()));
 }
 
-/// Stops the time of a non-interactive run after a disk error, until the disk works again. Returns
-/// true while time is stopped.
+/// Stops the time of a non-interactive run while `result` is an error of the environment, such as a
+/// disk error, unless the back end is broken. Returns true while time is stopped.
 bool Session::stallOnDiskError(SessionRun &run, const Result<Done> &result)
 {
     const bool isHeld = !run.isInteractive && !result && result.error().fault == Fault::Environment

@@ -12,8 +12,9 @@ namespace flotilla {
 
 /// Counts the work that one branch has and another branch lacks.
 struct LeftBehind {
-    std::size_t messages = 0; ///< Committed commands.
-    std::size_t rows = 0;     ///< Ledger rows: commands, no-ops and membership changes.
+    /// Committed commands. A client's retry of a counted command does not count again.
+    std::size_t messages = 0;
+    std::size_t rows = 0; ///< Ledger rows: commands, no-ops and membership changes.
     std::size_t actions = 0;
 
     [[nodiscard]] bool isEmpty() const { return messages == 0 && actions == 0; }
@@ -48,13 +49,16 @@ struct RepeatReport {
 
     std::size_t repeatedCount = 0;
     std::map<SkipReason, std::vector<DescribedAction>> skipped;
-    /// The membership changes that had to wait, with the times at which a leader accepted them.
+    /// The repeated membership changes that had to wait, with the times at which a leader accepted
+    /// them.
     std::vector<DescribedAction> postponedMemberChanges;
-    /// The membership changes that will never be committed.
+    /// The membership changes that a leader had accepted, and that turned out to be lost.
     std::vector<DescribedAction> lostMemberChanges;
-    /// The membership changes that are still uncommitted at the end.
+    /// The membership changes that a leader has accepted, and whose outcome is still open at the
+    /// end.
     std::vector<DescribedAction> uncommittedMemberChanges;
-    /// The number of repeated writes of external clients that were not committed.
+    /// The number of writes of external clients that the Repeat has tried to send, and that are not
+    /// in the ledger at the end.
     std::size_t uncommittedExternalWriteCount = 0;
     std::vector<RoleMismatch> roleMismatches;
 };
