@@ -53,7 +53,7 @@ struct QuestionPart {
     };
 
     QString id; ///< Stable across releases.
-    /// The instruction, such as "Click every server that can win the next election."
+    /// The instruction, such as "Choose every server that can win the next election."
     QString prompt;
     InputType inputType = InputType::Option;
     std::vector<Option> options = {};
@@ -95,8 +95,8 @@ struct EntryLocation {
     Index index;
 };
 
-/// A question with its picture and its right answer. Its texts are plain text in the user's
-/// language.
+/// A question with its picture and its right answer. Its texts are plain text. Those that Flotilla
+/// writes are in the user's language.
 struct Question {
     QString kind;
     Grade grade = Grade::Easy;
@@ -117,7 +117,7 @@ struct Question {
     std::vector<QuestionPart> parts;
     Answer right;
     /// Identifies the pitfall that the question tests. A review treats questions of one kind as
-    /// similar if they have the same number.
+    /// similar if they have the same number. Not set for a question about a teacher's own logs.
     unsigned pitfallId = 0;
 
     /// The kind-specific facts in machine-readable form, for questionJson().
@@ -145,9 +145,11 @@ struct Feedback {
 /// questionKindIds().
 [[nodiscard]] Question makeQuestion(const QString &kind, Grade grade, std::uint64_t seed);
 
-/// Checks `answer` and returns the feedback. The answer must satisfy isComplete().
+/// Checks `answer` and returns the feedback. The answer must satisfy isComplete(). `question` must
+/// have a `questionCase`; for a role-play question, which has none, use Quiz::judge().
 [[nodiscard]] Feedback judge(const Question &question, const Answer &answer);
 /// Returns feedback that reveals the right answer, with the explanation and any scenario for it.
+/// `question` must have a `questionCase`; for a role-play question, use Quiz::solution().
 [[nodiscard]] Feedback solution(const Question &question);
 
 /// Returns a scenario that leads from empty logs to the state shown in the question. Returns an

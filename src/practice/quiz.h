@@ -55,9 +55,9 @@ public:
     }
 };
 
-/// Returns the order in which to review the wrongly answered questions, whose indexes are
-/// `mistakes`. The result is `mistakes`, followed by a repetition of `mistakes`. The repetition is
-/// cut off when the result has eight elements, which is a full round.
+/// Returns the order in which to review the questions whose indexes are `mistakes`. The result is
+/// all of `mistakes`, followed by as much of one repetition as fits into a round of eight
+/// questions.
 [[nodiscard]] std::vector<std::size_t> mistakeReviewOrder(const std::vector<std::size_t> &mistakes);
 
 /// Returns a quiz of eight questions of `kind`. If `kind` is empty, the quiz has one question of

@@ -25,12 +25,12 @@ struct MistakeText {
 };
 
 constexpr std::size_t kMostContinuationFaults = 4;
-/// How many random sequences of faults are tried for each sequence length.
+/// The maximum number of random sequences of faults that are tried for each sequence length.
 constexpr std::uint64_t kContinuationTries = 150;
-/// The time between two faults; long enough for an election and a commit.
+/// The time between two faults: two round trips at the longest default message delay.
 constexpr Duration kContinuationFaultGap = Duration::millis(60);
 
-/// The actions that make S2 act on a wrong answer, and a sentence that describes them.
+/// The actions that imitate a wrong answer of S2, and a text that describes the mistake.
 struct Mistake {
     QString words;
     std::vector<Action> actions;

@@ -143,7 +143,8 @@ private:
     }
 
     /// Encodes `answer` as described at RolePlayDecision::DecisionKind. For a leader's commit, the
-    /// highest picked entry counts, because committing an entry commits all earlier ones.
+    /// highest picked entry counts, because committing an entry commits all earlier ones. In that
+    /// case, the result is at least the leader's previous commitIndex.
     [[nodiscard]] std::uint32_t encodeAnswer(const Answer &answer) const
     {
         const Picks &picks = answer.parts.front();

@@ -17,8 +17,7 @@ namespace {
 constexpr std::size_t kRolePlayServerCount = 5;
 constexpr int kRolePlayFaultCount = 26;
 constexpr int kRolePlayCandidateRuns = 8;
-/// The limit on the length of the logs. In a small GUI window, longer logs would be drawn
-/// collapsed.
+/// The limit on the length of the logs. It keeps the entries readable in a small window.
 constexpr std::uint32_t kLongestRolePlayLog = 7;
 constexpr std::size_t kMostRolePlayDecisions = 10;
 
@@ -114,8 +113,8 @@ private:
                                              + std::to_string(1 + randomBelow(9))});
     }
 
-    /// Partitions `leader` and `follower` from the other servers, and proposes entries that this
-    /// minority cannot commit.
+    /// Partitions `leader` and `follower`, which may be the same server, from the other servers. If
+    /// the leader's log has room, proposes entries that this minority cannot commit.
     void partitionLeaderWith(NodeId leader, NodeId follower)
     {
         std::vector<std::vector<NodeId>> groups(2);
