@@ -27,7 +27,8 @@ struct FutureLeader {
 struct FutureLeadersResult {
     /// Example leaders. For each entry that a later leader can have, one example has it; for each
     /// entry that a later leader can lack, one example lacks it. Examples may be missing if the
-    /// budget runs out.
+    /// budget runs out. The search also makes a simplification that is not proved; see README.md in
+    /// this folder.
     std::vector<FutureLeader> futureLeaders;
     /// Log prefixes for which it is undecided whether a later leader can have them.
     /// searchFutureLeaders() leaves this set empty unless its budget runs out.

@@ -161,7 +161,7 @@ private:
 
     /// Delivers the held RequestVote of `candidate` to `voter`. The voter's log was too up to date
     /// to grant the vote, so the term's leader first overwrites it. The leader sends the longest
-    /// prefix of the voter's final log that still allows the vote.
+    /// prefix of the voter's final log that is in the tree and still allows the vote.
     void playLateVote(NodeId voter, NodeId candidate)
     {
         const LogRank theirs = mostUpToDateLogIn(m_record.before.allowedLogs[candidate]);
@@ -308,7 +308,7 @@ private:
     NodeId m_leader;
     /// For each follower, the length of the log prefix that it receives in this term, or 0.
     PerServer<std::uint32_t> m_sentPrefixLength;
-    /// For each follower, the commitIndex that it learns in this term, or 0.
+    /// For each follower, the commitIndex that the history requires it to learn in this term, or 0.
     PerServer<std::uint32_t> m_learnedCommitIndex;
     /// Pairs of voter and candidate whose RequestVote is held for playLateVote().
     std::vector<std::pair<NodeId, NodeId>> m_lateVotes;

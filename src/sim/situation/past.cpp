@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::uint64_t kStepsPerComparison = 4;
 
-/// Either one term that the situation mentions, or a range of terms that it does not mention.
+/// Either one term that the situation or the LogTree mentions, or a range of other terms.
 struct TermRange {
     /// Constraints that the search has already explored, with `termsLeft` terms of the range
     /// unused.

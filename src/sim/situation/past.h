@@ -16,7 +16,8 @@ struct History {
 
 /// Whether Raft can reach a situation and, if so, a history that reaches it.
 struct Reachability {
-    /// Empty if the search ran out of budget, or the LogTree became too large.
+    /// Empty if the search ran out of budget or was stopped, or if the LogTree became too large.
+    /// False relies on a simplification that is not proved; see README.md in this folder.
     std::optional<bool> isPossible;
     std::optional<History> history = {};
 };

@@ -243,7 +243,7 @@ void TermUndoer::undoVote(const TermRecord &record, NodeId voter, NodeSet remain
 
 /// Tries each way in which `server` can have learned of the term without voting. If the term has a
 /// leader, the server hears from it. Otherwise the server either rejects a RequestVote, or gets a
-/// late reply to a RequestVote that it sent in an earlier term.
+/// late reply to a request that it sent in an earlier term.
 void TermUndoer::undoNoVote(const TermRecord &record, NodeId server, NodeSet remainingServers)
 {
     if (record.leader)
@@ -321,8 +321,8 @@ bool TermUndoer::mayVoteFor(const TermRecord &record, NodeId voter, NodeId candi
 
 /// True if `server` can be the leader of the term. It must not have voted for anyone else. A server
 /// that has to keep its commitIndex cannot step down by a restart. It must then remain the leader
-/// to the end, or learn of the next term from another server. In the second case it cannot be a
-/// candidate in that next term.
+/// to the end or to its final crash, or else learn of the next term from another server. In the
+/// second case it cannot be a candidate in that next term.
 bool TermUndoer::mayLead(const TermRecord &record, NodeId server) const
 {
     if (!mayVoteFor(record, server, server))

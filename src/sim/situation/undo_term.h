@@ -30,7 +30,8 @@ struct RuleRelaxation {
     /// The number of votes that a server needs to win its final term, instead of a majority. Used
     /// for leaders whose term the situation does not give.
     std::map<NodeId, std::size_t> votesNeededByLeader = {};
-    /// If true, a server that the situation does not mark as a leader may still be a leader.
+    /// If true, a server that the situation does not mark as a leader may still lead at the end of
+    /// the history, and so keep its commitIndex.
     bool allowsUnmarkedLeader = false;
     /// If true, a follower may learn only part of its leader's commitIndex. That happens when an
     /// AppendEntries ends below leaderCommit (Figure 2).
@@ -50,7 +51,8 @@ struct Constraints {
     /// The servers that start an election in the next term, and must keep their commitIndex.
     NodeSet nextTermCandidates;
     /// The servers that must have been candidates in some term up to this point. Each of them
-    /// learns of a later term from a delayed reply to its RequestVote.
+    /// learns of a later term from a delayed reply to its RequestVote, or to its heartbeat if it
+    /// has won.
     NodeSet mustHaveBeenCandidates;
 };
 
@@ -65,7 +67,8 @@ struct TermRecord {
     std::optional<NodeId> leader;
     LogRank logAtElection = 0; ///< The leader's log when it is elected.
     LogRank finalLog = 0;      ///< The leader's log at the end of the term.
-    /// The prefix that the leader knows to be committed at the end of the term.
+    /// The prefix that the leader has to know to be committed at the end of the term, to explain
+    /// the given commit indexes.
     LogRank committedPrefix = 0;
     NodeSet voters; ///< Just enough servers to elect the leader, including the leader itself.
     NodeSet losers; ///< The losing candidates that are needed to explain the given votes.
@@ -123,8 +126,8 @@ private:
     NodeSet
         m_serversNamedInVotes; ///< The voters and candidates of the votes that the situation gives.
     /// The servers for which the situation gives no currentTerm, but does give a fact about that
-    /// term: a vote, leadership, or the commitIndex at a crash. The search must choose their final
-    /// term.
+    /// term: a vote, leadership, or a commitIndex above 0 at a crash. The search must choose their
+    /// final term.
     NodeSet m_serversWithUnknownLastTerm;
     /// The servers for which the situation gives neither a currentTerm nor a fact about that term.
     /// They can take part in every term.
@@ -132,7 +135,7 @@ private:
 
     // The members below describe the term that undo() is working on.
     bool m_isTermMentioned = false;
-    LogSet m_logsEndingInEarlierTerm = 0; ///< The logs that end in an earlier term.
+    LogSet m_logsEndingInEarlierTerm = 0; ///< The logs that end in an earlier term, or are empty.
     LogSet m_logsEndingInThisTerm = 0;    ///< The logs that end in this term.
     std::vector<TermRecord> m_possibleTermRecords;
 };

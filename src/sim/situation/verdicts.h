@@ -31,13 +31,15 @@ struct Verdicts {
     /// For an impossible situation of two servers, a third server that would make it possible.
     /// Empty if judge() has found none.
     std::optional<Row> enablingThirdServer = {};
-    /// A term that at least one server must have reached. Set only if a history was found and no
-    /// row gives a currentTerm.
+    /// The last term of the first history found, or 0 if it has none. The search prefers a low last
+    /// term, so this counts as a term that some server must have reached. Set only if a history was
+    /// found and no row gives a currentTerm.
     std::optional<std::uint32_t> lowerBoundOfHighestTerm = {};
     NodeSet electable = {};
     std::vector<JudgedEntry> entries = {}; ///< Sorted by index, then by term.
     std::vector<FutureLeader> futureLeaders = {};
-    /// True if the search for an answer ran out of budget, so a larger budget may decide more.
+    /// True if the search for an answer ran out of budget or was stopped, so a longer search may
+    /// decide more.
     bool ranOutOfBudget = false;
 
     [[nodiscard]] bool isImpossible() const { return reachability.isPossible == false; }
@@ -48,7 +50,7 @@ struct Verdicts {
 /// Decides whether `situation` is possible, who can win the next election, and the fate of each
 /// entry. Each stage, such as the search of the past or of the future, gets its own copy of
 /// `budget`. Returns an error if the situation has no servers, has entries of unknown term, or
-/// exceeds the size limits.
+/// exceeds the limits on sizes and terms.
 [[nodiscard]] Result<Verdicts> judge(const Situation &situation,
                                      const SearchBudget &budget = SearchBudget());
 /// Decides only whether `situation` is possible and, if it is impossible, why.
