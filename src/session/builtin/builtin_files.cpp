@@ -33,7 +33,8 @@ std::size_t folderStampOf(const DataFolder &folder, const Engine &run)
     return stamp;
 }
 
-/// Returns the last index up to which leader_logs.db agrees with the ledger of `run`.
+/// Returns the last index up to which leader_logs.db agrees with the ledger of `run`, or 0 if the
+/// file cannot be read.
 Index lastRowInFile(const DataFolder &folder, const Engine &run)
 {
     Index last;
@@ -96,8 +97,8 @@ void BuiltInBackend::updatePendingMarkerFile()
                                        : QFileInfo::exists(m_folder->directory().ledgerFile()));
 }
 
-/// Emits fileCheckDue() if the files should be checked. A check wakes the thread of every server,
-/// so checks are rare while nothing changes.
+/// Emits fileCheckDue() if the files should be checked. A check wakes the thread of every running
+/// server, so checks are rare while nothing changes.
 void BuiltInBackend::requestFileCheckIfDue()
 {
     const bool isDue = !m_isStarting && !realCluster()->isWaiting()
@@ -119,7 +120,7 @@ bool BuiltInBackend::checkFiles()
     if (phase() == Phase::Busy && Database::isLocked(m_filesProblem->lockedFile))
         return false;
     // An interactive run needs the regular check less often, because requestFileCheckIfDue() asks
-    // for an extra check when the run or its folder changes.
+    // for an extra check when the result of folderStampOf() changes.
     m_nextFileCheck.setRemainingTime(m_source.isInteractive ? kIdleFileCheckInterval
                                                             : kFileCheckInterval);
     if (!realCluster() || !m_folder || phase() == Phase::Broken)

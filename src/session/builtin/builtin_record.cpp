@@ -24,8 +24,8 @@ bool isQuitting()
 
 } // namespace
 
-/// Resumes a suspended run. If leader_logs.db has rows that `checkpoint` lacks, another program has
-/// used the folder meanwhile. The folder's run is then backed up first.
+/// Resumes a suspended run. If leader_logs.db has rows that `checkpoint` lacks, another run may
+/// have used the folder meanwhile. The folder's run is then backed up first.
 Result<Done> BuiltInBackend::resumeSuspendedRun(const BuiltInCheckpoint &checkpoint)
 {
     if (auto opened = openFolder(true); !opened)

@@ -21,8 +21,9 @@ Result<std::unique_ptr<LiveCluster>> asLiveCluster(Result<std::unique_ptr<Made>>
     return std::unique_ptr<LiveCluster>(*std::move(made));
 }
 
-/// Removes the network settings from `setup`, and returns an action that applies them. The journal
-/// cannot store them as part of a setup. Returns nothing for the default settings.
+/// Returns an action that applies the links' common settings, and resets the traits of all links in
+/// `setup`, because the journal cannot store them as part of a setup. If the common settings are
+/// the defaults, returns nothing and leaves `setup` unchanged.
 std::optional<act::Net> extractNetworkAction(RunSetup &setup)
 {
     const LinkTraits network = setup.links.commonTraits();
@@ -93,7 +94,7 @@ Result<Done> BuiltInBackend::startFromSetup(RunSetup setup)
     return setNetwork(network);
 }
 
-/// The database files that the new run also uses are overwritten and not deleted. So another
+/// Intact database files that the new run also uses are overwritten and not deleted. So another
 /// program that has one of them open sees the new run.
 Result<Done> BuiltInBackend::startInPlaceOfUnplayedRun(RunSetup setup)
 {

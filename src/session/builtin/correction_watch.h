@@ -16,8 +16,8 @@ struct ReplayDeviation {
 };
 
 /// Watches the replay of a run that was recorded with an earlier revision of Flotilla's Raft. It
-/// finds the first event at which a later correction to Raft may change the run. See
-/// resources/docs/upgrading.md for these corrections.
+/// looks for the first sign that a later correction to Raft may change the run. It does not detect
+/// every correction that resources/docs/upgrading.md mentions.
 class CorrectionWatch final : public TraceSink {
     Q_DECLARE_TR_FUNCTIONS(CorrectionWatch)
 
@@ -29,11 +29,10 @@ public:
 
     void begin(const TraceHeader &) override {}
     void take(const Event &event, const Names &names) override;
-    /// Checks whether a correction affects `action`. Call this before each action is applied.
+    /// Checks whether a correction may affect `action`. Call this before each action is applied.
     void checkAction(const Action &action);
 
-    /// Returns the first possible deviation, or nothing if no correction has affected the replay so
-    /// far.
+    /// Returns the first possible deviation, or nothing if none has been detected so far.
     [[nodiscard]] const std::optional<ReplayDeviation> &deviation() const { return m_deviation; }
 
 private:

@@ -74,7 +74,8 @@ private:
                / static_cast<double>(m_end.at.micros + 1);
     }
 
-    /// Runs up to the time `at`, and then handles `events` events of that time.
+    /// Runs up to the time `at`, and then handles `events` events of that time. Records an omission
+    /// if there are fewer.
     Result<Done> advanceTo(Instant at, std::uint64_t events)
     {
         while (true) {
@@ -206,8 +207,9 @@ private:
         return failure;
     }
 
-    /// True if the failures appear to be intended. The command `explore` ends the scenarios that it
-    /// writes with the `run until` and `expect` lines that its run has failed to meet.
+    /// True if the failures appear to be intended. If the command `explore` finds a lack of
+    /// progress, it ends its scenario with `run until` and `expect` lines that demand this
+    /// progress.
     [[nodiscard]] bool isExploreFinding() const
     {
         const std::vector<Failure> &failures = m_result.lines.failures;

@@ -29,12 +29,14 @@ struct LessonState {
         /// The indexes of the correct options; unset until the run has decided the question.
         std::optional<std::vector<std::size_t>> right;
     };
-    /// One page of a lesson: the text of a `say` line, and what the lines after it add.
+    /// One page of a lesson: the text of a `say` line, and what the lines after it add. A `try`
+    /// line before the first `say` gets a page without text.
     struct Page {
         QString text;
-        QStringList looks;   ///< What the page highlights, such as "S1", "S1-S2" or "log".
-        QString task;        ///< The text of the reader's task; "" if the page has none.
-        bool isDone = false; ///< True if the task counts as solved by the reader.
+        QStringList looks; ///< What the page highlights, such as "S1", "S1-S2" or "log".
+        QString task;      ///< The text of the reader's task; "" if the page has none.
+        /// True if the task counts as solved, by the reader or by its `answer` lines.
+        bool isDone = false;
         // When the page was shown, as a time and as a moment of the timeline.
         Instant at;
         std::uint64_t moment = 0;
@@ -53,20 +55,21 @@ struct LessonState {
     QString file;
     QString title;
     std::vector<Page> pages;
-    std::size_t pageCount = 0; ///< The total number of pages, including those not shown yet.
+    std::size_t pageCount = 0; ///< The number of `say` lines, including those not reached yet.
     std::vector<FastForward> fastForwards;
     QList<RunBookmark> bookmarks; ///< The bookmarks whose lines the run has reached.
     /// The texts of all bookmarks in the script, including those not reached yet.
     QStringList captions;
     Waits waits = Waits::No;
-    bool isTaskUnderWay = false; ///< True if the task needs only time, and no further action.
+    /// True if the task is expected to finish without a further action by the reader.
+    bool isTaskUnderWay = false;
     bool isOver = false;
-    /// The moment at which the reader's run left the lesson: the last page was no longer true, or
-    /// its task could no longer be done. Empty if that has not happened.
+    /// The moment at which the reader's run was found to have left the lesson: the run no longer
+    /// matched the current page or its task. Empty if that has not happened.
     std::optional<std::uint64_t> strayedAt;
     /// Tells the reader why the run left the lesson at `strayedAt`; may be empty.
     QString difference;
-    QString trouble; ///< Why the lesson could not continue as written; "" if it could.
+    QString trouble; ///< The error of the line that has ended the lesson; "" if no line has failed.
 };
 using LessonStatePtr = std::shared_ptr<const LessonState>;
 

@@ -20,8 +20,8 @@ struct MemberChange {
     /// Returns the change that makes one server a voter.
     [[nodiscard]] static MemberChange adding(NodeId server) { return {only(server), {}, {}}; }
     /// Returns the change that `action` makes if the servers are in the state `before`. Returns
-    /// nothing if the action is no membership change. Also returns nothing for a `reconfig` that
-    /// lists the current members, which at most withdraws a waiting change.
+    /// nothing if the action is no membership change. Also returns nothing for a `reconfig` that is
+    /// sent to an unknown server, or that lists that server's current voters and learners.
     [[nodiscard]] static std::optional<MemberChange> of(const Action &action,
                                                         const std::vector<ServerView> &before);
     /// Returns the action that asks `leader` for this change. Returns nothing if the leader has
@@ -38,16 +38,18 @@ struct MemberChange {
 struct MemberChangeOutcome {
     enum class Kind {
         Sent, ///< A leader has accepted the change.
-        /// The change still waits. The leader must first commit an entry of its own term, but its
-        /// log has no such entry. MemberChanges::dropUnsentChanges() also returns this kind.
+        /// The change still waits. The leader cannot accept it, and has no entry of its own term,
+        /// which Raft requires it to commit first. MemberChanges::dropUnsentChanges() also returns
+        /// this kind.
         Blocked,
         Unneeded, ///< The change is dropped, because MemberChange::actionFor() returns nothing.
-        Lost,     ///< A leader had accepted the change, but it will never be committed.
-        Stopped,  ///< The removal of `server` is committed, and that server has been stopped.
+        /// A leader had accepted the change, but has given it up or was replaced by one without it.
+        Lost,
+        Stopped, ///< The removal of `server` is committed, and that server has been stopped.
     };
     /// Who requested the change.
     enum class Origin {
-        /// The user, with a click that has already recorded an action, which Undo can take back.
+        /// The user, with a click that has already applied an action.
         PartOfClick,
         WholeClick, ///< The user, with a click that records no action until the change is sent.
         /// ActionRepeater, which repeats an action of the parent branch.
@@ -62,13 +64,16 @@ struct MemberChangeOutcome {
     MemberChange change;
     Instant requestedAt;
     /// For Kind::Lost, the leader that had accepted the change. For Kind::Blocked, the leader that
-    /// cannot accept it yet. For Kind::Stopped, the server that was stopped.
+    /// cannot accept it yet; MemberChanges::dropUnsentChanges() leaves it unset. For Kind::Stopped,
+    /// the server that was stopped.
     NodeId server = {};
     /// For Kind::Lost, the term of the leader that had accepted the change.
     Term term = {};
-    /// For Kind::Lost, the term of the leader whose commit has shown that the change is lost.
+    /// For Kind::Lost, the term of the leader that was found to lack the change. It equals `term`
+    /// if the accepting leader has given the change up.
     Term lostInTerm = {};
-    /// For Kind::Sent from MemberChanges::takeOutcomes(), the index of the action in the recording.
+    /// For Kind::Sent from MemberChanges::takeOutcomes(), the index of the action in the recording;
+    /// 0 on a back end without an Engine.
     std::size_t actionIndex = 0;
 };
 

@@ -15,10 +15,10 @@ namespace flotilla {
 
 /// Tracks membership changes from their request until they are committed or lost.
 ///
-/// A change waits until a leader can accept it, and is sent once. It is lost if a leader that lacks
-/// it commits an entry of its own term. A removed server may never learn of its removal, and then
-/// starts elections for ever (dissertation, 4.2.3). So this class can stop such a server as soon as
-/// the removal is committed.
+/// A change waits until a leader can accept it, and is sent once. It is lost if that leader gives
+/// it up, or if a later leader that lacks it commits an entry of its own term. A removed server may
+/// never learn of its removal, and then starts elections for ever (dissertation, 4.2.3). So this
+/// class can stop such a server as soon as the removal is committed.
 ///
 /// This class is a value type, so a branch or a forecast continues with a copy. A copyable class
 /// cannot have signals, so takeOutcomes() returns what has happened. A back end without an Engine,
@@ -27,12 +27,13 @@ class MemberChanges {
 public:
     using Origin = MemberChangeOutcome::Origin;
 
-    /// Adds a change that waits for a leader, unless it equals the last waiting change.
-    /// `serversToStop` are stopped once the change is committed.
+    /// Adds a change that waits for a leader, unless the newest tracked change is equal and still
+    /// waits. `serversToStop` are stopped once the change is committed.
     void request(const MemberChange &change, NodeSet serversToStop, Origin origin,
                  const Backend &backend);
     /// Tracks a change that the caller has just sent to a leader. `leader` is that server's state
-    /// before it got the change. If an equal change was waiting, it now counts as sent.
+    /// before it got the change. If an equal change was waiting, it now counts as sent, and keeps
+    /// its own `serversToStop`.
     void trackSentChange(const MemberChange &change, NodeSet serversToStop,
                          const ServerView &leader, const Backend &backend);
     /// Arranges for `server` to be stopped if the change in progress at `leader` removes it.
@@ -49,7 +50,8 @@ public:
     /// Returns the action for the first waiting change, if the leader would accept it now.
     [[nodiscard]] std::optional<Action> dueAction(const Backend &backend) const;
     /// Returns the changes as they were at an earlier place of the run. This does not undo
-    /// cancelServerStops() or dropUnsentChanges().
+    /// cancelServerStops() or dropUnsentChanges(). A change with Origin::WholeClick is left out if
+    /// it was sent after `place`.
     [[nodiscard]] MemberChanges rewoundTo(const RunPlace &place) const;
 
     /// Stops removed servers, closes changes that are committed or lost, and sends waiting changes
@@ -60,11 +62,13 @@ public:
 
 private:
     struct SubmissionToLeader {
-        RunPlace place; ///< The place right after the action.
+        /// The place right after the action. For Origin::AlreadyInProgress, the place at which
+        /// tracking began.
+        RunPlace place;
         NodeId leader;
         Term term;
-        /// The leader's commitIndex when it got the change. The log entries of the change have
-        /// higher indexes.
+        /// The leader's commitIndex when it got the change, or when tracking began. Only a
+        /// configuration at a higher index can complete the change.
         Index commitIndex;
     };
     struct TrackedChange {

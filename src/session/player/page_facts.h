@@ -43,7 +43,7 @@ struct PageFacts {
     [[nodiscard]] QString serverNamesText() const;
     /// True if a page with the text `text` is assumed to fit `other` as well as these facts.
     /// Servers that the text does not name may swap roles. Unless they lead, they may also differ
-    /// in their terms and logs.
+    /// in their terms and logs. Only a leader's commitIndex is compared.
     [[nodiscard]] bool isEquivalentForPageText(const PageFacts &other, const QString &text) const;
     /// True if each server that is also in `other` has the same role and term there.
     [[nodiscard]] bool hasSameRolesAs(const PageFacts &other) const;
@@ -52,8 +52,8 @@ struct PageFacts {
     [[nodiscard]] bool hasFaultStateOfEither(const PageFacts &one, const PageFacts &other,
                                              const QString &text) const;
     /// Returns a message about the first fact that matches neither `one` nor `other`, or "" if
-    /// there is none. It compares the Raft rules, and then the servers' faults, roles, logs and
-    /// commit indexes.
+    /// there is none. It compares the Raft rules, and then the faults, roles, log ends and commit
+    /// indexes of the servers that all three have.
     [[nodiscard]] QString describeDifference(const PageFacts &one, const PageFacts &other,
                                              Instant now) const;
 };
@@ -62,12 +62,14 @@ struct PageFacts {
 /// reader.
 struct RehearsedPage {
     PageFacts factsWhenShown;
-    PageFacts factsWhenSolved; ///< The facts when the page's task is done.
-    QStringList answers;       ///< The actions that solve the task, in the scenario language.
+    /// The facts when the page's task is done; `factsWhenShown` if the page has no task, or if the
+    /// rehearsal ends with an error during it.
+    PageFacts factsWhenSolved;
+    QStringList answers; ///< The actions that solve the task, in the scenario language.
 };
 
 /// Plays `script` without a reader in the reference simulation, and returns the facts of each page
-/// that it reaches.
+/// that it reaches within a limited number of events.
 [[nodiscard]] std::vector<RehearsedPage> rehearsePages(const Script &script);
 
 } // namespace flotilla

@@ -117,7 +117,8 @@ bool Runner::takeAction(Backend &backend)
                         .arg(actionWords(
                             actionText(engine.recording().back().action, engine.names()))));
     }
-    // Let time run if that finishes the task, or if the lesson is over and the reader plays freely.
+    // Let time run if that finishes the task, or if the script has been played to its end and the
+    // reader plays freely.
     return m_isOnCourse || m_ending == Ending::Held;
 }
 

@@ -17,9 +17,9 @@ struct SeedSweep {
     enum class Outcome : std::uint8_t { Held, MeasureNotReached, Failed, Violated };
 
     /// Plays `script` in the reference simulation with `count` seeds, starting at `first`. If
-    /// `threads` is 0, all cores are used. `progress` is called in the caller's thread with the
-    /// number of finished runs. `isStopped` is called in any thread before each run. Once it
-    /// returns true, the results end before the first seed that was skipped.
+    /// `threads` is 0, all cores are used. `progress` is called in the caller's thread after each
+    /// batch of runs, with the number of finished runs. `isStopped` is called in any thread before
+    /// each run. Once it returns true, the results end before the first seed that was skipped.
     SeedSweep(const Script &script, std::uint64_t first, std::size_t count, unsigned threads = 0,
               const std::function<void(std::size_t)> &progress = {},
               const std::function<bool()> &isStopped = {});

@@ -19,7 +19,7 @@ struct StopCondition {
     enum class Kind {
         Message,   ///< A server or a client receives a message.
         Election,  ///< A server becomes a candidate or a leader. A pre-vote does not count.
-        Commit,    ///< An entry is committed for the first time.
+        Commit,    ///< A server commits a higher index than any server before.
         Endpoint,  ///< The server or client `endpoint` has an event.
         Condition, ///< `isMet` returns true, which may be the case at once.
     };
@@ -31,8 +31,8 @@ struct StopCondition {
     // The remaining fields apply only to Kind::Condition.
     QString text = {};
     std::function<bool(const ClusterState &)> isMet = {};
-    /// True if `isMet` can also be evaluated on past states, because a timeline stores all the data
-    /// that the condition needs.
+    /// If true, `isMet` can also be evaluated on past states, because a timeline stores all the
+    /// data that the condition needs.
     bool appliesToHistory = false;
     /// The time to stop at, if the condition is a time. It overrides `within`.
     std::optional<Instant> at = {};
@@ -58,7 +58,8 @@ private:
     std::uint64_t m_receivedMessageCount = 0;
     std::uint64_t m_electionEventCount = 0;
     std::uint64_t m_commitCount = 0;
-    Index m_highestCommitIndex; ///< The highest commitIndex that any server has had.
+    /// The highest commitIndex that any server had at begin(), or has committed since.
+    Index m_highestCommitIndex;
     std::array<std::uint64_t, kEndpoints> m_eventCountsByEndpoint{};
 };
 
