@@ -24,20 +24,20 @@ struct StageContent {
     QString pace = {};
     std::vector<Index> named = {}; ///< The log indexes that the current lesson page is about.
     Index selected = {};           ///< The selected log index, to keep readable; 0 for none.
-    /// If true, the diagram's legend is drawn in the footer. The main window leaves this false,
-    /// because it draws its own text in the footer.
+    /// If true, and `diagram` is set, the diagram's legend is drawn in the footer. The main window
+    /// leaves this false, because it draws its own text in the footer.
     bool hasDiagramKey = false;
 };
 
 /// Returns the parts of the diagram's one-line legend.
 [[nodiscard]] QStringList diagramKey();
 
-/// Draws the stage: headline, circle, logs, leader_logs.db and values. Caches images and text
-/// layouts between frames.
+/// Draws the stage: the headline, and below it the circle with the log table, or a diagram. Caches
+/// text layouts between frames, and with Medium::Pixels also images.
 class StagePainter {
 public:
-    /// Medium::Pixels caches images, which is faster from the second frame on. Medium::Vectors is
-    /// for SVG and PDF.
+    /// Medium::Pixels caches images, to speed up later frames. Medium::Vectors draws directly, as
+    /// SVG and PDF need.
     enum class Medium { Pixels, Vectors };
 
     explicit StagePainter(Medium medium = Medium::Pixels) : m_medium(medium) {}
@@ -45,7 +45,7 @@ public:
     void paint(QPainter &painter, const ClusterView &view, const Theme &theme,
                const StageLayout &layout, const StageContent &content);
 
-    /// True if the headline of the last frame did not fit.
+    /// True if the title or the detail text was elided when the headline was last drawn.
     [[nodiscard]] bool hasCutHeadline() const { return m_title.isElided() || m_detail.isElided(); }
     [[nodiscard]] AppliedValues &values() { return m_appliedValues; }
 

@@ -10,7 +10,8 @@ namespace flotilla {
 
 // The parts that StagePainter draws.
 
-/// A short text in the circle of servers, drawn on its own background.
+/// A short text in the circle of servers, drawn on its own background. drawLabels() draws a label
+/// without text as just a badge.
 struct Label {
     QRectF box;
     QString text;
@@ -37,9 +38,11 @@ struct ShownSides {
 void drawSides(const Drawing &drawing);
 /// Draws the groups of servers in PaintOptions::argument, unless the sides of a partition are shown
 /// instead. Returns the labels for those groups or sides, and for the notes beside servers, and
-/// reserves their space in `room`. A label that does not fit is left out.
+/// reserves their space in `room`. A text that does not fit is left out. In a large cluster, the
+/// groups are not drawn here, but returned as badges on their servers.
 [[nodiscard]] std::vector<Label> drawSets(const Drawing &drawing, Room &room);
-/// True if the stage explains a violation by showing two sets of servers. Messages are then dimmed.
+/// True if PaintOptions::argument explains a violation with several sets of servers. The messages
+/// in flight are then dimmed.
 [[nodiscard]] bool showsContradictingSets(const Drawing &drawing);
 void drawWalls(const Drawing &drawing, const std::vector<Wall> &walls);
 /// Draws `labels`, and a frame around each server or client in Argument::stressed.
@@ -49,7 +52,7 @@ void drawLabels(const Drawing &drawing, const std::vector<Label> &labels);
 /// Returns the box of the crown above a leader whose disc is too small to contain the crown.
 /// Returns a null rectangle for other servers.
 [[nodiscard]] QRectF crownAbove(const Drawing &drawing, const ServerView &server);
-/// Returns the box in which the pause badge, or else the save badge, appears on the edge of a
+/// Returns the box to keep free for the pause badge, or else the save badge, on the edge of a
 /// server's disc. Returns a null rectangle unless the server is up, and is paused or has a slow
 /// disk.
 [[nodiscard]] QRectF signsOnRim(const Drawing &drawing, const ServerView &server);
@@ -61,6 +64,7 @@ void drawServerDisc(const Drawing &drawing, const ServerView &server);
                                             NodeId server, const ClusterView &before,
                                             const ClusterView &after);
 /// Draws a thin dashed line from a client to the server that it has sent its pending command to.
+/// Draws nothing if no command is pending, or if that server is unknown.
 void drawClientWay(const Drawing &drawing, const ClientView &client);
 /// Draws a client's card. If there is room, it shows the pending command or the last outcome.
 void drawClientCard(const Drawing &drawing, const ClientView &client, const ClientPlace &place);
@@ -87,7 +91,8 @@ void drawEntryShape(const Drawing &drawing, const QRectF &cell, Term term, bool 
 void drawPickedAnswerMark(const Drawing &drawing, QPointF centre, qreal radius);
 void drawCommitMark(const Drawing &drawing, qreal x, const QRectF &row);
 void drawMatchIndexMark(const Drawing &drawing, QPointF centre, qreal radius);
-/// Draws a tick on a disc in the theme's ink colour, or in its paper colour if `isHollow` is set.
+/// Draws a tick on a disc. The disc is filled with the theme's ink colour, or with its paper colour
+/// if `isHollow` is set.
 void drawTickBadge(const Drawing &drawing, QPointF centre, qreal radius, bool isHollow);
 /// Draws = or ≠ on a disc.
 void drawEqualityMark(const Drawing &drawing, QPointF centre, qreal radius, bool isEqual);

@@ -31,8 +31,8 @@ std::string plainCommandLabel(std::string_view command)
     return plainText(commandLabel(command));
 }
 
-/// Returns `show(text)` as one line. The result is cached per thread, because every frame asks for
-/// the same few texts, which may be long.
+/// Returns `show(text)` as one line. Recent results are cached per thread, because successive
+/// frames mostly ask for the same few texts, which may be long.
 template <std::string (*show)(std::string_view)>
 QString cachedLine(std::string_view text)
 {
@@ -133,7 +133,7 @@ QString entryText(const ClusterView &view, const Entry &entry, Index at, const L
         return Text::tr("no-op");
     // wholeCommandText() puts quotation marks around a command such as `x=1`, to show that it is
     // plain text and sets no value. A run without leader_logs.db may come from another program,
-    // where that command can really set a value. So such a run gets no quotation marks.
+    // where that command can really set a value. So its entries get no quotation marks.
     return view.history.ledger.exists() ? wholeCommandText(entry.value())
                                         : cachedLine<plainCommandLabel>(entry.value());
 }
