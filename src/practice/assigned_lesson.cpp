@@ -27,7 +27,7 @@ QString translatedLessonText(const QString &text)
 
 /// Plays a lesson to its end, and returns the final state with all pages. If the lesson gives the
 /// reader a task, the task's `answer` line is played instead. Returns an error if the lesson fails
-/// or does not end.
+/// or does not end within kMostEvents events.
 Result<LessonStatePtr> playLessonToEnd(const Script &script)
 {
     constexpr std::uint64_t kMostEvents = 2'000'000;

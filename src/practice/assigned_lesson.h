@@ -12,7 +12,7 @@
 namespace flotilla::practice {
 
 /// A question in a lesson that asks the reader to predict an outcome, with its right answers. The
-/// texts are translated.
+/// texts are translated if a translation exists.
 struct Prediction {
     std::size_t page = 0; ///< The lesson page that asks the question, from 1.
     QString text;
@@ -26,8 +26,8 @@ struct Prediction {
 
 /// A lesson that is part of an assignment. Each of its predictions is one task.
 struct AssignedLesson {
-    /// Identifies the lesson in Assignment::id(): the number of a built-in lesson, or the script
-    /// text of the teacher's own lesson.
+    /// Identifies the lesson in Assignment::id(): the number of a built-in lesson, or the
+    /// statements of the teacher's own lesson, without comments.
     QString identity;
     QString title;
     Script script;

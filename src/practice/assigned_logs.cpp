@@ -24,8 +24,9 @@ QRegularExpression multilineRegex(const QString &pattern)
 }
 
 /// Removes the "//" and "#" comments at the ends of lines, if whitespace precedes them. A "#"
-/// before a digit or a cell separator is kept, because it is a column title, as in "#1". Lines that
-/// hold just a comment are kept too, because the table of logs may be written in them.
+/// before a digit or a cell separator is kept, because it may be a column title, as in "#1". A
+/// comment sign that begins a line removes nothing, because the table of logs may be written in
+/// such lines.
 QString withoutLogComments(QString block)
 {
     static const auto comment = multilineRegex(uR"(\S\K\h+(?://|#(?!\d|\h*[|,;])).*)"_s);

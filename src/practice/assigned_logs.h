@@ -9,14 +9,14 @@
 
 namespace flotilla::practice {
 
-/// The versions of the parser for the logs in an assignment file. The parsers of earlier releases
-/// are kept so that hand-ins made with those releases can still be graded.
+/// The ways to parse the logs in an assignment file. The older editions imitate how earlier
+/// releases treated comments, so that hand-ins made with those releases can still be graded.
 enum class LogParserEdition {
     Current,
-    /// The parser of release 0.3.0, which dropped not only comments but also remarks, such as the
-    /// words after an arrow.
+    /// Imitates release 0.3.0, which dropped not only comments but also remarks, such as most words
+    /// after a left arrow.
     DropsRemarks,
-    /// The parser of release 0.4.0, which also read values from comments.
+    /// Imitates release 0.4.0, which also read values from comments.
     ReadsValuesInComments,
 };
 inline constexpr std::array kLogParserEditions{LogParserEdition::Current,

@@ -32,7 +32,8 @@ struct SituationTask {
 };
 /// A task that asks for one decision of the role-play quiz "You are S2".
 struct RolePlayTask {
-    std::size_t index = 0; ///< The index of the decision in the quiz, from 0.
+    /// The index of the decision in the quiz, from 0. It wraps around if the quiz is shorter.
+    std::size_t index = 0;
     std::uint64_t seed = 0;
     bool hasSameSeedForAll = false;
 };
@@ -66,7 +67,7 @@ struct Task {
 /// Determines whether puzzles offer hints, and what a hint costs. The hints that a student takes
 /// are counted even if they are free.
 enum class HintPolicy {
-    CostPoints, ///< Each hint deducts one point from the puzzle's score.
+    CostPoints, ///< Each hint deducts one point from the puzzle's score, down to 0.
     Free,
     Off,
 };
@@ -77,28 +78,30 @@ inline constexpr qint64 kMostAssignmentBytes = qint64{256} * 1024;
 
 /// A set of tasks that a teacher gives to a class. resources/docs/class.md has the file format.
 struct Assignment {
-    QString title; ///< Plain text, without markup.
+    QString title; ///< Must be shown as plain text, not as markup.
     std::uint64_t seed = 1;
     HintPolicy hints = HintPolicy::CostPoints;
     /// The tasks in file order. Per-student seeds are not set here; see tasksForStudent().
     std::vector<Task> tasks;
     /// The situation tasks as each version of the log parser reads them, with one map per element
-    /// of kLogParserEditions. A map is keyed by index in `tasks`, and omits the tasks that its
-    /// parser rejects. The vector is empty if there is no situation task.
+    /// of kLogParserEditions. A map is keyed by index in `tasks`, and omits the tasks for which its
+    /// parser yields no question. The vector is empty if there is no situation task.
     std::vector<std::map<std::size_t, SituationTask>> situationTasksByEdition = {};
     /// Warnings that the teacher's logs may have been misread, each with file name and line.
     QStringList warnings = {};
 
     /// Parses the contents of an assignment file, which must be Unicode text. An error names the
-    /// file and, where there is one, the faulty line.
+    /// file and, where there is one, the faulty line or the line that opens the faulty block.
     [[nodiscard]] static Result<Assignment> read(const QString &fileName, const QByteArray &bytes);
     [[nodiscard]] static Result<Assignment> load(const QString &fileName);
 
-    /// Returns a hash of the title, the seed and the tasks, as twelve hexadecimal digits. Changing
-    /// the points or the hint policy does not change the id.
+    /// Returns a hash of the title, the seed and the tasks, as twelve hexadecimal digits. It
+    /// ignores the points, the hint policy, the title's case and spaces, and a situation task's own
+    /// wording.
     [[nodiscard]] QString id() const;
-    /// Returns this assignment, followed by its variants. A variant is the same file as an earlier
-    /// release would have parsed it (see LogParserEdition). No two results have the same id().
+    /// Returns this assignment, followed by its variants. A variant takes its situation tasks from
+    /// one map of `situationTasksByEdition`, and keeps those that the map omits. No two results
+    /// have the same id().
     [[nodiscard]] std::vector<Assignment> parserEditionVariants() const;
     /// Returns the tasks for `student`, with the per-student seeds derived from the name.
     [[nodiscard]] std::vector<Task> tasksForStudent(const QString &student) const;
@@ -106,8 +109,8 @@ struct Assignment {
     [[nodiscard]] int points() const;
 };
 
-/// Returns the key that identifies a student: `name` Unicode-normalized, case-folded and without
-/// spaces.
+/// Returns the key that identifies a student: `name` Unicode-normalized, case-folded, and without
+/// whitespace or format characters such as the zero-width space.
 [[nodiscard]] QString normalizedStudentName(const QString &name);
 /// Returns a translated error message if `name` is not a valid student name, and otherwise "".
 [[nodiscard]] QString studentNameError(const QString &name);

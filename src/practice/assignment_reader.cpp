@@ -213,8 +213,9 @@ private:
         return {};
     }
 
-    /// Consumes the lines up to `end`, and returns them. The result is padded at the front with
-    /// empty lines, so that its line numbers match those of the file.
+    /// Consumes the lines up to `end`, and returns them without that line. The result is padded at
+    /// the front with empty lines, so that its line numbers match those of the file. Fails with
+    /// `missingEndError` if there is no `end`.
     [[nodiscard]] Result<QString> readBlock(const QString &missingEndError)
     {
         QString block(m_nextLineIndex, u'\n');
@@ -260,8 +261,8 @@ private:
     }
 
     /// Parses the logs in `block` with each parser in kLogParserEditions, and adds one task. The
-    /// task comes from the first parser whose logs yield a question. Falling back on the older
-    /// parsers lets files written for an earlier release still open.
+    /// task comes from the first parser whose logs yield a question; if none does, the first error
+    /// is returned. The older parsers are a fallback for files written for an earlier release.
     [[nodiscard]] QString addTaskForEditions(const QString &block, qsizetype line)
     {
         std::vector<SituationTask> made;

@@ -15,15 +15,15 @@ namespace flotilla::practice {
 /// One student's work on an assignment. The answers that count are stored in KeptWork at once.
 class Coursework {
 public:
-    /// Starts or resumes the work of `student`, whose name must pass studentNameError(). If the
-    /// student began with an earlier release, the work continues on the assignment as that release
-    /// parsed it (see Assignment::parserEditionVariants()).
+    /// Starts or resumes the work of `student`, whose name must pass studentNameError(). The
+    /// student may have begun with an earlier release. So the work continues on the element of
+    /// Assignment::parserEditionVariants() for which the student has the most stored items.
     Coursework(const Assignment &assignment, const QString &student);
 
     [[nodiscard]] const Assignment &assignment() const { return m_assignment; }
     [[nodiscard]] const std::vector<Task> &tasks() const { return m_tasks; }
-    /// Returns one mark per task, with the points that the teacher's `flotilla-cli grade` will
-    /// give.
+    /// Returns one mark per task. The points follow the same rules as in the teacher's
+    /// `flotilla-cli grade`.
     [[nodiscard]] const std::vector<TaskMark> &marks() const { return m_marks; }
     [[nodiscard]] const HandIn &handIn() const { return m_handIn; }
 
@@ -32,9 +32,9 @@ public:
     void reloadFromKeptWork();
     /// Records the answer to a question, unless the task was already answered.
     void answer(std::size_t task, const QString &text, bool isRight);
-    /// Records the chosen `option` for prediction `number` (from 1) of the lesson whose file name
-    /// is `lesson`. An empty `option` means that the student skipped the prediction. Does nothing
-    /// if the prediction is not a task or was already answered.
+    /// Records the chosen `option` (from 0) for prediction `number` (from 1) of the lesson whose
+    /// file name is `lesson`. An empty `option` means that the student skipped the prediction.
+    /// Records nothing if the prediction is not a task or was already answered.
     void recordPrediction(const QString &lesson, int number, std::optional<std::size_t> option);
     /// Records the solution of a puzzle, unless an earlier solution is at least as short.
     void recordPuzzleSolution(std::size_t task, const std::vector<search::Move> &moves);
@@ -51,9 +51,10 @@ private:
     std::vector<TaskMark> m_marks;
 };
 
-/// Imports the answers and hint counts of the hand-in `text` into KeptWork. An earlier release
-/// stored that hand-in in the settings under `key`. A task that already has an answer keeps it.
-/// Returns false if `text` has no hand-in, or a damaged one.
+/// Imports the answers and hint counts of the first hand-in in `text` into KeptWork, without
+/// calling KeptWork::store(). An earlier release stored `text` in the settings under `key`. A task
+/// keeps an existing answer, and a higher hint count. Returns false if `text` has no hand-in, or if
+/// the first one is damaged.
 bool importLegacyHandIn(const QString &key, const QByteArray &text);
 
 /// Returns a quiz that asks the single task with index `task`. The task must not be a puzzle or a
