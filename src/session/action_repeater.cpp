@@ -16,7 +16,8 @@ namespace flotilla {
 namespace {
 
 /// True if `action` injects a server's message, or selects messages in flight by id or with a
-/// maximum count. Such an action cannot be repeated, because another branch has other messages.
+/// maximum count. Such an action cannot be repeated as it was recorded, because another branch has
+/// other messages.
 bool targetsSingleMessages(const Action &action)
 {
     // An injected message from a client, such as an external client's command, can be repeated.
@@ -48,9 +49,10 @@ bool alignsAllTimers(const Action &action)
     return timers != nullptr && timers->align && timers->servers.empty();
 }
 
-/// Returns `action` with each client id of the parent branch replaced by the id that the same
-/// client has in the live branch. The ids can differ if one branch has added a client. Returns
-/// nothing if an id would still refer to endpoints with different names in the two branches.
+/// Returns `action` with the parent branch's client ids replaced by those that the same clients
+/// have in the live branch. This covers the action's client, the ends of its link, its groups, and
+/// the sender of its message. The ids can differ if one branch has added a client. Returns nothing
+/// if an id in namedIn() would still refer to endpoints with different names in the two branches.
 std::optional<Action> withClientIdsMapped(const Names &inBranch, const Action &action,
                                           const Names &inParent)
 {
@@ -93,8 +95,9 @@ Role plainRoleOf(const ServerView &server)
 }
 
 /// Finds a server that `action` names, and whose role in `engine` differs from its role in
-/// `parent`, the state of the parent branch. Servers that are down in either branch are ignored.
-/// Among several such servers, one that leads in `parent` is preferred.
+/// `parent`, the state of the parent branch. Servers that are down in either branch are ignored,
+/// and a pre-candidate counts as a candidate. Among several such servers, one that leads in
+/// `parent` is preferred.
 std::optional<RepeatReport::RoleMismatch> roleMismatchIn(const Action &action, const Engine &engine,
                                                          const ClusterView &parent)
 {
@@ -197,7 +200,7 @@ void ActionRepeater::repeatOrdinaryAction(Engine &engine, std::size_t number, Ac
         if (const auto call = callIn(command->text); !call || call->kind != Call::Kind::Get)
             m_externalWrites.emplace(command->client, command->op);
         // If the client sent its command to the leader of the parent branch, send it to the leader
-        // of this branch.
+        // of this branch, if there is one.
         NodeId &asked = std::get<act::Inject>(action).message.to;
         const ServerView *found = inParent ? leaderAmong(inParent->servers) : nullptr;
         if (const ServerView *leader = leaderAmong(engine.servers());
@@ -218,7 +221,8 @@ void ActionRepeater::repeatOrdinaryAction(Engine &engine, std::size_t number, Ac
 
 /// Repeats the click "cause a split vote". It is recorded as an optional Deliver of the heartbeats
 /// in flight, followed by a Timers action that aligns the election timers. The recorded Deliver is
-/// ignored. At the Timers action, both actions are built anew from this branch's state.
+/// ignored. At the Timers action, the actions are built anew from this branch's state. The click is
+/// skipped if that state does not allow a split vote.
 bool ActionRepeater::repeatSplitVote(Engine &engine, std::size_t number,
                                      const ClusterView &inParent)
 {

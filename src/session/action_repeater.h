@@ -29,7 +29,8 @@ public:
 
     /// Handles one event or action in `engine`, which must start right after the branch's last
     /// action. Returns false once `engine` has reached the end time of the parent or of the branch,
-    /// whichever is later.
+    /// whichever is later, and no action is left. Also returns false if the engine fails to
+    /// advance.
     bool playNext(Engine &engine);
     [[nodiscard]] const RepeatReport &report() const { return m_report; }
     /// Returns the driver, which tracks the membership changes that are not committed yet.
@@ -102,9 +103,11 @@ private:
     /// in this branch. Each maps to the index of its Crash action in the parent's recording.
     std::map<NodeId, std::size_t> m_deferredServerStops;
     /// The removed servers that the driver has already stopped. When the parent branch's Crash
-    /// action for such a server is due, it only counts as repeated.
+    /// action for such a server is due and the server is still down, the action only counts as
+    /// repeated.
     NodeSet m_serversStoppedEarly;
-    /// The client and the operation number of each repeated write of an external client.
+    /// The client and the operation number of each write of an external client that was passed to
+    /// apply(). finish() removes those that it finds in the ledger.
     std::set<std::pair<std::string, std::uint64_t>> m_externalWrites;
     RepeatReport m_report;
 };

@@ -136,8 +136,8 @@ PastBranches RunDirectory::readBranches() const
     PastBranches past;
     QSettings ini(branchesFile(), QSettings::IniFormat);
     past.facts.current = ini.value(branches_ini::kCurrent, 1).toInt();
-    // A branch whose journal is unreadable is skipped. This maps its id to the id of its parent
-    // branch, which becomes the parent of the skipped branch's children.
+    // An inactive branch whose journal is unreadable is skipped. This maps its id to the id of its
+    // parent branch, which becomes the parent of the skipped branch's children.
     std::map<int, int> parentOfUnreadable;
     const int count = ini.beginReadArray(branches_ini::kBranches);
     for (int i = 0; i < count; ++i) {

@@ -272,9 +272,10 @@ private:
         return (*store)->load([&](std::string_view name) { return m_names.find(name); });
     }
 
-    /// Fails if the logs contain a configuration, and the order of the setup's servers is wrong or
-    /// only guessed. The order matters because a configuration refers to servers by their position
-    /// in the member list.
+    /// Fails if the logs contain a configuration, and the setup has too few servers for it, or
+    /// orders them differently from the member list. Without that list, a guessed order fails too.
+    /// The order matters because a configuration refers to servers by their position in the member
+    /// list.
     [[nodiscard]] Result<Done> checkServerOrder() const
     {
         const NodeSet named = serversNamedInLogs();
@@ -333,7 +334,7 @@ private:
     }
 
     /// Returns the set of voters in which `candidate` cannot get a majority, by the configuration
-    /// in its own log. Returns an empty set if the candidate can win.
+    /// in its own log. Returns an empty set if the candidate can get each majority that it needs.
     [[nodiscard]] NodeSet votersLackingMajority(const ServerSetup &candidate) const
     {
         NodeSet votes;
@@ -404,9 +405,11 @@ private:
             .arg(RunDirectory::ledgerName(), unknown);
     }
 
-    /// Sets the term of each server whose file is lost to the highest term of all servers. This
-    /// covers every term in which the server may have voted for a server whose file has survived. A
-    /// candidate saves its term before it requests votes, so its file has at least that term.
+    /// Sets the term of each server whose file is lost to the highest term of all servers. While
+    /// the rules of persistence are on, this covers every term in which the server may have voted
+    /// for a server whose file has survived. A candidate saves its term before it requests votes,
+    /// so its file has at least that term. salvageLostFiles() replaces the term again if it can
+    /// read a part of the lost file.
     void setTermsOfLostServers()
     {
         Term highest;

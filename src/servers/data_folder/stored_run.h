@@ -33,12 +33,13 @@ struct StoredRun {
 };
 
 /// Reads the files of the servers that `setup` names. A missing, empty, damaged or foreign file
-/// counts as lost. That is tolerated as long as the other servers can elect a leader, or if the
-/// file's server has `rule.refuseDamaged=off`. The stored voters override the voters in `setup`.
+/// counts as lost. That is tolerated as long as the other servers can elect a leader, or if any
+/// server with a lost file has `rule.refuseDamaged=off`. If a member list is stored, its initial
+/// voters override the voters in `setup`.
 ///
 /// Fails if `setup` omits a server of the stored run, adds one to a stored member list, or presets
-/// a server's term or log. Also fails if too many files are lost, or if a file cannot be used
-/// because it is locked or unwritable (Database::isObstructed()).
+/// a server's term or log. Also fails if the folder has no servers, if too many files are lost, or
+/// if a file cannot be used because it is locked or unwritable (Database::isObstructed()).
 ///
 /// If a log contains a configuration, `setup` must also name the servers in their stored order.
 /// `isGuess` says that its servers were guessed from file names. Such a guess is then refused,

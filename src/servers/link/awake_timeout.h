@@ -16,7 +16,8 @@ namespace flotilla {
 class AwakeTimeout final : public QObject {
     Q_OBJECT
 public:
-    /// Creates a timeout that expires between 1 and 1.25 times `timeout` after start().
+    /// Creates a timeout that expires about 1 to 1.25 times `timeout` after start(). It expires
+    /// later if the computer is suspended, or if the thread's event loop does not run.
     explicit AwakeTimeout(std::chrono::milliseconds timeout, QObject *parent = nullptr);
 
     /// Starts the timeout from the beginning.

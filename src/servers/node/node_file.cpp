@@ -89,7 +89,7 @@ void Node::checkFile(const PersistentState &saved)
             return state && *state == saved;
         });
         // outsideChange() fails if the file is locked. That is ignored here, because the next save
-        // reports it.
+        // reports the lock if it is still held.
         m_fileChange = change ? *change : FileChange::None;
         if (m_fileChange == FileChange::None)
             m_store->database().flush();

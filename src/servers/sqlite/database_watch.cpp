@@ -61,8 +61,8 @@ Result<FileChange> Database::outsideChange(const std::function<bool()> &isAsWrit
 {
     const FileStamp now = FileStamp::of(m_file);
     if (!now.isSameFile(m_stamp)) {
-        // The file was deleted or replaced. Empty the write-ahead log, whose pages belong to the
-        // old file.
+        // The file was deleted or replaced. Try to empty the write-ahead log, whose pages belong to
+        // the old file.
         flush();
         return now.exists ? FileChange::Replaced : FileChange::Deleted;
     }

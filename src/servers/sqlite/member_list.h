@@ -14,8 +14,8 @@
 namespace flotilla {
 
 /// The servers of a run, in the order by which logs refer to them, and which of them were voters at
-/// the start. The list is stored in servers.txt, because any server's database may be lost. Each
-/// server's database also has a copy.
+/// the start. The list is stored in servers.txt, because any server's database may be lost. A
+/// server also writes a copy to its database. That copy may lack servers that were created later.
 struct MemberList {
     struct Member {
         std::string name;
