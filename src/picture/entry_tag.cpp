@@ -16,8 +16,8 @@ namespace {
 
 /// The maximum width of a tag's box without its padding, in multiples of its font size.
 constexpr qreal kWidestTag = 5.8;
-/// The maximum estimated width of a tag's text that lists two entries, in multiples of its font
-/// size. A wider tag could cover the whole link between two neighbouring servers.
+/// A tag lists two entries only if the estimated width of their text is at most this many times the
+/// font size. A wider tag could cover the whole link between two neighbouring servers.
 constexpr qreal kWidestEntryPair = 4.9;
 
 /// Returns a text such as "x=1" or "x=1, x=2". For more entries, or two that are too wide, the text

@@ -26,9 +26,8 @@ bool isWordSeparator(QChar sign)
     return sign.isSpace() || (sign.isPunct() && sign != u'%');
 }
 
-/// Returns the position of the last double quote that precedes a space, as in `"Hello" committed`.
-/// Returns nothing if the last kLongestPhrase characters have no such quote, or if it begins
-/// `text`.
+/// Finds the end of a quotation that a short phrase follows, as in `"Hello" committed`. Looks near
+/// the end of `text` for a double quote before a space, and returns that quote's position.
 std::optional<qsizetype> endOfQuotation(const QString &text)
 {
     const qsizetype quote = text.lastIndexOf(u"\" ");

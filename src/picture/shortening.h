@@ -16,9 +16,9 @@ using LabelFitTest = std::function<bool(const QString &)>;
 /// `set`. The label consists of parts of the text, with an ellipsis for each gap. The last resort
 /// is a lone ellipsis, even if that does not fit. The order of the set does not matter.
 ///
-/// If space is short, the priorities are: do not cut a number that would fit alone, make the labels
-/// differ, keep the value of a `key=value` command, and keep the beginning. If `keepsEnd` is set,
-/// the function also tries to keep the last word, even if the beginning alone would distinguish the
+/// If space is short, the priorities are: avoid cutting through a number, make the labels differ,
+/// keep the value of a `key=value` command, and keep the beginning. If `keepsEnd` is set, the
+/// function also tries to keep the last word, even if the beginning alone would distinguish the
 /// text.
 [[nodiscard]] QString shortenedAmong(const QString &text, const QStringList &set,
                                      const LabelFitTest &fits, bool keepsEnd = false);

@@ -14,8 +14,8 @@ struct PaintOptions;
 
 /// The user's view settings for the diagram.
 struct DiagramWishes {
-    /// Pins a moment to an x coordinate, to keep the scroll position while the run grows. Following
-    /// the current time takes precedence, and so does avoiding empty space at the ends of the plot.
+    /// A scroll position: the x coordinate at which a moment should appear. It lets the diagram
+    /// stand still while the run grows. `followsCurrentTime` takes precedence.
     struct Anchor {
         std::uint64_t moment = 0;
         qreal x = 0;
@@ -48,13 +48,13 @@ struct Diagram {
     /// One message, drawn from the sender's line towards the receiver's line.
     struct Arrow {
         MessageHistory::Arrow passage;
-        /// Reaches the receiver's lane if the message has arrived. The line of a dropped or held
-        /// message stops short of that lane.
+        /// Ends on the receiver's lane if the message has arrived. Stops short of that lane if the
+        /// message is dropped or held back.
         QLineF line;
         bool isInFlight = false; ///< True if the message is in flight at the current time.
-        /// False for an idle message, such as a routine heartbeat, unless it has no arrival time,
-        /// as when a link holds it back. If false, the arrow is drawn only while it is selected,
-        /// highlighted or hovered.
+        /// If false, the arrow appears only while it is selected, highlighted or hovered. This
+        /// hides idle messages, such as routine heartbeats. A message that a link holds back is not
+        /// hidden.
         bool isDrawn = true;
     };
     /// A long wait between two points of the time axis, compressed into a grey band of fixed width.
@@ -94,8 +94,8 @@ struct Diagram {
     std::vector<QPointF> commitMarks;
     /// The points at which a server deletes conflicting entries.
     std::vector<QPointF> deletionMarks;
-    /// Brackets below the lanes that mark the times without a working leader, as waitForLeader()
-    /// finds them. Empty if there is no room for them below the lanes.
+    /// Brackets below the lanes. Each marks a time without a working leader. Empty if there is no
+    /// room for them.
     std::vector<QLineF> leaderlessBrackets;
     std::vector<Label> labels; ///< The labels never overlap each other.
 
@@ -140,8 +140,8 @@ public:
     /// Lays out the diagram in `rect`. `em` is the font size of the stage's labels, in pixels.
     [[nodiscard]] Diagram make(const DiagramSource &source, const QRectF &rect, qreal em,
                                const Theme &theme);
-    /// Returns the result of diagramNotesAt() from a cache. The length limit for quoted commands is
-    /// raised, so that the caller can compare the notes before it shortens them.
+    /// Returns the result of diagramNotesAt() from a cache. The notes quote more of a long command
+    /// than usual, so that the caller can see where they differ before it shortens them.
     [[nodiscard]] const std::vector<DiagramNote> &notes(const Timeline &timeline,
                                                         std::uint64_t moment);
 

@@ -163,11 +163,12 @@ private:
                / 2;
     }
 
-    /// Places `label` and adds it to the diagram, unless its text is empty or there is no room.
-    /// Tries each y coordinate in `heights` with each alignment in `sides`: -1 is left of the
-    /// event, 0 is centred, and 1 is right of it. At the first height, also tries positions further
-    /// right, up to the x coordinate `slideLimit`. Prefers a position that covers neither an arrow
-    /// nor a commit mark.
+    /// Adds `label` to the diagram at a free position, preferably one that covers neither an arrow
+    /// nor a commit mark. Adds nothing if the text is empty or there is no room.
+    ///
+    /// `heights` lists the y coordinates to try. `sides` lists the alignments to try: -1 is left of
+    /// the event, 0 is centred, and 1 is right of it. At the first height, the label may also slide
+    /// to the right, up to the x coordinate `slideLimit`.
     void add(Diagram::Label label, std::initializer_list<qreal> heights,
              std::initializer_list<qreal> sides, qreal slideLimit = 0)
     {

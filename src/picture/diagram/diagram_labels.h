@@ -4,8 +4,8 @@
 
 namespace flotilla {
 
-/// A note together with its x coordinate. For a wait for a leader, that is the right end of the
-/// bracket.
+/// A note together with its x coordinate. If the note describes a period, `x` is the right end of
+/// that period in the diagram.
 struct PlacedNote {
     DiagramNote note;
     qreal x = 0;

@@ -211,8 +211,8 @@ const std::vector<DiagramNote> &DiagramMaker::notes(const Timeline &timeline, st
         return kept->second;
     if (m_notesByMoment.size() >= kMostKept)
         m_notesByMoment.clear();
-    // Raise the length limit for quoted commands. They are shortened further when the labels are
-    // placed and can be compared with each other.
+    // Let the notes quote more of a long command than usual. The notes are shortened later, when
+    // they are placed as labels and can be compared with each other.
     constexpr std::size_t kMostCompared = 4096;
     const SentenceRoom room(kMostCompared);
     return m_notesByMoment[moment] = diagramNotesAt(timeline, moment);

@@ -24,8 +24,7 @@ struct DiagramNote {
     };
 
     Kind kind = Kind::Plain;
-    /// The server or client concerned; NodeId{} for the whole cluster. For Kind::LeaderWait,
-    /// diagramNotesAt() gives the endpoint of the moment that ended the wait.
+    /// The server or client that the note is attached to; NodeId{} if there is none.
     NodeId endpoint;
     QString text;
     /// For Kind::LeaderWait, the moment at which the wait began.

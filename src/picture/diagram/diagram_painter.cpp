@@ -149,8 +149,8 @@ private:
             drawMessageTypeMark(message, typeMarkPositionOf(arrow.line), head * 0.62, colour);
     }
 
-    /// Returns the position for an arrow's type mark: half a lane spacing above or below its tip.
-    /// If the arrow spans less than one lane spacing, returns its middle.
+    /// Returns the point on the arrow `line` at which to draw the mark for its message type. That
+    /// is half a lane before the tip, or the middle of an arrow that spans less than one lane.
     [[nodiscard]] QPointF typeMarkPositionOf(const QLineF &line) const
     {
         return line.pointAt(

@@ -12,12 +12,10 @@ namespace flotilla {
 
 /// A range of a run, reduced to the messages and changes that are worth drawing.
 ///
-/// With `hidesIdle`, some messages count as idle, so that a diagram can leave them out. Idle
-/// heartbeats and idle dropped messages are counted. Routine heartbeats that change nothing are
-/// idle, and so are replies to them that report nothing new. A leader's routine retries are idle
-/// while the link keeps dropping them. Those to a paused or blocked server are idle while in
-/// flight. The first of a series of drops on a link is drawn, unless it hits an idle message to a
-/// server that is down.
+/// If read() is called with `hidesIdle`, messages that show nothing new count as idle, so that a
+/// diagram can leave them out. Typical examples are routine heartbeats, their replies, and a
+/// leader's retries on a link that keeps dropping them. A message that is idle in flight may turn
+/// out to be worth drawing when it arrives or is dropped.
 class MessageHistory {
 public:
     /// A moment that gets its own position on the time axis. Typically a drawn message is sent,
@@ -74,8 +72,7 @@ private:
 
     /// Tracks the AppendEntries replies of one follower to one leader.
     struct FollowerReplyTracking {
-        /// The number of drawn AppendEntries that have arrived and are not yet answered. The
-        /// arrival of an idle heartbeat resets it to 0.
+        /// The number of replies still expected for drawn AppendEntries that have arrived.
         int awaitedReplyCount = 0;
         std::optional<Index> highestMatchIndex; ///< Empty before the first reply.
     };
@@ -87,9 +84,9 @@ private:
     /// Records a sent message. A leader's message can be idle only if `isRoutine` is set. That
     /// usually means that the moment has no user action, change of state or drawn arrival.
     void recordSent(const Passage &passage, bool isRoutine);
-    /// Records that a message arrived or was dropped. If `hasEffect` is set, an idle message that
-    /// arrives is drawn after all, for example because a server's state changes at that moment.
-    /// Returns true if the message is drawn.
+    /// Records that a message arrived or was dropped, and returns true if the message is drawn.
+    /// `hasEffect` means that something notable happens at that moment, such as a change of term.
+    /// An arriving message is then drawn even if it was idle.
     bool recordArrivalOrDrop(const Passage &passage, bool hasEffect);
     void addStep(std::uint64_t moment, Instant at, bool mayHaveNotes);
 

@@ -25,9 +25,9 @@ bool isClientLate(const ClusterView &view, const ClientView &client, Instant at)
            || waited > view.links.commonTraits().delayMax * (kHopsOfCommit + 1);
 }
 
-/// Lists as many of the commands in ClientQueue::next as fit into the width `room`, as in "then
-/// x=2, x=3", and counts the rest of the queue. If none is known or fits, gives just the count.
-/// Returns "" if the queue is empty.
+/// Describes the client's queued commands, as in "then x=2, x=3 and 4 more". Commands whose text is
+/// unknown or does not fit into the width `room` are only counted. Returns "" if the queue is
+/// empty.
 QString queueText(const Drawing &drawing, const ClientView &client, Lettering::Type type,
                   qreal room)
 {
@@ -75,9 +75,8 @@ bool fitsOnCard(const Drawing &drawing, const QLineF &row, const QString &text, 
            <= row.dx();
 }
 
-/// Returns how long the client's last command took. That includes its wait in the client's queue,
-/// if ClientAnswer::timeQueued gives one. Returns "" if the command has not been acknowledged, or
-/// if the time is unknown.
+/// Returns how long the client's last command took, including any recorded wait in the client's
+/// queue. Returns "" if the command has not been acknowledged, or if the time is unknown.
 QString answerLatencyText(const ClusterView &view, const ClientView &client)
 {
     const ClientAnswer *answer = view.lastAnswer(client);

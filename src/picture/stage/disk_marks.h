@@ -19,9 +19,9 @@ void drawPersistenceBar(const Drawing &drawing, const LogTable &table, const Log
 /// entry is on disk, or if the note does not fit.
 void drawPersistenceLabel(const Drawing &drawing, const LogTable &table, const LogColumns &columns,
                           const ServerView &server);
-/// Makes room for drawLostEntries() in a server's row. Some cells shrink to their lower half, so
-/// that the overwritten entries and the note "overwritten" fit above them. No cell shrinks if a
-/// note after the row lists those entries instead.
+/// Makes room in a server's row for the overwritten entries that drawLostEntries() draws as cells.
+/// Some cells shrink to their lower half, so that those entries and the note "overwritten" fit
+/// above them.
 void makeRoomForLostEntries(const Drawing &drawing, const LogTable &table, LogColumns &columns,
                             const LostEntries &lost);
 /// Draws the entries that a server lost in a failure, or that a leader overwrote, as struck-out
@@ -33,8 +33,8 @@ void drawLostEntries(const Drawing &drawing, const LogTable &table, const LogCol
 void drawPlaceMark(const Drawing &drawing, const QRectF &bar, EntryPlace place, qreal progress);
 /// Draws a small disk icon that fills up as `progress` goes from 0 to 1.
 void drawSaveBadge(const Drawing &drawing, QPointF centre, qreal radius, qreal progress);
-/// Draws the disk icon on a server that is saving. Also draws one message for each group that waits
-/// for the save (HeldMessages), at the start of its link.
+/// Draws the disk icon on a server that is saving. Also draws the messages that wait for the save,
+/// at the start of their links. Messages with the same type and receiver are drawn as one.
 void drawSave(const Drawing &drawing, const ServerView &server);
 /// Draws the legend for those persistence marks that can occur with the cluster's disk settings, as
 /// far as they fit into `rect`.

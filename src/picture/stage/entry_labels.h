@@ -27,7 +27,8 @@ private:
         Entry entry;
         QString fullText;
         QString label = {};
-        /// A one-line label for a half-height cell. Empty if the constructor was given no `losses`.
+        /// A one-line label for a half-height cell. Only computed while the table has lost or
+        /// overwritten entries to show.
         QString halfHeightLabel = {};
     };
 

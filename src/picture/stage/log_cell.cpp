@@ -36,8 +36,8 @@ qreal fontSizeOfCell(const QRectF &box, const LogCell &cell, qreal fontSize)
 struct CellTextArea {
     QRectF box;
     qreal usualFontSize = 0;
-    /// The size down to which a long text normally shrinks. Shortened and two-line texts start at
-    /// this size.
+    /// The normal font size for a shortened or two-line text. Other texts shrink towards this size
+    /// if they do not fit.
     qreal smallFontSize = 0;
     /// The smallest font size allowed. In a half-height cell it may be less than `smallFontSize`,
     /// so that the cell can show the same text as a full-height cell.

@@ -134,9 +134,10 @@ std::vector<LegendItem> drawLogDecisionMarks(const Drawing &drawing, const LogTa
     const DecisionMarkPainter painter(drawing, table, columns);
     const ServerView *asked = explicitlyChosenLeader(drawing);
     const ServerView *leader = leaderWithMatchIndexTicks(drawing, table);
-    // Frames mark the entries that Raft is comparing. Omit them in an exercise or a prediction,
-    // where they would give the answer away. Also omit them while the stage explains something with
-    // frames of its own, or shows a violation with two sets of servers.
+    // Frames mark the entries that Raft is comparing. They would give the answer away in an
+    // exercise, or while the user predicts what happens next, so omit them there. Also omit them
+    // while the stage explains something with frames of its own, or shows a violation with two sets
+    // of servers.
     const bool mayFrame = table.expectsNewEntries && !drawing.options.hidesOutcome
                           && drawing.options.argument.cells.empty()
                           && !showsContradictingSets(drawing);

@@ -127,10 +127,10 @@ private:
     using enum LogColumn::Kind;
     using Priority = ColumnRequest::Priority;
 
-    /// Returns up to two indexes, neither above `newest`. One is the selected index. The other, if
-    /// LogTable::termColumns is 0, is the highest index at which a command has just been
-    /// overwritten. Other overwritten commands are left out, because they would take the room of
-    /// the entries that follow them.
+    /// Returns the indexes up to `newest` whose text should stay readable. One is the selected
+    /// index. A table that mainly shows commands, not terms, adds the highest index at which a
+    /// command has just been overwritten. Earlier overwritten commands are left out, because they
+    /// would take the room of the entries that follow them.
     [[nodiscard]] std::vector<Index> focusedIndexesUpTo(Index newest) const
     {
         Index overwritten;
@@ -232,11 +232,12 @@ private:
                 isCommand};
     }
 
-    /// Adds the columns for a table whose cells mainly show terms, as in an exercise. An index in
-    /// `m_namedIndexes` gets a column even if it is a little past the end of the logs, as after a
-    /// deletion. Named columns that hold a client's command are widened for their texts, if there
-    /// is room and each of them needs at least the usual width. Returns false if
-    /// LogTable::termColumns is 0, or if the columns do not fit.
+    /// Adds the columns for a table whose cells mainly show terms, as in an exercise. Returns false
+    /// if this is not such a table, or if the columns do not fit.
+    ///
+    /// An index in `m_namedIndexes` gets a column even if it is a little past the end of the logs,
+    /// as after a deletion. If such an index holds a client's command, its column may be widened to
+    /// show the text.
     bool tryAddTermColumns(qreal room)
     {
         constexpr std::uint32_t kMostDeleted = 4;
@@ -270,8 +271,8 @@ private:
     }
 
     /// Gives every entry a column of at least its full width, and fills the remaining width with
-    /// empty columns. Returns false, and adds nothing, if there is too little room. With
-    /// LogTable::expectsNewEntries, a narrow column for the next entry must fit too.
+    /// empty columns. Returns false, and adds nothing, if the width `rest` is too small. A table
+    /// that expects new entries needs room for at least one narrow empty column.
     bool tryAddFullWidthColumns(qreal rest)
     {
         const qreal wide = std::max(1.0, LogColumns::wideWidth(m_table));
@@ -429,8 +430,8 @@ private:
             !(m_wasUnfolded && plan.wideColumns.contains(m_focus.selected))
             && isWorthFolding(plan, folded, requests, wanted))
             plan = std::move(folded);
-        // Give the spare width to shortened texts first if some column is much narrower than its
-        // text needs. For a small shortfall, a smaller font is enough.
+        // If some column is much narrower than its text needs, spend the spare width on the
+        // shortened texts first. For a small shortfall, a smaller font is enough.
         if (std::ranges::any_of(plan.wideColumns, [&](const auto &one) {
                 return one.second.fullWidth > one.second.least + m_table.type;
             }))

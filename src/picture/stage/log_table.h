@@ -106,7 +106,7 @@ public:
     /// folded column or past the last column, the result is an estimate.
     [[nodiscard]] qreal xAfterIndex(Index at) const;
 
-    /// Returns the entry at `point`; for a folded column, that is the row's last entry in it.
+    /// Returns the entry at `point`. If that cell folds several entries, returns the last of them.
     /// Elsewhere in a row, returns that row with index 0. Outside the rows, returns an empty Hit.
     [[nodiscard]] Hit hitAt(const ClusterView &view, QPointF point) const;
     /// Returns the cell of `entry`. Returns its whole row if no column contains its index, as for

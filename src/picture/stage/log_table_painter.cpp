@@ -245,9 +245,9 @@ private:
                            column != nullptr ? m_columns.cell(server.id, *column) : row);
     }
 
-    /// Returns the text that replaces the log of a server whose entries are unknown, such as a
-    /// watched etcd member. As far as they are known, the text gives the server's commit index and
-    /// its lag behind the leader's commit index. It is "unknown" if there is nothing to report.
+    /// Returns a text such as "commit 12, 3 behind", which replaces the log of a server whose
+    /// entries are unknown, such as a watched etcd member. "Behind" refers to the leader's commit
+    /// index. Returns "unknown" if there is nothing to report.
     [[nodiscard]] QString watchedMemberText(const ServerView &server) const
     {
         QStringList parts;
@@ -262,8 +262,9 @@ private:
         return parts.isEmpty() ? Text::tr("unknown") : parts.join(QStringLiteral(", "));
     }
 
-    /// Draws each server's lines from valueLines(). A long line is shortened, if possible so that
-    /// it still differs from the lines of the other servers. That keeps a stale value recognisable.
+    /// Draws the Values column, which shows key-value pairs beside each server's log. A long line
+    /// is shortened, if possible so that it still differs from the lines of the other servers. That
+    /// keeps a stale value recognisable.
     void drawValues(AppliedValues &values) const
     {
         Lettering &lettering = m_drawing.lettering;

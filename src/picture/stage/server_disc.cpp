@@ -174,7 +174,7 @@ private:
     }
 
     /// Returns the cache key of the image that drawFigure() paints. Discs with equal keys share
-    /// their cached images; see Stamps::Look.
+    /// cached images, so state that changes a disc's appearance belongs in the key.
     [[nodiscard]] Stamps::Look look() const
     {
         const Status &status = m_server.status;
@@ -254,9 +254,9 @@ private:
         return std::max(7.0, type.pixels * 0.6);
     }
 
-    /// Draws the server's name, `offsetY` radii below the centre. That position depends on the
-    /// role, and the disc is narrower further up. A long name is fitted to a width that ignores
-    /// `offsetY`, so that it is shortened the same way in every role.
+    /// Draws the server's name, `offsetY` radii below the centre. `offsetY` changes with the
+    /// server's role, but a long name should be shortened the same way in every role. So the width
+    /// to which it is shortened does not depend on `offsetY`.
     void writeName(qreal offsetY, Lettering::Type type, const QColor &colour)
     {
         Lettering &lettering = m_drawing.lettering;
@@ -291,7 +291,7 @@ private:
         lettering.draw(at(offsetY), lettering.fitted(text, type, room + 1), type, colour);
     }
 
-    /// Draws one dot per voter. A dot is filled if this server has that voter in `votesGranted`.
+    /// Draws one dot per voter. A dot is filled if this server has counted that voter's vote.
     void drawVotes()
     {
         const auto count = static_cast<qreal>(electorate().size());

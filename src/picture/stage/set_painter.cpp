@@ -15,8 +15,9 @@ namespace flotilla {
 
 namespace {
 
-/// In a cluster with at least this many servers, a group from Argument::groups is shown by a badge
-/// on each of its members. An outline could not show clearly which servers it excludes.
+/// In a cluster with at least this many servers, a group that explains the headline, such as a
+/// majority, is shown by a badge on each of its members. An outline could not show clearly which
+/// servers it excludes.
 constexpr std::size_t kLeastServersForBadges = 9;
 
 /// A set of servers as it is drawn: a shape behind the servers, and a label.
@@ -30,8 +31,9 @@ struct DrawnSet {
     bool isSide = false; ///< True if the set is one side of a partition.
 };
 
-/// Returns the configuration that decides whether `side`, the running servers on one side of a
-/// partition, is a majority. It is normally taken from the most up-to-date log among them (§6).
+/// Returns the configuration that decides whether one side of a partition has a majority. `side`
+/// holds the running servers of that side. The configuration is normally taken from the most
+/// up-to-date log among them (§6).
 Configuration membersOfSide(const ClusterView &view, NodeSet side)
 {
     const ServerView *best = nullptr;

@@ -73,9 +73,8 @@ QPointF middleOfCircle(const ClusterLayout &layout)
     return sum / std::max(count, 1);
 }
 
-/// Returns the polygon `hull` with extra corners that steer its edges away from the points in
-/// `others`. An edge that passes such a point closer than `clearance` is bent towards `middle`,
-/// unless the point itself is within `clearance` of `middle`.
+/// Returns the polygon `hull` with its edges bent towards `middle` where they pass a point of
+/// `others` closer than `clearance`. Points within `clearance` of `middle` are ignored.
 Points bentAroundOthers(const Points &hull, const Points &others, QPointF middle, qreal clearance)
 {
     Points bent;

@@ -54,7 +54,7 @@ void makeRoomForSwitch(StageLayout &layout, QSize button)
         layout.title.width() - 2 * button.width() >= layout.titleSize * kLeastTitle;
     QRectF &row = isAtTop ? layout.title : layout.foot;
     if (!isAtTop && row.height() < button.height())
-        return; // The footer is missing or too low for the button, as in a presentation.
+        return; // There is no footer that is tall enough for the button.
     const qreal width = button.width() * (isAtTop ? 2 : 1);
     const qreal height = std::min<qreal>(button.height(), row.height());
     layout.viewSwitch = QRectF(row.right() - width, row.center().y() - height / 2, width, height);

@@ -33,8 +33,8 @@ struct StageOptions {
     bool operator==(const StageOptions &) const = default;
 };
 
-/// The geometry of the stage. It can be kept from one view to the next while haveSameLayout() holds
-/// for them. `foot` and `viewSwitch` are empty if they are not shown.
+/// The geometry of the stage. Most events do not affect it; haveSameLayout() tells whether it can
+/// be reused for another view. `foot` and `viewSwitch` are empty if they are not shown.
 struct StageLayout {
     QRectF rect;
     qreal em = 0; ///< The font size of labels, in pixels.

@@ -25,8 +25,8 @@ namespace {
 
 constexpr int kRingDegree = 16; // Qt measures arcs in sixteenths of a degree.
 constexpr int kRingSector = 15 * kRingDegree;
-// With an image cache, a timer's arc is drawn in two parts: the cached whole sectors, and the
-// moving end. The parts overlap by this angle, to hide the seam.
+// A timer's arc may be drawn in two parts: whole sectors from a cached image, and the moving end.
+// The parts overlap by this angle, to hide the seam.
 constexpr int kRingOverlap = 4 * kRingDegree;
 
 int remainingAngleOf(const TimerView &timer, Instant at)

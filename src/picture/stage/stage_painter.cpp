@@ -55,7 +55,7 @@ void StagePainter::paint(QPainter &painter, const ClusterView &view, const Theme
     PaintOptions marks = content.marks;
     marks.argument = content.headline.argument;
     if (!marks.argument.isShownByDefault && !marks.argument.groups.empty())
-        marks.lit.clear(); // The groups already show which servers matter.
+        marks.lit.clear(); // The marked groups of servers already show which ones matter.
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     if (content.diagram != nullptr) {

@@ -32,8 +32,8 @@ struct StageContent {
 /// Returns the parts of the diagram's one-line legend.
 [[nodiscard]] QStringList diagramKey();
 
-/// Draws the stage: the headline, and below it the circle with the log table, or a diagram. Caches
-/// text layouts between frames, and with Medium::Pixels also images.
+/// Draws the stage. Below the headline it shows either the circle of servers with the log table, or
+/// the message diagram. Keep the object between frames, so that it can reuse its caches.
 class StagePainter {
 public:
     /// Medium::Pixels caches images, to speed up later frames. Medium::Vectors draws directly, as

@@ -10,8 +10,8 @@ namespace flotilla {
 
 // The parts that StagePainter draws.
 
-/// A short text in the circle of servers, drawn on its own background. drawLabels() draws a label
-/// without text as just a badge.
+/// A short text in the circle of servers, drawn on its own background. A label without text stands
+/// for a badge that marks a server as a member of a group.
 struct Label {
     QRectF box;
     QString text;
@@ -36,10 +36,12 @@ struct ShownSides {
 };
 [[nodiscard]] ShownSides shownSides(const ClusterView &view, const Argument &argument);
 void drawSides(const Drawing &drawing);
-/// Draws the groups of servers in PaintOptions::argument, unless the sides of a partition are shown
-/// instead. Returns the labels for those groups or sides, and for the notes beside servers, and
-/// reserves their space in `room`. A text that does not fit is left out. In a large cluster, the
-/// groups are not drawn here, but returned as badges on their servers.
+/// Draws the shapes around the groups of servers in PaintOptions::argument, unless the sides of a
+/// partition are shown instead. In a large cluster, a group gets badges on its servers instead of a
+/// shape.
+///
+/// Returns what is left for drawLabels(): the badges, the labels of the groups or sides, and the
+/// notes beside servers. Reserves their space in `room`. A text that does not fit is left out.
 [[nodiscard]] std::vector<Label> drawSets(const Drawing &drawing, Room &room);
 /// True if PaintOptions::argument explains a violation with several sets of servers. The messages
 /// in flight are then dimmed.

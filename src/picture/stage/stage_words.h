@@ -8,14 +8,14 @@
 
 namespace flotilla {
 
-// These functions word the commands, entries, values and client states on the stage.
+// These functions make the stage's texts for commands, entries, values and client states.
 
 /// Returns a command as one line, such as "x=3". A very long command is shortened.
 [[nodiscard]] QString commandText(std::string_view command);
 /// Returns a whole command as one line, to be shortened by Lettering::fittedAmong().
 [[nodiscard]] QString wholeCommandText(std::string_view command);
-/// Returns commandOfClient() for each client, and the commands at the end of each log. When a
-/// command on a message or a client's card is shortened, it should still differ from these.
+/// Returns the commands that the clients' cards may quote, and those at the end of each log. When a
+/// command on a message or a card is shortened, it should still differ from these.
 [[nodiscard]] QStringList recentCommandTexts(const ClusterView &view);
 /// Returns the text for an entry of `log`, such as "x=3", "+S4" or "no-op". A command is not
 /// shortened, but a membership change is only summarized.
@@ -25,13 +25,13 @@ namespace flotilla {
 /// commands and membership changes. Also false if some server has an entry with the same index and
 /// term but a different text.
 [[nodiscard]] bool isIdentifiedByTerm(const ClusterView &view, const Entry &entry, Index at);
-/// Returns up to `most` key-value pairs as texts such as "x=3", sorted by key. Prefers the keys in
-/// ServerValues::recentlyWrittenKeys. If pairs are left out, an extra item such as "2 more" counts
-/// them. Long keys and values are truncated unless `isWhole` is set.
+/// Returns up to `most` key-value pairs as texts such as "x=3", sorted by key. Prefers the keys
+/// that `values` lists as recently written. If pairs are left out, an extra item such as "2 more"
+/// counts them. Long keys and values are truncated unless `isWhole` is set.
 [[nodiscard]] QStringList recentKeyValueTexts(const ServerValues &values, std::size_t most,
                                               bool isWhole = false);
-/// Returns a client's pending command, or else the command of ClusterView::lastAnswer(), or else
-/// "". If the result of clientStatusText() quotes a command, it is this one.
+/// Returns a client's pending command. If none is pending, returns its last command if `view` has
+/// the answer to it, and otherwise "". If clientStatusText() quotes a command, it is this one.
 [[nodiscard]] QString commandOfClient(const ClusterView &view, const ClientView &client);
 /// Describes a client's pending command and the server that it was sent to. Without a pending
 /// command, describes the outcome of the last one, or returns "idle".
