@@ -16,9 +16,9 @@ struct RecordingsCheck {
     bool isJson = false;
 };
 
-/// Prints the findings of each recorded test, in the order of sortByVerdict(), and returns the exit
-/// code. The code is 3 if a broken rule endangers safety or progress. Otherwise it is 2 if a file
-/// cannot be read, or else 0. If a folder has no recordings, nothing is checked and the code is 2.
+/// Prints the findings of each recorded test, failed tests first, and returns the exit code. The
+/// code is 3 if a broken rule endangers safety or progress. Otherwise it is 2 if a file cannot be
+/// read, or else 0. If a folder has no recordings, nothing is checked and the code is 2.
 int checkRecordings(const RecordingsCheck &check);
 
 } // namespace flotilla

@@ -89,10 +89,9 @@ void appendResult(const QString &recording, bool hasFailed, const QString &outpu
                  + ": the result of the test cannot be added: " + file.errorString().toStdString());
 }
 
-/// Checks the recordings of one run in `folder`, and returns their tests in the order of
-/// sortByVerdict(). If the command failed, the failure is appended to the recordings that
-/// failedRecordings() picks. If the command succeeded, a success is appended to each recording that
-/// has findings but no result.
+/// Checks the recordings of one run in `folder`, and returns their tests, failed tests first. If
+/// the command failed, the failure is appended to the recordings that failedRecordings() picks. If
+/// the command succeeded, a success is appended to each recording that has findings but no result.
 QList<RecordedTest> checkRun(const QDir &folder, bool hasFailed)
 {
     const QStringList files = recordingFilesIn(folder.path());

@@ -4,8 +4,8 @@
 
 namespace flotilla {
 
-/// Implements `flotilla-cli run --seeds`, which plays each scenario once for each seed, unless it
-/// is interrupted. Returns the exit code.
+/// Implements `flotilla-cli run --seeds`, which repeats scenarios with different seeds. Returns the
+/// exit code.
 int runSeeds(const SeedsOptions &options);
 
 } // namespace flotilla

@@ -11,21 +11,21 @@ namespace flotilla {
 /// the lines.
 using StoryInserts = std::map<std::size_t, PrintedLines>;
 
-/// Prints one line for each step of a run's story, with the step's time and its caption. With
-/// `isJson`, each line is a JSON object that also lists the step's facts. Without `isJson`, a line
-/// about the run's start conditions may precede the steps. `inserts` are printed as plain text in
-/// both cases.
+/// Prints one line for each step of a run's story, with the step's time and its caption. The text
+/// format may begin with a line about the run's start conditions. With `isJson`, each step is a
+/// JSON object that also lists the step's facts. `inserts` are plain text in both formats.
 void printStory(const Timeline &timeline, bool isJson, Telling captionContext,
                 const StoryInserts &inserts = {});
 
 /// Produces the story of a run line by line, while the run is still playing.
 class LiveStory {
 public:
-    /// Returns the lines of the steps that have ended since the last call. The latest step may
-    /// still be open, which means that it can gain more facts. With `includesOpenStep`, that step
-    /// gets a provisional line. A later call returns another line for the step only if its text has
-    /// changed. If the back end has dropped its timeline to save memory, one last line says that
-    /// the story ends.
+    /// Returns the lines of the steps that have ended since the last call. If the back end has
+    /// dropped its timeline to save memory, one last line says that the story ends.
+    ///
+    /// The latest step may still be open, which means that it can gain more facts. With
+    /// `includesOpenStep`, that step gets a provisional line. A later call returns another line for
+    /// the step only if its text has changed.
     [[nodiscard]] PrintedLines newLines(Backend &backend, bool includesOpenStep);
 
 private:

@@ -138,9 +138,9 @@ void Raft::continueChange()
         appendMembers({m_members.voters, wanted.voters, wanted.learners});
 }
 
-/// Cancels the membership change if a server in `awaited` has not replied for `joinTimeout` since
-/// the change was requested. An unavailable new server would otherwise block all other changes
-/// (dissertation, 4.2.1). That server remains a learner. Does nothing if `joinTimeout` is 0.
+/// Cancels the membership change if a server in `awaited` stays silent for `joinTimeout` during the
+/// change. An unavailable new server would otherwise block all other changes (dissertation, 4.2.1).
+/// That server remains a learner. Does nothing if `joinTimeout` is 0.
 void Raft::giveUpOnSilence(NodeSet awaited)
 {
     auto &leader = std::get<Leader>(m_role);

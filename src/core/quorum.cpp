@@ -96,8 +96,8 @@ bool Raft::isSilent(NodeId peer) const
 }
 
 /// Returns the time at which the leader loses its quorum unless more replies arrive. That is one
-/// maximum election timeout after it last heard from a majority. A peer also counts as heard when
-/// the leader begins to track it.
+/// maximum election timeout after it last heard from a majority. At some points, such as its
+/// election, the leader counts peers as heard to give them time to reply.
 Instant Raft::quorumUntil() const
 {
     return onMajority([&](NodeId id) { return std::get<Leader>(m_role).of(id).heard; }, m_now)

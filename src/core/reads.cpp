@@ -71,8 +71,8 @@ void Raft::answerReads()
         answerClient(read.client, read.op, m_machine.values.get(read.key));
         return true;
     });
-    // Reads share heartbeat rounds, so start a new round only once the last round that was started
-    // for reads is confirmed.
+    // Reads share heartbeat rounds. Do not start another round while the one that was started for
+    // earlier reads is unconfirmed.
     if (leader->reads.empty() || leader->roundForReads > leader->confirmedRound)
         return;
     // If the options were changed to read=log while reads were queued, heartbeat rounds may no

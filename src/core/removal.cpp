@@ -18,8 +18,7 @@ void Raft::dismissDeparting()
     leader.departing.forEach([&](NodeId peer) {
         const bool hasRemoval = m_status.matchIndex.at(peer.value) >= m_membersIndex;
         if (isCommitted && hasRemoval)
-            // This last message carries the leaderCommit that covers the removal, unless the peer
-            // needs a snapshot.
+            // Send a last message, so that the peer can learn that its removal is committed.
             replicateTo(peer);
         else if (!isSilent(peer))
             return;
@@ -29,9 +28,9 @@ void Raft::dismissDeparting()
     followMembers();
 }
 
-/// Takes a snapshot once this server's removal from the voters is committed, if the server could
-/// otherwise start elections again after a restart. A restart loses commitIndex, but a snapshot is
-/// known to be committed.
+/// Keeps this server from starting elections after a restart, once its removal from the voters is
+/// committed. A restart loses commitIndex, but a snapshot is known to be committed. So the server
+/// takes a snapshot that includes the removal, if it needs one.
 void Raft::keepOwnRemoval()
 {
     if (isVoter() || m_membersIndex > m_status.commitIndex
@@ -42,11 +41,12 @@ void Raft::keepOwnRemoval()
     resetElectionTimer();
 }
 
-/// Filters messages from a server that may have missed its own removal. A replication reply with a
-/// higher term is ignored if the sender is not a member. A RequestVote from a non-voter gets a
-/// removal notice, if the membership has changed, the latest configuration is committed, and the
-/// candidate's log is not newer than this server's. Returns true if the message needs no further
-/// handling.
+/// Filters messages from a server that may have missed its own removal. Returns true if the message
+/// needs no further handling.
+///
+/// A replication reply with a higher term is ignored if the sender is not a member. A candidate is
+/// told of its removal if the latest membership change is committed and leaves it without a vote.
+/// The candidate is not told if its log is newer than this server's.
 bool Raft::turnAwayRemoved(const Message &message)
 {
     if (std::holds_alternative<AppendEntriesReply>(message.body)

@@ -1,6 +1,6 @@
-// Asynchronous saves. Unless its disk has the option `blocking`, a server keeps working while the
-// disk writes. Messages that promise persistent state, such as a granted vote, wait for the save
-// (Figure 2, State; dissertation, 10.2.1).
+// Asynchronous saves, which let a server keep working while its disk writes. Messages that promise
+// persistent state, such as a granted vote, wait for the save (Figure 2, State;
+// dissertation, 10.2.1).
 
 #include "core/invariant.h"
 #include "core/raft.h"
@@ -34,9 +34,8 @@ void Raft::dropWaitingMessages()
 }
 
 /// Finishes a save that is outdated, because the persistent state changed again while it was being
-/// written. Sends the messages that were queued before that change; the others wait for the next
-/// save. While Rule::SaveFirst holds, a leader counts itself as a replica only for the entries that
-/// are now saved.
+/// written. Records how much of the log is now saved. Sends the messages that were queued before
+/// the change; the others wait for the next save.
 void Raft::endOutdatedSave()
 {
     const Saving ended = *std::exchange(m_saving, std::nullopt);

@@ -44,8 +44,8 @@ private:
 };
 
 /// An immutable snapshot that replaces the beginning of a log (§7). `data` holds the state that
-/// results from applying the replaced entries. It can be empty in a snapshot that was injected, or
-/// reconstructed from a trace.
+/// results from applying the replaced entries. `data` can be empty if no server has supplied that
+/// state, as in a snapshot that is reconstructed from a trace.
 struct LogSnapshot {
     /// The index of "the last entry in the log that the snapshot replaces".
     Index lastIncludedIndex;

@@ -55,11 +55,12 @@ void Raft::compact()
     note(NoteCompacted{});
 }
 
-/// Returns the first log index to keep for followers that are catching up from a snapshot, but at
-/// most `most`. Without these entries, such a follower would need another snapshot, and under load
-/// it might never catch up. A follower does not count if it is silent, or if its next entry is
-/// already discarded. Returns `most` unless this server is the leader and the option
-/// `snapshotCatchUp` is on.
+/// Returns the first log index to keep for followers that are catching up from a snapshot. Without
+/// these entries, such a follower would need another snapshot, and under load it might never catch
+/// up. Nothing is kept for a follower that is silent, or whose next entry is already discarded.
+///
+/// The result does not exceed `most`. It can be lower only on a leader with the option
+/// `snapshotCatchUp`.
 Index Raft::firstNeededByFollowers(Index most) const
 {
     const auto *leader = std::get_if<Leader>(&m_role);

@@ -40,7 +40,8 @@ public:
     struct WatchedMember {
         QUrl endpoint;
         std::optional<MemberStatus> status;
-        QString failure;          ///< The last status failure; a success does not clear it.
+        /// Why a status request last failed. A later success does not clear this.
+        QString failure;
         bool awaitsReply = false; ///< True while a status request is outstanding.
         std::uint64_t id = 0;     ///< The etcd member id in the last status; 0 before the first.
         /// The commit index in the previous status; 0 if that request failed or there was none.
@@ -63,19 +64,18 @@ public:
     /// True if a watched member is the leader or knows a leader.
     [[nodiscard]] bool knowsLeader() const;
     [[nodiscard]] bool isLearner(std::uint64_t memberId) const;
-    /// Returns a label for a member. That is its address if a watched endpoint last reported this
-    /// id, and otherwise its name or its id. Returns "none" for the id 0.
+    /// Returns a label for a member: the address of the watched endpoint that has reported
+    /// `memberId` as its id, or else the member's name or id. Returns "none" for the id 0.
     [[nodiscard]] QString nameOf(std::uint64_t memberId) const;
 
 Q_SIGNALS:
-    /// Emitted when a watched member is first reported or replies again, and when its role, term,
-    /// vote or leader changes. If the leader is watched, also emitted when the member has been
-    /// behind for a second, or has caught up again. `words` describes that state and the commit
-    /// index. If a status request fails in a new way, `words` holds the reason instead.
+    /// Reports a watched member's first state, and later changes to it. The state consists of the
+    /// role, term, vote and leader, and of whether a watched leader has seen the member lag for a
+    /// second. `words` describes the state and the commit index. While status requests fail, the
+    /// reason for the failure takes the place of the state.
     void memberChanged(const QString &member, const QString &words);
-    /// Emitted when an unwatched member is discovered, and when its address, learner status or
-    /// Lag::hasLastedASecond changes. Also emitted when a request for the member list fails, unless
-    /// the previous request failed too.
+    /// Reports a newly discovered member that is not watched, or a change in such a member, for
+    /// example a new address. Also reports when requests for the member list begin to fail.
     void noticeReported(const QString &subject, const QString &words);
     /// Emitted after each reply or failed request, provided that hasPolledEveryMemberOnce() is
     /// true.

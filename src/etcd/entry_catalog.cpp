@@ -98,10 +98,10 @@ Entry EntryCatalog::toLogEntry(const WireEntry &entry) const
 /// Applies the membership change in `entry` to the member list at the end of `log`, and returns an
 /// entry with the resulting configuration.
 ///
-/// Returns an entry without a configuration if `resolveServer` has no server for a new member, or
-/// if the voters and learners stay the same. The log can contain invalid changes, because etcd
-/// rejects some only when applying them. The log's first entries have no effect here either,
-/// because they add the initial members, which the list already has.
+/// The entry has no configuration if the voters and learners stay the same. For example, the log's
+/// first entries add the initial members, which the list already has. The log can also contain
+/// invalid changes, because etcd rejects some only when applying them. A new member is ignored if
+/// `resolveServer` has no server for it.
 Entry EntryCatalog::applyConfChange(const Log &log, const WireEntry &entry,
                                     const NewMemberResolver &resolveServer)
 {

@@ -104,18 +104,18 @@ public:
     /// Sets the speed of the members that Flotilla has started, relative to the wall clock: 0 stops
     /// them, and 1 or more is real time.
     void setSpeed(double speed);
-    /// Sets the speed to 0, and forwards the next due message. Its receiver then runs for a few
-    /// milliseconds, unless it is paused. Due heartbeats and heartbeat replies for that receiver
-    /// are forwarded too. If no message is due within those milliseconds or by the next Raft tick,
-    /// calls tickMembers() instead.
+    /// Sets the speed to 0, and advances the run to the next queued message or the next Raft tick.
+    /// A message is forwarded, along with the heartbeats and heartbeat replies that are due for the
+    /// same receiver. That receiver then runs for a few milliseconds. For a tick, the members all
+    /// run that long. Paused members stay stopped in both cases.
     void step();
 
     /// Saves a mark for restoreMark(): a named copy of the members' data folders, the link table
     /// and the options. The mark does not record which members are down or paused, or which links
     /// are held.
     Result<Done> saveMark(const QString &name);
-    /// Restarts the members from the mark `name`; messages in flight are lost. Unless it returns an
-    /// error, later emits failed() or started(). With started(), a new trace begins.
+    /// Begins to restart the members from the mark `name`; messages in flight are lost. If this
+    /// call succeeds, started() or failed() is emitted later. With started(), a new trace begins.
     Result<Done> restoreMark(const QString &name);
 
 Q_SIGNALS:
@@ -123,14 +123,15 @@ Q_SIGNALS:
     /// Emitted after each event of the trace, except while isClientBetweenCommands() is true. Slots
     /// must not change the cluster.
     void eventRecorded();
-    /// Emitted if the members fail to start. The owner also emits it if setting up or restoring the
-    /// run fails. `text` says why, or where to find the members' output.
+    /// Emitted if the run cannot be started or restored, for example because a member fails to
+    /// start. `text` says why, or where to find the members' output.
     void failed(const QString &text);
     /// Emitted when a member that Flotilla runs exits after started(), unless Flotilla has killed
     /// it or it was removed from the cluster. `reason` normally comes from its log output.
     void memberEndedUnexpectedly(const QString &member, const QString &reason);
-    /// Emitted when a leadership transfer or a membership change that apply() has accepted fails,
-    /// or is not confirmed by etcd. `text` includes the reason, which usually comes from etcd.
+    /// Emitted when apply() has accepted a leadership transfer or a membership change, but the
+    /// action then fails or etcd does not confirm it. `text` includes the reason, which usually
+    /// comes from etcd.
     void actionFailedLater(const QString &text);
     /// Emitted for each non-empty line that is read from a member's log output after the trace has
     /// begun.
@@ -221,8 +222,9 @@ private:
     Result<Done> transfer(const act::Transfer &transfer);
     Result<Done> restartWithOptions(const act::Set &set);
     void sendNextCommand(NodeId client);
-    /// True if a client has queued commands but no open command in the trace, as happens just after
-    /// a result. eventRecorded() is not emitted then, because the client would wrongly look idle.
+    /// True if a client has queued commands, but the trace shows none in progress. That happens
+    /// just after a result. eventRecorded() is not emitted then, because the client would wrongly
+    /// look idle.
     [[nodiscard]] bool isClientBetweenCommands() const;
     template <typename Do>
     Result<Done> forMatchingMessages(const Action &action, const Match &match, Do act);
@@ -260,8 +262,8 @@ private:
     bool m_hasTraceBegun = false;
     Instant m_traceStartTime; ///< The time of the restored mark; zero before the first restore.
     // The following fields are used for pausing, stepping and slow motion.
-    /// The members that may run briefly for a tick or a step, unless they are paused. Below real
-    /// time, the other members that Flotilla has started are stopped.
+    /// The members that are briefly woken for a tick or a step. At speeds below 1, Flotilla keeps
+    /// its other member processes stopped. A paused member stays stopped even if it is in this set.
     NodeSet m_awakeMembers;
     Instant m_nextTick;
     QTimer m_tickTimer;

@@ -20,7 +20,7 @@ public:
 
     void begin(const TraceHeader &header) override;
     void take(const Event &event, const Names &names) override;
-    /// Checks the safety properties in the state after the last event, if it is a server's event.
+    /// If the last event happened on a server, checks the safety properties in the resulting state.
     void look() { m_checker.look(); }
 
     void addOutput(const OutputLine &line);

@@ -25,8 +25,8 @@ void EtcdCluster::setSpeed(double speed)
 
 /// Wakes the members briefly to let them take a Raft tick; paused members stay stopped. etcd ticks
 /// once per heartbeat interval of wall-clock time, and does not make up for the ticks that it
-/// missed while stopped. The run's clock therefore allots about one interval to each of these
-/// wake-ups.
+/// missed while stopped. So these wake-ups are about one heartbeat interval apart on the run's
+/// clock.
 void EtcdCluster::tickMembers()
 {
     wakeMembers(NodeSet::first(m_members.size()));

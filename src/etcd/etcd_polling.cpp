@@ -6,9 +6,10 @@
 
 namespace flotilla {
 
-/// Reads the members' log output, and resolves messages that have been unanswered for too long.
-/// Unless the clock is stopped, also continues a membership change, and on some calls requests the
-/// status of running members, because some state changes appear in no message.
+/// Does the cluster's periodic work. Reads the members' log output, resolves messages that have
+/// been unanswered for too long, and tries to continue a membership change. While the clock runs,
+/// every fourth call asks running members for their status, because some state changes appear in no
+/// message.
 void EtcdCluster::poll()
 {
     constexpr unsigned kPollsPerStatus = 4;

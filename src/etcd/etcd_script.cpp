@@ -100,9 +100,9 @@ Result<EtcdOptions> etcdOptionsOf(const Script &script)
     for (const Statement &statement : script.statements)
         if (const auto why = whyUnsupported(statement))
             return statementError(script, statement, *why);
-    // Start from etcd's default timers, and apply only the options that the set-up lines name. etcd
-    // would refuse a scenario's usual timers, whose shortest election timeout is less than 5
-    // heartbeat intervals.
+    // Start from etcd's default timers, and apply only the options that the scenario's set-up lines
+    // name. A scenario's default timers would not work, because etcd requires an election timeout
+    // of at least 5 heartbeat intervals.
     EtcdOptions options;
     options.names = setup.names().servers;
     options.seed = setup.seed;

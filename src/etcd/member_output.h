@@ -35,7 +35,8 @@ public:
     /// the member.
     void skipToEnd();
     /// Returns why the member has exited, according to the lines read since skipToEnd(). If no line
-    /// names a fatal error, falls back to the first plain-text line and the exit status, if any.
+    /// names a fatal error, falls back to the first non-JSON line and the exit status. The result
+    /// may be empty.
     [[nodiscard]] QString exitReason() const;
 
 private:

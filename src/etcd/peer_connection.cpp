@@ -264,8 +264,8 @@ void PeerConnection::readStream(const std::string &bytes)
 }
 
 /// Forwards a stream's keep-alive heartbeat, or drops it if the link is cut. Closes the connection
-/// after three drops in a row, which at full speed match etcd's read timeout of 5 s. The proxy does
-/// this itself, because some versions of etcd would keep the silent stream open.
+/// after three drops in a row, because some versions of etcd would keep the silent stream open. At
+/// full speed, three heartbeats take as long as etcd's read timeout of 5 s.
 void PeerConnection::forwardStreamHeartbeat(const std::string &bytes)
 {
     m_droppedStreamHeartbeats =

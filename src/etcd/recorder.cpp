@@ -319,8 +319,9 @@ void Recorder::updateLeaderPeers(NodeId leader, Status &status) const
     status.peers = peers;
 }
 
-/// Records those entries of an AppendEntries that continue the leader's known log. First tries to
-/// fill a gap before them from the leader's disk.
+/// Extends the leader's log in the trace with the entries of the AppendEntries `wire`. If earlier
+/// entries are missing, tries to read them from the leader's disk. Entries that would leave a gap
+/// are not recorded.
 void Recorder::inferSentEntries(NodeId leader, const WireMessage &wire)
 {
     inferLeaderEntries(leader, toIndex(wire.index));

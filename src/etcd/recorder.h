@@ -74,13 +74,13 @@ public:
     /// Adds a server that is down, and returns its id. Returns nothing if the trace cannot take
     /// another server.
     std::optional<NodeId> recordCreated(const std::string &name);
-    /// Records that the member is down, with the state that is on its disk. If its log cannot be
-    /// reconstructed from the disk, or the disk has been emptied, the member keeps its last known
-    /// state.
+    /// Records that the member is down, with the state that is on its disk. The member keeps its
+    /// last known state instead if the disk has been emptied, or if its log cannot be
+    /// reconstructed.
     void recordCrash(NodeId member);
-    /// True if the log on the member's disk ends before the member's commit index in the trace, or
-    /// if the disk has a lower term than the trace shows. False if the disk cannot be read. Call
-    /// this while the member is down.
+    /// True if the member's disk is behind the trace: its log ends before the member's commit
+    /// index, or its term is lower. False if the disk cannot be read. Call this while the member is
+    /// down.
     [[nodiscard]] bool hasLostData(NodeId member) const;
     /// Records that a member is running although Flotilla has not started it. Such a member is
     /// called external. The recorder cannot read its disk, and the trace omits its messages. Does
@@ -104,9 +104,10 @@ public:
     /// Examines a line of the member's log output. If the line says that the member ignored a vote
     /// request, records the matching unanswered request as received, if there is one.
     void recordOutputLine(NodeId member, const QString &line);
-    /// Resolves forwarded messages that have been unanswered for too long. A message is recorded as
-    /// dropped, unless it has entries and recordHandledIfOnDisk() accepts it. Messages to a paused
-    /// member keep waiting. Call this several times per second.
+    /// Resolves forwarded messages that have been unanswered for too long. Such a message is
+    /// recorded as received if the receiver's disk shows that it was an accepted AppendEntries, and
+    /// otherwise as dropped. Messages to a paused member keep waiting. Call this several times per
+    /// second.
     void expireUnconfirmedDeliveries();
 
     /// Returns the id of the client `name`, and adds the client if it is new. If there are too many
@@ -189,8 +190,8 @@ private:
 
     // recorder_logs.cpp: infers log entries that no message has shown.
     [[nodiscard]] std::optional<Log> logOf(const DiskState &disk);
-    /// Returns the log on the member's disk, or nothing if that log is not known. For an external
-    /// member, the result is an estimate.
+    /// Returns the log on the member's disk, or nothing if that log is not known. If Flotilla has
+    /// not started the member, the log is estimated from the member's last status.
     [[nodiscard]] std::optional<Log> logOnDisk(NodeId member);
     void recordProposal(NodeId leader, const Entry &entry);
     void inferLeaderEntries(NodeId leader, Index upTo);

@@ -11,8 +11,8 @@ namespace {
 
 /// A member is expected to save the entries that it receives within this time.
 constexpr Duration kDiskSaveTimeout = Duration::millis(200);
-/// How long to wait for the answer to a vote request whose sender has not crashed, on top of three
-/// heartbeat intervals. A member answers such a request at once or not at all.
+/// The usual wait for the answer to a vote request, on top of three heartbeat intervals. It is
+/// short, because a member answers such a request at once or not at all.
 constexpr Duration kVoteAnswerTimeout = Duration::seconds(2);
 /// How long to wait for evidence that a message was handled, on top of three heartbeat intervals.
 /// The wait is shorter for a vote request, or if the sender has crashed.
@@ -191,10 +191,10 @@ bool Recorder::inferHandledRequests(NodeId member, NodeId requester, const WireM
     if (found != pending.end()) {
         const auto isOther = [&, id = found->id,
                               type = found->wire.type](const UnconfirmedDelivery &other) {
-            // The answer to a heartbeat also resolves an earlier AppendEntries, if the member
-            // already has an entry of that request's term at the index where the request ends. That
-            // request may never get its own answer, because etcd sends one answer for several
-            // AppendEntries that it handles together.
+            // An AppendEntries may never get its own answer, because etcd sends one answer for
+            // several that it handles together. So the answer to a heartbeat also resolves an
+            // earlier AppendEntries that brings nothing new. That is assumed if the member's entry
+            // at the request's last index is from the request's term.
             const Log &log = server(member).log;
             const bool isNoNews =
                 type == WireType::Heartbeat && other.wire.type == WireType::App
@@ -268,8 +268,8 @@ Recorder::findAnsweredRequest(NodeId member, NodeId requester, const WireMessage
 }
 
 /// Records how `member` handled `request`, or records `request` as dropped if it seems to have been
-/// lost. `answer` shows whether the member agreed and, unless it grants a pre-vote, the member's
-/// term. It may be the answer to a later request.
+/// lost. The outcome is inferred from `answer`, which may be the member's answer to a later
+/// request.
 void Recorder::recordAnsweredRequest(NodeId member, const UnconfirmedDelivery &request,
                                      const WireMessage &answer)
 {

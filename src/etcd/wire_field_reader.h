@@ -37,9 +37,8 @@ public:
     {
     }
 
-    /// Returns the next field. Returns nothing at the end of the message. Also returns nothing from
-    /// the first field that is malformed, or is neither a varint nor a byte string; decodeError()
-    /// then says why.
+    /// Returns the next field, or nothing at the end of the message or after an error. A field that
+    /// is malformed, or is neither a varint nor a byte string, is an error; see decodeError().
     [[nodiscard]] std::optional<WireField> next();
     [[nodiscard]] const std::optional<DecodeError> &decodeError() const { return m_decodeError; }
 

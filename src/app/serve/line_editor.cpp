@@ -260,8 +260,8 @@ private:
                || text.find(L"\nfwd") != std::wstring_view::npos;
     }
 
-    /// Blocks until `target` is reached, and prints pending lines while it waits. Returns false as
-    /// soon as the editor is closing, even if that is the target.
+    /// Blocks until `target` is reached or the editor is closing, and prints pending lines while it
+    /// waits. Returns false if the editor is closing.
     bool waitFor(WaitTarget target)
     {
         while (true) {
@@ -355,8 +355,8 @@ private:
     KeyReader m_reader{isBound};
     std::wstring m_pendingCharacters; ///< Characters that were read but not yet passed to libedit.
     int m_columns = 80;
-    /// True while the prompt and the typed text are taken to be the last output on the screen,
-    /// where erasePrompt() can erase them.
+    /// True while the editor assumes that the prompt and the typed text are the last output on the
+    /// screen, so that erasePrompt() can erase them.
     bool m_isPromptVisible = false;
 
     std::mutex m_mutex; ///< Guards the members below.

@@ -15,8 +15,8 @@ namespace {
 /// timeouts, it is enough for several elections, and for a client to try seven crashed servers.
 constexpr Duration kLongestVirtualWait = Duration::seconds(5);
 /// The limit, in real time, on how long an input line waits, so that a script still gets its answer
-/// at a very low speed. In interactive mode, it applies only if more input was already waiting when
-/// the line began to execute.
+/// at a very low speed. In interactive mode, the limit applies only to a line that starts with more
+/// input queued behind it.
 constexpr qint64 kLongestRealWaitSeconds = 10;
 constexpr Duration kFastForwardSlice = Duration::millis(5);
 
@@ -59,8 +59,8 @@ bool isGetCommand(const CommandPtr &command)
     return call && call->kind == Call::Kind::Get;
 }
 
-/// Returns the last index of `leader` if its log ends with an entry of its own term, and otherwise
-/// its commitIndex. Raft commits entries of earlier terms only along with a newer one (§5.4.2).
+/// Returns the commit index that `leader` can reach with the entries that it has now. A leader
+/// commits entries of earlier terms only along with an entry of its own term (§5.4.2).
 Index committableIndexOf(const ServerView &leader)
 {
     const Log &log = leader.log;
@@ -228,9 +228,10 @@ void ServeDialogue::executeShow(const ServeLine::Show &what)
     };
     if (what == ServeLine::Show::Help || !m_isCurrentLinePasted)
         return print({});
-    // Wait until the earlier input lines have taken effect: the messages of `send` are answered,
-    // and the leader and the members that it can reach have committed up to the index `due`. `due`
-    // never rises, because external clients that keep sending commands would prolong the wait.
+    // Wait until the earlier input lines have taken effect. The cluster must have answered each
+    // `send`. The leader and the members that it can reach must have committed up to the index
+    // `due`. `due` never rises, because external clients that keep sending commands would prolong
+    // the wait.
     const auto isAtRest = [this, due = std::optional<Index>()]() mutable {
         const ServerView *leader = connectedLeader();
         if (leader == nullptr || !areAllClientsAnswered())
@@ -281,7 +282,7 @@ void ServeDialogue::executeScenarioLines(const ServeLine::ScenarioLines &lines)
 
 void ServeDialogue::quit()
 {
-    // Wait for the answers to the messages of `send`. If the wait is given up, the unanswered
+    // Wait until the cluster has answered each `send`. If the wait is given up, the unanswered
     // messages are reported after the servers have stopped.
     startWait([this] { return areAllClientsAnswered(); }, [](const std::string &) {});
     fastForwardWait();

@@ -11,13 +11,13 @@
 
 namespace flotilla {
 
-/// Executes the input lines of `flotilla-cli serve`, and prints their answers.
+/// Executes the input lines of `flotilla-cli serve`, and prints their answers. Call the functions
+/// of this class only while the back end is idle.
 ///
-/// A line may have to wait, for example for the cluster's reply to a message or for an election. If
-/// the next line has already arrived, virtual time is fast-forwarded, as in `run until`. The same
-/// holds for `quit`, and for a pasted `status` or `commits`. Otherwise time passes at the chosen
-/// speed, and the user can end the wait by typing another line. Call the functions of this class
-/// only while the back end is idle.
+/// A line may have to wait, for example for the cluster's reply to a message or for an election.
+/// Time normally passes at the chosen speed meanwhile, and the user can end the wait by typing
+/// another line. Some waits fast-forward virtual time instead, for example when the next line of a
+/// script has already arrived.
 class ServeDialogue final : public TraceSink {
 public:
     ServeDialogue(Session &session, Drive &drive, ServeStreams &streams,
@@ -28,10 +28,12 @@ public:
     void begin(double speed, bool isWaitingEnabled);
     void take(const InputBatch &batch);
     [[nodiscard]] bool isWaiting() const { return m_wait.has_value(); }
-    /// Checks whether the waiting input line can be answered. The wait ends if its condition is
-    /// met, if commitObstacleWords() finds that the cluster needs the user's help, or on a timeout.
-    /// If no line is waiting and the input has ended without `quit`, it says once that the cluster
-    /// keeps running. Call it regularly.
+    /// Checks whether the waiting input line can be answered. Call this regularly. The wait ends
+    /// when its condition is met, on a timeout, or when the cluster seems unable to commit without
+    /// the user's help.
+    ///
+    /// If no line is waiting and the input has ended without `quit`, tells the user once that the
+    /// cluster keeps running.
     void look();
     /// Ends the current wait early, if there is one, so that the waiting line gets its answer.
     void stopWaiting();
@@ -95,8 +97,8 @@ private:
     std::optional<Wait> m_wait;
     std::map<NodeId, SendingClientState> m_sendingClients;
     QElapsedTimer m_sinceLastLine;
-    /// True if the current line arrived right after the previous line or after begin(), as in a
-    /// paste or a script.
+    /// True if the current line seems to be part of a paste or a script, because it arrived right
+    /// after the previous line or right after the start.
     bool m_isCurrentLinePasted = false;
     /// True if more input was already waiting when the current line began to execute.
     bool m_hasNextLineArrived = false;

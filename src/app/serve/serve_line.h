@@ -23,8 +23,8 @@ struct ServeLine {
     };
     enum class Show : std::uint8_t { Status, Commits, Help };
     enum class RequiredLeader : std::uint8_t { Nothing, AnyLeader, ConnectedLeader };
-    /// One or more lines of the scenario language that share one answer. A blank line or a comment
-    /// gets no answer. The lines may be invalid, in which case executing them reports the error.
+    /// One or more lines of the scenario language that are executed together, and get at most one
+    /// answer. The lines may be invalid, in which case executing them reports the error.
     struct ScenarioLines {
         QStringList texts;
         RequiredLeader requiredLeader = RequiredLeader::Nothing;

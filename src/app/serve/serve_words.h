@@ -9,9 +9,9 @@ namespace flotilla {
 [[nodiscard]] PrintedLines serveGreeting(const QString &ledgerFile, bool isFolderKept);
 /// Returns the output of the command `status`, `commits` or `help`.
 [[nodiscard]] Result<PrintedLines> showCommandOutput(ServeLine::Show what, Backend &backend);
-/// Returns a hint if messages are delivered only by hand, or if prospectOf() predicts that the
-/// cluster cannot commit. The cluster then needs the user's help. The hint suggests `net auto`, or
-/// the commands that undo crashes, pauses and cut links. Returns "" otherwise.
+/// Returns a hint if the cluster needs the user's help to commit, or else "". Help is needed if
+/// messages are delivered only by hand, or if prospectOf() predicts that the cluster cannot commit.
+/// The hint may suggest commands, such as `restart all` or `heal`.
 [[nodiscard]] std::string commitObstacleWords(const Engine &engine);
 /// Appends the JSON fields that describe the result of a sent message, such as its log index and
 /// term. `row` is the latest ledger row from the same client.
