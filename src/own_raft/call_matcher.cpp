@@ -83,8 +83,8 @@ std::pair<int, std::size_t> callMatchRank(const std::vector<RecordedStep> &steps
 }
 
 /// Links calls to the locked sections that handle a request with the same content. Returns the
-/// calls that may be confused with an equal call: one that was waiting for a handler at the same
-/// time, or had failed without a handler shortly before.
+/// ambiguous calls. A call is ambiguous if an equal request was in flight at the same time, or may
+/// still arrive from a call that has recently failed.
 std::set<std::size_t> matchByContent(std::vector<RecordedStep> &steps)
 {
     std::map<RequestMatchKey, std::vector<std::size_t>> open;
@@ -150,9 +150,10 @@ int countAlteredFields(const RecordedStep &call, const RecordedStep &handler)
     return fields == 1 || areBlank ? fields : 0;
 }
 
-/// Links and marks requests that changed in transit. A call that returned with a reply must have
-/// been handled. If it has no handler yet, the function looks between the call and its return for a
-/// section that handles a similar request and has no call yet.
+/// Finds requests that changed in transit, links them to their handlers, and marks those handlers.
+///
+/// A call that returned with a reply must have been handled. So if such a call has no handler yet,
+/// the steps until its return are searched for an unlinked handler of a similar request.
 void matchAlteredRequests(std::vector<RecordedStep> &steps)
 {
     std::vector<std::size_t> open;
@@ -230,9 +231,10 @@ bool moveHandlersBeforeReturns(std::vector<RecordedStep> &steps)
 ///
 /// Some handlers finish their reply after Unlock, when their step is already recorded. For such an
 /// RPC type, the reply that the caller received replaces the recorded reply. A recorded refusal is
-/// discarded if there is no received reply to confirm it. Replies to `ambiguousCalls` are not used,
-/// because they may belong to another request. A handler that is marked `isAlteredInTransit` keeps
-/// its recorded reply.
+/// discarded if there is no received reply to confirm it.
+///
+/// Replies to `ambiguousCalls` are not used, because they may belong to another request. If a
+/// message changed in transit, its handler keeps the recorded reply.
 void completeReplies(RaftRecording &recording, const std::set<std::size_t> &ambiguousCalls)
 {
     std::vector<RecordedStep> &steps = recording.steps;

@@ -17,8 +17,8 @@ using RequestMatchKey = std::array<std::int64_t, 10>;
 /// Messages carry no ids, so they are matched by content. If several pending calls are equal, a
 /// handler prefers the first call that returns with the handler's reply.
 ///
-/// A handler is recorded at its Unlock, which may come after the call has returned. If the two can
-/// still be matched, the handler's step is moved before the return.
+/// A handler is recorded at its Unlock, which may come after the call has returned. If such a late
+/// handler is matched to its call, the handler's step is moved before the return.
 void matchCalls(RaftRecording &recording);
 
 } // namespace flotilla

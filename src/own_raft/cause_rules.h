@@ -40,12 +40,12 @@ struct CauseRule {
     unsigned conditions;
 };
 
-/// Returns the rules to try, in order, as direct causes of `complaint`. The list may be empty:
-/// NoLeader, for example, is explained through a stall instead.
+/// Returns the rules whose violation can directly cause `complaint`, in the order in which to try
+/// them. The list may be empty: NoLeader, for example, is explained through a Stall instead.
 [[nodiscard]] std::vector<CauseRule> causeRulesOf(TestComplaint::Kind complaint);
-/// Returns the rules to try, in order, as causes of `stall`.
+/// Returns the rules whose violation can cause `stall`, in the order in which to try them.
 [[nodiscard]] std::vector<CauseRule> causeRulesOf(Stall::Kind stall);
-/// Returns the rules to try as causes of a finding about `rule`; the list may be empty.
+/// Returns rules whose violation can lead to `rule` being broken too. The list may be empty.
 [[nodiscard]] std::vector<CauseRule> causeRulesOf(RuleId rule);
 /// True if findings about `rule` describe a pattern in the run, such as split votes, and not a
 /// violation of Raft. A pattern is at most a possible cause of a failure.

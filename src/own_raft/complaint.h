@@ -34,7 +34,8 @@ struct TestComplaint {
     std::string line;
     std::optional<std::int64_t> server; ///< The server id in `line`, if one is recognised.
     std::optional<std::int64_t> index;  ///< The log index in `line`, if one is recognised.
-    /// The command X if `line` contains "one(X) failed"; otherwise "".
+    /// The command that the test waits for, taken from the MIT labs' message "one(COMMAND) failed";
+    /// "" if `line` is another message.
     std::string command;
 };
 

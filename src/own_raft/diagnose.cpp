@@ -19,8 +19,8 @@ namespace flotilla {
 
 namespace {
 
-/// If no server runs at the end of a recording, the test has shut them down. That shutdown covers
-/// the servers that stop within this time of the server that stops last.
+/// A test that ends by stopping all servers is assumed to do so within this time. Earlier stops
+/// count as part of the test itself.
 constexpr std::int64_t kCleanUpMicros = 300'000;
 
 } // namespace

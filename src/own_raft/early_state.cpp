@@ -15,9 +15,9 @@ constexpr int kMostStepsInSection = 256;
 /// if the section waits for a call, or if the recorder reports that the lock is being held.
 constexpr std::int64_t kSectionPauseMicros = 50'000;
 
-/// True if the last entry of `request` is not yet in the log of `sender`, but is one of the entries
-/// that `change` adds. Both `request` and `change` must also contain any earlier entries that the
-/// log still lacks.
+/// True if `request` carries entries that `change` is about to append to the log of `sender`. The
+/// request's last entry must lie beyond the end of that log. Both `request` and `change` must cover
+/// every index after the log's end, up to that entry.
 bool carriesAppendedEntries(const RecordedRequest &request, const RecordedLogChange &change,
                             const RecordedServer &sender)
 {

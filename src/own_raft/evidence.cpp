@@ -15,8 +15,8 @@ namespace {
 /// A running cluster is expected to write a line at least this often. Of a longer gap between two
 /// lines, only this much counts as running time.
 constexpr std::int64_t kLongestRunningGap = 250'000;
-/// An "alive" line is overdue after this time. A recorder is expected to write it within about 300
-/// ms of its server's last line.
+/// An "alive" line is overdue after this time. A recorder is expected to write it within about
+/// 300 ms of its server's last line.
 constexpr std::int64_t kPromptAliveMicros = 350'000;
 /// A handler may pass its request to another thread and return before that thread has finished. So
 /// sections within this time of the handler's first section may still belong to the request.
@@ -85,9 +85,9 @@ Evidence::Evidence(const RaftRecording &recorded)
     measureElectionTimeouts();
 }
 
-/// Measures the servers' election timeouts. Each lasts from the last event that should reset the
-/// timer, or from a later reset by a handler, until the server starts an election. If the program
-/// records its timer resets, a handler that omits a required reset cancels the measurement.
+/// Estimates the servers' election timeouts. Each is the time from a presumed reset of the timer,
+/// for example at a leader's request, until the server starts an election. If the recording shows
+/// that a handler has omitted a required reset, that measurement is dropped.
 void Evidence::measureElectionTimeouts()
 {
     struct Timer {

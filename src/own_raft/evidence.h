@@ -53,8 +53,8 @@ struct FindingOptions {
     /// True to report the finding even at a step that was passed to Evidence::suppressFindingsAt().
     /// This is meant for findings that follow from the servers' states alone.
     bool isBasedOnStatesOnly = false;
-    /// True to leave out the note that the finding counts entries from 1 and the program from 0.
-    /// Use this if the text counts log indexes as the recorded program does.
+    /// If the recorded program counts log entries from 0, a finding may get a note that its own
+    /// indexes count from 1. Set this to omit that note if the text uses the program's numbering.
     bool usesProgramIndexes = false;
 };
 
@@ -75,8 +75,8 @@ public:
 
     [[nodiscard]] const RecordedStep &step(std::size_t at) const { return recording.steps[at]; }
     [[nodiscard]] std::string name(std::int64_t server) const;
-    /// Formats a log index from a server's state. Subtracts 1 if the recorder says that it has
-    /// added 1, because the program counts entries from 0.
+    /// Formats a log index from a server's state in the recorded program's numbering. This undoes
+    /// the shift by 1 that a recorder applies when it is told that the program counts from 0.
     [[nodiscard]] std::string programIndexText(std::int64_t index) const
     {
         return std::to_string(index - m_indexShiftFromProgram);
@@ -104,16 +104,17 @@ public:
         return m_medianSuccessiveTimeoutDiff > kNegligibleTimeoutDiffMicros;
     }
 
-    /// Looks ahead from `at`, which must be the step that is being checked. Returns true if `test`
-    /// holds for that step's server after one of its next locked sections. Covers `sections`
-    /// sections, or those up to step `last` if that is further. Ends early if the server stops or
-    /// restarts, or after kMostHandlerSections sections. A `Handler` step counts as a section, but
-    /// `test` is not evaluated after it.
+    /// True if `test` holds for the server of step `at` after one of its next locked sections. `at`
+    /// must be the step that is being checked.
+    ///
+    /// The search covers `sections` sections, or those up to step `last` if that is further. It
+    /// ends early if the server stops or restarts, or after kMostHandlerSections sections. A
+    /// `Handler` step counts as a section, but `test` is not evaluated after it.
     [[nodiscard]] bool holdsInNextSections(std::size_t at, int sections, const StatePredicate &test,
                                            std::size_t last = 0) const;
     /// True if the request handler that begins at step `handler` may have made `test` true for its
-    /// server. `handler` must be the step that is being checked. Evaluates `test` after that step,
-    /// and then uses holdsInNextSections() for the time in which the handler may still be running.
+    /// server. Evaluates `test` after that step, and then looks ahead at locked sections that may
+    /// still belong to the handler. `handler` must be the step that is being checked.
     ///
     /// Also returns true if the handler's end is unknown. That is the case if the program's
     /// handlers continue after their first locked section, and this one is not seen to finish with
@@ -138,8 +139,9 @@ public:
     /// and is not to blame for acting on it. Exempt are set-up mistakes, the rules Crash and
     /// UnexportedField, and findings with FindingOptions::isBasedOnStatesOnly.
     void suppressFindingsAt(std::size_t handler) { m_stepsWithSuppressedFindings.insert(handler); }
-    /// Passes a finding about `rule` at step `at` to `findings`, unless the rule is turned off or
-    /// the finding is suppressed. Set-up mistakes, Crash and UnexportedField are always passed on.
+    /// Passes a finding about `rule` at step `at` to `findings`. distrustPremises() and
+    /// suppressFindingsAt() can prevent this, except for set-up mistakes and the rules Crash and
+    /// UnexportedField.
     void report(RuleId rule, std::size_t at, std::string text, FindingOptions extras = {});
     /// Returns a detail for step `at`: `text`, followed by the step's source line if it is known.
     [[nodiscard]] FindingDetail detailAt(std::size_t at, std::string text) const;
@@ -152,8 +154,8 @@ public:
     [[nodiscard]] FindingDetail appliedEntryDetail(std::size_t apply) const;
     [[nodiscard]] bool hasFinding(RuleId rule) const { return findings.has(rule); }
 
-    /// Returns the rules whose premises are distrusted, and those that are marked as partly
-    /// checked. Rules about the set-up have no premises.
+    /// Returns the rules that need a distrusted part of the recording, and those that were passed
+    /// to markRulesPartlyChecked().
     [[nodiscard]] std::vector<Diagnosis::SkippedRule> rulesNotFullyChecked() const;
 
 private:

@@ -22,9 +22,9 @@ constexpr std::size_t kMostChainFindings = 5;
 /// An effect whose cause is sought: a test's complaint, a stall, or a broken rule.
 struct FailureSymptom : ProblemScope {
     std::size_t sinceStep = 0; ///< The step at which the symptom begins.
-    /// For a stall, the step halfway between its start and the end of the test; otherwise 0. Where
-    /// a cause must overlap the stall in time, it counts as certain only if its rule is still being
-    /// broken at this step or later.
+    /// For a stall, the step halfway between its start and the end of the test; otherwise 0. Some
+    /// causes must overlap the stall in time. Such a cause counts as certain only if its rule is
+    /// still being broken at this step or later.
     std::size_t middleStep = 0;
 };
 

@@ -16,8 +16,9 @@ struct ExplainedFailure {
 };
 
 /// Tries to trace the complaint of a failed test back to a broken rule, directly or through one of
-/// `stalls`. `end` is the result of lastStepBeforeShutdown(). causeRulesOf() lists the rules that
-/// can cause each complaint and stall, and the conditions under which they count as the cause.
+/// `stalls`. `end` is the step at which the test ends; see lastStepBeforeShutdown(). causeRulesOf()
+/// lists the rules that can cause each complaint and stall, and the conditions under which they
+/// count as the cause.
 [[nodiscard]] ExplainedFailure explainFailure(const Evidence &evidence,
                                               const std::vector<Stall> &stalls, std::size_t end);
 

@@ -32,20 +32,20 @@ struct ProblemScope {
     std::int64_t peer = -1;   ///< The other server involved; -1 for no particular server.
     std::int64_t term = 0;
     IndexRange entries;
-    /// The step up to which the problem is taken to last; 0 in a Stall. For a broken rule, this is
-    /// the reported step or, if later, the step at which the check made its report.
+    /// The step up to which the problem is taken to last; 0 in a Stall. A broken rule is taken to
+    /// last at least until a check reports it.
     std::size_t untilStep = 0;
 };
 
 /// A single occasion on which a rule was broken.
 struct FindingOccurrence : ProblemScope {
     RuleId rule = RuleId::StateIsPersistent;
-    /// The kind of request that the reported step sends or handles, or whose reply it handles. It
-    /// is also `Other` if the step is linked to no request.
+    /// The kind of the RPC that the reported step belongs to; `Other` if the step is linked to no
+    /// RPC.
     RequestKind request = RequestKind::Other;
     RecordedFinding finding;
-    /// True if a busy computer can have the same effect. A chain of causes whose first finding is
-    /// this occurrence then counts as just a possible explanation.
+    /// True if a busy computer can have the same effect. A failure that is traced directly to this
+    /// occurrence then gets just a possible cause, not a certain one.
     bool mayBeCausedByLoad = false;
 };
 

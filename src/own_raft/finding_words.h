@@ -12,8 +12,8 @@ namespace flotilla {
 
 /// Returns "endangers safety", "costs progress", "mistake in the set-up" or "hint".
 [[nodiscard]] std::string findingKindWords(RecordedFinding::Kind kind);
-/// Returns the source lines of a locked section from Lock to Unlock, as in "raft.go:200-268".
-/// Returns a single line if the two are equal or only one is known, and "" if neither is known.
+/// Returns the source lines of a locked section from Lock to Unlock, as in "raft.go:200-268". Names
+/// just one line if both lines are the same or only one is known. Returns "" if neither is known.
 [[nodiscard]] std::string sourceLinesWords(const SourceCodeLocation &place);
 /// Returns the source lines of `place` and its function, as in "raft.go:200-268 in AppendEntries".
 [[nodiscard]] std::string sourcePlaceWords(const SourceCodeLocation &place);

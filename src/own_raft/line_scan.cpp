@@ -31,10 +31,9 @@ RequestKind kindOfRequest(const RecordedRequest &request)
     return has("vote") && !has("pre") ? RequestKind::Vote : RequestKind::Other;
 }
 
-/// Parses a JSON number as an integer and drops its fraction. A negative exponent gives 0, and an
-/// exponent of 20 or more is ignored. Other exponents are applied only until the magnitude reaches
-/// kMostMicros. Returns nothing if `text` is not recognised as a number, or if its leading digits
-/// do not fit into 64 bits.
+/// Parses a JSON number as an integer and drops its fraction. Returns nothing if `text` cannot be
+/// parsed. Exponents, as in 1.5e6, are partly supported: the result may be wrong if the exponent
+/// is negative or above 19, or takes the magnitude beyond kMostMicros.
 std::optional<std::int64_t> wholeNumberIn(std::string_view text)
 {
     std::int64_t value = 0;

@@ -184,8 +184,8 @@ void LogSafety::checkStateMachineSafety(const StepWithServerStates &section)
                 {.details = {commitDetail(index)},
                  .entries = {index, last},
                  .isBasedOnStatesOnly = true});
-        // A leader of a later term may already have been elected when this entry is committed.
-        // Check that the leader of the lowest such term has the last newly committed entry.
+        // Leaders of later terms may already have been elected, and they must have this entry too.
+        // Check the first of these leaders by term, when the loop reaches its last entry.
         if (const auto next = m_electionWinSteps.upper_bound(commit.committedInTerm);
             isNew && index == last && next != m_electionWinSteps.end())
             checkLeaderCompleteness(next->second, index);

@@ -18,7 +18,7 @@ public:
     void checkStep(const StepWithServerStates &judged);
 
 private:
-    /// The first commit of a log index that checkStateMachineSafety() has seen, on any server.
+    /// The first observed commit of a log index, on any server.
     struct FirstCommitOfIndex {
         std::int64_t entryTerm = 0;
         std::int64_t committedInTerm = 0;

@@ -24,8 +24,8 @@ struct EqualRequests {
     std::array<Stage, 3> stages;
 };
 
-/// The request that a step belongs to, and its stage. `requests` is nullptr for a step that is none
-/// of the three stages, and for the return of an unrecorded call.
+/// The request that a step belongs to, and its stage. `requests` is nullptr unless the step sends a
+/// request, handles a request, or returns from a recorded call with a reply.
 struct RequestStage {
     EqualRequests *requests = nullptr;
     std::size_t stage = 0;
@@ -65,13 +65,13 @@ std::vector<RequestStage> requestStagesOf(const std::vector<RecordedStep> &steps
 }
 
 /// Returns the microseconds to add to each machine's clock. Assumes that the fastest messages
-/// between two machines take equally long in both directions. Machines that are not linked by
-/// messages in both directions, even through other machines, are aligned by their start times.
+/// between two machines take equally long in both directions. Falls back on the machines' start
+/// times where the messages are not enough to relate two clocks.
 std::vector<std::int64_t> clockOffsets(const std::vector<MachineSteps> &machines,
                                        const RequestTable &table)
 {
-    // The shortest message delay for each (sender, receiver) pair of machines. Of equal requests,
-    // only the first counts. A delay that is measured across two clocks includes their offset.
+    // The shortest measured message delay for each (sender, receiver) pair of machines. A delay is
+    // the receiver's time minus the sender's, so it includes the offset between their clocks.
     std::map<std::pair<std::size_t, std::size_t>, std::int64_t> fastest;
     for (const auto &[matchKey, requests] : table) {
         for (std::size_t stage = 1; stage < requests.stages.size(); ++stage) {

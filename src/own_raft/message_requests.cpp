@@ -34,8 +34,7 @@ private:
     using Severity = RecordedFinding::Kind;
     static constexpr std::size_t kNone = RecordedStep::kNone;
 
-    /// A sent request, with its sender's states from the request's term until shortly after the
-    /// call. The states go back neither beyond a restart nor beyond kMostSenderStates.
+    /// A sent request, with the recent states of its sender from which it may have been built.
     struct SentRequest {
         std::size_t at;
         const RecordedStep &call;
@@ -261,9 +260,9 @@ void RequestCheck::checkLastLogFields(const SentRequest &sent)
          severity, entries});
 }
 
-/// Passes m_lastIndexMismatches to report(). If lastLogIndex is always off by the same amount, that
-/// may be the program's convention. A request is then reported only if it has changed a voter's
-/// answer, and no voter is known to follow the convention.
+/// Decides which requests with a wrong lastLogIndex to report. If lastLogIndex is always off by the
+/// same amount, that may be the program's convention. A request is then reported only if it has
+/// changed a voter's answer, and no voter is known to follow the convention.
 void RequestCheck::finish()
 {
     const bool isRegular = m_lastIndexOffsets.size() == 1;
@@ -274,9 +273,9 @@ void RequestCheck::finish()
 
 /// True if prevLogIndex is beyond the end of the sender's log at the time of sending.
 ///
-/// A log change is recorded only at the unlock, so the entry may first appear after the call. If
-/// `sent.sender` has the entry, it still counts as present in two cases: the request may come from
-/// the locked section that appends it, or it appears soon and has the request's prevLogTerm.
+/// A log change is recorded only at the unlock, so `sent.sender` may have an entry that is recorded
+/// after the call. That entry counts as present if the request may come from the locked section
+/// that appends it. The entry also counts if it is recorded soon and has the request's prevLogTerm.
 bool RequestCheck::isPrevIndexBeyondLog(const SentRequest &sent) const
 {
     const RecordedRequest &request = sent.call.request;

@@ -4,9 +4,9 @@ namespace flotilla {
 
 class Evidence;
 
-/// Reads the goroutine stacks in the output of a Go test, and reports the location of a crash if
-/// they show it. If the test has failed by a timeout or SIGQUIT, reports its calls that are blocked
-/// in the Raft code, unless a held lock has already been reported.
+/// Reads the goroutine stacks in the output of a Go test, to report where the program has crashed
+/// or hangs. Looks for blocked calls from the test only after a timeout or SIGQUIT, and only if no
+/// held lock has been reported.
 void checkPrintedStacks(Evidence &evidence);
 
 } // namespace flotilla

@@ -53,9 +53,9 @@ void ProgressAnalysis::recordStep(const StepWithServerStates &judged)
                             ? static_cast<std::uint8_t>(request.from.value_or(line.server))
                             : line.server;
     const RecordedServer &sender = m_cluster.at(leader);
+    // If the sending leader is unknown or not recorded, assume that it reaches a majority.
     if (line.kind == Kind::Handler && (!request.from || !sender.hasStarted)
         && request.term == after.term)
-        // The request comes from a leader that is unknown or not recorded.
         m_lastMajorityContactStep = at;
     if (sender.role != Role::Leader || request.term.value_or(sender.term) != sender.term)
         return;
@@ -147,9 +147,9 @@ FindingDetail ProgressAnalysis::lagReasonDetail(std::uint8_t leader, std::size_t
             .arg(serverName, requestWords(call.request), integerText(server.lastIndex())));
 }
 
-/// Looks for an entry that `leader` has had in its role for at least kStuckMicros, but that some
-/// running server has not committed. That server may be the leader itself. The entry is reported if
-/// the test has failed, or if a running server lacks it despite being reachable; see
+/// Looks for a stuck entry: `leader` has had it for at least kStuckMicros since being elected, but
+/// some running server has not committed it. That server may be the leader itself. The entry is
+/// reported if the test has failed, or if a running server lacks it despite being reachable; see
 /// kRepliesProvingReachable.
 void ProgressAnalysis::reportStuckEntry(std::uint8_t leader, std::int64_t micros)
 {

@@ -45,8 +45,8 @@ private:
             bool isGranted = false;
             /// Why the voter refused its vote; "" if no refusal by its handler is recorded.
             std::string refusalReason;
-            /// True if the voter has handled the request after starting its own election in this
-            /// term, at about the same time as the candidate.
+            /// True if the voter had started its own election in this term at about the same time
+            /// as the candidate. Set when the voter handles the request.
             bool isRivalCandidate = false;
             std::size_t handlerStep = kNone; ///< The step at which the voter handled the request.
         };
@@ -138,9 +138,8 @@ private:
     const RecordedCluster &m_cluster;
     /// For each server, what it did in its latest term as leader.
     std::vector<LeaderActivity> m_leaderActivityByServer;
-    /// The last step at which a leader counts as in contact with a majority; 0 if there is none.
-    /// Winning an election counts, and so does a request of the receiver's term from a leader that
-    /// is unknown or not recorded.
+    /// The last step at which a leader is taken to have been in contact with a majority; 0 if there
+    /// is none. Winning an election counts as such a contact.
     std::size_t m_lastMajorityContactStep = 0;
     std::vector<Election> m_electionsSinceLastWin;
     std::vector<std::size_t> m_electionWinSteps;
@@ -158,7 +157,7 @@ private:
     std::int64_t m_endMicros = 0;
     std::vector<Stall> m_stalls;
     std::size_t m_lastElectionStep = kNone;
-    /// True once a RequestVote is recorded for an election that findElection() knows.
+    /// True once a RequestVote has been matched to an election.
     bool m_hasAnyVoteRequest = false;
     std::vector<NeedlessElection> m_needlessElections;
     std::vector<std::int64_t> m_heartbeatIntervals; ///< Microseconds between equal heartbeats.

@@ -13,8 +13,8 @@ namespace {
 
 /// If this many elections fail although a majority replies, the lack of a leader counts as a fault.
 constexpr std::size_t kManyElections = 8;
-/// A finding shortens a list of failed elections to this many, if that leaves out at least two. It
-/// shows the earliest and the most recent elections, and counts those in between.
+/// A finding shortens a long list of failed elections to this many. It shows the earliest and the
+/// most recent elections, and counts those in between.
 constexpr std::size_t kMostListedElections = 8;
 
 /// A vote is prompt if it arrives within this time. A program may stop waiting for slower votes.
@@ -114,8 +114,8 @@ void ProgressAnalysis::endCandidacy(std::uint8_t server, std::int64_t term, bool
                 .arg(name(server), integerText(term)));
 }
 
-/// Reports the elections in m_electionsWithIgnoredMajority, if the program is clearly to blame or
-/// if this may have failed the test.
+/// Reports candidates that promptly got a majority of the votes, but stayed candidates. Does so if
+/// the program is clearly to blame, or if the ignored votes may have failed the test.
 /// "If votes received from majority of servers: become leader" (Figure 2).
 void ProgressAnalysis::reportUncountedVotes()
 {

@@ -232,9 +232,8 @@ void ProgressAnalysis::addStallWhenNoServerLags(std::uint8_t leader)
     m_stalls.push_back(std::move(stall));
 }
 
-/// Reports the server that keeps the most log entries after its snapshot, if it keeps any. Called
-/// if the test complains that the saved state is too large. Snapshots should keep the log short
-/// (§7).
+/// Explains a test's complaint that the saved state is too large; snapshots should keep the log
+/// short (§7). Reports the server with the most log entries after its snapshot, if it has any.
 void ProgressAnalysis::reportLogTooLarge()
 {
     const auto length = [this](std::size_t server) {

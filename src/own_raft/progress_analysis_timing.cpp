@@ -61,9 +61,9 @@ void ProgressAnalysis::recordNeedlessElection(const StepWithServerStates &start)
                                        traffic.answeredCallSteps.size() >= kLeastSampleSize});
 }
 
-/// Reports election timeouts that are too short: "broadcastTime ≪ electionTimeout" (§5.6). If timer
-/// resets are not recorded, it may instead conclude from the timing that followers do not reset
-/// their timer when their leader's request arrives.
+/// Reports election timeouts that are too short: "broadcastTime ≪ electionTimeout" (§5.6). Early
+/// elections can also mean that followers do not reset their timer at their leader's requests. If
+/// timer resets are not recorded, the function uses the timing to tell the two faults apart.
 ///
 /// Timeouts are compared with the median heartbeat interval, because a busy computer may delay
 /// single heartbeats.

@@ -9,8 +9,8 @@ namespace flotilla {
 
 namespace {
 
-/// A gap between two heartbeats is tolerated if its running time is shorter than this, because a
-/// busy computer may delay a heartbeat.
+/// A gap between two heartbeats is tolerated if the program ran for less than this time during the
+/// gap. A busy computer may delay a heartbeat.
 constexpr std::int64_t kLeastHeartbeatGapMicros = 500'000;
 /// The longest expected time from the end of one round of heartbeats to the next round.
 constexpr std::int64_t kHeartbeatRoundMicros = 250'000;
@@ -53,9 +53,8 @@ void ProgressWatch::trackOutgoingRequest(const StepWithServerStates &call)
 }
 
 /// Looks for a slow call that may have kept `leader` from sending between step `begin` and the
-/// current step. The call must start at about step `begin`, and stay open until about now. Returns
-/// its step, or kNone if there is no such call. Also returns kNone if the leader has sent a request
-/// in that period, other than near its beginning or end.
+/// current step. The call must stay open from about step `begin` until about now, and the leader
+/// must send nothing in the middle of that period. Returns the call's step, or kNone.
 std::size_t ProgressWatch::findBlockingCall(std::uint8_t leader, std::size_t begin) const
 {
     const std::int64_t from = step(begin).micros;

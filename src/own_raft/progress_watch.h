@@ -53,7 +53,7 @@ private:
         /// Consecutive refusals with ever lower prevLogIndex. `stuckValue` is the first refused
         /// index, and `expectedValue` the latest.
         MissedProgressStreak backtrackingStreak;
-        /// The step of the last AppendEntries call that handleReply() counted as promptly refused.
+        /// The step of the last AppendEntries call whose refusal counted as prompt.
         std::size_t lastRefusedCallStep = kNone;
         /// The step of the leader's last request to this peer, not counting RequestVote.
         std::size_t lastLeaderRequestStep = kNone;
@@ -73,8 +73,8 @@ private:
         std::size_t startStep = 0;
         /// The step at which the server's term or role last changed; initially `startStep`.
         std::size_t termOrRoleChangeStep = 0;
-        /// The last step that may have reset the election timer, judging by the server's start, its
-        /// changes of term or role, its RequestVote calls, and the requests that it handles.
+        /// The step at which the server is presumed to have last reset its election timer, for
+        /// example because it handled a leader's request.
         std::size_t timerResetStep = 0;
         std::size_t commitChangeStep = 0;
         /// The step at which the server started its last election; `startStep` if there is none.
@@ -163,8 +163,9 @@ private:
     SourceCodeLocation m_applySourcePlace;
     SourceCodeLocation m_electionStartSourcePlace;
     std::size_t m_lastLeaderCommitStep = kNone;
-    /// The number of requests without entries that leaders have sent while a call older than
-    /// kHeartbeatRoundMicros was still open. Counting stops at kManyOverlappingHeartbeats.
+    /// Counts requests without entries, such as heartbeats, that leaders have sent while a slow
+    /// call was still open. They show that the program does not wait for replies between rounds.
+    /// Counting stops at kManyOverlappingHeartbeats.
     int m_overlappingHeartbeatCount = 0;
     bool m_hasKillSteps = false;
     /// True if any request other than RequestVote is ever sent to another server.
@@ -174,8 +175,8 @@ private:
         false; ///< True if any locked section sets lastApplied above 0.
     bool m_isCommitIndexEverAboveZero =
         false; ///< True if any server's commitIndex is ever above 0.
-    /// True once a candidate that had voted for itself has started a new election, more than 1 ms
-    /// after its previous one.
+    /// True once the program has shown that it retries elections: a candidate has voted for itself,
+    /// waited for more than 1 ms, and started a new election.
     bool m_hasRetriedElection = false;
 };
 

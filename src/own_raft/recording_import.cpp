@@ -82,8 +82,8 @@ private:
     std::multimap<std::size_t, RecordedFinding *> m_pendingFindings;
     /// For each step, the sequence number of the last event up to that step.
     std::vector<std::uint64_t> m_seqByStep;
-    /// For each server, the term in which it last changed votedFor, granted a vote or began an
-    /// election. A restored votedFor is taken to belong to the term in which the server starts.
+    /// For each server, the term that its votedFor is taken to belong to. A faulty program may keep
+    /// votedFor from an earlier term.
     std::array<std::int64_t, kMaxServers> m_voteTerms{};
     /// The servers whose granted votes have reached a candidate, keyed by candidate and term. The
     /// candidate's own vote is not included.
@@ -339,9 +339,9 @@ void RecordingImport::importSection(const RecordedStep &step)
         sendReply(step);
 }
 
-/// Adds the line for a received reply to the event list, unless Words has no description of it. A
-/// RequestVote reply may have just ended the election. So it is described with the server's status
-/// from `before` the step, unless the term has changed.
+/// Describes a received reply for the event list. A RequestVote reply may have just ended the
+/// election. So it is described with the server's status from `before` the step, unless the term
+/// has changed.
 void RecordingImport::describeReply(const RecordedStep &step, const what::Receive &receive,
                                     const ServerView &before)
 {

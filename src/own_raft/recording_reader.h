@@ -23,9 +23,9 @@ struct RecordingFilePart {
 
 /// Reads files in the format flotilla-raft/1 (resources/docs/own-raft-format.md).
 ///
-/// A program that breaks Raft's rules may write a self-contradictory recording, so the reader does
-/// not reject a line for breaking them. An error about a line that cannot be parsed names the line
-/// and the reason.
+/// The reader accepts lines that break Raft's rules or contradict each other, because a faulty
+/// program writes such lines. An error about a line that cannot be parsed names the line and the
+/// reason.
 class RecordingReader {
 public:
     /// Reads all lines of one file. `name` is the file name to show in errors and findings.
@@ -45,10 +45,9 @@ private:
     std::vector<RecordingFilePart> m_parts;
     /// The index in `m_parts` of the first part of the file that is being read.
     std::size_t m_firstPartIndexOfCurrentFile = 0;
-    /// The error for the previous line, if that line was overwritten, or was incomplete in a file
-    /// whose header has no start time. (Several processes may share a file with a start time, so
-    /// its incomplete lines are skipped.) read() returns the error if another line of the same test
-    /// follows, other than the "end" line. Otherwise the recording is just marked as cut off.
+    /// A postponed error about the previous line, which was incomplete or overwritten. Such damage
+    /// is tolerated at the end of a test, where the recording is just marked as cut off. read()
+    /// returns the error if another line of the same test follows, other than the "end" line.
     std::optional<Error> m_pendingCutOffLineError;
 };
 

@@ -38,16 +38,15 @@ private:
     /// The data that the rules need about a server, in addition to its recorded state. Except for
     /// `votes`, the fields cover only the time since the server's latest start.
     struct TrackedServer {
-        /// The recorded states that the server may restart with, oldest first. The first is the
-        /// newest state that another server is known to have observed through a message, or else
-        /// the state at the server's start. Later changes of term, vote or log follow. `vote` is -1
-        /// unless voteOf() confirms it.
+        /// The recorded states that the server may restart with, oldest first. The list begins with
+        /// the state at the server's start, and grows as its term, vote or log changes. Once
+        /// another server is known to have observed a state, the older states are dropped. A
+        /// votedFor that may be left over from an earlier term is stored as -1.
         std::vector<PastState> restorableStates;
         std::map<std::int64_t, Vote> votes; ///< The server's votes, keyed by term.
-        /// The step at which the server's current term began, or the server's start if that is
-        /// later.
+        /// The step at which the server entered its current term, or started up in that term.
         std::size_t termStartStep = 0;
-        /// The step at which votedFor seems to have been set last, or else the server's start.
+        /// The latest step that seems to have set votedFor; initially the server's `Start` step.
         std::size_t voteChangeStep = 0;
         std::int64_t highestReplyTerm = 0; ///< The highest term in any reply to this server.
         /// The term of the last AppendEntries or InstallSnapshot that was not stale; -1 before the
@@ -57,9 +56,8 @@ private:
         /// Up to this index, the server's log is assumed to match the log of the leader of
         /// `lastLeaderRequestTerm`.
         std::int64_t indexKnownToMatchLeader = 0;
-        /// The last step at which checkTimerReset() found a reset of the election timer missing.
-        /// kNone if there is no such step, or if the server has reset the timer or begun an
-        /// election since.
+        /// The last step that was found to omit a required reset of the election timer, or kNone.
+        /// It is cleared when the server resets the timer or begins an election.
         std::size_t missedTimerResetStep = kNone;
         std::int64_t timerResetMicros = 0;
         /// True if the server has just started in term 0, in a program that starts recording before

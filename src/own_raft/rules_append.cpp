@@ -337,9 +337,9 @@ std::int64_t RuleJudge::sentEntryTerm(const RecordedStep &handler, std::int64_t 
 /// "5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)"
 /// (Figure 2).
 ///
-/// A commitIndex beyond the request's last new entry is tolerated if an earlier request from the
-/// same leader has shown that the logs match that far, or if the entry at commitIndex has the
-/// leader's term. In both cases, commitIndex must not exceed leaderCommit.
+/// commitIndex must not exceed leaderCommit. It may go beyond the request's last new entry if the
+/// logs evidently match that far. Either an earlier request from the same leader has shown this, or
+/// the entry at commitIndex has the leader's term.
 void RuleJudge::checkFollowerCommit(const StepWithServerStates &section,
                                     const RecordedStep &handler)
 {

@@ -38,10 +38,12 @@ void RuleJudge::checkNewEntryTerm(const StepWithServerStates &section)
             {.entries = {before.lastIndex() + 1, index}});
 }
 
-/// Checks a server that is a follower after handling a message. Reports a step-down that is clearly
-/// needless, such as one for a request of an older term. Also reports a new term that is higher
-/// than the terms of the message and of the replies so far: for a "term T > currentTerm", Figure 2
-/// sets currentTerm to exactly T. Does nothing unless the test has failed.
+/// Checks a server that is a follower after handling a message. Does nothing unless the test has
+/// failed.
+///
+/// Reports a clearly needless step-down, such as one for a request of an older term. Also reports a
+/// server that overshoots the term that it has received: for a "term T > currentTerm", Figure 2
+/// sets currentTerm to exactly T.
 void RuleJudge::checkStepDown(const StepWithServerStates &section)
 {
     const auto &[at, step, before, after, serverName] = section;

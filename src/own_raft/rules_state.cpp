@@ -114,9 +114,9 @@ void RuleJudge::checkLostTerm(const StepWithServerStates &start)
          .place = m_evidence.step(entered).place});
 }
 
-/// Returns the first step whose change the server has lost in its restart at `start`. Searches the
-/// states from the server's previous start until before step `since` for the latest one with the
-/// restored term, vote, snapshot index and end of the log, and returns the step that changed it.
+/// Returns the first step whose change the server has lost in its restart at `start`. Searches
+/// backwards from step `since` for an earlier state that matches the restored state, and returns
+/// the step that changed it. The search stops at the server's previous start.
 ///
 /// Returns kNone if no state matches. Also returns kNone if the server restarts in term 0, because
 /// an empty state can result from a failure to read the disk as well as from a failure to save.

@@ -27,15 +27,16 @@ struct Stall : ProblemScope {
         /// if the peer keeps refusing the leader's requests.
         CommitNotLearned,
         NotApplied, ///< The peer has committed an entry, but has not applied it.
-        /// No server that the leader reaches is known to lag behind on an overdue entry.
+        /// No server that the leader reaches is known to lag behind, apart from very recent
+        /// entries.
         AllApplied
     };
 
     Kind kind = Kind::AllApplied;
     std::size_t sinceStep = 0;
-    /// True if the peer has stopped answering the leader's calls, or has never answered. The test
-    /// may then have disconnected it on purpose. False for NotApplied, if `peer` is the leader or
-    /// -1, and if the leader has not called the peer.
+    /// True if the leader has called the lagging follower `peer`, but that follower has stopped
+    /// answering or has never answered. The test may then have disconnected it on purpose. Always
+    /// false for NotApplied.
     bool mayPeerBeDisconnected = false;
     /// The explanation of why the test is stuck. Each item is the reason for the previous item. The
     /// list may be empty for AllApplied.

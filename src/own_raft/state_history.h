@@ -32,10 +32,9 @@ public:
     {
         return step == 0 ? m_notStartedState : after(server, step - 1);
     }
-    /// Returns the states of `server` from its last start up to `step`, oldest first, and up to two
-    /// later states before its next restart. The list is empty if the server has not started by
-    /// `step`. The later states are included because a message can leave before the locked section
-    /// that built it is recorded.
+    /// Returns the states of `server` from its last start up to `step`, oldest first; empty if the
+    /// server has not started by then. Up to two later states follow, because a message can leave
+    /// before the locked section that built it is recorded. The list never spans a restart.
     [[nodiscard]] std::span<const PastState> statesSinceStart(std::size_t server,
                                                               std::size_t step) const;
     [[nodiscard]] bool wasLeaderInTerm(std::int64_t server, std::int64_t term) const
