@@ -15,7 +15,8 @@ namespace flotilla {
 template <typename T>
 class ByIndex {
 public:
-    /// True if `at` is 0, or if letGoUpTo() has discarded the values up to and including `at`.
+    /// True if letGoUpTo() has discarded the values up to and including the index `at`. Index 0
+    /// always counts as gone.
     [[nodiscard]] bool isGone(Index at) const { return at <= m_discardedUpTo; }
     /// Returns the value at the index `at`, or a default value if that index has no value.
     [[nodiscard]] T value(Index at) const

@@ -14,9 +14,9 @@ namespace flotilla {
 /// commands keep their form.
 [[nodiscard]] std::string commandLabel(std::string_view command);
 
-/// Returns `command` for display, shortened by shortenedText(). A key-value call is shown as by
-/// commandLabel(), unless its key begins with a quotation mark. Other text is put in quotation
-/// marks, so that the text `"x=1"` differs from the call `x=1`. Returns "" if the command has only
+/// Returns `command` for display, shortened by shortenedText(). Text that is not a key-value call
+/// is put in quotation marks, so that the text `"x=1"` differs from the call `x=1`. A call gets its
+/// short form, unless its key begins with a quotation mark. Returns "" if the command has only
 /// spaces.
 [[nodiscard]] std::string shownCommand(std::string_view command,
                                        std::size_t maxCharacters = SentenceRoom::characters());

@@ -64,8 +64,8 @@ struct RecordedFinding {
 
     // The following fields are set when the recording is imported, except for a set-up mistake.
     std::uint64_t seq = 0;
-    /// The last news before this finding, oldest first: the lines about `server`, and those about
-    /// any server's elections. Lines that report findings are left out.
+    /// The events that led up to this finding, oldest first: recent news about `server` or about
+    /// elections. Other findings are left out.
     std::vector<FeedLine> events;
 
     /// True if the finding is certainly a bug in the recorded program.

@@ -12,8 +12,7 @@ namespace flotilla {
 
 /// The settings of a server's virtual disk. The scenario command `disk` changes them.
 struct DiskOptions {
-    /// The shortest time that an automatic save takes. A save by the `persist` action takes no
-    /// time.
+    /// The shortest time that a save takes. The `persist` action saves without this delay.
     Duration delayMin;
     Duration delayMax;
     bool blocking = false; ///< If true, messages and Raft's timer wait during a save.
@@ -31,9 +30,9 @@ struct DiskOptions {
 struct DiskContent {
     Term currentTerm;
     std::optional<NodeId> votedFor;
-    /// The index up to which the log in this stage matches the log in the server's memory, or the
-    /// saved log if the server is down. Entries that the server has replaced since the save do not
-    /// count.
+    /// The index up to which the log in this stage matches the log in the server's memory. Entries
+    /// that the server has replaced since the save do not count. While the server is down, its
+    /// saved log is used for the comparison.
     Index lastIndex;
     Index snapshotIndex; ///< The last index in the snapshot; 0 if there is no snapshot.
 

@@ -44,10 +44,10 @@ private:
     std::vector<Sample> m_finishedRuns;
 };
 
-/// Returns round bin edges for a histogram that covers `shortest` to `longest`. The bins are at
-/// least 0.1 ms wide, and their number aims at `targetBarCount`. If `shortest` is at least 0.1 ms
-/// and `longest` at least 20 times as long, the bins are logarithmic instead, however many that
-/// takes.
+/// Returns round bin edges for a histogram that covers `shortest` to `longest`. Bins of equal width
+/// are at least 0.1 ms wide, and `targetBarCount` is a rough goal for their number. A wide range
+/// gets as many logarithmic bins as it needs instead. A range is wide if it starts at 0.1 ms or
+/// more, and spans a factor of at least 20.
 [[nodiscard]] std::vector<Duration> histogramEdges(Duration shortest, Duration longest,
                                                    int targetBarCount);
 

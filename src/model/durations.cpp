@@ -15,9 +15,9 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the client waits that end after `from` and no later than `to`, including those that a
-/// client gave up on. They are read from the timeline's views, because the story does not store
-/// every wait. A wait whose start is not found counts from the first view that is read.
+/// Returns the client waits that end after `from` and no later than `to`, with or without an
+/// answer. They are read from the timeline's views, because the story does not store every wait. If
+/// a wait's start is not found, it counts from the moment that is current at `from`.
 std::vector<AnsweredClientWait> waitsEndingBetween(const Timeline &timeline, Instant from,
                                                    Instant to)
 {

@@ -29,9 +29,9 @@ struct Wait {
 };
 
 /// Returns the period without a working leader (model/working_leader.h) that contains `moment`. If
-/// a leader works at `moment`, returns the period that ended when this leader took over. A former
-/// leader's return for zero time does not end a period. Returns nothing if there is no such period,
-/// if the timeline lacks its start, or if showsOutages() is false.
+/// a leader works at `moment`, returns the period that ended when this leader took over. A period
+/// continues if the former leader comes back and is lost again in the same instant. Returns nothing
+/// if there is no such period, if the timeline lacks its start, or if showsOutages() is false.
 [[nodiscard]] std::optional<Wait> waitForLeader(const Timeline &timeline, std::uint64_t moment);
 /// Returns a former leader whose loss left the cluster without a leader during some or all of
 /// `wait`. Only a leader that had not crashed counts, such as a paused or cut-off one. With other

@@ -30,11 +30,13 @@ public:
         }
     }
 
-    /// Predicts whether the cluster can commit, assuming that the entries of running leaders get to
-    /// their reachable followers. Other entries in flight can change who is electable, and by which
-    /// configuration. So the prediction is repeated, assuming that a sender's entries reach all of
-    /// the servers that still lag, or just one of them. It is also repeated assuming that a leader
-    /// appends its next configuration. If the results differ, the prospect is Uncertain.
+    /// Predicts whether the cluster can commit. The first prediction assumes that each running
+    /// leader replicates its log to the followers that it can reach.
+    ///
+    /// Further entries can change who is electable, and by which configuration. So the prediction
+    /// is repeated for other cases: a leader appends its next configuration, or a sender's entries
+    /// in flight reach one or all of the servers that still lag. If the results differ, the
+    /// prospect is Uncertain.
     [[nodiscard]] Prospect predict() const
     {
         AssumedLogs logs = m_logs;

@@ -60,8 +60,8 @@ struct RealParts {
     std::vector<std::uint16_t> ports;
 
     [[nodiscard]] bool hasAllRows() const { return files == Files::Written; }
-    /// True if the ledger row at the index `at` is known to be in leader_logs.db. The run's ledger
-    /// must have that row.
+    /// True if the ledger row at the index `at` is known to be in leader_logs.db. Call it only for
+    /// an index that has a row in the run's ledger.
     [[nodiscard]] bool isInLedgerFile(Index at) const
     {
         return hasAllRows() || at <= lastIndexInLedgerFile;

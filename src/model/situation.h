@@ -39,8 +39,8 @@ struct Row {
     std::optional<NodeId> votedFor = {};
     std::optional<std::uint32_t> commitIndex = {};
     bool leads = false;
-    /// True if the server is down. In a typed table, the other fields then show the state before
-    /// the crash.
+    /// True if the server is down. If a user has typed this row, its other fields then show the
+    /// state before the crash.
     bool isCrashed = false;
 
     [[nodiscard]] std::uint32_t length() const { return static_cast<std::uint32_t>(log.size()); }

@@ -45,16 +45,17 @@ struct FlightState {
     std::uint32_t b = 0;
     std::uint32_t c = 0;
     std::uint32_t d = 0;
-    /// The total time by which arriveAt() has moved `arrives` to a later time. Holding and
-    /// releasing the message adds nothing.
+    /// The total time by which the arrival has been postponed. Holding and releasing the message
+    /// adds nothing.
     Duration delay;
     /// The part of the flight time that counts as travelled after the message was postponed or
     /// released; see arriveAt().
     Duration flown;
 
-    /// Changes the arrival time to `due`. If that is a later time other than Instant::never(),
-    /// records how far the message has travelled by `now`, so that its drawing does not jump back.
-    /// A held message that is released counts as having travelled the whole way.
+    /// Changes the arrival time to `due`; Instant::never() holds the message. If the arrival moves
+    /// to a later finite time, records how far the message has travelled by `now`, so that its
+    /// drawing does not jump back. A held message that is released counts as having travelled the
+    /// whole way.
     void arriveAt(Instant due, Instant now)
     {
         if (!due.isNever() && arrives.isNever()) {
@@ -115,8 +116,8 @@ public:
 private:
     struct BlockSlot {
         std::shared_ptr<const FlightBlock> block;
-        /// A writable copy of the block's messages; empty unless find() has returned one of them
-        /// since the last settle().
+        /// A writable copy of the block's messages. find() makes the copy when it returns one of
+        /// them, and settle() empties it again.
         std::vector<FlightState> modifiedCopy = {};
 
         [[nodiscard]] const std::vector<FlightState> &flights() const

@@ -42,7 +42,7 @@ enum class ViolationKind {
     CommitOfOlderTerm,     ///< Arguments: server, term, index, term of the entry.
     CommittedOnNoVoter,    ///< Arguments: server, index, number of voters.
     /// Arguments: server, index, names of the voters that have the entry, number of these voters,
-    /// number of all voters. In joint consensus, they refer to one of the two sets of voters.
+    /// number of all voters. In joint consensus, the voters are either the old or the new ones.
     CommittedOnMinority,
     SnapshotBeyondCommit, ///< Arguments: server, lastIncludedIndex, commitIndex.
     SnapshotDiffers,      ///< Arguments: server, lastIncludedIndex.
@@ -89,7 +89,8 @@ struct Violation {
     /// The client calls that contradict each other, for the kind NoOrderOfCalls. Empty if the
     /// violation was read from a trace line.
     std::vector<CalledSpan> calls = {};
-    /// The index that SafetyMonitor has found to violate "Commit on Majority"; otherwise 0.
+    /// The index that was committed without a majority, if SafetyMonitor has found this violation
+    /// of "Commit on Majority". Otherwise 0.
     Index committed = {};
 };
 
@@ -97,8 +98,8 @@ struct Violation {
 struct Unchecked {
     enum class Cause {
         ChecksOff, ///< The checks were turned off (`invariants=off`).
-        /// The property directly checks a rule that is disabled; see CheckGaps::excuses(). The
-        /// subjects are servers.
+        /// Violations were not reported, because they were merely the direct effect of a disabled
+        /// rule (see CheckGaps::excuses()). The subjects are servers.
         RuleOff,
         /// Too many calls overlapped to check linearizability. The subjects are keys, and `count`
         /// is the number of unchecked replies.

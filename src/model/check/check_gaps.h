@@ -15,10 +15,10 @@ public:
     void add(const CheckGaps &other);
     [[nodiscard]] const std::vector<Unchecked> &all() const { return m_skippedChecks; }
 
-    /// Returns true if the property of `violation` directly checks a rule that is disabled at
-    /// `server` (see saysWhatIsBroken()). For a commit up to an index that was already excused, the
-    /// rule may be disabled anywhere. An excused violation is recorded as a skipped check, and the
-    /// caller should not report it.
+    /// Returns true if `violation` at `server` is merely the direct effect of a disabled rule, such
+    /// as a second vote while Rule::OneVote is off. saysWhatIsBroken() lists the effects that
+    /// count. The violation is then recorded as a skipped check, and the caller should not report
+    /// it. `rulesOffAnywhere` serves to excuse a follower that repeats its leader's excused commit.
     [[nodiscard]] bool excuses(const Violation &violation, const std::string &server,
                                RuleSet rulesOffAtServer, RuleSet rulesOffAnywhere);
 

@@ -125,10 +125,12 @@ void Chronicler::addBreach(NodeId id, const fact::RuleBreach &breach)
 }
 
 /// Continues the last summary step, opens a new one, or adds no fact. A new cause (see
-/// ElectionRounds::isNewCause()) gets a caption at once. Otherwise, retries that have a summary
-/// step get another only after kMostUncaptionedRounds uncaptioned tries since the last step began.
-/// Without a new cause, only a client's summary step may directly follow another one, because a
-/// waiting client matters more than elections.
+/// ElectionRounds::isNewCause()) gets a caption at once.
+///
+/// For other causes, two limits keep summary steps rare. Retries that already have a summary step
+/// must wait for kMostUncaptionedRounds uncaptioned tries since the last step began. And only a
+/// client's summary step may directly follow another one, because a waiting client matters more
+/// than elections.
 void Chronicler::addFailedRetry(NodeId who, fact::FailedRetries failedRetries, bool hasSummaryStep)
 {
     constexpr std::uint32_t kMostUncaptionedRounds = 8;
@@ -278,9 +280,9 @@ void Chronicler::addConcession(const StoryFact &stepDown)
                             fact::Conceded{std::get<fact::Yielded>(stepDown.body).sender}});
 }
 
-/// Returns how much the captions of this turn may say. If the turn has a forged message, they give
-/// no reason, because the usual reasons do not apply. They may state general rules of Raft only if
-/// hasBuiltInServers() is true, and no rule is disabled.
+/// Returns how much the captions of this turn may say. A forged message limits them to TitleOnly,
+/// because the usual reasons do not apply. General rules of Raft may be stated only for the
+/// built-in servers, and only if no rule is disabled.
 StoryFact::CaptionDepth Chronicler::maxCaptionDepth() const
 {
     if (m_turn.isForged)

@@ -88,8 +88,8 @@ private:
         std::size_t queuedCommands = 0;
     };
     /// The leader that a follower last heard from in its current term. `at` is the time of that
-    /// message, or of a vote granted after it. A crash, pause or other health change of the
-    /// follower clears both.
+    /// message, or of a vote that the follower granted later. Both are cleared when the follower
+    /// fails, pauses or starts running again.
     struct LeaderContact {
         NodeId leader;
         Instant at;
@@ -141,21 +141,20 @@ private:
     [[nodiscard]] NodeSet allServers() const { return NodeSet::first(m_scene.servers.size()); }
     [[nodiscard]] const RaftOptions &optionsOf(NodeId id) const;
     [[nodiscard]] const ServerTraits &traits() const { return m_scene.servers.front().traits; }
-    /// True if the servers are taken to be Flotilla's own, because they have the default
-    /// ServerTraits. That includes any trace file that is not from etcd. False for etcd, watched
-    /// clusters and the recordings of own_raft.
+    /// True if the servers count as Flotilla's own. The servers of a trace file do too, unless the
+    /// trace is from etcd. False for etcd, watched clusters and recordings of other programs.
     [[nodiscard]] bool hasBuiltInServers() const { return traits() == ServerTraits{}; }
-    /// True if the story may rely on Raft's guarantees: hasBuiltInServers() is true, no disk has a
-    /// write cache, and StoryMemory::assumptionsHold is set.
+    /// True if the story may rely on Raft's guarantees. The servers must be built-in ones without
+    /// write caches, and nothing may have voided the guarantees (see StoryMemory::assumptionsHold).
     [[nodiscard]] bool assumptionsHold() const;
     [[nodiscard]] bool isRuleOff(NodeId id, Rule rule) const;
     /// Adds `breach` if its rule is disabled on the server `id`, unless this turn has a forged
     /// message. A repetition of the server's last breach is added only if the turn already has
     /// another fact.
     void addBreach(NodeId id, const fact::RuleBreach &breach);
-    /// Offers another failed election round or client retry to a summary step
-    /// (fact::FailedRetries), which may leave it out. `hasSummaryStep` is true if such a step
-    /// already covers these retries.
+    /// Handles one more failed election round or client retry, which may open or continue a summary
+    /// step (fact::FailedRetries). `hasSummaryStep` is true if such a step already covers these
+    /// retries.
     void addFailedRetry(NodeId who, fact::FailedRetries failedRetries, bool hasSummaryStep);
     [[nodiscard]] NodeId workingLeader() const { return m_builder.reigns().back().leader; }
     [[nodiscard]] NodeSet reachableFrom(NodeId id) const;
@@ -204,7 +203,7 @@ private:
     [[nodiscard]] fact::MajorityOutlook noMajorityOutlook() const;
     /// Returns a fact that gives noMajorityOutlook() as the cause of failed retries.
     [[nodiscard]] fact::FailedRetries noMajorityRetries() const;
-    /// Returns the voters of the configuration that the server with the most up-to-date log uses.
+    /// Returns the voters as the server with the most up-to-date log sees them.
     [[nodiscard]] fact::Quorum latestQuorum() const;
     void recordMajorityOutlook();
 
@@ -281,10 +280,11 @@ private:
     void finishClientFacts();
     [[nodiscard]] fact::SentCommand::Obstacle obstacleBetween(NodeId client, NodeId to) const;
     [[nodiscard]] bool hasOpenCommand() const;
-    /// True if the current commands count as a long series (see
-    /// StoryMemory::captionsOnlyCommits()). A series becomes long when `commands` plus the commands
-    /// queued at clients exceed StoryMemory::kMostFullyCaptionedCommands. It counts as long at any
-    /// length if the last action came from a lesson, or the last command from the autopilot.
+    /// True if the current commands count as a long series, which the story tells more briefly.
+    /// `commands` is the length of the series, without the commands still queued at clients. A
+    /// series becomes long when its total exceeds StoryMemory::kMostFullyCaptionedCommands. Any
+    /// length is enough if the last action came from a lesson, or the last command from the
+    /// autopilot.
     [[nodiscard]] bool isLongCommandSeries(std::size_t commands) const;
 
     Scene m_scene;

@@ -139,10 +139,10 @@ void Chronicler::handleInjectedMessage(const Message &message)
         sent->to = message.to;
 }
 
-/// True if `acted` counts as part of the crash in the last step, and so needs no caption. It must
-/// drop or duplicate only messages from the crashed server. That is enough for a lesson's own
-/// action. Any other must look like the drop that the GUI adds when the user crashes a leader right
-/// after giving it a command: a drop of AppendEntries by id, without a receiver.
+/// True if `acted` counts as part of the crash in the last step, and so needs no caption. The
+/// action must drop or duplicate only messages from the crashed server. It must also come from a
+/// lesson, or have the form of the GUI's own drop. The GUI adds that drop when the user crashes a
+/// leader right after giving it a command.
 bool Chronicler::isPartOfCrash(const fact::GenericAction &acted) const
 {
     const StoryMemory::LastStep &lastStep = memory().lastStep;

@@ -96,11 +96,11 @@ void Chronicler::handleSentRequest(const Message &message)
 }
 
 /// Records a client's retry. With a working leader, up to three retries get captions, since the
-/// next server may well answer. Without one, at most the first does. The count restarts when the
-/// situation changes (see ClientRetries). Further retries go to addFailedRetry().
-/// `isExplainedByRedirect` is true if the retry follows a reply that named no leader, and meets no
-/// obstacle. Such a retry gets no caption, and goes to addFailedRetry() only if the cluster has no
-/// working leader and cannot commit.
+/// next server may well answer. Without one, at most one retry does. Further retries may be
+/// summarised. The count restarts after a change such as a fault or a new leader.
+///
+/// `isExplainedByRedirect` is true if the last reply named no leader, and the retry can reach a
+/// running server. Such a retry needs no caption of its own.
 void Chronicler::recordClientRetry(NodeId client, fact::SentCommand sent,
                                    bool isExplainedByRedirect)
 {
@@ -122,8 +122,8 @@ void Chronicler::recordClientRetry(NodeId client, fact::SentCommand sent,
                                             .reachableServers = runningAmong(m_scene.servers),
                                             .quorum = latestQuorum()};
     failedRetries.command = sent.command;
-    // Replace TooFewRunning if a server is paused. The caption for that cause advises a restart,
-    // which would not help that server.
+    // The caption for TooFewRunning advises a restart, which would not help a paused server. So
+    // give another cause if a server is paused.
     if (failedRetries.cause == Cause::TooFewRunning
         && std::ranges::any_of(m_scene.servers, &ServerView::paused))
         failedRetries.cause = Cause::NoMajority;
@@ -201,9 +201,8 @@ void Chronicler::handleClientTraffic(const ServerEventContext &change)
 }
 
 /// Handles a request that a leader has neither appended nor redirected. Such a request is a read,
-/// or a duplicate of an earlier command. It gets no fact if the client's ClientRetries already show
-/// such a fact or a summary step. A read also gets none if the client no longer waits for it, or if
-/// the leader has no peers.
+/// or a duplicate of an earlier command. The client's ClientRetries keep the story from reporting
+/// it again for each retry.
 void Chronicler::recordReadOrDuplicate(const Message &message)
 {
     using Method = fact::AcceptedRead::Method;

@@ -122,7 +122,7 @@ void Chronicler::trackLeaderContact(const ServerEventContext &change)
         contact.at = m_now;
 }
 
-/// Adds a fact if the leadership transfer in StoryMemory::transfer has timed out on a built-in
+/// Adds a fact if the leadership transfer that the story is tracking has timed out on a built-in
 /// server. The leader aborts the transfer without an event, so the timeout is noticed when the
 /// leader receives its next message.
 void Chronicler::checkTransferTimeout(const ServerEventContext &change)
@@ -285,9 +285,9 @@ fact::FailedRetries Chronicler::whyLastRoundFailed(const ServerEventContext &cha
             .term = lastNetworkDefeat.term};
 }
 
-/// Records a candidacy. It gets a caption if an action has forced it. Otherwise it gets none if it
-/// is a repeated failure (see failedRetriesOf()), or if it is a side issue: the candidate reaches
-/// no majority and no leader that it could depose, while the majority has work to do.
+/// Records a candidacy. Repeated failures and side issues get no caption, unless an action has
+/// forced them. A candidacy is a side issue if the majority has work to do, while the candidate
+/// reaches neither a majority nor a leader that it could depose.
 void Chronicler::recordCandidacy(const ServerEventContext &change)
 {
     const NodeId id = change.server.id;
@@ -345,9 +345,9 @@ NodeSet Chronicler::splitVoteRivalsOf(NodeId candidate, const TermVotes &termVot
     });
 }
 
-/// True if `candidate` lacks a majority even when it is credited with the voters that refused it
-/// for a rival, except those with more up-to-date logs. Voters that have not answered do not count.
-/// False if Rule::UpToDate is disabled on the candidate.
+/// True if `candidate` would lack a majority even without its rivals. A voter that refused it for a
+/// rival is counted as a vote, unless that voter's log is more up to date. Voters that have not
+/// answered do not count. False if Rule::UpToDate is disabled on the candidate.
 bool Chronicler::wouldLoseByLogAnyway(NodeId candidate, const TermVotes &termVotes) const
 {
     const TermVotes::CandidateVotes &own = termVotes.of(candidate);
@@ -419,10 +419,9 @@ fact::NotElected Chronicler::defeatOf(const ServerEventContext &change) const
     return because(hasBuiltInServers() ? Reason::VotesLate : Reason::Unknown);
 }
 
-/// Sets the former leader and the time without a working leader in `elected`, if the election ends
-/// such a time, and nothing was committed during it. Does nothing if there was no earlier working
-/// leader, or if the winner lacks a majority. Also does nothing if the run does not show when a
-/// leader stops working, as for a watched cluster or a recording of another program.
+/// Notes in `elected` which leader worked last, and how long the cluster has been without a working
+/// leader. Does nothing unless the election is known to end such an outage, with no commit during
+/// it. A watched cluster or a recording of another program does not show when an outage begins.
 void Chronicler::fillInTimeWithoutLeader(NodeId winner, fact::Elected &elected) const
 {
     const Series<Reign> &reigns = m_builder.reigns();

@@ -36,8 +36,8 @@ const ServerView &mostUpToDate(const std::vector<ServerView> &servers)
     });
 }
 
-/// True if the server `id` is in the configuration that the most up-to-date log has in force at the
-/// index `committed`. Also true if that log shows no such configuration.
+/// True if the server `id` is a member as of the index `committed`, according to the most
+/// up-to-date log. Also true if that log shows no configuration for this index.
 bool isCommittedMember(NodeId id, const std::vector<ServerView> &servers, Index committed)
 {
     const ServerView &best = mostUpToDate(servers);
@@ -63,10 +63,9 @@ std::optional<fact::LostState> combinedLostState(std::optional<fact::LostState> 
 
 } // namespace
 
-/// True if the event's server counts as a member of the cluster: it is the working leader, it is in
-/// the leader's configuration, or isCommittedMember() holds. If there is no leader, or the most
-/// up-to-date log ends in a later term than the leader's, the server with that log takes the
-/// leader's place.
+/// True if the event's server is the working leader, or is in the current or the committed
+/// configuration. The current configuration is the leader's. If there is no leader, or a log ends
+/// in a later term than the leader's, it comes from the server with the most up-to-date log.
 bool Chronicler::isMember(const ServerEventContext &change) const
 {
     const NodeId id = change.server.id;

@@ -34,8 +34,9 @@ bool areHousekeeping(const ServerView &server, Index from, Index to)
     return holdsHousekeepingAt(server, to);
 }
 
-/// Returns the index of the last command from `from` to `to` that the log still has, or 0.
-/// Configurations and housekeeping entries do not count. Returns 0 if the log lacks `to`.
+/// Returns the index of the last command from `from` to `to`, or 0 if none is found. Configurations
+/// and housekeeping entries do not count. The search runs backwards from `to`, and stops at an
+/// index that the log does not have.
 Index lastCommandIn(const ServerView &server, Index from, Index to)
 {
     for (Index at = to; at >= from && server.log.has(at); at = at.previous())
@@ -57,9 +58,9 @@ fact::EntrySummary entryNamingCommit(const ServerView &leader, Index from, Index
     return fact::EntrySummary::of(leader.log, to);
 }
 
-/// Returns the voters before the index `at`, or `first` if the log shows no earlier configuration.
-/// For a joint configuration, these are the old voters. Returns an empty set if a snapshot with a
-/// configuration hides them.
+/// Returns the voters before the index `at`; for a joint configuration, the old voters. Returns
+/// `first` if neither an earlier entry nor the snapshot has a configuration. Returns an empty set
+/// if only the snapshot has one, and the snapshot already covers `at`.
 NodeSet votersBefore(const Log &log, Index at, NodeSet first)
 {
     const auto members = log.membersAt(at.previous());
@@ -152,9 +153,8 @@ void Chronicler::recordAppend(const ServerEventContext &change, Index at)
 }
 
 /// Returns the voters whose copies the leader has counted for its new commitIndex, or an empty set
-/// if the run does not show enough of them. A leader may commit before it has saved the entry
-/// itself (dissertation, 10.2.1). So it is left out if the other copies suffice, and its own does
-/// not count as saved.
+/// if the run does not show enough of them. The set may lack the leader, which can commit before it
+/// has saved the entry itself (dissertation, 10.2.1).
 NodeSet Chronicler::serversCountedForCommit(const ServerEventContext &change,
                                             const fact::Quorum &quorum) const
 {
@@ -292,9 +292,9 @@ void Chronicler::handleAppendEntries(const ServerEventContext &change, const App
                                 fact::EntrySummary::of(log, at)});
 }
 
-/// Records that entries from the working leader were dropped by a link's loss rate or by an action.
-/// Skips the message unless it ends after the last entries whose drop is remembered for that
-/// follower. Applies only to the built-in servers. Does nothing while only commits get captions.
+/// Records that entries from the working leader were dropped by a link's loss rate or by an action,
+/// so that a later caption can say that they were resent. Dropping the same entries again adds no
+/// fact. Applies only to the built-in servers, and only while routine steps get captions.
 void Chronicler::recordDroppedEntries(const what::Drop &drop)
 {
     const Message &message = *drop.message;

@@ -23,8 +23,8 @@ struct SentCommand {
     NodeId to = {};
     Cause cause = {};
     Obstacle obstacle = {};
-    /// For a retry, the server that the client asked last. For Cause::NamedLeaderTried, it is
-    /// instead the leader that a redirect has named, and that the client has already tried.
+    /// For Cause::NamedLeaderTried: the leader that a redirect has named, but that the client has
+    /// already tried. For other retries: the server that the client asked last.
     NodeId triedServer = {};
     /// True if an action of the autopilot has directly caused this sending; false for a retry.
     bool isAutopilotCommand = false;
@@ -106,8 +106,8 @@ struct Answered {
     Kind result = {};
     Excerpt value = {};    ///< The value that a read has returned.
     Duration latency = {}; ///< The time from first sending the command to its result; 0 if unknown.
-    /// True if some client is still waiting for the answer to another command. See
-    /// Chronicler::hasOpenCommand() for which commands count.
+    /// True if some client is still waiting for the answer to another command, from a server that
+    /// can give it (see Chronicler::hasOpenCommand()).
     bool hasMoreCommands = false;
     std::uint64_t op = 0; ///< The command's serial number.
     /// True if the command counts as part of a long series, which the story tells more briefly (see

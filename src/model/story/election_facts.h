@@ -76,8 +76,8 @@ struct NotElected {
     /// servers for LogBehind and Refused, and the servers whose request or vote was dropped for
     /// VotesDropped. Otherwise empty.
     NodeSet responsibleServers = {};
-    /// True if the term's winner still leads that term, and does not have the candidate among its
-    /// Status::peers. Set only for the built-in servers.
+    /// True if the term's winner still leads that term, and does not treat the candidate as a
+    /// member of the cluster. Set only for the built-in servers.
     bool isNonMember = false;
     /// For Reason::VotesDropped: the voters that were down, if their absence explains the defeat.
     /// Empty if the defeat is blamed on the network, which has dropped a request or a vote.
@@ -118,7 +118,7 @@ struct VoteDropped {
     }
 };
 
-/// A server handles a RequestVote, and the run shows that it grants its vote or why it does not.
+/// A server grants its vote to a candidate, or refuses it for a known reason.
 struct Voted {
     static constexpr const char *kName = "vote";
     enum class Answer { Granted, StaleTerm, AlreadyVoted, LogBehind, HearsLeader, Removed };
@@ -166,17 +166,16 @@ struct Elected {
     static constexpr const char *kName = "elected";
 
     Term term = {};
-    /// The servers whose votes the winner is known to have counted. Emptied if they are too few,
-    /// although the winner has no rule disabled and StoryMemory::assumptionsHold is set.
+    /// The servers whose votes the winner is known to have counted. The set may be left empty if
+    /// the run shows too few votes for a majority.
     NodeSet countedServers = {};
     Quorum quorum = {};
     bool appendsNoop = false;
-    /// The previous working leader, if this election is known to end a time without a working
-    /// leader and without commits. Otherwise NodeId{}.
+    /// The previous working leader, if this election is known to end an outage: a time with no
+    /// working leader and no commit. Otherwise NodeId{}.
     NodeId formerLeader = {};
-    /// Why `formerLeader` stopped working. LeaderLoss::None if there is no such server, if it is
-    /// the winner, or if no listed reason fits. Also None if the reason is outdated, because the
-    /// server has since failed, paused, resumed or won again.
+    /// Why `formerLeader` stopped working; LeaderLoss::None if the caption should give no reason.
+    /// For example, the reason is outdated if that server has since resumed or won an election.
     LeaderLoss formerLeaderLoss = {};
     Duration timeWithoutLeader = {};
     /// The running servers that still act as leaders of earlier terms. Set only for the built-in

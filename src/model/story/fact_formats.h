@@ -21,7 +21,7 @@ struct PackedFacts {
 [[nodiscard]] std::vector<StoryFact> unpackFacts(const PackedFacts &packed);
 
 /// Writes `fact` as a flat JSON object. Omits keys that begin with _, and values that are false,
-/// empty or NodeId{}. Of a long fact::Excerpt, it writes only the beginning.
+/// empty or NodeId{}. A long command or value (fact::Excerpt) is shortened.
 void writeFact(JsonWriter &json, const StoryFact &fact, const Names &names);
 
 } // namespace flotilla

@@ -41,8 +41,8 @@ struct Excerpt {
 
     [[nodiscard]] static Excerpt ofCommand(const CommandPtr &command);
     [[nodiscard]] static Excerpt ofValue(const std::string &value);
-    /// Returns `fullText` formatted as a command, and cut to SentenceRoom::characters() (see
-    /// model/text/plain_text.h). Returns `text` if `fullText` is null.
+    /// Returns the text as a command for display. If there is a `fullText`, it is cut anew to the
+    /// room that the current sentence has (SentenceRoom::characters() in model/text/plain_text.h).
     [[nodiscard]] std::string asCommand() const;
     /// Returns the text as a plain value. A long text is cut to the same limit as in asCommand().
     [[nodiscard]] std::string asValue() const;

@@ -33,14 +33,15 @@ struct GenericAction {
     bool isByUser = false;
     /// For an act::Drop or act::Duplicate: the number of affected messages. Otherwise 0.
     std::uint32_t messageCount = 0;
-    /// The sender of the messages in `messageCount`; NodeId{} unless they have a single sender.
+    /// The sender of the dropped or duplicated messages; NodeId{} unless they have a single sender.
     NodeId sender = {};
-    /// What the messages in `messageCount` carry; Mixed if they differ or fit no other value.
+    /// What the dropped or duplicated messages carry; Mixed if they differ or fit no other value.
     MessageContent messageContent = {};
     /// A shorter form of `text` that omits options which already had the requested value. Empty if
     /// no option or all of them would be omitted; use `text` then.
     std::string textWithoutUnchangedOptions = {};
-    /// True if a message in `messageCount`, other than a heartbeat, is from a server that is down.
+    /// True if a dropped or duplicated message, other than a heartbeat, is from a server that is
+    /// down.
     bool isSenderDown = false;
     /// The voters that a reconfiguration or a learner's promotion asks for; otherwise empty.
     NodeSet requestedVoters = {};
@@ -241,9 +242,10 @@ struct FailedRetries {
     /// holds the running servers.
     NodeSet reachableServers = {};
     Quorum quorum = {};
-    /// For Cause::CutOff: the candidate, and those of `reachableServers` that are in
-    /// StoryMemory::cutOffCandidates. For LeaderExists: the candidate alone. For VotesDropped: the
-    /// candidates that missed a majority because votes were dropped; may be empty.
+    /// For Cause::CutOff: the candidate, and those of `reachableServers` that the story has already
+    /// shown as cut-off candidates since the last repair. For LeaderExists: the candidate alone.
+    /// For VotesDropped: the candidates that missed a majority because votes were dropped; may be
+    /// empty.
     NodeSet candidates = {};
     NodeId leader = {}; ///< For Cause::LeaderExists: the working leader.
     /// For Cause::SplitVote, VotesLate and VotesDropped: the term of the failed election.

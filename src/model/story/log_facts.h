@@ -125,7 +125,7 @@ struct Committed {
     /// the last entry. etcd's housekeeping entries are skipped, unless the commit has only such
     /// entries and no-ops.
     EntrySummary entry = {};
-    /// True if the leader's log has an entry at `from`, and its term is older than the leader's.
+    /// True if the leader's log shows that the first newly committed entry is from an older term.
     bool includesOlderTerm = false;
     /// The voters after the membership change that this commit completes. Empty if the commit
     /// includes no configuration, or if its last one is a joint configuration.
@@ -144,7 +144,8 @@ struct Committed {
     /// True if the commit counts as part of a long series (see Chronicler::isLongCommandSeries()).
     /// While more commands follow, the routine steps of such a series get no captions.
     bool isInLongSeries = false;
-    /// The EntrySummary::addedLearners of the last newly committed configuration, if there is one.
+    /// The learners that the last newly committed configuration adds, as in
+    /// EntrySummary::addedLearners. Empty if the commit includes no configuration.
     NodeSet newLearners = {};
 
     static void fields(auto &it, auto &&visit)

@@ -31,7 +31,8 @@ struct RetryCount {
 class RetryCounter {
 public:
     /// Updates the counts with the next fact of the story. `step` is the number of the latest step.
-    /// `beginsRound` is true if the fact is a candidacy that has raised ElectionRounds::count.
+    /// `beginsRound` is true if the fact is a candidacy that adds to the count of election rounds
+    /// (ElectionRounds::count).
     void record(const StoryFact &fact, std::size_t step, bool beginsRound);
     /// Ends the counts after a change such as a fault or a new leader. Counts of
     /// Kind::CutOffElections continue, because their servers may still be unable to reach a

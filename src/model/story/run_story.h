@@ -15,10 +15,10 @@ namespace flotilla {
 
 struct StoryMemory;
 
-/// The run time after a step's last captioned fact during which more captioned facts can join the
-/// step. A server that does the same thing later gets a new step. After this time, a paused view
-/// usually replaces the caption by a description of the cluster state, unless the step is a summary
-/// step (fact::FailedRetries).
+/// How long a step stays open for more captioned facts, in run time since its last one. A server
+/// that does the same thing later gets a new step. After this time, a paused view usually replaces
+/// the caption by a description of the cluster state. A summary step (fact::FailedRetries) keeps
+/// its caption.
 inline constexpr Duration kStepStaysOpenFor = Duration::millis(50);
 
 /// The facts that one caption describes, in order. A step has at least one fact.
@@ -96,8 +96,8 @@ public:
     {
         return m_answeredWaits;
     }
-    /// Returns the earliest known time at which a client first sent a command that is still open,
-    /// or Instant::never() if no such time is known.
+    /// Returns the time at which the oldest open client command was first sent. Only commands with
+    /// a known sending time count; returns Instant::never() if there are none.
     [[nodiscard]] Instant oldestOpenWaitStart() const { return m_oldestOpenWaitStart; }
 
     [[nodiscard]] std::size_t bytes() const { return m_bytes; }

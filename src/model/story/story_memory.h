@@ -15,7 +15,7 @@ struct TermVotes {
     struct CandidateVotes {
         NodeSet responded; ///< The servers known to have handled the candidate's RequestVote.
         NodeSet granted;
-        /// The servers that have refused their vote, for any reason that the run shows.
+        /// The servers that have refused their vote for a known reason.
         NodeSet refused;
         NodeSet votedForRival; ///< The servers that refused because they had voted for a rival.
         /// The servers that refused because their logs were more up to date.
@@ -48,8 +48,8 @@ struct ElectionRounds {
     std::uint32_t count = 0;
     Term term;
     NodeSet candidates; ///< The candidates of the last round.
-    /// True if a summary step (fact::FailedRetries) covers these rounds. A captioned fact::Voted
-    /// resets the flag.
+    /// True if a summary step (fact::FailedRetries) covers these rounds. Reset when a vote gets its
+    /// own caption again.
     bool hasSummaryStep = false;
     /// The last defeat that was caused by late or dropped votes. Its term is 0 if these rounds have
     /// had no such defeat.
@@ -91,13 +91,13 @@ struct StoryMemory {
     static constexpr std::size_t kMostFullyCaptionedCommands = 3;
 
     struct Server {
-        /// The prevLogIndex of the server's last fact::FailedConsistencyCheck, ignoring forged
-        /// messages. Reset to 0 by its next fact::CaughtUp or fact::InstalledSnapshot, and when a
-        /// new leader is elected.
+        /// The prevLogIndex of the last consistency check that the story saw fail on this server.
+        /// Forged messages do not count. Reset to 0 when the server gets missed entries or installs
+        /// a snapshot, and when a new leader is elected.
         Index refusedPrevLogIndex;
         fact::EntriesDropped lastDroppedEntries;
         /// The StoryFact::groupKey() of the server's last recorded refusal of an AppendEntries.
-        /// Reset to 0 by its next fact::CaughtUp or fact::InstalledSnapshot.
+        /// Reset to 0 when the server gets missed entries or installs a snapshot.
         std::uint64_t lastRefusalKey = 0;
         /// The StoryFact::groupKey() of the server's last fact::RuleBreach.
         std::uint64_t lastBreachKey = 0;

@@ -45,7 +45,8 @@ public:
         for (bool more = enter('['); more; more = hasMore(']'))
             visit(position++);
     }
-    /// Reads a number, which may be negative. A decimal point and the rest after it are ignored.
+    /// Reads a number, which may be negative. Of a number with a decimal point, returns the part
+    /// before the point.
     std::int64_t number();
     /// Reads a number without sign, point, exponent or leading zeros.
     std::uint64_t unsignedNumber();
