@@ -8,7 +8,7 @@ namespace flotilla {
 struct ActionLine;
 
 /// Returns the noun that the window uses for the option `name`, such as "the election timeout".
-/// Returns `name` itself if there is no noun for it, as for `read`.
+/// Returns `name` itself if the option has no such noun.
 [[nodiscard]] std::string settingNoun(const std::string &name);
 /// Formats the value of the option `name` for display, such as "30 %" or "150 ms – 300 ms".
 [[nodiscard]] std::string settingValueWords(const std::string &name, const std::string &value);
@@ -23,8 +23,8 @@ struct ActionLine;
 /// a known action is only passed through plainText().
 [[nodiscard]] std::string actionWords(std::string_view line);
 
-/// Describes an action like actionWords(), but if the text is too long for a caption, replaces a
-/// list of two or more settings with their number, as in "change 4 settings".
+/// Describes an action for a caption. If the text of actionWords() is too long, a list of two or
+/// more settings is replaced with their number, as in "change 4 settings".
 [[nodiscard]] std::string briefActionWords(std::string_view line);
 
 /// Returns the reason why the action `line` was refused, taken from the error `message`. Such a

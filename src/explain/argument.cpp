@@ -58,8 +58,8 @@ Argument::Group withTermInLabel(Argument::Group group)
 }
 
 /// True if the fact `one` has the same timestamp as `view`, but `view` does not show its effect
-/// yet. This is checked only for a change in a server's health (fact::Health), and for a client's
-/// request.
+/// yet. Only two kinds of fact are checked: a server stops or starts running, or a client sends a
+/// command.
 bool isActionAfterView(const StoryFact &one, const ClusterView &view)
 {
     if (one.at != view.now)
@@ -90,10 +90,9 @@ Argument::Group recentCommitGroup(const Majority &copies, const fact::Committed 
             .arg(talliesWords(talliesOf(copies.members, copies.servers)), numeral(commit.index))};
 }
 
-/// Returns at most one group: the majority of the most recent election or commit. The group is left
-/// out when that decision is at least kStepStaysOpenFor old. It is also left out if the majority is
-/// unknown, or once the story has moved on to another topic. A newer command hides the group of a
-/// commit.
+/// Returns at most one group: the majority of the latest election or commit, if it is known and
+/// still of interest. Interest ends after kStepStaysOpenFor, or when the story moves on to another
+/// topic. For a commit, it also ends with the next command.
 std::vector<Argument::Group> recentMajorityGroups(const ClusterView &view, const Timeline &timeline)
 {
     std::vector<Argument::Group> groups;
@@ -150,7 +149,7 @@ void addVoterNotes(Argument &argument, const Timeline &timeline, const ClusterVi
 }
 
 /// True if `leader` has an entry of its own term, but has not committed one yet. A leader without
-/// such an entry counts as new while an active peer that its messages reach is about to follow it.
+/// such an entry counts as new while a reachable, active peer is about to follow it.
 bool isNewLeader(const ClusterView &view, const ServerView &leader, ServerOptions options)
 {
     const Term term = leader.status.currentTerm;
@@ -180,10 +179,10 @@ void addCurrentVoteNotes(Argument &argument, const ClusterView &view, ServerOpti
     }
 }
 
-/// Adds one group for the old voters and one for the new voters. If a candidate is up and no leader
-/// has reached its term, the labels count the votes for such a candidate. Otherwise they count the
-/// servers that have confirmed the leader's first uncommitted entry, or its last entry if all are
-/// committed.
+/// Adds one group for the old voters and one for the new voters. Each label counts the servers that
+/// agree. During an election, these are the votes for a candidate whose term no leader has reached.
+/// Otherwise they are the servers that have confirmed the leader's first uncommitted entry, or its
+/// last entry if all are committed.
 void addJointConsensusGroups(Argument &argument, const ClusterView &view)
 {
     const ServerView *leader = view.leader();

@@ -66,26 +66,26 @@ struct Argument {
 [[nodiscard]] Argument argumentOfState(const ClusterView &view, const Timeline *timeline,
                                        std::span<const RaftOptions> options = {});
 /// Returns annotations that show the majority that elected `leader`. They are empty if that server
-/// is not a leader at `moment`, or if electionMajorityOf() finds no majority for it.
+/// is not a leader at `moment`, or if the recent history does not show who elected it.
 [[nodiscard]] Argument argumentOfLeader(const Timeline &timeline, std::uint64_t moment,
                                         NodeId leader);
 /// Returns annotations that show which servers hold the entry at index `at` of the log of `server`.
-/// For a committed entry, they show the majority that committed it, if that majority is known. They
-/// are empty if the log of `server` has no such entry, or has compacted it. If `server` is
-/// NodeId{}, `at` names a committed entry.
+/// They are empty if that log lacks the entry or has compacted it. For a committed entry, they show
+/// the majority that committed it, if known. Pass NodeId{} as `server` to ask about the committed
+/// entry at `at`, regardless of any server's log.
 [[nodiscard]] Argument argumentOfEntry(const Timeline &timeline, std::uint64_t moment,
                                        NodeId server, Index at);
 /// Returns annotations that show why the committed entry at index `at` is safe: the majority that
 /// stored it, the majority of a later election (real or hypothetical), and the servers in both.
 ///
-/// They are empty if the commit's majority is unknown, or if this reasoning may not hold. It may
-/// not hold when a Raft rule is turned off or a server saves only to its cache. The same goes
-/// during joint consensus, if the voters differ from those of the commit, if the commit had no real
-/// majority, and after a violation.
+/// They are empty unless this reasoning applies. It requires that:
+/// - the entry is known to have been committed by a real majority;
+/// - the voters are those of the commit, without joint consensus;
+/// - all Raft rules are on, and no server saves only to its cache;
+/// - the timeline has no violation up to `moment`.
 [[nodiscard]] Argument argumentOfSafety(const Timeline &timeline, std::uint64_t moment, Index at);
-/// Returns annotations that highlight what `violation` concerns. Depending on its kind, these are
-/// votes, majorities, entries or endpoints. They are empty if `timeline` is empty or begins after
-/// the violation.
+/// Returns annotations that highlight the votes, majorities, entries or endpoints involved in
+/// `violation`. The result is empty if `timeline` is empty or begins after the violation.
 [[nodiscard]] Argument argumentOfViolation(const Timeline &timeline, const Violation &violation);
 
 } // namespace flotilla

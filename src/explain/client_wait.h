@@ -15,10 +15,13 @@ struct ClientWait {
     std::string detail;
 };
 
-/// Explains the wait of the first client that has a redirect to another server on its way, is
-/// resending its command after getting no answer, or has to wait for its retry timer. Waiting for
-/// the answer of a reachable, active leader does not count, and a client whose timer is not running
-/// is skipped. Returns nothing if there is no such client.
+/// Explains the wait of the first client that is in one of these states:
+/// - a redirect to another server is on its way to the client;
+/// - the client got no answer, and is resending its command;
+/// - the client has to wait for its retry timer.
+///
+/// Returns nothing if there is no such client. A client is skipped if its timer is not running, or
+/// if it simply awaits the answer of a reachable, active leader.
 [[nodiscard]] std::optional<ClientWait> firstClientWaitOf(const ClusterView &view,
                                                           ServerOptions options);
 

@@ -28,8 +28,8 @@ bool hasMessageBetween(const ClusterView &view, NodeId one, NodeId other)
 
 /// True if the vote of `voter` for `candidate` depends on comparing their logs, and not on the term
 /// or on an earlier vote. While the RequestVote is in flight, the answer is predicted by the rules
-/// of Figure 2. Otherwise it is inferred from the voter's state, if `candidate` is a real candidate
-/// in the voter's term.
+/// of Figure 2. Otherwise it is inferred from the voter's state. For that, `candidate` must have
+/// Role::Candidate and the same term as the voter.
 bool isVoteDecidedByLogs(const ClusterView &view, const ServerView &candidate,
                          const ServerView &voter)
 {

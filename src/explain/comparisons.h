@@ -21,10 +21,11 @@ struct LogProbe {
     bool operator==(const LogProbe &) const = default;
 };
 
-/// Returns a probe for each follower for which `leader` is still searching the point where their
-/// logs match: matchIndex is 0, and nextIndex is not above its value at the election. Followers
-/// that are down, cannot get the leader's messages, need a snapshot or have a higher term are
-/// skipped. The first attempt is included only if the logs disagree there, and a message between
+/// Returns a probe for each follower for which `leader`, since its election, is still lowering
+/// nextIndex to find where their logs match. Followers that are down, are unreachable, need a
+/// snapshot or have a higher term are skipped.
+///
+/// The leader's first attempt is included only if the logs disagree there, and a message between
 /// the two servers is in flight.
 [[nodiscard]] std::vector<LogProbe> logProbesOf(const ClusterView &view, const ServerView &leader);
 

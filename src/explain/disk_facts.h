@@ -34,11 +34,12 @@ struct LostEntries {
     bool operator==(const LostEntries &) const = default;
 };
 
-/// Returns two kinds of lost entries. The first were lost by servers that are now down; this needs
-/// ServerView::disk to be set. The second were recently overwritten on servers that are up. The
-/// search for overwritten entries goes back 100 ms of run time, but at most 256 moments, and finds
-/// only the latest change of each log. It skips a log that, at the start of this period, already
-/// ended with an entry of the server's present term.
+/// Looks for lost entries in the history of `view`. For a server that is down, this needs
+/// ServerView::disk to be set.
+///
+/// For a server that is up, only the latest change of its log is examined. That change must lie
+/// within the last 100 ms of run time and the last 256 moments. The search may miss a deletion that
+/// correct Raft would not make.
 [[nodiscard]] std::vector<LostEntries> lostEntriesOf(const ClusterView &view,
                                                      const Timeline &timeline);
 

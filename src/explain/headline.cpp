@@ -165,10 +165,9 @@ private:
                 rivalCandidatesDetail(candidates)};
     }
 
-    /// Describes the votes of a single candidate, and an obstacle to its election, such as broken
-    /// links. No obstacle is named if too many voters refuse the candidate anyway. During joint
-    /// consensus, a named obstacle replaces the vote counts, because both texts would not fit into
-    /// the line.
+    /// Describes the votes of a single candidate. The text may also name an obstacle to its
+    /// election, such as broken links. During joint consensus, the obstacle replaces the vote
+    /// counts, because both would not fit into the line.
     [[nodiscard]] std::string singleCandidateDetail(const ServerView &candidate) const
     {
         std::string obstacle =
@@ -465,7 +464,7 @@ private:
             return phrase("Headline", "%1 servers do not have them all yet.")
                 .arg(numeral(behind.size()));
         // Mention heartbeats only if they can be expected to restart every follower's election
-        // timer. This excludes voters whose timers are unknown, as in other Raft programs.
+        // timer. That cannot be said if a voter's timer is unknown, as in other Raft programs.
         const NodeSet following = serversWhere([&](const ServerView &other) {
             return other.status.currentTerm <= leader.status.currentTerm && canAct(other, m_options)
                    && m_view.links.traits(leader.id, other.id).loss == 0 && !m_view.links.isManual()

@@ -8,13 +8,12 @@
 namespace flotilla {
 
 /// Returns a sentence that judges whether the length of `wait` was luck, compared with `otherRuns`.
-/// Those runs repeat the wait with other random numbers, and were abandoned if it took longer than
-/// `timeLimit`. Returns "" if there are too few other runs, or if the time limit prevents a
-/// comparison.
+/// Each of those runs has repeated the wait with other random numbers, for at most `timeLimit`.
+/// Returns "" if there are too few other runs, or if the time limit prevents a comparison.
 [[nodiscard]] std::string luckVerdictWords(const Wait &wait, const Distribution &otherRuns,
                                            Duration timeLimit);
 /// Returns a sentence about what determined the length of `wait`, such as a split vote. Returns ""
-/// if the run's story shows none of the reasons that this function has words for.
+/// if it recognises no reason in the run's story.
 [[nodiscard]] std::string waitLengthExplanationWords(const Timeline &timeline, const Wait &wait);
 
 } // namespace flotilla

@@ -23,11 +23,13 @@ struct ViolationStory {
 };
 
 [[nodiscard]] ViolationStory storyOf(const Timeline &timeline, const Violation &violation);
-/// Returns the steps, oldest first, in which the entry at index `at` of leader_logs.db was
-/// committed and then lost, and the first election after the loss. Returns at most
-/// ViolationStory::kMostSteps steps. Returns none if the ledger lacks the entry, or if the recent
-/// story does not show both the commit and a loss. Also returns none if a majority and the leader,
-/// if there is one, still have the entry at `moment`.
+/// Tells how the entry at index `at` of leader_logs.db was lost. Returns up to
+/// ViolationStory::kMostSteps steps, oldest first: the commit, the losses, and the first election
+/// after a loss.
+///
+/// Returns no steps unless the ledger has the entry, and the recent story shows its commit and a
+/// loss. The entry must also still be missing at `moment`: either no majority has it, or the leader
+/// lacks it.
 [[nodiscard]] std::vector<WhyStep> lossStoryOf(const Timeline &timeline, std::uint64_t moment,
                                                Index at);
 

@@ -18,9 +18,9 @@ namespace flotilla {
 [[nodiscard]] std::vector<StoryStep> ungroupedStepsUpTo(const Timeline &timeline,
                                                         std::uint64_t last);
 
-/// True if the ungrouped `step` appends, stores, commits, deletes or loses the entry at index `at`.
-/// A loss counts only if the log now ends before `at`. Learning of a commit, committing the entry
-/// again, and installing a snapshot do not count.
+/// True if the ungrouped `step` appends, stores, commits or deletes the entry at index `at`, or
+/// loses it from the end of a log. Learning of a commit, committing the entry again, and installing
+/// a snapshot do not count.
 [[nodiscard]] bool concernsEntry(const StoryStep &step, Index at);
 
 /// True if, in `step`, a server votes for a candidate whose log is less up to date than its own.

@@ -83,8 +83,8 @@ ViolationFocus violationFocusOf(const Violation &violation, const Names &names,
                                 const ClusterView &view)
 {
     ViolationFocus focus = focusFromArguments(violation, names);
-    // For a violation such as "the entries up to 7 differ", move the focus back to the first entry
-    // at which the server's log differs from another log in `view`, if that is earlier.
+    // A violation such as "the entries up to 7 differ" names only the end of a range. Focus on the
+    // first entry in that range at which the server's log differs from another log, if any.
     const ServerView *server = view.server(focus.server);
     const bool isOfPrefix = violation.kind == ViolationKind::OtherEntriesCommitted
                             || violation.kind == ViolationKind::LogsDiffer

@@ -172,9 +172,8 @@ std::string tracedCallsText(const Violation &violation)
     return arguments[0] + " was " + tracedCommand(arguments[1]) + " before; " + text;
 }
 
-/// Describes a violation of linearizability by naming the call that was answered last, if any. If
-/// that call is a read, the text also names an earlier call that may conflict with the read, if one
-/// is found.
+/// Describes a violation of linearizability by naming the call that was answered last, if any. For
+/// a read, it also tries to name an earlier call that may conflict with the read.
 std::string contradictionWords(const std::vector<CalledSpan> &calls)
 {
     const auto lastAnswered = [&calls](const auto &fits) {

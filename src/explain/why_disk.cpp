@@ -79,9 +79,9 @@ bool WhyTeller::waitedForSave(At left, const Passage &passage, std::size_t leads
     return true;
 }
 
-/// Adds the steps that caused the oldest of the messages in `held`, which wait for a save. It looks
-/// for the server's own candidacy, or for the AppendEntries or RequestVote that the message
-/// answers. Adds nothing if the explanation is full().
+/// Explains why `server` wanted to send the oldest of the messages in `held`, which wait for a
+/// save. It looks for the server's own candidacy, or for the AppendEntries or RequestVote that the
+/// message answers. Adds nothing if the explanation has reached its maximum length.
 void WhyTeller::causeOfHeld(At at, NodeId server, const HeldMessages &held, std::size_t leadsTo)
 {
     if (full())

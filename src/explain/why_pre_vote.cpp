@@ -93,9 +93,8 @@ void WhyTeller::preVoted(At at, const Passage &passage, std::size_t leadsTo)
         asked(*sent, message.from, step);
 }
 
-/// Explains why `server` started a pre-vote, if it is a pre-candidate at `at` and the explanation
-/// is not full(). With pre-vote, a server asks before it starts an election, so that a server that
-/// cannot win does not disrupt the others.
+/// Explains why `server` started a pre-vote. Adds nothing if the server is not a pre-candidate at
+/// `at`, or if the explanation has reached its maximum length.
 void WhyTeller::asked(At at, NodeId server, std::size_t leadsTo)
 {
     const auto asks = [&](const ClusterView &view) {

@@ -20,8 +20,9 @@ std::string lostStateNoun(const fact::LostState &lostState)
         .arg(numeral(lostState.lostTerm));
 }
 
-/// Returns the single server that a new partition separates from a group of two or more servers.
-/// Returns an empty set unless these are the only two sides, or if that server alone is a majority.
+/// Returns the server that a new partition isolates. The partition must have two sides: that
+/// server, and two or more others. Returns an empty set otherwise, or if that server alone is a
+/// majority.
 NodeSet isolatedServerOf(const fact::NetworkChange &network)
 {
     if (network.sides.size() != 2 || network.cutLinkCount == 0)
@@ -34,7 +35,7 @@ NodeSet isolatedServerOf(const fact::NetworkChange &network)
 } // namespace
 
 /// Returns a sentence on the state that the servers of this step have lost, or "" if the step has
-/// no captioned fact::LostState.
+/// no loss to report.
 std::string CaptionWriter::lostStateWords() const
 {
     using Cause = fact::LostState::Cause;

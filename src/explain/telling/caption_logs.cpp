@@ -101,9 +101,9 @@ News CaptionWriter::captionFor(const fact::Stored &stored) const
             reasonOf(stored)};
 }
 
-/// Returns a sentence on the voters after a membership change. If they have changed and are more
-/// than kMostNamedServers, it gives their number. It then names only the added voters, or else the
-/// removed ones, provided that the former voters are known.
+/// Returns a sentence on the voters after a membership change. A new set of more than
+/// kMostNamedServers voters is counted instead of listed. If the former voters are known, the
+/// sentence then names those that were added, or else those that were removed.
 std::string CaptionWriter::votersWords(const fact::Committed &commit) const
 {
     if (commit.resultingVoters == commit.formerVoters)
@@ -118,10 +118,11 @@ std::string CaptionWriter::votersWords(const fact::Committed &commit) const
              listWords(commit.formerVoters - commit.resultingVoters, m_names));
 }
 
-/// Returns the caption's detail for a commit that completes a membership change: who the voters are
-/// now, or that the leader steps down. If the title names another entry of the commit, the detail
-/// begins by saying that the configuration is committed too. It ends there if the voters stay the
-/// same.
+/// Returns the caption's detail for a commit that completes a membership change. It reports the
+/// outcome: who the voters are now, or that the leader steps down.
+///
+/// If the title names another entry of the commit, the detail says that the configuration is
+/// committed too. The outcome then follows only if the voters have changed.
 std::string CaptionWriter::configChangeWords(const fact::Committed &commit) const
 {
     using Type = fact::EntrySummary::Type;

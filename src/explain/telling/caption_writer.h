@@ -22,8 +22,9 @@ namespace flotilla {
 /// voters, there is one count for each set.
 [[nodiscard]] std::string countWords(const fact::Quorum &quorum, NodeSet some);
 
-/// Returns a sentence about the conflict hint in the reply of `follower`. Returns "" if `lowered`
-/// records no hint, or if matchIndex rather than the hint may have decided the new nextIndex.
+/// Returns a sentence on how the conflict hint from `follower` explains the leader's new nextIndex.
+/// Returns "" if there is no hint, or if the leader may have stopped at matchIndex instead of
+/// following the hint.
 [[nodiscard]] std::string conflictHintWords(const fact::LoweredNextIndex &lowered,
                                             const std::string &follower);
 
@@ -51,11 +52,11 @@ private:
     [[nodiscard]] std::string actorNames() const { return names(m_actors); }
     [[nodiscard]] std::string followerNames() const;
     [[nodiscard]] bool hasNonVoters(const fact::Quorum &quorum) const;
-    /// Returns countWords(), followed by "voters" if the run had more servers at the start of the
-    /// step than `quorum` has voters.
+    /// Returns a count such as "3 of 5". It says "3 of 5 voters" if the run has more servers at
+    /// this step than `quorum` has voters.
     [[nodiscard]] std::string serverCountWords(const fact::Quorum &quorum, NodeSet some) const;
-    /// Returns a sentence about the candidates that give up as a side effect of this step
-    /// (fact::Conceded), or "" if there are none.
+    /// Returns a sentence such as "S2 gives up and follows S1.", which goes before the title.
+    /// Returns "" if the step has no such side effect to report.
     [[nodiscard]] std::string concessionWords() const;
     [[nodiscard]] const std::string &actorName() const { return name(m_titleFacts.back()->who); }
     [[nodiscard]] bool hasOneActor() const { return m_actors.size() <= 1; }
@@ -88,7 +89,7 @@ private:
     [[nodiscard]] std::string reasonOf(const fact::Yielded &yielded) const;
     [[nodiscard]] News withActionAfterStepDown(News steppingDown) const;
     /// True if the caption should say that an action has forced the timeout of a built-in server.
-    /// Telling::isLesson turns this off, because lessons force timeouts to set up their scene.
+    /// The wording for lessons omits this, because lessons force timeouts to set up their scene.
     [[nodiscard]] bool mentionsForcedTimeout(const fact::StartedElection &candidacy) const
     {
         return candidacy.cause == fact::StartedElection::Cause::Action && m_hasBuiltInServers
@@ -123,8 +124,7 @@ private:
     [[nodiscard]] static std::string reasonOf(const fact::FailedConsistencyCheck &refused);
     [[nodiscard]] std::string configChangeWords(const fact::Committed &commit) const;
     [[nodiscard]] std::string votersWords(const fact::Committed &commit) const;
-    /// Returns the servers in this step whose facts say that a slow disk is still saving their new
-    /// entries.
+    /// Returns the servers that, according to this step, are still saving their new entries.
     [[nodiscard]] NodeSet serversStillSaving() const;
     [[nodiscard]] std::string storedEntriesTitle(const std::string &what) const;
 
@@ -168,7 +168,7 @@ private:
     const Timeline &m_timeline;
     const Names &m_names;
     std::size_t m_serverCount; ///< The number of servers when the step began.
-    /// True if the run has the default ServerTraits, as Flotilla's own servers do.
+    /// True if the run's servers behave like Flotilla's own, and can be observed as fully.
     bool m_hasBuiltInServers;
     Telling m_captionOptions;
     /// The step's captioned facts of the same kind as its title fact, in order.

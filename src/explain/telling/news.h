@@ -20,9 +20,8 @@ struct News {
     std::size_t steps = 0;   ///< The number of story steps that have been shown or skipped.
     /// True if this is the caption of step number `steps` - 1, and not a notice.
     bool isStep = false;
-    /// True if this caption may replace the headline of a violation. newsOf() sets it if the step
-    /// ends at the moment of a violation, is no violation itself, and is not that moment's last
-    /// step.
+    /// True if this caption may replace the headline of a violation. This lets the user read the
+    /// earlier steps of the violation's moment before the violation itself appears.
     bool precedesViolation = false;
     /// True if this caption stands for the part of a run that a lesson skips through.
     bool isFastForward = false;
@@ -54,13 +53,13 @@ struct Telling {
 [[nodiscard]] News newsAt(const Timeline &timeline, std::uint64_t moment, Instant now,
                           Telling captionOptions = {});
 /// Returns `news` for a view that is paused at `moment`: the caption leaves out the facts of its
-/// step that happen later. Its title is empty if the step has not begun by then. A notice is
-/// returned unchanged.
+/// step that happen later. Its title is empty if the step has not begun by then. A caption that
+/// belongs to no step is returned unchanged.
 [[nodiscard]] News newsSoFar(News news, const Timeline &timeline, std::uint64_t moment,
                              Telling captionOptions = {});
 /// Returns a caption for a routine message, such as a heartbeat, that is sent, delivered or lost at
 /// `moment`. Sending counts only if a timer has caused it. The caption is empty if no such message
-/// is found in flight, if the moment has a captioned fact, or if it is the timeline's first moment.
+/// is found, or if a step's caption already covers the moment.
 [[nodiscard]] News newsOfRoutine(const Timeline &timeline, std::uint64_t moment);
 /// Returns the first caption of a new cluster, which says what Raft is for.
 [[nodiscard]] News introductoryNews();
@@ -81,7 +80,7 @@ struct Telling {
 /// recognise a command without reading all of it.
 [[nodiscard]] double readingSeconds(const std::string &title, const std::string &detail,
                                     const std::vector<std::string> &knownTexts = {});
-/// Returns the commands and values in the facts of `step`, as shortened in fact::Excerpt::text.
+/// Returns the commands and values in the facts of `step`. Long ones are shortened.
 [[nodiscard]] std::vector<std::string> commandTextsOf(const StoryStep &step);
 
 /// Returns `headline` with its texts replaced by those of `news`, unless `news` has no title. The

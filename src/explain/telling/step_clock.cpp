@@ -12,8 +12,8 @@ namespace {
 
 constexpr std::size_t kViolationDetailCharacters = 140;
 
-/// The share of its caption's remaining reading time in which a fast-forward aims to move through
-/// the run. The rest is left for looking at the resulting state.
+/// A fast-forward aims to finish moving within this share of the time that is left for reading its
+/// caption. The rest is for looking at the resulting state.
 constexpr double kFastForwardMotionShare = 0.7;
 constexpr double kShortestFastForwardSeconds = 1;
 

@@ -9,8 +9,7 @@
 namespace flotilla {
 
 /// The speed setting at which steps play at their normal pace. A speed is run time per wall-clock
-/// time. For settings below 1, doubling the speed doubles the pace of the steps, up to the
-/// `maxSpeed` that StepClock::aim() is given.
+/// time. Other settings below 1 scale that pace: twice the speed asks for twice the pace.
 inline constexpr double kNormalSpeed = 1.0 / 50;
 /// The highest speed at which captions are shown when the run plays at a constant speed, not step
 /// by step. Above it, captions would change too quickly to read, so the headline describes the
@@ -43,12 +42,14 @@ public:
     /// aim() may then correct the caption.
     void forgetAim();
 
-    /// Adjusts `end` to the first fast-forward that ends after `from`, if there is one. An `end`
-    /// that comes before the fast-forward is kept, but cut off at its start (see endBefore()).
-    /// `end` is also kept if Step is going through the fast-forward's steps one by one. Otherwise
-    /// Play first stops at the start of the fast-forward, or at `from` if that is later, until the
-    /// current caption is read. After that, and for Step, the result is the fast-forward's end, as
-    /// far as `ahead` has recorded it.
+    /// Returns where a movement from `from` to `end` should stop, given the current or next
+    /// fast-forward. The first case that applies decides:
+    /// - There is no such fast-forward: at `end`.
+    /// - `end` or its step comes first: at `end`, but not past the fast-forward's start.
+    /// - The user is stepping through the fast-forward's steps one by one: at `end`.
+    /// - Play has yet to reach the fast-forward, or to let the previous caption be read: at the
+    ///   fast-forward's start, or at `from` if that is later.
+    /// - Otherwise: at the fast-forward's end, as far as `ahead` has recorded it.
     [[nodiscard]] StepEnd
     endAdjustedForFastForwards(const Timeline &ahead, StoryPlace from, StepEnd end, Gait gait,
                                std::span<const FastForward> fastForwards) const;
@@ -57,10 +58,10 @@ public:
     /// means no limit.
     void aim(const Timeline &ahead, Instant from, const StepEnd &end, Gait gait,
              double maxSpeed = 0);
-    /// Plans the movement to the next StepEnd in a recorded run, with the time `until` as a limit.
-    /// A fast-forward may pass the limit, and so may Step, to finish a step that has begun. In
-    /// Play, a movement that is cut off at `until` lasts until the caption has been read. If
-    /// `pacing` has a page, that page is the limit instead.
+    /// Plans the movement to the next StepEnd in a recorded run. Its limit is the page in `pacing`,
+    /// or else the time `until`. In Play, a movement that is cut off at `until` lasts until the
+    /// caption has been read. A movement may pass `until` to finish a fast-forward or, with
+    /// Gait::Step, a step that has begun.
     void aimWithin(const Timeline &timeline, std::uint64_t moment, Instant from, Instant until,
                    Gait gait, double maxSpeed = 0, const LessonPacing &pacing = {});
     /// Sets whether Play moves through a recorded run moment by moment, slowly enough to follow

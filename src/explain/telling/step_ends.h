@@ -68,8 +68,8 @@ struct StepEnd {
 /// Step moves from the end of one step to the end of the next. Between steps, a movement may also
 /// end at a heartbeat round of an idle leader.
 enum class Gait { Play, Step };
-/// Whether a movement between steps ends at the next heartbeat round of an idle leader, or may pass
-/// many such rounds. Either way, nextStepEnd() skips some rounds, such as those right after a step.
+/// How playback treats the heartbeat rounds of an idle leader during a long gap between steps: a
+/// movement either ends at the next round, or may pass many rounds.
 enum class IdleHeartbeatPacing { StopAtEach, PassAsOne };
 
 /// The maximum number of moments that nextStepEnd() searches for heartbeat rounds.
@@ -88,19 +88,20 @@ inline constexpr std::uint64_t kMostIdleMomentsSearched = 2000;
 [[nodiscard]] StoryStep stepAsKnownAt(const Timeline &timeline, StoryStep step,
                                       std::uint64_t moment);
 /// Returns the step whose caption is shown at `place`. Returns nullopt if there is no step yet, or
-/// if the last step ended so long ago that the headline describes the cluster state. A summary step
-/// (fact::FailedRetries) does not expire. A step that begins with a commit is returned without its
-/// facts after `place`.
+/// if the last step's caption has expired, so that the headline describes the cluster state. A
+/// summary of failed retries does not expire.
+///
+/// If the step begins with a commit, its facts after `place` are left out.
 [[nodiscard]] std::optional<StoryStep> stepShownAt(const Timeline &timeline, StoryPlace place);
 
-/// Returns the first StepEnd after `from`, or nullopt if there is no further step and no suitable
-/// heartbeat round within kMostIdleMomentsSearched. `showsStep` is true if the headline shows the
-/// last step's caption; Step then plays the rest of that step first.
+/// Returns the first StepEnd after `from`, or nullopt if it finds neither a step nor a heartbeat
+/// round to stop at. `showsStep` is true if the headline shows the last step's caption; Step then
+/// plays the rest of that step first.
 [[nodiscard]] std::optional<StepEnd> nextStepEnd(const Timeline &timeline, StoryPlace from,
                                                  Gait gait, IdleHeartbeatPacing rounds,
                                                  bool showsStep = true);
-/// Returns a StepEnd at the time `at`. It keeps the step count of `from`, so use it if no step is
-/// known to begin between `from` and `at`.
+/// Returns a StepEnd at the time `at` that shows no new step. Use it if no step is known to begin
+/// between `from` and `at`.
 [[nodiscard]] StepEnd endWithoutStep(const Timeline &timeline, StoryPlace from, Instant at);
 /// Returns the StepEnd at which playback stops for the lesson page at `page`. There the headline
 /// describes the cluster state, because the page's text refers to that state.
