@@ -7,7 +7,7 @@ namespace flotilla {
 
 /// The type of a file, as detected from its first bytes. A HandIn holds a student's answers to an
 /// assignment. Foreign stands for other formats, such as pictures. Unrecognized text counts as a
-/// Scenario, and mere white space as Empty.
+/// Scenario. Text that is only white space counts as Empty.
 enum class FileType { Empty, Scenario, Trace, Assignment, HandIn, Foreign };
 
 /// The result of detecting a file's type.

@@ -34,8 +34,8 @@ struct InputLine {
 /// chunks of any size.
 ///
 /// A line ends at LF, and one CR before the LF is removed. Any other CR is normally data. But if
-/// the stream has ended and contained no LF at all, its lines are split at CR, unless it has
-/// already been reported as one line that is too long.
+/// the stream ends without any LF, its lines are split at CR. That fallback comes too late for a
+/// stream that next() has already rejected as one overlong line.
 class LineDecoder {
 public:
     /// Appends a chunk of input. Afterwards, call next() until it returns std::nullopt, so that the

@@ -31,8 +31,8 @@ constexpr zip_uint64_t kMegabyte = 1'000'000;
 /// contains a student's zip, which contains an office document (also a zip).
 constexpr int kMostZipDepth = 3;
 
-/// The unpacked size that a zip declares, including those nested zips that could be listed. Entries
-/// for folders count as files.
+/// The unpacked size that a zip declares, plus the sizes of its readable nested zips. Entries for
+/// folders count as files.
 struct UnpackedSize {
     zip_uint64_t bytes = 0;
     zip_uint64_t files = 0;

@@ -45,8 +45,8 @@ std::optional<QString> textInQuotes(const QString &line)
     return words->front().values[0].text;
 }
 
-/// Returns the servers that a line such as `kill -9 node 1, 2` names. Other words, such as `leader`
-/// or an unknown name, are returned too, except for `the`, `and` and `-9`.
+/// Returns the servers that a line such as `kill -9 node 1, 2` names. The fillers `the`, `and` and
+/// `-9` are dropped. Other words, such as `leader` or an unknown name, are returned too.
 QStringList targetServersOf(const TypedLine &typed, const Names &names)
 {
     static const QRegularExpression between(QStringLiteral(R"([\s,]+)"));

@@ -20,8 +20,8 @@ bool hasHereMarker(const QString &comment)
     return comment.section(u'#', 1, 1).trimmed() == u"here" || comment.endsWith(kBookmarkHere);
 }
 
-/// True if `line` has a comment other than the two that recordingOf() writes: kRecordHeading, and
-/// kBookmarkHere after a bookmark.
+/// True if `line` has a comment. Two comments that Flotilla itself writes into a saved run do not
+/// count: kRecordHeading, and kBookmarkHere after a bookmark.
 bool hasUserComment(const QString &line, const std::optional<Statement> &statement)
 {
     if (!statement)

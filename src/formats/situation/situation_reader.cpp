@@ -164,10 +164,9 @@ private:
             reading.doubts << tr("The numbers fall in most logs, so they may not all be terms.");
     }
 
-    /// Adds one message to `reading` if m_table lists skipped lines, and one if remarks were
-    /// ignored. A message normally goes to ParsedSituation::doubts. The first is just a note if the
-    /// skipped lines are titles above the table. The second is just a note if no remark has a digit
-    /// or a state such as "leader".
+    /// Tells the user about text that was not read, with up to two messages in `reading`. Skipped
+    /// lines give a doubt, or just a note if they are titles above the table. Ignored remarks give
+    /// a doubt if one has a digit or a state such as "leader", and otherwise a note.
     void reportUnreadLines(ParsedSituation &reading) const
     {
         static const auto word = caselessPattern(QStringLiteral(R"(\p{L}+|\d)"));

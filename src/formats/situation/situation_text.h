@@ -34,8 +34,8 @@ struct ParsedSituation {
     QString firstAlterationMessage = {};
     std::optional<Alternative> alternative = {};
 
-    /// Adds `text` to `doubts` if `isDoubt` is true, otherwise to `notes`, unless that list already
-    /// has it. The first such text is also stored in `firstAlterationMessage`.
+    /// Adds `text` to `doubts` if `isDoubt` is true, otherwise to `notes`. A duplicate is skipped.
+    /// The text of the first call is also stored in `firstAlterationMessage`.
     void addAlterationMessage(const QString &text, bool isDoubt);
 };
 

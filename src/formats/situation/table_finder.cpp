@@ -56,9 +56,9 @@ void joinCommandWords(QString &text)
                      match.captured(1).replace(u' ', u'_'));
 }
 
-/// Blanks out the dashes that begin lines such as "- 1 1 2", if they seem to be list bullets. Does
-/// nothing if any line begins with a digit, because a dash may then mark a missing entry. Even
-/// then, TableFinder::splitLines() removes a dash that precedes two plain numbers.
+/// Blanks out the dashes that begin lines such as "- 1 1 2", if they seem to be list bullets. This
+/// function does nothing if any line begins with a digit, because a dash may then mark a missing
+/// entry.
 void eraseDashBullets(Span &text)
 {
     static const auto dash = caselessPattern(uR"((?m)^\h*+-(?=\h++\d))"_s);

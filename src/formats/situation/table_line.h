@@ -43,8 +43,8 @@ struct LogToken {
 
     Kind kind = Kind::Word;
     QList<Span> fields;
-    /// The offset of the opening bracket that groups this item with its neighbours, or -1 if there
-    /// is none. In {1 [2 3]}, that is the brace for all three numbers. A Record has -1.
+    /// The offset of the opening bracket that groups this item with its neighbours. In {1 [2 3]},
+    /// all three numbers have the offset of the brace. It is -1 outside brackets, and for a Record.
     qsizetype openingBracketOffset = -1;
     QChar bracket = {};
 

@@ -143,8 +143,8 @@ private:
         return std::nullopt;
     }
 
-    /// Parses `item` into `cell`, and returns an error if that fails. Overwrites `index` if the
-    /// item gives an index: in a named field for a Record, otherwise according to m_order.
+    /// Parses `item` into `cell`, and returns an error if that fails. Overwrites `index` if one of
+    /// the item's fields is read as its index.
     std::optional<TableError> readEntry(const LogToken &item, Cell &cell, uint &index)
     {
         if (item.kind == Kind::Term && m_order.index && item.fields.front().text == u"0") {
@@ -257,8 +257,8 @@ private:
 
     const QList<TableLine> &m_rows;
     EntryFieldOrder m_order;
-    /// The index at which the logs begin in the text, counting a placeholder of term 0. Empty until
-    /// an entry has been read.
+    /// The index at which the logs begin in the text; empty until an entry has been read. If a log
+    /// begins with a dummy entry of term 0, this is the index of that entry.
     std::optional<uint> m_firstIndex;
     bool m_hasPlaceholder = false;
     TableParseAttempt m_result;

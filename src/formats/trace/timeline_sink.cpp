@@ -20,8 +20,9 @@ void TimelineSink::chronicleLastEvent()
         m_chronicler->take(*event);
 }
 
-/// Returns the cause of the new moment that `event` begins, or std::nullopt if the event belongs to
-/// the current moment. take() bypasses this function if a client retries at the time of an action.
+/// Returns the cause of the new moment that `event` begins, or std::nullopt if the event seems to
+/// belong to the current moment. A client's retry can look like the effect of an action, so take()
+/// checks for that case first.
 std::optional<TimelineSink::MomentCause> TimelineSink::causeOfNewMoment(const Event &event) const
 {
     const bool isInMomentTime = m_momentCause && event.at == m_momentTime;
@@ -211,8 +212,8 @@ RunFacts TimelineSink::facts()
     return facts;
 }
 
-/// Records the current moment in the timeline and ends it, if a moment is being collected.
-/// m_traceFold must hold the state at the end of that moment.
+/// Ends the current moment, if there is one, and records it in the timeline. m_traceFold must hold
+/// the state at the end of that moment.
 void TimelineSink::finishMoment()
 {
     if (!m_momentCause)

@@ -20,7 +20,7 @@ class Chronicler;
 class TimelineSink final : public TraceSink {
 public:
     /// Returns the known or estimated time at which the message `id` arrives or is dropped. Returns
-    /// std::nullopt for a held message whose delivery time is unknown.
+    /// std::nullopt if the message waits to be delivered by hand, at an unknown time.
     using ArrivalTimeLookup = std::function<std::optional<Instant>(std::uint32_t id, Instant sent)>;
 
     /// Creates a sink whose first moment is at `startTime`. It forwards every event to `nextSink`.

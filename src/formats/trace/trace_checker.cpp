@@ -10,8 +10,8 @@ namespace flotilla {
 namespace {
 
 /// Returns the first index at which the log `now` differs from `before`, or std::nullopt if the two
-/// logs are equal. A mere compaction leaves them equal. The index may be inexact if they differ in
-/// entries that either log has discarded.
+/// logs are equal. Compaction does not count as a difference. The index may be inexact if the logs
+/// differ in entries that one of them has compacted.
 std::optional<Index> firstChangedLogIndex(const Log &before, const Log &now)
 {
     const auto agreeAt = [&](std::uint32_t at) { return before.hashAt({at}) == now.hashAt({at}); };
@@ -162,9 +162,8 @@ void TraceChecker::checkVote(const ServerView &server)
     before = {now.currentTerm, now.votedFor};
 }
 
-/// Reports a violation if the TraceFold found that the last event shortened the server's log
-/// without a reason. A conflict with the leader's entries is a valid reason (§5.3). The fold lets
-/// an unexplained loss pass only after TraceFold::acceptAll().
+/// Reports a violation if m_traceFold found that the last event shortened the server's log without
+/// a reason. A conflict with the leader's entries is a valid reason (§5.3).
 void TraceChecker::checkNoEntriesLost(const ServerView &server)
 {
     if (m_traceFold.isLoss())

@@ -26,14 +26,14 @@ public:
 
     void begin(const TraceHeader &header) override;
     void take(const Event &event, const Names &names) override;
-    /// Checks the state after the event that was last passed to take(), if that event is a
-    /// server's. Call this once that event has been applied to the TraceFold.
+    /// Checks the state after the event that was last passed to take(). Call this once that event
+    /// has been applied to the TraceFold. Does nothing unless the event happened on a server.
     void look();
     /// Returns the number of client commands that have returned, whatever their outcome. It stays 0
     /// with Clients::Some.
     [[nodiscard]] std::uint64_t operations() const { return m_answeredCommandCount; }
-    /// Returns the checks that had to be skipped so far, with their causes. Skipping
-    /// linearizability because of Clients::Some is not listed.
+    /// Returns the checks that had to be skipped so far, with their causes. Linearizability is not
+    /// listed if the caller has turned it off with Clients::Some.
     [[nodiscard]] std::vector<Unchecked> unchecked() const;
 
 private:
@@ -71,7 +71,7 @@ private:
     /// The index of the last entry that each server has applied. After a crash, a restart or an
     /// installed snapshot, it is taken from the server's status.
     std::array<Index, kMaxServers> m_lastApplied{};
-    /// For each index, the entry of the trace's first Apply event at that index.
+    /// For each index, the first entry that the trace shows a server applying there.
     std::map<Index, AppliedEntry> m_firstAppliedEntries;
 };
 
