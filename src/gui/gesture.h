@@ -12,7 +12,7 @@ namespace flotilla {
 /// A scroll or zoom input from a mouse wheel or from two fingers.
 struct Gesture {
     enum class Kind {
-        Wheel,  ///< A plain turn by whole notches. The widget chooses `zoom` or `pixels`.
+        Wheel,  ///< A plain wheel turn by whole notches. The widget uses `zoom` or `pixels`.
         Scroll, ///< A two-finger swipe, or a wheel that is tilted or turned with Shift.
         Zoom,   ///< A pinch, or a wheel turn or swipe with Ctrl.
     };
@@ -42,7 +42,7 @@ public:
 private:
     [[nodiscard]] bool isFromTrackpad(const QWheelEvent &wheel);
 
-    /// The timestamp of the last wheel event that isFromTrackpad() accepted, in milliseconds.
+    /// The timestamp of the last wheel event that seemed to come from a trackpad, in milliseconds.
     std::optional<quint64> m_lastTrackpadTimestamp;
 };
 

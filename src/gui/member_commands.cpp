@@ -96,7 +96,7 @@ void MemberCommands::addToCluster(NodeId id)
         m_session->addVoter(name, act::Restart{{id}});
     else if (!m_session->shown().past)
         m_session->addVoter(name, std::nullopt);
-    else // A past time is shown, and addVoter() without an action would not start a branch there.
+    else // A past time is shown, so send an Action, which starts a branch there.
         requestChangeAtLeader(MemberChange::adding(id));
 }
 

@@ -20,8 +20,8 @@ public:
     MemberCommands(SessionLink *session, Commands *commands, Selection *selection, QObject *parent);
 
     /// Requests that the server `id` of the shown run becomes a voter. If the server is down, its
-    /// restart is requested first. If it is up and a past time is shown, the request needs a leader
-    /// at that time.
+    /// restart is requested first. For a server that is up, nothing happens while the window shows
+    /// a past time without a leader.
     void addToCluster(NodeId id);
 
 Q_SIGNALS:
@@ -40,9 +40,8 @@ private:
     [[nodiscard]] bool hasRunBegun() const;
     [[nodiscard]] const ServerView *selectedServer() const { return m_selection->serverIn(view()); }
     /// Returns the server that should become leader. Normally that is the selected server, or
-    /// nullptr if none is selected. If the leader itself is selected, it is the one with the
-    /// longest log among the other voters that are up. If there is no such voter, the leader is
-    /// returned.
+    /// nullptr if none is selected. If the leader itself is selected, the other voters that are up
+    /// are compared, and the longest log wins. If there is no such voter, the leader is returned.
     [[nodiscard]] const ServerView *leadershipTransferTarget() const;
     /// Returns the selected member, or else the last voter that is not the leader. Returns nullptr
     /// if there is no such server, or if leader() is null.

@@ -5,8 +5,8 @@
 
 namespace flotilla {
 
-/// Shows or hides the commands that need a capability of the back end, according to `can`. It works
-/// from a fixed list of commands, and leaves the others unchanged.
+/// Shows or hides each command of a fixed list, depending on whether the run's back end supports it
+/// according to `can`. Other commands are left unchanged.
 void showPossibleCommands(const Commands &commands, const Capabilities &can);
 
 } // namespace flotilla

@@ -133,8 +133,8 @@ void RunNotices::showRefusal(const QString &message)
 {
     m_bar->tell(MessageBar::Tone::Problem, prependOpeningNotices(message));
     // When a trace file is shown at its end, a refusal usually asks the user to go back in time. So
-    // remove the notice once the user has gone back, unless the call of endWhen() below replaces
-    // this condition.
+    // remove the notice once the user has gone back. The second call of endWhen(), further down,
+    // may replace this condition.
     if (!m_session->live().traceFile.isEmpty() && !m_session->shown().past)
         m_bar->endWhen([this] { return m_session->shown().past.has_value(); });
     if (m_openingNotices) {

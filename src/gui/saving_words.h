@@ -18,7 +18,7 @@ struct DiskFact {
 };
 
 /// Returns the settings, content, damage and pending writes of the server's disk. Returns an empty
-/// list if `server.disk` is null, as for the default disk (see DiskRef).
+/// list if `server.disk` is null, as it is for an idle, undamaged disk with default settings.
 [[nodiscard]] QList<DiskFact> diskFactsOf(const ClusterView &view, const ServerView &server);
 /// Returns the result of diskFactsOf() as one line, without the disk's settings.
 [[nodiscard]] QString diskSummaryOf(const ClusterView &view, const ServerView &server);

@@ -13,10 +13,10 @@ namespace flotilla {
 [[nodiscard]] const ClientView *sendingClient(const Snapshot &shown,
                                               std::optional<NodeId> preferred = {});
 
-/// True if the user can send client commands in this run. The back end must support them, and there
-/// must be a client to send them, or one must be addable. A run without a sendingClient() gets one
-/// with the first command. That is possible only on the built-in servers, below the limit of
-/// kMaxClients, and not in a lesson.
+/// True if the user can send client commands in this run. That needs a back end that supports them,
+/// and a client to send them. If sendingClient() finds no client, the first command adds one.
+/// Adding is possible only on the built-in servers, below the limit of kMaxClients, and not in a
+/// lesson.
 [[nodiscard]] bool takesCommands(const Snapshot &shown);
 
 /// Returns the actions that submit `command`, and that add a client first if the run needs one. If

@@ -196,9 +196,9 @@ QList<CommandId> SidePanel::faultPanels() const
     return some;
 }
 
-/// Adapts the tabs to a newly opened run. If the current panel does not apply to that run, it calls
-/// showPanel() with the user's choice. If the run has a terminal and is not a lesson, it then shows
-/// the terminal, unless an input field of a panel has the focus.
+/// Adapts the tabs to a newly opened run. If the current panel does not apply to that run, tries
+/// the user's chosen panel instead. Outside a lesson, a run that has a terminal then shows it,
+/// unless an input field of a panel has the focus.
 void SidePanel::handleRunOpened(const Snapshot &live)
 {
     const QList<CommandId> faults = faultPanels();

@@ -29,8 +29,7 @@ QSize defaultWindowSize(const QScreen &screen)
 }
 
 constexpr QLatin1StringView kGeometryKey("geometry");
-/// The value is the name of the command that shows the chosen panel, or "" if the choice is to hide
-/// the side panel.
+/// The value is the name of the command that shows the chosen panel, or "" if no panel is chosen.
 constexpr QLatin1StringView kSidePanelKey("sidePanel");
 constexpr QLatin1StringView kSideWidthKey("sideWidth");
 

@@ -19,8 +19,8 @@ struct CanvasTask {
     /// Returns a description of what a click on the given item does, such as "choose S2". Returns
     /// "" if the click only selects the item.
     std::function<QString(const Hit &)> pressWords;
-    /// The instruction for the canvas's footer. While `pressWords` returns a text for the hovered
-    /// or selected item, that text takes its place. A hint about dragging replaces both.
+    /// The default instruction in the canvas's footer. The text from `pressWords` for the hovered
+    /// or selected item takes priority over it.
     QString prompt;
     std::vector<Hit> picked; ///< The items that the user has picked as the answer.
     Hit asked;               ///< The entry or server that the question is about.

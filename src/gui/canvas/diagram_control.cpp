@@ -233,8 +233,8 @@ bool DiagramControl::handleKeyPress(const QKeyEvent &event)
 }
 
 /// Goes to the next or previous moment on the diagram's time axis, and announces its events to
-/// screen readers. After the run's last such moment, it goes to the latest time of the run, without
-/// an announcement.
+/// screen readers. Going forward past the run's last moment leads to its latest time, without an
+/// announcement.
 void DiagramControl::goToAdjacentEvent(bool isForward)
 {
     m_diagramSource.wishes.followsCurrentTime = true;

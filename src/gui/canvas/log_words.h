@@ -10,9 +10,11 @@ namespace flotilla {
 
 /// Returns the name of an entry, such as "S1, entry 3", or of a whole log if the index is 0.
 [[nodiscard]] QString logName(const ClusterView &view, EntryHit hit);
-/// Returns a one-line description of an entry, or of a whole log if the index is 0. For a server's
-/// compacted entry it describes the snapshot, and past the end of a server's log it returns "". If
-/// `hit` names no server, it refers to the row of committed entries.
+/// Returns a one-line description of an entry, or of a whole log if the index is 0. If `hit` names
+/// no server, it refers to the row of committed entries.
+///
+/// If a server has compacted the entry, the text describes its snapshot. If the server's log ends
+/// before the entry, the text is empty.
 [[nodiscard]] QString logWords(const ClusterView &view, EntryHit hit, AppliedValues &values);
 /// Describes a server, its log or one of its entries briefly for a practice question, with details
 /// such as role, term and vote. `timeouts` holds the election timeouts that the question states,

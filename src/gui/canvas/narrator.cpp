@@ -26,10 +26,9 @@ bool hasPageAfterViolation(const Snapshot &snapshot)
               });
 }
 
-/// True if the live run is shown and still stands at the time of its latest action. With
-/// Capabilities::repeats, that action must also be the last moment, and Undo must be available.
-/// Always false during a Step and for a trace file. Also false while the user follows a lesson,
-/// because the lesson's page says how to continue.
+/// Decides whether to remind the user to press Play or Step, because the live run still stands at
+/// its latest action. A user who follows a lesson needs no reminder, because the lesson's page says
+/// how to continue.
 bool isPausedAfterAction(const Snapshot &snapshot)
 {
     const Timeline &run = snapshot.timeline;

@@ -146,11 +146,11 @@ void RepairButtons::placeInCorner(QToolButton *button, bool isNeeded)
                                corners.bottomLeft()});
 }
 
-/// Shows `button` at the best of the candidate `centres`. A position is ruled out if the button
+/// Shows `button` at the best of the candidate `centres`. A candidate is ruled out if the button
 /// would leave the picture, or cover a server, a client, the log table or another button. A visible
-/// button stays where it is while that position is an allowed candidate. Otherwise a position off
-/// the lines that mark a partition is preferred. Then the fewest crossed links between servers
-/// decide, and then the fewest links to clients.
+/// button that is already at one of the remaining candidates stays there. Otherwise the button
+/// avoids, in order of priority: the lines that mark a partition, links between servers, and links
+/// to clients.
 ///
 /// If every position is ruled out, the button is hidden. The user can still click the server or use
 /// the context menu.

@@ -16,12 +16,11 @@ namespace flotilla {
 namespace {
 
 constexpr std::uint32_t kDemoTermColumns = 6;
-/// The delay before a frame counts as shown while the canvas is hidden, as in the practice room.
+/// While the canvas is hidden, a frame is reported to the session as shown after this delay.
 constexpr int kHiddenFrameMillis = 16;
 
-/// Returns Snapshot::nextEvent, or "" during playback and in a lesson. Also returns "" if something
-/// may precede the first event of Snapshot::upNext: an action of the script, or an action or event
-/// that is already in the history.
+/// Returns the description of the next scheduled event, or "" during playback and in a lesson. Also
+/// returns "" if the script or the recorded history shows that something else may happen first.
 QString nextEventWords(const Snapshot &snapshot)
 {
     if (snapshot.playing || snapshot.isLesson())

@@ -28,9 +28,8 @@ protected:
 
 private:
     void clearQuestion();
-    /// Rewords the visible question if subjectStateKey() has changed. Clears it if the run's counts
-    /// show an action or several steps since recordActionAndStepCounts(). Also clears it if the
-    /// subject is an entry whose term in the server's log has changed or is gone.
+    /// Keeps the visible question up to date. Rewords it after a change such as a server's new
+    /// role. Clears it when it is outdated, for example because its log entry has been overwritten.
     void refresh();
     void showQuestionForSelection();
     void recordActionAndStepCounts();
@@ -47,9 +46,10 @@ private:
     QString m_subjectStateWhenWorded;
     /// If the subject is a log entry, its term when the question was worded.
     Term m_entryTermWhenWorded;
-    /// Snapshot::acts when the subject was last hovered or selected, or the button was hovered.
+    /// The run's number of actions (Snapshot::acts) when the user last hovered or selected the
+    /// subject, or hovered the button. refresh() uses it to detect an outdated question.
     std::uint64_t m_actionCountWhenSelected = 0;
-    /// News::steps when the subject was last hovered or selected, or the button was hovered.
+    /// The number of steps that had been shown when m_actionCountWhenSelected was recorded.
     std::size_t m_stepCountWhenSelected = 0;
     /// Delays a change of subject, because the mouse crosses other items on its way to the button.
     QTimer m_subjectChangeDelayTimer;

@@ -38,9 +38,9 @@ public:
     [[nodiscard]] static std::unique_ptr<FileChooser> make(QWidget *window);
 
     virtual void chooseToRead(const FileDialogOptions &options, const PathCallback &onChosen) = 0;
-    /// Passes a path for saving to `onChosen`, unless the user cancels. On a desktop, the user
-    /// chooses the path. The callback should write the file and then call deliver(). save() does
-    /// both.
+    /// Chooses where to save a file; on a desktop, it asks the user. Unless the user cancels,
+    /// `onChosen` receives the path. That callback should write the file and then call deliver().
+    /// save() does both.
     virtual void chooseToSave(const FileDialogOptions &options, const SavePathCallback &onChosen,
                               const std::function<void()> &onCancelled = {}) = 0;
     /// Asks for a folder, starting in `folder`. Does nothing unless hasDisk() is true.

@@ -13,8 +13,8 @@ struct Script;
 /// is shown first.
 struct OpeningPlan {
     enum class Mode {
-        /// A script, if there is one, is played as time passes. The run's source may still ask to
-        /// play ahead, for example with NewRun::playTo.
+        /// The lines of a script are played as time passes. The run may still start at a later
+        /// time; see NewRun::playTo.
         Live,
         PrePlayedShowEnd,   ///< All lines are played in advance. By default, the end is shown.
         PrePlayedShowStart, ///< All lines are played in advance. By default, the start is shown.
@@ -34,8 +34,9 @@ struct OpeningPlan {
     [[nodiscard]] bool isWhole() const { return mode != Mode::Live; }
 
     /// Returns the plan for a scenario of the built-in servers. `look` is the time to show, such as
-    /// the time in a link; it is not stored if the mode is Mode::Live. `arePresetsReachable` is
-    /// false if the scenario is known to start in a state that Raft cannot reach.
+    /// the time in a link. The plan keeps `look` only if the whole scenario is played in advance.
+    /// `arePresetsReachable` is false if the scenario is known to start in a state that Raft cannot
+    /// reach.
     [[nodiscard]] static OpeningPlan of(const Script &script, std::optional<Instant> look,
                                         bool arePresetsReachable);
 };

@@ -6,8 +6,8 @@ namespace flotilla {
 
 class RunOpener;
 
-/// A menu of the most recently played runs in the RunBook, newest first, without the runs whose
-/// folders are in use. Choosing a run opens it, normally where the user left it.
+/// A menu of recently played runs, newest first. A run is left out while its folder is in use.
+/// Choosing a run opens it, normally where the user left it.
 class PastRunsMenu : public QMenu {
     Q_OBJECT
 

@@ -39,7 +39,7 @@ struct LoadedRun {
     QString title = {};
     std::vector<RunBookmark> bookmarks = {};
     OpeningPlan plan = {};
-    /// A remark or an offer that openingNotice() includes in its notice.
+    /// A remark or an offer to show when the run opens; see openingNotice().
     RunNotice notice = {};
     /// The puzzle to open instead of a run, if the scenario is a puzzle.
     std::optional<practice::Puzzle> puzzle = {};
@@ -72,7 +72,8 @@ struct LoadedRun {
 /// Loads a demonstration from practice mode, given as the text of a scenario with pages. The run is
 /// not stored.
 [[nodiscard]] Result<LoadedRun> loadPracticeDemonstration(const QString &scenario);
-/// True if the lesson in `snapshot` has the file name that loadPracticeDemonstration() assigns.
+/// True if `snapshot` shows a practice demonstration. A demonstration is recognized by the file
+/// name that loadPracticeDemonstration() gives it.
 [[nodiscard]] bool isDemonstration(const Snapshot &snapshot);
 /// Loads the text of a generated scenario as a run of the user's own. The actions at time 0 are
 /// performed immediately.
@@ -84,9 +85,10 @@ struct LoadedRun {
 [[nodiscard]] LoadedRun loadReadTrace(const QString &file,
                                       const std::shared_ptr<const ImportedTrace> &trace);
 /// Returns the stored run that `path` refers to, if there is one. `path` may be the run's folder,
-/// or the file leader_logs.db or run.flotilla in that folder. For run.flotilla, returns nothing if
-/// the file is unreadable, the folder cannot be locked, or both run.ini and leader_logs.db are
-/// missing.
+/// or the file leader_logs.db or run.flotilla in that folder.
+///
+/// The file run.flotilla is also a valid scenario. For that file, nothing is returned if it should
+/// be opened as a scenario instead, for example because its folder is in use.
 [[nodiscard]] std::optional<PastRun> storedRunAt(const QString &path);
 /// Loads a stored run, so that it continues from the end of its journal (run.flotilla). Falls back
 /// to loadServerFiles() if the journal is missing or cannot be read.

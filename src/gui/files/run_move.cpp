@@ -40,8 +40,8 @@ QFileInfoList folderEntries(const QString &folder, QDir::Filters which)
     return QDir(folder).entryInfoList(which | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot);
 }
 
-/// Takes the lock file that marks an open run, in `folder` and recursively in its subfolders, and
-/// adds the locks to `locks`. Returns false if a lock cannot be taken.
+/// Locks `folder` and all folders below it, with the lock file that marks an open run. Adds the
+/// locks to `locks`. Returns false if a lock cannot be taken.
 bool lockRun(const QString &folder, LockFileList &locks)
 {
     locks.push_back(tryLockFile(RunDirectory(folder).lockFile()));

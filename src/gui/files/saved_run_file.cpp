@@ -26,7 +26,7 @@ QByteArray bytesToSave(const SavedRunFile &saved)
     return bytes;
 }
 
-/// True if `played` lists a failure with the line number and text of `statement`.
+/// True if `played` reports that `statement` failed when the file was opened.
 bool hasFailedAtOpening(const Statement &statement, const ScriptPlayOutcome *played)
 {
     return played != nullptr && std::ranges::any_of(played->failures, [&](const auto &failure) {
@@ -34,9 +34,9 @@ bool hasFailedAtOpening(const Statement &statement, const ScriptPlayOutcome *pla
            });
 }
 
-/// True if the file `name` shows signs of edits that overwriting it with `saved` would lose.
-/// Examples are comments, a different title, a line that failed when the file was opened, and a
-/// non-empty file that is not a saved run. The actions of the two runs are not compared.
+/// True if the file `name` shows signs of edits that would be lost by overwriting it with `saved`.
+/// Examples are comments, a different title, a line that failed when the file was opened, and
+/// content that is not a saved run. The file's actions are not compared with those in `saved`.
 bool hasUserEdits(const QString &name, const SavedRunFile &saved)
 {
     if (const QFileInfo file(name); !file.isFile() || file.size() == 0)

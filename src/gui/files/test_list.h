@@ -18,9 +18,9 @@ class TestList : public QDialog {
 public:
     explicit TestList(QWidget *window);
 
-    /// Checks the recordings in `folder` and its subfolders in the background. Unless the user
-    /// cancels, then lists them and emits chosen() for the first one, or emits failed() if there
-    /// are none.
+    /// Checks the recordings in `folder` and its subfolders in the background. Then lists them and
+    /// emits chosen() for the first one, or emits failed() if there are none. If the user cancels
+    /// the check, neither signal is emitted.
     void openFolder(const QString &folder);
 
 Q_SIGNALS:

@@ -16,10 +16,10 @@ namespace flotilla {
 class KeyRouter;
 class SessionLink;
 
-/// Queues a window's keys and mouse clicks while the window waits for the session (see
-/// SessionLink::isBehind()), and then delivers them in order. Auto-repeats of a key are dropped if
-/// other input is waiting. The purpose is that the effect of an input does not depend on how fast
-/// the user or the session is.
+/// Queues a window's keys and mouse clicks, so that their effect does not depend on how fast the
+/// user or the session is. Input is held while the window waits for the session (see
+/// SessionLink::isBehind()), and is then delivered in order. Auto-repeats of a key are dropped if
+/// other input is waiting.
 class InputQueue : public QObject {
     Q_OBJECT
 

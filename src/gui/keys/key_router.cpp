@@ -192,11 +192,12 @@ KeyRouter::Route KeyRouter::routeOfPlainKey(int key, const QWidget *focus) const
     return isUpOrDown(key) || (hasText && isForText) ? Route::CommandField : Route::Default;
 }
 
-/// Routes Ctrl+Backspace. It is the default shortcut for CommandId::PreviousRun, but an editable
-/// field gets it, because it deletes a word on Linux and Windows. In an empty line edit, a fresh
-/// press still triggers the command, but an auto-repeat does not. So holding the keys to clear the
-/// field does not switch the branch. None of this applies if the user has assigned the keys to a
-/// command.
+/// Routes Ctrl+Backspace, which has two meanings. It deletes a word on Linux and Windows, and it is
+/// the default shortcut for CommandId::PreviousRun. An editable field gets the keys, but a fresh
+/// press in an empty line edit triggers the command. An auto-repeat does not, so holding the keys
+/// to clear the field does not switch the branch.
+///
+/// If the user has assigned the keys to a command, they get no special treatment.
 KeyRouter::Route KeyRouter::routeOfWordDeletion(const QKeyEvent &key, const QWidget *focus) const
 {
     if (!isTypedIn(focus) || KeyBindings().isAssignedByUser(key.keyCombination()))

@@ -80,9 +80,9 @@ private:
 
     QWidget *m_window;
     Typing *m_commandField = nullptr;
-    /// The widget that last got the focus, unless it got the focus from the mouse; then this is
-    /// null. It also becomes null when it is the event list and the user clicks into that list.
-    /// Focus changes caused by a popup or by activating the window are ignored.
+    /// The widget that last got the focus; null if it got the focus from the mouse. A click into
+    /// the focused event list resets this to null too. Focus changes caused by a popup or by
+    /// activating the window do not count.
     QPointer<QWidget> m_focusedByKeyboard;
     /// True if the user has typed into the focused field since it got the focus. Until then, a
     /// letter that is typed in a spin box normally goes to the command field.

@@ -62,7 +62,8 @@ private:
     bool m_hasMultipleLines = false; ///< True if several lines were pasted since finish().
     /// True while the field shows an input method's unfinished text without having the focus.
     bool m_isComposing = false;
-    /// Set by a touch on the screen. Cleared by a key press, or by a touch event from a touchpad.
+    /// True while the user works with the touch screen. A key press or a touch event from a
+    /// touchpad resets it.
     bool m_isTouchInUse = false;
 };
 

@@ -42,8 +42,8 @@ private:
 
     QTableView *m_view;
     Theme m_theme;
-    /// The layout of the command that was last laid out in full, if any. It is cached because a
-    /// command can be 64 KiB long.
+    /// The most recent layout of a full command, if any. It is cached because a command can be 64
+    /// KiB long.
     mutable std::shared_ptr<const WrappedText> m_fullCommandLayoutCache;
 };
 

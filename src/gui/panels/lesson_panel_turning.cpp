@@ -19,10 +19,11 @@
 
 namespace flotilla {
 
-/// Returns the index of the page to show. This is the newest page that the lesson had reached at
-/// the time that the window shows, or at the target of an animated jump. If several pages share
-/// that moment, the page that the reader has turned to is preferred. While the history plays or
-/// steps towards a later page, only the pages before that page count.
+/// Returns the index of the page to show: the newest page that the lesson had reached at the shown
+/// moment. If several pages share a moment, the page that the reader has turned to is preferred.
+///
+/// An animated jump through the history shows the page of its destination at once. In contrast, a
+/// page towards which the history plays or steps is not shown before the arrival.
 std::size_t LessonPanel::pageNow() const
 {
     const auto &pages = m_telling->pages;
@@ -227,9 +228,10 @@ bool LessonPanel::hasOwnFocus() const
 }
 
 /// Moves the focus to the control that the reader needs next: the question, the help button or the
-/// Next button. Does nothing if the page and the control are still those in m_led. `hadFocus` says
-/// whether the panel had the focus before it was updated. A mouse user's focus is moved only then,
-/// so that it does not jump elsewhere when a button disappears.
+/// Next button. The move is not repeated while the page and that control stay the same.
+///
+/// `hadFocus` says whether the panel had the focus before it was updated. A mouse user's focus is
+/// moved only then, so that it does not jump elsewhere when a button disappears.
 void LessonPanel::leadFocus(bool hadFocus)
 {
     QWidget *target = m_predictions->isWaiting() && isVisible() ? m_predictions->box()

@@ -100,10 +100,10 @@ void LuckView::addSeriesForShownSettings(const Snapshot &shown)
     startRerunBatch();
 }
 
-/// Adds a series of reruns for `settings`, unless a series already agrees with them in all that
-/// RerunSettings::actionsToChangeTo() compares. Keeps at most three series: the one with the
-/// original settings, and the two newest. If the old leader had not crashed, only the first series
-/// is added, because other settings might have prevented the wait.
+/// Adds a series of reruns for `settings`, unless a series with equivalent settings exists. Keeps
+/// at most three series: the one with the original settings, and the two newest. If the old leader
+/// had not crashed, only the first series is added, because other settings might have prevented the
+/// wait.
 void LuckView::addSeries(RerunSettings settings)
 {
     if (std::ranges::any_of(m_rerunSeries, [&](const RerunSeries &series) {
@@ -245,8 +245,8 @@ void LuckView::playLongest()
                                               : std::optional(all.finishedRuns().back().run));
 }
 
-/// Plays the rerun with the number `run` as a new branch. If `run` is empty, plays the first rerun
-/// that has no duration, for example because it hit the time limit or its client gave up.
+/// Plays the rerun with the number `run` as a new branch. If `run` is empty, plays the first
+/// unfinished rerun, such as one that hit the time limit or whose client gave up.
 void LuckView::playRunAsBranch(const RerunSeries &series, std::optional<std::size_t> run)
 {
     const auto endless =

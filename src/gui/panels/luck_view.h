@@ -77,8 +77,8 @@ private:
     std::optional<Wait> m_examinedWait;
     /// A sentence about why the user's wait took as long as it did; empty if no reason is known.
     QString m_waitLengthExplanation;
-    /// The name of a leader whose loss left the cluster without a leader during the wait, if it had
-    /// not crashed but was, for example, paused or cut off. Empty otherwise. See
+    /// The name of a leader that was lost without crashing, for example by being paused or cut off.
+    /// Empty unless such a loss left the cluster leaderless during the wait. See
     /// uncrashedLostLeaderOf().
     QString m_survivingLeaderName;
     /// The input for the reruns. Its checkpoint `from` is null until the session has prepared it.

@@ -64,8 +64,8 @@ PredictionBox::PredictionBox(QWidget *parent)
 }
 
 /// Extends a downward scroll so that all answers come into view at once. This applies while the
-/// hint that replaces the answers is in view, unless the user is dragging the scroll bar. Without
-/// it, the mouse wheel would only reveal more of the empty space below the hint.
+/// hint that replaces the answers is in view. Otherwise the mouse wheel would only reveal more of
+/// the empty space below the hint. Dragging the scroll bar is not affected.
 void PredictionBox::extendScrollToAnswers()
 {
     QScrollBar *bar = m_scrollArea->verticalScrollBar();

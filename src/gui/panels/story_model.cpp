@@ -304,8 +304,8 @@ void StoryModel::show(const Snapshot &snapshot, std::size_t stepsToList)
         Q_EMIT changed();
 }
 
-/// Rebuilds the cached caption and the unfolded events of `step`, if it has any. Returns true if
-/// the step is listed and its cached caption has changed.
+/// Rebuilds the caption of `step` if it is cached, and its event rows if it is unfolded. Returns
+/// true if the step is listed and its cached caption has changed.
 bool StoryModel::refreshStep(std::size_t step)
 {
     if (unfoldedRowCount(step) > 0)

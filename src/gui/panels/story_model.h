@@ -51,9 +51,9 @@ public:
     [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
     [[nodiscard]] StoryRow at(int row) const;
 
-    /// Lists up to `stepsToList` steps from the start of the snapshot's run, subject to the text
-    /// filter. The current step is the newest of those steps that the headline has reached, even if
-    /// the filter hides it.
+    /// Lists the steps of the snapshot's run, up to the first `stepsToList`. The newest of them
+    /// that the headline has reached becomes the current step. The text filter may hide steps,
+    /// including the current one.
     void show(const Snapshot &snapshot, std::size_t stepsToList);
     void clear();
     /// Sets whether captions omit their reasons, which could give away the answer to a lesson's

@@ -118,8 +118,9 @@ void StoryView::handleScrolled()
     m_followsCurrentStep = top + rowHeight(row) > 0 && top < viewport()->height();
 }
 
-/// Moves the keyboard cursor to the model's current row, if there is one and the view follows it.
-/// An existing cursor is moved only when the user tabs into the view. Focus by mouse is left to Qt.
+/// Puts the keyboard cursor on the model's current row, if the view follows that row. This happens
+/// when the user tabs into the view, or when the view has no cursor yet. Focus by mouse is left to
+/// Qt.
 void StoryView::focusInEvent(QFocusEvent *event)
 {
     const bool isByKey =

@@ -9,9 +9,9 @@ class RunOpener;
 class SessionLink;
 struct Snapshot;
 
-/// Plays a demonstration lesson automatically, with a short pause for reading on each page.
-/// Requests to the session such as pausing, stepping or acting turn automatic playing off until the
-/// next start().
+/// Plays a demonstration lesson automatically, with a short pause for reading on each page. When
+/// the session is asked to pause, step or perform an action, for example, automatic playing stays
+/// off until the next start().
 class DemoAutoPlayer : public QObject {
 public:
     DemoAutoPlayer(SessionLink *session, const RunOpener *opener, QObject *parent);

@@ -21,7 +21,7 @@ public:
 
     /// Starts the exercise. Call it after connecting the exercise's signals.
     virtual void begin() = 0;
-    /// Handles a click, or the Enter key, on an item of the shared canvas.
+    /// Handles a click, or the Enter key, on an item of the canvas passed to the constructor.
     virtual void handleStageClick(const Hit & /*what*/) {}
     /// Handles a digit key from 1 to 9, which is a shortcut for an answer button, a server or an
     /// entry.

@@ -32,8 +32,8 @@ std::uint64_t freshPracticeSeed()
     return QRandomGenerator::global()->bounded(1'000'000U);
 }
 
-/// True if `spec` is one of the commands that may run while an exercise stays visible. Other
-/// commands switch the window back to the run, unless they are diverted (see Commands::divert()).
+/// True if the command `spec` may run while an exercise stays visible. Other commands switch the
+/// window back to the run, unless the exercise handles them itself (see Commands::divert()).
 bool worksInPractice(const CommandSpec &spec)
 {
     using enum CommandId;

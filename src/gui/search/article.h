@@ -18,8 +18,8 @@ struct Article {
     QString file = {};
     /// For an answer, the text to show. For a section, the title of its page.
     QString summary = {};
-    /// True if the scenario seems to have a run to show: it has a line other than comments,
-    /// `cluster`, and `title` or `say` with a text.
+    /// True if the scenario seems to have a run to show, and not just text. A `cluster` line alone
+    /// does not count as a run.
     bool hasRun = false;
 };
 

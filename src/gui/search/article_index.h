@@ -36,10 +36,10 @@ private:
     };
 
     void countWordOccurrences(const QStringList &words);
-    /// Returns the word of a title, of keywords or of the synonym list that the user probably meant
-    /// by `word`. Corrects typos after the first letter, and completes a prefix if
-    /// `mayBeIncomplete` is set. Returns `word` itself if its stem is known, if it has fewer than
-    /// three characters, or if no correction is found.
+    /// Returns the word that the user probably meant by `word`. The candidates come from the
+    /// titles, the keywords and the synonym list. Corrects typos after the first letter, and
+    /// completes a prefix if `mayBeIncomplete` is set. Returns `word` itself if its stem is known,
+    /// if it has fewer than three characters, or if no correction is found.
     [[nodiscard]] QString correctedWord(const QString &word, bool mayBeIncomplete) const;
     [[nodiscard]] double rarityOf(const QString &term) const;
     /// Compares `terms` with the article's title and with each sentence of its keywords. Returns

@@ -94,10 +94,11 @@ Vocabulary::longestPhrasesAt(const QStringList &stems, qsizetype at, qsizetype m
     return longest;
 }
 
-/// Returns the search terms for `words`. Words that the synonym list marks as ignored yield no term
-/// of their own. Where several listed phrases start at one word, the longest counts. An English
-/// phrase yields the term that the list gives it, and also the terms of its single words. Chinese
-/// has no spaces between words, so characters outside the listed phrases are combined into
+/// Returns the search terms for `words`. An English phrase from the synonym list yields the term
+/// that the list gives it, and also the terms of its single words. If several phrases start at one
+/// word, the longest counts. Words that the list marks as ignored have no term of their own.
+///
+/// Chinese has no spaces between words, so characters outside the listed phrases are combined into
 /// overlapping pairs.
 QStringList Vocabulary::searchTermsOf(const QStringList &words) const
 {

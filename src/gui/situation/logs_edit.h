@@ -8,7 +8,7 @@
 namespace flotilla {
 
 /// A text editor for a table of logs. Colours and tooltips show how the parser has interpreted the
-/// words passed to setClassifiedWords().
+/// words. The caller supplies the parser's result with setClassifiedWords().
 class LogsEdit : public QPlainTextEdit {
     Q_OBJECT
 

@@ -73,8 +73,9 @@ private:
     situation::Situation m_logs;
     /// A second way to read the text, if the parser offers one; otherwise without rows.
     situation::Situation m_alternativeLogs;
-    /// The most recent text whose reading the user has confirmed, or that setConfirmedLogs() has
-    /// written, trimmed. The pane does not ask the user to confirm this text.
+    /// The latest text whose interpretation counts as confirmed, so that the pane does not ask
+    /// about it. Either the user has confirmed it, or setConfirmedLogs() has written it. The text
+    /// is stored trimmed.
     QString m_confirmedText;
     bool m_isInterpretationUnconfirmed = false;
     std::optional<situation::Verdicts> m_verdicts;

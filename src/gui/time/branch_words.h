@@ -21,9 +21,9 @@ namespace flotilla {
 /// were repeated, and why others were skipped. It also reports differences from the parent branch,
 /// such as a server in another role. Long lists of actions are cut off.
 [[nodiscard]] QString repeatReportWords(const RepeatReport &report);
-/// Describes which of these parts of the run a saved file or a link lacks: other branches, the
+/// Tells the user what a saved file or a link leaves out. The text covers other branches, the
 /// unplayed rest of a scenario, and bookmarks that the run has not reached. Returns "" if there is
-/// none to report. `folder` is the run's folder, or "" if the run is not stored.
+/// nothing to report. `folder` is the run's folder, or "" if the run is not stored.
 [[nodiscard]] QString unsavedPartsWords(const Snapshot &shown, const QString &folder);
 
 } // namespace flotilla

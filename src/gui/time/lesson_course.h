@@ -41,10 +41,10 @@ public:
     /// to stop at.
     [[nodiscard]] LessonPacing sceneTo(std::optional<std::size_t> page) const;
 
-    /// Returns the step end, page or fast-forward that Step back aims for from the place `from`.
-    /// Other stops, such as bookmarks, are left to the caller. `showsFastForward` is true if the
-    /// headline at `from` is a fast-forward's caption. `targetPage` is the page that the history is
-    /// being played towards, if any.
+    /// Returns the target of Step back from the place `from`: the end of a step, a page or a
+    /// fast-forward. Other stops, such as bookmarks, are left to the caller. `showsFastForward` is
+    /// true if the headline at `from` is a fast-forward's caption. `targetPage` is the page that
+    /// the history is being played towards, if any.
     [[nodiscard]] Stop stopBefore(StoryPlace from, bool showsFastForward,
                                   std::optional<std::size_t> targetPage) const;
 
