@@ -49,10 +49,9 @@ bool alignsAllTimers(const Action &action)
     return timers != nullptr && timers->align && timers->servers.empty();
 }
 
-/// Returns `action` with the parent branch's client ids replaced by those that the same clients
-/// have in the live branch. This covers the action's client, the ends of its link, its groups, and
-/// the sender of its message. The ids can differ if one branch has added a client. Returns nothing
-/// if an id in namedIn() would still refer to endpoints with different names in the two branches.
+/// Tries to translate the client ids in `action` from the parent branch to the live branch. The ids
+/// can differ if one branch has added a client. Returns nothing if the result would not name the
+/// same servers and clients. Ids in a message filter (Match) are neither translated nor checked.
 std::optional<Action> withClientIdsMapped(const Names &inBranch, const Action &action,
                                           const Names &inParent)
 {

@@ -28,9 +28,8 @@ public:
     ActionRepeater &operator=(const ActionRepeater &) = delete;
 
     /// Handles one event or action in `engine`, which must start right after the branch's last
-    /// action. Returns false once `engine` has reached the end time of the parent or of the branch,
-    /// whichever is later, and no action is left. Also returns false if the engine fails to
-    /// advance.
+    /// action. Returns false when the Repeat is complete, or if the engine cannot advance. The
+    /// Repeat runs to the end time of the parent or of the branch, whichever is later.
     bool playNext(Engine &engine);
     [[nodiscard]] const RepeatReport &report() const { return m_report; }
     /// Returns the driver, which tracks the membership changes that are not committed yet.
@@ -102,12 +101,12 @@ private:
     /// The servers that the parent branch stopped after their removal, but that are still members
     /// in this branch. Each maps to the index of its Crash action in the parent's recording.
     std::map<NodeId, std::size_t> m_deferredServerStops;
-    /// The removed servers that the driver has already stopped. When the parent branch's Crash
-    /// action for such a server is due and the server is still down, the action only counts as
-    /// repeated.
+    /// The removed servers that the driver has stopped before the parent branch's Crash action for
+    /// them is due. If the server is still down then, the Crash counts as repeated without being
+    /// applied.
     NodeSet m_serversStoppedEarly;
-    /// The client and the operation number of each write of an external client that was passed to
-    /// apply(). finish() removes those that it finds in the ledger.
+    /// The writes of external clients that the Repeat has tried to send, as pairs of client and
+    /// operation number. finish() removes the committed writes, and reports how many are left.
     std::set<std::pair<std::string, std::uint64_t>> m_externalWrites;
     RepeatReport m_report;
 };

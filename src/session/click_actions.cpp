@@ -38,9 +38,8 @@ Result<std::vector<Action>> splitVoteActions(const ClusterView &view,
         return refusal(SplitVote::tr("The heartbeats of %1 restart all election timers. Crash %1 "
                                      "first, and then cause the split vote."),
                        *leader);
-    // The leaders' messages that are due to arrive and can be handled now. They are delivered
-    // before the election timers are aligned, because a later arrival could restart its receiver's
-    // timer.
+    // The leaders' messages in flight that can be delivered now. They are delivered before the
+    // election timers are aligned, because a later arrival could restart its receiver's timer.
     Match heartbeats;
     for (const MessageView &flying : view.inFlight) {
         const Message &message = *flying.message;

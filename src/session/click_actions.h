@@ -11,9 +11,9 @@
 
 namespace flotilla {
 
-/// Returns the actions that align the election timers of the running voters that do not lead.
-/// Returns an error if there is a working leader, or if a vote or a vote request in flight may
-/// still help a candidate to win.
+/// Returns the actions that provoke a split vote by making election timers expire together. Returns
+/// an error if there is a working leader, or if a vote or a vote request in flight may still help a
+/// candidate to win.
 [[nodiscard]] Result<std::vector<Action>> splitVoteActions(const ClusterView &view,
                                                            const std::vector<RaftOptions> &options);
 

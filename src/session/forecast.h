@@ -25,9 +25,10 @@ public:
                                        bool showsStep);
     /// Returns the lesson's fast-forwards that the simulation has reached so far.
     [[nodiscard]] std::span<const FastForward> fastForwards();
-    /// Returns the point of the script's first bookmark after `from` (see isClearlyBefore()), if
-    /// the simulation has reached one. Returns nothing without Driver::lesson(). Bookmarks that are
-    /// only flags on the timeline are ignored, because Step does not stop there.
+    /// Returns the point of the lesson's next bookmark after `from`, if there is a lesson and the
+    /// simulation has reached such a bookmark. A bookmark within a microsecond of `from` may count
+    /// as passed. Bookmarks that are only flags on the timeline are ignored, because Step does not
+    /// stop there.
     [[nodiscard]] std::optional<BranchPoint> bookmarkStopAfter(const BranchPoint &from);
     /// Returns the timeline as far as it has been simulated.
     [[nodiscard]] const Timeline &timeline() const { return m_timeline; }

@@ -36,9 +36,9 @@ public:
     /// since the last frame or restart.
     double restart();
 
-    /// Adds the virtual time that is due for this frame to the budget, after dropping a backlog of
-    /// a full slice or more. Returns the wall-clock seconds since the last frame or restart, at
-    /// most 0.1.
+    /// Adds the virtual time that is due for this frame to the budget. A large backlog from a slow
+    /// frame is dropped. Returns the wall-clock seconds since the last frame or restart, at most
+    /// 0.1.
     double beginFrame();
     /// Takes the next slice of virtual time from the budget. Returns 0 when the frame's budget is
     /// used up.
@@ -48,7 +48,7 @@ private:
     QElapsedTimer m_wallTimer;
     double m_dueVirtualMicros = 0; ///< Virtual time that is due but has not passed yet.
     double m_speed = kNormalSpeed;
-    /// The last speed given to setSpeed() without `isSuggested`.
+    /// The user's own speed, which a suggested speed does not overwrite.
     double m_userSpeed = kNormalSpeed;
     bool m_isFollowingStory = false;
 };

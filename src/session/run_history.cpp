@@ -17,9 +17,9 @@ std::vector<UserAction> asUndoableActions(std::size_t count)
     return actions;
 }
 
-/// True if the action at index `place` of the recording has the time and the text of the action
-/// that started `branch`, and the action before it does not. False if an Undo has renamed the
-/// branch.
+/// True if the action at index `place` of the recording started `branch`. That action is recognised
+/// by its time and text; of several equal actions in a row, the first counts. False once the action
+/// that started the branch has been undone.
 bool isFirstActionOfBranch(const BranchFacts &branch, const Engine &engine, std::size_t place)
 {
     const auto fits = [&](std::size_t at) {

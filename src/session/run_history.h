@@ -66,9 +66,8 @@ public:
     /// Plans to restore the state before the last Undo. Requires canRedo().
     [[nodiscard]] RunSwitch planRedo() const;
     /// Plans a Repeat: simulates the later actions of the parent branch in the current branch.
-    /// Requires parentEndCheckpoint(). The plan's BranchArrival holds the RepeatReport and the
-    /// point that the window should show. That point is `shown` if the new timeline has the first
-    /// repeated action after it, and otherwise the last moment up to the same time.
+    /// Requires parentEndCheckpoint(). `shown` is the point that the window shows now. The plan's
+    /// BranchArrival holds the RepeatReport, and a point at the same time in the new timeline.
     [[nodiscard]] Result<RunSwitch> planRepeat(Backend &backend, const Driver &driver,
                                                const BranchPoint &shown) const;
     /// Records a switch that `backend` has carried out. `left` is the state before the switch.
@@ -76,8 +75,8 @@ public:
 
     /// Returns the latest Undo that was committed since the last call, if there is one.
     [[nodiscard]] std::optional<RunSwitch::Undo> takeLastUndo();
-    /// Returns and clears the pending BranchArrival, if there is one. commit() sets it for a
-    /// Repeat, and for a switch with `showsForkPoint`.
+    /// Returns what the window should show after a Repeat, or after a return to the point at which
+    /// a branch forked. Returns nothing if neither was committed since the last call.
     [[nodiscard]] std::optional<BranchArrival> takeBranchArrival();
     /// Fills in the fields of `now` that describe the branches, the marks, and what Undo, Redo and
     /// Repeat would do.
@@ -94,8 +93,8 @@ private:
     };
 
     // run_history.cpp
-    /// Returns the scenario line of the main action of the click that Undo takes back, or a
-    /// description if Undo takes back a Repeat.
+    /// Describes what Undo would take back. For a click, this is the scenario line of its main
+    /// action. For a Repeat, it is a fixed phrase.
     [[nodiscard]] QString lastActionText(const Engine &engine) const;
     void commitUndo(const RunSwitch::Undo &undo, SessionCheckpoint left, Instant now);
     void commitRedo(SessionCheckpoint left);
@@ -107,8 +106,8 @@ private:
     void addParentDiffToSnapshot(const Engine &engine, Snapshot &now);
 
     std::vector<UserAction> m_undoableActions;
-    /// The states that Redo can restore, with the latest Undo last. The stack is cleared by
-    /// addAction(), and by a RunSwitch other than Undo and Redo.
+    /// The states that Redo can restore, with the latest Undo last. A new undoable action, a
+    /// Repeat, or starting or choosing another branch clears the stack.
     std::vector<RedoEntry> m_redoStack;
     BranchTree m_branches;
     std::vector<Mark> m_marks;

@@ -28,8 +28,8 @@ struct RunSwitch {
         Instant at;         ///< The time of the action.
         /// The point before the action; empty if the timeline no longer reaches back that far.
         std::optional<BranchPoint> point;
-        /// The number of commands that were submitted at the time `at`, from the undone click on,
-        /// not counting the first. It is 0 when a Repeat is undone.
+        /// If the Undo takes back several commands submitted at the time `at`, their number minus
+        /// one. It is 0 otherwise, and when a Repeat is undone.
         std::size_t furtherCommands = 0;
         /// True if the Undo removes the branch, which began with the action.
         bool removesBranch = false;

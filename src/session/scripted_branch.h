@@ -30,7 +30,7 @@ struct SessionReruns {
     Reruns reruns;
     Names names;
 
-    /// Returns rerun number `run` as a branch. Its `playTo` is just after the start of the wait.
+    /// Returns rerun number `run` as a branch, to be shown from just after the start of the wait.
     [[nodiscard]] ScriptedBranch branch(const RerunSettings &with, std::size_t run,
                                         const QString &name) const;
 };

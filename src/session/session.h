@@ -47,17 +47,18 @@ public:
     // The following functions block until their work is done. Call them while the back end is idle,
     // or through post().
 
-    /// Replaces the current run with the run of `source`; the old run is left even on an error. The
-    /// new run is normally paused. It plays if its back end follows the wall clock, or if a lesson
-    /// needs more time to reach its first page. A real-time back end may still be starting when
-    /// this returns.
+    /// Replaces the current run with the run of `source`. After an error, there is no current run.
+    /// A real-time back end may still be starting when this returns.
+    ///
+    /// The new run is normally paused. It plays if its back end follows the wall clock, or if a
+    /// lesson needs more time to reach its first page.
     Result<Done> start(const RunSource &source);
     /// Plays the run's script as fast as the back end allows, until it ends or an error occurs. The
     /// run must have a script.
     [[nodiscard]] ScriptResult finishScript();
-    /// Plays one line of a scenario in virtual time. It returns early, without an error, if the
-    /// back end is busy. If the line lets time pass, `isInterrupted` is polled between slices of
-    /// that time. If it returns true, the line ends with an error.
+    /// Plays one line of a scenario in virtual time. While the line lets time pass, `isInterrupted`
+    /// is polled, and a result of true ends the line with an error. A busy back end can end the
+    /// line early without an error.
     Result<ActionResult> execute(const Statement &statement,
                                  const std::function<bool()> &isInterrupted = {});
     /// Returns the back end of the current run, or nullptr if there is no run or it is still
@@ -65,7 +66,7 @@ public:
     [[nodiscard]] Backend *backend() const;
 
     // The following functions are requests. Their results arrive as signals. Most of them do
-    // nothing while backend() is null. A finished trace refuses to play or step.
+    // nothing while backend() is null. Playing and stepping are refused for a trace file.
 
     /// Opens a run as start() does. Emits failed() on an error, or opened() once an interactive run
     /// has started.
@@ -78,13 +79,15 @@ public:
     /// advance a run in virtual time.
     void setUserChoosing(bool isChoosing);
     /// Pauses, and handles one event, or one action of the script or the autopilot. A real-time
-    /// back end takes a step of its own kind (see Backend::step()). Does nothing with a wall clock,
-    /// or while a file is locked.
+    /// back end decides for itself how far a step goes. Does nothing if the back end follows the
+    /// wall clock, or while a file is locked.
     void step();
-    /// Plays one step of the story and pauses, unless it emits taskNeedsAction(). A second call
-    /// during the step finishes it at once. A back end without Capabilities::repeats instead runs
-    /// until the cluster is quiet, for a limited time (see Snapshot::aheadFrom). Does nothing with
-    /// a wall clock, or while a file is locked.
+    /// Plays one step of the story, and pauses. A second call during the step finishes it at once.
+    /// If a lesson waits for the reader to act, taskNeedsAction() may be emitted instead. Does
+    /// nothing if the back end follows the wall clock, or while a file is locked.
+    ///
+    /// A back end without Capabilities::repeats does not stop after one step. It runs until the
+    /// cluster is quiet or a time limit is reached; see Snapshot::aheadFrom.
     void playStoryStep();
     /// Finishes at once the step that playStoryStep() is playing, if there is one. Does nothing
     /// without Capabilities::repeats, or while a file is locked.
@@ -92,16 +95,16 @@ public:
     /// Sets the ratio of run time to wall-clock time, from 1/1000 to infinity. A real-time back end
     /// is limited to 1. Does nothing with a wall clock.
     void setSpeed(double speed);
-    /// Sets a speed that the user has not chosen. In virtual time, the user's own pace may replace
-    /// it; see Pacer::setSpeed().
+    /// Suggests a speed that the user has not chosen. Step-by-step play may keep the user's own
+    /// pace instead; see Pacer::setSpeed().
     void suggestSpeed(double speed);
     /// Sets whether Play goes through the story step by step. This needs Capabilities::repeats and
     /// a speed below 1. The speed then sets the pace of the steps, and kNormalSpeed is the normal
     /// pace.
     void setFollowing(bool follows);
-    /// Plays as fast as possible until `stop` is met, and pauses. Emits refused() if it is not met
-    /// within its time limit. Other causes, such as a safety violation, can pause the run earlier.
-    /// With a wall clock, a stop condition that counts events is ignored.
+    /// Plays as fast as possible until `stop` is met, and pauses. Emits refused() if `stop` is not
+    /// met within its time limit. Other causes, such as a safety violation, can pause the run
+    /// earlier. If the back end follows the wall clock, a request to stop at an event is ignored.
     void runTo(const StopCondition &stop);
     /// Plays a lesson as fast as possible up to its next page. Does nothing while the run is
     /// paused.
@@ -114,8 +117,8 @@ public:
     /// Capabilities::repeats, it pauses after one step of the story.
     void solveTask(bool isStep = false);
     /// Queues an action of the user, to be applied once the back end has started and is not busy.
-    /// The action is dropped if branchAt() has refused its click, or if the run first switches to
-    /// another state.
+    /// Switching to another state, such as another branch, empties the queue. If branchAt() has
+    /// refused the first action of a click, the click's other actions are dropped.
     void act(const Action &action);
     /// Makes the server `name` a voter, as soon as a leader can add it. Does nothing if the server
     /// does not exist, or if it must be running to be added and is down.
@@ -131,20 +134,23 @@ public:
     void answerSyncRequest();
 
     /// Takes back the user's last click, and returns to the time before it. This needs
-    /// Capabilities::repeats. A click that still waits for a locked file is just dropped. If the
-    /// click started the current branch, the branch is removed too, unless it has a name or
-    /// children. The parent branch is then live; see Snapshot::undoneAt.
+    /// Capabilities::repeats. A click that still waits for a locked file is just dropped.
+    ///
+    /// If the click started the current branch, the branch is removed too, unless it has a name or
+    /// children. After such a removal, the run is at the end of the parent branch.
     void undo();
-    /// Restores the state before the last undo() of a recorded click. Does nothing if the user has
-    /// made an undoable click or switched branches since.
+    /// Restores the state that undo() has last replaced. Does nothing if the user has since
+    /// switched branches, or done something else that can be undone.
     void redo();
-    /// Starts a new branch at `point` of the history, and applies `action` in it. This needs
-    /// Capabilities::repeats. No branch is started if the engine would refuse the action without
-    /// recording it, or if there are too many branches. The script does not continue in the new
-    /// branch. With `plays`, the run plays on after the action.
+    /// Starts a new branch at `point` of the history, and applies `action` in it. The script does
+    /// not continue in the new branch. With `plays`, the run plays on after the action.
+    ///
+    /// This needs Capabilities::repeats. The request can be refused, for example if the action is
+    /// impossible at `point`, or if the run has too many branches.
     void branchAt(const BranchPoint &point, const Action &action, bool plays = false);
-    /// Emits checkpointTaken() with the current state, without the script and the autopilot. Emits
-    /// refused() without Capabilities::repeats, or if the checkpoint fails.
+    /// Emits checkpointTaken() with the current state. The checkpoint omits the script and the
+    /// autopilot. Emits refused() if the back end lacks Capabilities::repeats, or cannot take the
+    /// checkpoint.
     void takeCheckpoint();
     /// Prepares to replay `wait`, a wait for a leader or a reply in the current branch, with other
     /// random values. Emits rerunsPrepared() if the wait can be replayed.
@@ -216,8 +222,8 @@ private:
         bool isMet = false;
     };
     using CallOnRun = std::function<void(SessionRun &)>;
-    /// The working time after which a frame stops advancing the run. It is checked between calls of
-    /// the back end. The rest of the frame is left for requests.
+    /// The wall-clock time after which a frame stops advancing the run, so that time is left for
+    /// requests. A call of the back end that has already begun is not interrupted.
     static constexpr qint64 kFrameWorkBudgetNanos = 12'000'000;
 
     // session.cpp
@@ -230,7 +236,8 @@ private:
     void beginRun(SessionRun &run);
     void reportRefusal(const Error &error);
     /// Starts or stops the frame timer. For an interactive run, also passes the speed to the back
-    /// end, and sends a snapshot or marks one as due. Does nothing while backend() is null.
+    /// end, and sends a snapshot, which may have to wait until the window is ready. Does nothing
+    /// while backend() is null.
     void update();
     void sendSnapshotIfWindowReady();
     [[nodiscard]] Snapshot makeSnapshot();
@@ -240,8 +247,8 @@ private:
     /// Applies the user's queued actions until the queue is empty or the back end is busy.
     void applyQueuedActions(SessionRun &run);
     void requestVoter(SessionRun &run, const std::string &name);
-    /// Applies an action of the user. If the action becomes the Undo point of its click, Undo
-    /// restores the driver `driverForUndo`.
+    /// Applies an action of the user. `driverForUndo` is the driver to restore if Undo later
+    /// returns to just before this action.
     void applyAction(SessionRun &run, const Action &action, const Driver &driverForUndo);
     void refuseAction(SessionRun &run, const Action &action, const Error &error);
     void handleMemberChangeOutcomes(SessionRun &run);
@@ -284,9 +291,9 @@ private:
     void runAhead(SessionRun &run);
 
     // session_branches.cpp
-    /// Pauses, and restores the state that RunHistory has planned. If the plan is an error, or
-    /// saving or restoring a state returns one, emits refused(), keeps the current state and
-    /// returns false. etcd reports a failed restore through failed() instead.
+    /// Pauses, and restores the state that RunHistory has planned. On an error, including one in
+    /// `plan`, emits refused(), keeps the current state and returns false. If etcd cannot restore
+    /// its members, this still returns true, and failed() is emitted.
     bool switchTo(SessionRun &run, const Result<RunSwitch> &plan);
     /// Emits refused(), because the back end cannot continue from a point of the history.
     void refuseBranching(const SessionRun &run);

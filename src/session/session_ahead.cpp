@@ -16,15 +16,15 @@ namespace {
 /// A cluster counts as quiet once isSettled() holds and this many heartbeat intervals have passed
 /// without a step of the story.
 constexpr int kQuietHeartbeats = 3;
-/// The time limit for going ahead, in maximum election timeouts of the first server. An action in
-/// progress can delay the pause beyond this limit.
+/// How long Step waits for the cluster to become quiet, as a multiple of the first server's maximum
+/// election timeout. An action in progress can extend the wait.
 constexpr int kMostAheadElectionTimeouts = 2;
 /// The virtual time that passes in one frame while the run goes ahead. Not used for real-time back
 /// ends.
 constexpr Duration kAheadSlice = Duration::millis(50);
 
-/// True if there is a working leader, the members among its reachableSupportersOf() have committed
-/// its whole log, and no client waits for a reply.
+/// True if there is a working leader, the members that it reaches have committed its whole log, and
+/// no client waits for a reply. Members with a higher term than the leader's are ignored.
 bool isSettled(const ClusterView &view, ServerOptions options)
 {
     const ServerView *leader = workingLeaderAmong(view.servers, view.links, options);

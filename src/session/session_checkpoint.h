@@ -12,8 +12,8 @@
 
 namespace flotilla {
 
-/// An entry for Undo: the first recorded action of a click or of a Repeat, or one action of an
-/// opened run.
+/// An entry of the Undo stack. A click or a Repeat gets one entry, which refers to its first
+/// recorded action. Actions loaded from a file or folder get one entry each.
 struct UserAction {
     std::size_t recordingIndex = 0; ///< The index of the action in the engine's recording.
     /// The driver that Undo restores; null if none was saved.
@@ -23,8 +23,9 @@ struct UserAction {
     SessionCheckpointPtr checkpointBeforeRepeat = {};
 };
 
-/// A saved state of a run, from which a session can continue. Without Capabilities::repeats, the
-/// end state of a branch holds just a timeline for viewing.
+/// A saved state of a run, from which a session can continue. A back end without
+/// Capabilities::repeats cannot continue a branch that it has left, so the checkpoint of such a
+/// branch holds only its timeline.
 struct SessionCheckpoint {
     BackendCheckpointPtr backend;
     Driver driver = {};

@@ -57,9 +57,11 @@ public:
     /// sync timeout expires. User input should wait meanwhile.
     [[nodiscard]] bool isBehind() const { return m_syncTimeout.isActive(); }
     /// Makes isBehind() true until the session has handled the requests so far. An action may then
-    /// still wait for a busy back end. Does nothing before enableSyncRequests(), or while a run is
-    /// being opened. If a timeout or setOpening() has ended a wait, isBehind() stays false until
-    /// the outstanding answer arrives.
+    /// still wait for a busy back end.
+    ///
+    /// Does nothing before enableSyncRequests(), or while a run is being opened. If an earlier wait
+    /// was given up, for example at its timeout, the new wait begins only when the session has
+    /// answered the earlier one.
     void awaitAnswer();
     void handleSyncAnswer();
     /// Sets how long isBehind() stays true without an answer.
@@ -150,8 +152,8 @@ Q_SIGNALS:
     void saved(const QString &file);
     void recorded(const flotilla::RunRecord &run);
     void openingProgressed(int percent);
-    /// Emitted when a wait for the session ends, by its answer or by the timeout, and by
-    /// setOpening(true). It is not emitted if a further wait begins at once.
+    /// Emitted when input no longer has to wait for the session: the session has answered, the
+    /// timeout has expired, or another run is being opened. isBehind() is then false.
     void caughtUp();
 
     // Signals about the shown run. Slots are called in the order in which they were connected.
@@ -169,10 +171,10 @@ Q_SIGNALS:
     void textsChanged(const flotilla::Snapshot &shown);
 
 private:
-    /// Runs `request` at once, or defers it while isBehind() waits for a request such as Undo,
-    /// which replaces the history that `request` refers to. Drops it while another run is being
-    /// opened. The window already delays keyboard and mouse input, but screen readers and native
-    /// menus bypass that delay.
+    /// Runs `request`, but first waits for a pending Undo or similar switch, which replaces the
+    /// history that `request` refers to. Drops `request` while another run is being opened. The
+    /// window already delays keyboard and mouse input, but screen readers and native menus bypass
+    /// that delay.
     void callAfterHistorySwitch(std::function<void()> request);
     void requestClick(const std::vector<Action> &actions);
     void finishSync();

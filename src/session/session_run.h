@@ -30,8 +30,8 @@ struct SessionRun {
     std::optional<NewRun> pendingNewRun;
 
     StepClock stepClock;
-    /// The forecast from which story steps are planned. Null until a step is planned, after
-    /// dropForecast(), and if the checkpoint for the forecast has failed.
+    /// The forecast from which story steps are planned. It is made when a step needs it. Null if
+    /// none has been made, or if it has been discarded.
     std::unique_ptr<Forecast> forecast;
     /// The place of the run that `stepClock` has last been synchronized with.
     RunPlace stepClockPlace;
@@ -44,8 +44,8 @@ struct SessionRun {
     /// A cached copy of the engine's recorded actions, which snapshots share.
     /// Session::makeSnapshot() renews it if it is null or the number of actions has changed.
     std::shared_ptr<const Recording> recordedActions;
-    /// The script's bookmark at which the last planned step ends, unless a fast-forward moves that
-    /// end. Empty if that step was planned for Play, or reaches no bookmark.
+    /// The script's bookmark at which Step is planned to stop; a lesson's fast-forward can override
+    /// it. Empty if the last planned step reaches no bookmark, or belongs to Play.
     std::optional<BranchPoint> bookmarkEndingStep;
     double realTimeSpeed = 1;
     std::size_t seenViolationCount = 0;
@@ -86,8 +86,8 @@ struct SessionRun {
         return isInteractive && can().repeats && seenViolationCount > 0
                && violationAfter(backend->timeline(), stepClock.steps());
     }
-    /// Discards the forecast, and moves `stepClock` to the present. The latest step's caption is
-    /// shown unless it has expired (see stepShownAt()).
+    /// Discards the forecast, and moves `stepClock` to the present. The headline then shows the
+    /// latest step's caption, unless that caption has expired.
     void showLatestStep()
     {
         const Timeline past = backend->timeline();
@@ -109,7 +109,8 @@ struct SessionRun {
         if (backend->engine() && backend->engine()->place() != stepClockPlace)
             showLatestStep();
     }
-    /// Calls showLatestStep(), and then puts `news` in place of the caption if `news` has a title.
+    /// Moves to the present as showLatestStep() does. If `news` has a title, the headline shows
+    /// `news` instead of the step's caption.
     void setNotice(News news)
     {
         showLatestStep();

@@ -11,8 +11,8 @@ namespace flotilla {
 
 namespace {
 
-/// True if `step` is recent, and of a kind that other servers often join, for example by granting
-/// their votes too.
+/// True if other servers can be expected to add to `step`. The step must be recent, and about
+/// something that several servers do, such as granting a vote.
 bool canServersStillJoin(const Timeline &timeline, const StoryStep &step)
 {
     const StoryFact &titleFact = step.titleFact();
@@ -185,9 +185,10 @@ void Session::advanceToStoryStepEnd(SessionRun &run, StepEnd end, bool hadPendin
         setPlaying(false);
 }
 
-/// Shows the caption for an action of the user, in an interactive run with Capabilities::repeats.
-/// If the action has caused story steps, step-by-step play shows the first of them; otherwise the
-/// latest is shown. An action that the story does not mention may get a caption of its own.
+/// Shows the caption for an action of the user. If the action has caused several story steps, this
+/// is the first step during step-by-step play, and the last step otherwise. An action that the
+/// story does not mention may get a caption of its own. Needs an interactive run with
+/// Capabilities::repeats.
 void Session::showActionCaption(SessionRun &run, const Action &action, std::size_t stepsBefore)
 {
     const Timeline past = run.backend->timeline();
@@ -232,7 +233,7 @@ News Session::newsFor(const Snapshot &now) const
     if (run.backend->engine() != nullptr)
         return run.stepClock.news(past, how);
     // This back end has no forecast. While it plays, other servers may still add to the latest
-    // step, for example with their votes. Show the previous step while canServersStillJoin().
+    // step, for example with their votes. Show the previous step while that is to be expected.
     StoryPlace place = placeAfter(past, now.moment(), run.now());
     auto step = stepShownAt(past, place);
     if (step && m_isPlaying && canServersStillJoin(past, *step))

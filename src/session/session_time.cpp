@@ -193,9 +193,9 @@ void Session::runFastToNextPage(const SessionRun &run)
     m_activeStopCondition = {stop, run.now(), 0};
 }
 
-/// Plays a lesson towards its first page before the window shows it. In real time, or if an
-/// interactive run needs many events, the rest is played in frames. The user can then cancel it or
-/// close the window.
+/// Plays a lesson up to its first page, if possible before the window shows the run. A real-time
+/// run, or an interactive run that needs many events, plays the rest in frames. The user can then
+/// cancel it or close the window.
 void Session::playToFirstPage(SessionRun &run)
 {
     const bool isRealTime = run.can().isRealTime();
@@ -337,10 +337,11 @@ void Session::observeRealTimeEvent(SessionRun &run)
         m_frameTimer->start();
 }
 
-/// Plays the script up to `until`, or until neither the time nor the page advances; does nothing in
-/// real time. It turns the pages of a lesson, but does not apply the answers of a task that waits
-/// for the reader. A failing line is not reported, but an error of the environment, such as a disk
-/// error, emits failed().
+/// Plays the script up to `until`, and stops early if the script makes no progress. It turns the
+/// pages of a lesson, but leaves the reader's tasks to the reader. Does nothing in real time.
+///
+/// A failing line is not reported. An error of the environment, such as a disk error, emits
+/// failed().
 void Session::playScriptTo(SessionRun &run, Instant until)
 {
     const auto place = [&run] {
@@ -385,9 +386,9 @@ void Session::handleAdvanceResult(SessionRun &run, const Result<Done> &result)
     run.stepClock.showNotice({}); // The page describes the state, so hide the step's caption.
 }
 
-/// Pauses at a safety violation. In virtual time, it also advances a lesson with pages, unless a
-/// page waits to be read. No time passes, but a lesson that has been waiting for the violation can
-/// show its next page.
+/// Pauses at a safety violation. A lesson in virtual time may have been waiting for the violation,
+/// so it gets the chance to show its next page. No time passes, and a page that the user is still
+/// reading is not turned.
 void Session::pauseForViolation(SessionRun &run)
 {
     run.showLatestStep();
@@ -397,8 +398,9 @@ void Session::pauseForViolation(SessionRun &run)
         handleAdvanceResult(run, run.driver.advance(*run.backend, run.now()));
 }
 
-/// Stops the time of a non-interactive run while `result` is an error of the environment, such as a
-/// disk error, unless the back end is broken. Returns true while time is stopped.
+/// Stops the time of a non-interactive run until an error of the environment, such as a disk error,
+/// has cleared. `result` is the outcome of the latest attempt to advance. Returns true while time
+/// is stopped. A broken back end is not waited for.
 bool Session::stallOnDiskError(SessionRun &run, const Result<Done> &result)
 {
     const bool isHeld = !run.isInteractive && !result && result.error().fault == Fault::Environment

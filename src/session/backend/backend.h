@@ -89,7 +89,8 @@ public:
     /// True while an action, such as an etcd membership change, still needs time to complete,
     /// although the cluster may look idle.
     [[nodiscard]] virtual bool hasActionInProgress() const { return false; }
-    /// Returns the engine of the run, or nullptr without Capabilities::repeats or after suspend().
+    /// Returns the engine of a started run. Returns nullptr if the back end lacks
+    /// Capabilities::repeats, or has released its engine in suspend().
     [[nodiscard]] virtual const Engine *engine() const { return nullptr; }
     /// Sets the wanted ratio of run time to wall-clock time, which is 0 in a pause. The session of
     /// an interactive run calls this whenever it updates the window.

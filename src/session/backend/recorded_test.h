@@ -21,7 +21,7 @@ struct RecordedTest {
     Diagnosis diagnosis;
     std::uint64_t lineCount = 0;
     std::int64_t durationMicros = 0; ///< How long the recorded test ran.
-    /// If true, a damaged or incomplete line at the end of the test has been left out.
+    /// If true, the test's recording ends with a damaged or incomplete line, which was skipped.
     bool isCutOff = false;
 };
 

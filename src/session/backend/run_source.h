@@ -25,8 +25,8 @@ struct NewRun {
     /// The page, counted from 1, at which a reader begins the script as a lesson. With 0, the
     /// script does not wait at its pages.
     std::size_t firstPage = 0;
-    /// The time up to which the script is played before the run is shown. A task that waits for the
-    /// reader can stop it earlier. Ignored on a real-time back end.
+    /// Asks the session to play the script up to this time before it shows the run. Ignored on a
+    /// real-time back end.
     Instant playTo = {};
 };
 

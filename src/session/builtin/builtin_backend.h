@@ -24,11 +24,12 @@ class FolderHistory;
 /// The back end of Flotilla's own servers, real or simulated, with their journal and their ports
 /// for external clients.
 ///
-/// With real servers, each switch to a branch starts new ones with a new epoch, a number that makes
-/// them reject the frames of the old servers. The new servers start without files, and then take
-/// over the old servers' files. If the files of an interactive run cannot be written, the servers
-/// continue without them until they work again. But time waits while another program has locked a
-/// file.
+/// Each switch to a branch starts new servers. Real servers get a new epoch, a number that makes
+/// them reject the frames of the old servers. They start without files, and then take over the old
+/// servers' files.
+///
+/// If the files of an interactive run cannot be written, the servers continue without them until
+/// they work again. But time waits while another program has locked a file.
 ///
 /// RunSource::settings has two bool keys. With "endless", the engine discards old actions once the
 /// journal has stored them. With "story", a non-interactive run keeps its timeline.
@@ -92,8 +93,8 @@ private:
     /// Starts servers that take over the files of a run that has not been played yet.
     Result<Done> startInPlaceOfUnplayedRun(RunSetup setup);
     Result<Done> setNetwork(const std::optional<act::Net> &network);
-    /// Starts servers at a checkpoint, rewrites the journal, and then calls attachFiles(). If the
-    /// files cannot be written, the servers run without them.
+    /// Starts servers at a checkpoint, and rewrites the run's journal and database files to match.
+    /// If the files cannot be written, the servers run without them.
     Result<Done> continueFrom(const BuiltInCheckpoint &checkpoint);
     [[nodiscard]] ServersResult startServersFrom(const BuiltInCheckpoint &checkpoint);
     [[nodiscard]] ServersResult launchServers(std::unique_ptr<LiveCluster> cluster,

@@ -11,8 +11,8 @@ namespace flotilla {
 
 /// The state from which new built-in servers continue a run.
 struct BuiltInCheckpoint : BackendCheckpoint {
-    /// Engine checkpoints of the branch, from which past states are recomputed. If `engine` is a
-    /// past state itself, some of them may be later than it.
+    /// Engine checkpoints of the branch, from which past states are recomputed. If this state was
+    /// taken from the branch's history, the list can also have checkpoints that come after it.
     Checkpoints earlierCheckpoints;
     std::vector<FeedLine> feed;
     Observations observations;

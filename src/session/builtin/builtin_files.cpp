@@ -120,7 +120,7 @@ bool BuiltInBackend::checkFiles()
     if (phase() == Phase::Busy && Database::isLocked(m_filesProblem->lockedFile))
         return false;
     // An interactive run needs the regular check less often, because requestFileCheckIfDue() asks
-    // for an extra check when the result of folderStampOf() changes.
+    // for an extra check when it notices a change in the run or its folder.
     m_nextFileCheck.setRemainingTime(m_source.isInteractive ? kIdleFileCheckInterval
                                                             : kFileCheckInterval);
     if (!realCluster() || !m_folder || phase() == Phase::Broken)

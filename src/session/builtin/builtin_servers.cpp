@@ -21,9 +21,9 @@ Result<std::unique_ptr<LiveCluster>> asLiveCluster(Result<std::unique_ptr<Made>>
     return std::unique_ptr<LiveCluster>(*std::move(made));
 }
 
-/// Returns an action that applies the links' common settings, and resets the traits of all links in
-/// `setup`, because the journal cannot store them as part of a setup. If the common settings are
-/// the defaults, returns nothing and leaves `setup` unchanged.
+/// Moves the network settings that all links share out of `setup` and into an action, because the
+/// journal cannot store them as part of a setup. All links in `setup` get the default settings. If
+/// the shared settings are the defaults already, returns nothing and leaves `setup` unchanged.
 std::optional<act::Net> extractNetworkAction(RunSetup &setup)
 {
     const LinkTraits network = setup.links.commonTraits();

@@ -74,8 +74,8 @@ private:
                / static_cast<double>(m_end.at.micros + 1);
     }
 
-    /// Runs up to the time `at`, and then handles `events` events of that time. Records an omission
-    /// if there are fewer.
+    /// Runs up to the time `at`, and then handles `events` events of that time. If fewer events are
+    /// due, it notes that the replay differs from the record.
     Result<Done> advanceTo(Instant at, std::uint64_t events)
     {
         while (true) {
@@ -207,9 +207,9 @@ private:
         return failure;
     }
 
-    /// True if the failures appear to be intended. If the command `explore` finds a lack of
-    /// progress, it ends its scenario with `run until` and `expect` lines that demand this
-    /// progress.
+    /// True if the failures appear to be intended. When the command `explore` finds a run that
+    /// makes no progress, it writes a scenario whose last `run until` and `expect` lines demand
+    /// progress, and are meant to fail.
     [[nodiscard]] bool isExploreFinding() const
     {
         const std::vector<Failure> &failures = m_result.lines.failures;

@@ -64,8 +64,8 @@ struct LessonState {
     /// True if the task is expected to finish without a further action by the reader.
     bool isTaskUnderWay = false;
     bool isOver = false;
-    /// The moment at which the reader's run was found to have left the lesson: the run no longer
-    /// matched the current page or its task. Empty if that has not happened.
+    /// The moment at which the reader's run was found to no longer match the current page or its
+    /// task. Empty if that has not happened.
     std::optional<std::uint64_t> strayedAt;
     /// Tells the reader why the run left the lesson at `strayedAt`; may be empty.
     QString difference;

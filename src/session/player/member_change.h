@@ -38,12 +38,13 @@ struct MemberChange {
 struct MemberChangeOutcome {
     enum class Kind {
         Sent, ///< A leader has accepted the change.
-        /// The change still waits. The leader cannot accept it, and has no entry of its own term,
-        /// which Raft requires it to commit first. MemberChanges::dropUnsentChanges() also returns
-        /// this kind.
+        /// The change has not been sent. The leader must first commit an entry of its own term, but
+        /// its log has no such entry. MemberChanges::dropUnsentChanges() uses this kind for the
+        /// changes that it drops, whatever they were waiting for.
         Blocked,
         Unneeded, ///< The change is dropped, because MemberChange::actionFor() returns nothing.
-        /// A leader had accepted the change, but has given it up or was replaced by one without it.
+        /// A leader had accepted the change. It has since given the change up, or has been replaced
+        /// by a leader that lacks the change.
         Lost,
         Stopped, ///< The removal of `server` is committed, and that server has been stopped.
     };
@@ -64,8 +65,8 @@ struct MemberChangeOutcome {
     MemberChange change;
     Instant requestedAt;
     /// For Kind::Lost, the leader that had accepted the change. For Kind::Blocked, the leader that
-    /// cannot accept it yet; MemberChanges::dropUnsentChanges() leaves it unset. For Kind::Stopped,
-    /// the server that was stopped.
+    /// cannot accept it yet, or unset if the change was dropped. For Kind::Stopped, the server that
+    /// was stopped.
     NodeId server = {};
     /// For Kind::Lost, the term of the leader that had accepted the change.
     Term term = {};

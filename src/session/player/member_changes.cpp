@@ -64,9 +64,9 @@ MemberChangeOutcome MemberChanges::TrackedChange::outcome(MemberChangeOutcome::K
 void MemberChanges::request(const MemberChange &change, NodeSet serversToStop, Origin origin,
                             const Backend &backend)
 {
-    // Do not add a change that equals the newest one, if that still waits. A branch can inherit a
-    // waiting change from its parent branch, and then repeat the parent's action for it. Only the
-    // origin is updated then.
+    // A branch can inherit a waiting change from its parent branch, and then repeat the parent's
+    // action for it. So if the newest change is the same and still waits, do not add a duplicate. A
+    // Repeat just becomes the origin of that change.
     if (m_unfinishedChanges.empty() || m_unfinishedChanges.back().sent
         || m_unfinishedChanges.back().change != change)
         m_unfinishedChanges.push_back({change, serversToStop, origin, currentPlaceOf(backend)});

@@ -27,8 +27,8 @@ class MemberChanges {
 public:
     using Origin = MemberChangeOutcome::Origin;
 
-    /// Adds a change that waits for a leader, unless the newest tracked change is equal and still
-    /// waits. `serversToStop` are stopped once the change is committed.
+    /// Adds a change that waits for a leader. `serversToStop` are stopped once the change is
+    /// committed. No duplicate is added if the newest tracked change is the same and still waits.
     void request(const MemberChange &change, NodeSet serversToStop, Origin origin,
                  const Backend &backend);
     /// Tracks a change that the caller has just sent to a leader. `leader` is that server's state
@@ -50,8 +50,8 @@ public:
     /// Returns the action for the first waiting change, if the leader would accept it now.
     [[nodiscard]] std::optional<Action> dueAction(const Backend &backend) const;
     /// Returns the changes as they were at an earlier place of the run. This does not undo
-    /// cancelServerStops() or dropUnsentChanges(). A change with Origin::WholeClick is left out if
-    /// it was sent after `place`.
+    /// cancelServerStops() or dropUnsentChanges(). A change with Origin::WholeClick that was sent
+    /// after `place` is left out, so that it is not sent again after an Undo.
     [[nodiscard]] MemberChanges rewoundTo(const RunPlace &place) const;
 
     /// Stops removed servers, closes changes that are committed or lost, and sends waiting changes
@@ -62,8 +62,8 @@ public:
 
 private:
     struct SubmissionToLeader {
-        /// The place right after the action. For Origin::AlreadyInProgress, the place at which
-        /// tracking began.
+        /// The place right after the change was sent. If the leader was already carrying out the
+        /// change, the place at which tracking began.
         RunPlace place;
         NodeId leader;
         Term term;

@@ -52,8 +52,8 @@ struct PageFacts {
     [[nodiscard]] bool hasFaultStateOfEither(const PageFacts &one, const PageFacts &other,
                                              const QString &text) const;
     /// Returns a message about the first fact that matches neither `one` nor `other`, or "" if
-    /// there is none. It compares the Raft rules, and then the faults, roles, log ends and commit
-    /// indexes of the servers that all three have.
+    /// there is none. It compares the Raft rules, and then the servers' faults, roles, log ends and
+    /// commit indexes. A server that `one` or `other` lacks is skipped.
     [[nodiscard]] QString describeDifference(const PageFacts &one, const PageFacts &other,
                                              Instant now) const;
 };
@@ -62,8 +62,8 @@ struct PageFacts {
 /// reader.
 struct RehearsedPage {
     PageFacts factsWhenShown;
-    /// The facts when the page's task is done; `factsWhenShown` if the page has no task, or if the
-    /// rehearsal ends with an error during it.
+    /// The facts when the page's task is done. They equal `factsWhenShown` if the page has no task,
+    /// or if the rehearsal fails during the task.
     PageFacts factsWhenSolved;
     QStringList answers; ///< The actions that solve the task, in the scenario language.
 };
