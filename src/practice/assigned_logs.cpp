@@ -23,10 +23,9 @@ QRegularExpression multilineRegex(const QString &pattern)
                                            | QRegularExpression::UseUnicodePropertiesOption);
 }
 
-/// Removes the "//" and "#" comments at the ends of lines, if whitespace precedes them. A "#"
-/// before a digit or a cell separator is kept, because it may be a column title, as in "#1". A
-/// comment sign that begins a line removes nothing, because the table of logs may be written in
-/// such lines.
+/// Removes the "//" and "#" comments that follow other text and whitespace on a line. A line is not
+/// removed for being commented out, because the table of logs may be written in such lines. A "#"
+/// before a digit or a cell separator is kept, because it may be a column title, as in "#1".
 QString withoutLogComments(QString block)
 {
     static const auto comment = multilineRegex(uR"(\S\K\h+(?://|#(?!\d|\h*[|,;])).*)"_s);

@@ -95,13 +95,13 @@ struct Assignment {
     [[nodiscard]] static Result<Assignment> read(const QString &fileName, const QByteArray &bytes);
     [[nodiscard]] static Result<Assignment> load(const QString &fileName);
 
-    /// Returns a hash of the title, the seed and the tasks, as twelve hexadecimal digits. It
-    /// ignores the points, the hint policy, the title's case and spaces, and a situation task's own
-    /// wording.
+    /// Returns a hash of the title, the seed and the tasks, as twelve hexadecimal digits. A teacher
+    /// can change the points, the hint policy or the wording of a situation task without changing
+    /// the id. Letter case and spaces in the title are ignored.
     [[nodiscard]] QString id() const;
-    /// Returns this assignment, followed by its variants. A variant takes its situation tasks from
-    /// one map of `situationTasksByEdition`, and keeps those that the map omits. No two results
-    /// have the same id().
+    /// Returns this assignment, followed by the variants that students with another release may
+    /// have seen. In a variant, another LogParserEdition has read the teacher's logs. A task stays
+    /// unchanged if that parser yields no question for it. No two results have the same id().
     [[nodiscard]] std::vector<Assignment> parserEditionVariants() const;
     /// Returns the tasks for `student`, with the per-student seeds derived from the name.
     [[nodiscard]] std::vector<Task> tasksForStudent(const QString &student) const;

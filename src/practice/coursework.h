@@ -16,8 +16,9 @@ namespace flotilla::practice {
 class Coursework {
 public:
     /// Starts or resumes the work of `student`, whose name must pass studentNameError(). The
-    /// student may have begun with an earlier release. So the work continues on the element of
-    /// Assignment::parserEditionVariants() for which the student has the most stored items.
+    /// student may have begun with an earlier release, which parsed the assignment differently. So
+    /// the constructor picks the variant of the assignment for which the student has the most
+    /// stored work; see Assignment::parserEditionVariants().
     Coursework(const Assignment &assignment, const QString &student);
 
     [[nodiscard]] const Assignment &assignment() const { return m_assignment; }
@@ -51,10 +52,10 @@ private:
     std::vector<TaskMark> m_marks;
 };
 
-/// Imports the answers and hint counts of the first hand-in in `text` into KeptWork, without
-/// calling KeptWork::store(). An earlier release stored `text` in the settings under `key`. A task
-/// keeps an existing answer, and a higher hint count. Returns false if `text` has no hand-in, or if
-/// the first one is damaged.
+/// Imports work that an earlier release stored in the settings, as `text` under `key`. The answers
+/// and hint counts of the first hand-in in `text` go into KeptWork; call KeptWork::store() to save
+/// them. No existing answer is replaced, and no hint count is lowered. Returns false if that
+/// hand-in is missing or damaged.
 bool importLegacyHandIn(const QString &key, const QByteArray &text);
 
 /// Returns a quiz that asks the single task with index `task`. The task must not be a puzzle or a

@@ -32,8 +32,8 @@ struct HandIn {
     [[nodiscard]] QByteArray write(const QString &title) const;
     /// Extracts the distinct hand-ins from `bytes`, which may be a hand-in file, a saved mail, a
     /// web page, RTF or a table. Tries several decodings, and uses the one that yields the most
-    /// intact hand-ins. A damaged hand-in whose opening marker is found there yields an error,
-    /// which does not name the file.
+    /// intact hand-ins. An error in the list stands for a damaged hand-in, and does not name the
+    /// file.
     [[nodiscard]] static std::vector<Result<HandIn>> read(const QByteArray &bytes);
     /// Returns a file name such as "Week 3 - Ada.hand-in.txt". `title` and the student's name are
     /// shortened, and characters that a file system might reject become spaces.

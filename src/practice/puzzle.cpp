@@ -17,8 +17,8 @@ namespace flotilla::practice {
 namespace {
 
 /// Adds to `named` the servers that the condition `goal` refers to. A condition on the leader's
-/// fields refers to every server. Returns false unless `goal` is one of the supported conditions on
-/// the servers' state. For a violation as the goal, see handleViolationGoal().
+/// fields refers to every server, because any of them may lead. Returns true if `goal` is a
+/// condition on the servers' state that puzzles support.
 bool addServersOfGoal(const Condition &goal, const Names &names, NodeSet &named)
 {
     if (const auto *server = std::get_if<condition::ServerIs>(&goal.what)) {

@@ -29,8 +29,8 @@ struct Puzzle {
 
 /// True if a scenario has a `goal` or a `moves` line.
 [[nodiscard]] bool isPuzzle(const Script &script);
-/// Converts a scenario into a puzzle. An error names the file and the line, or line 1 if it
-/// concerns the puzzle as a whole.
+/// Converts a scenario into a puzzle. An error names the file and the faulty line. An error that is
+/// not traced to one line is reported at line 1.
 [[nodiscard]] Result<Puzzle> puzzleOf(const Script &script);
 
 /// The list entry for a built-in puzzle. Its texts are translated.

@@ -7,18 +7,17 @@
 namespace flotilla::practice {
 
 /// Returns a lesson script that shows the consequences of a wrong `answer` to `decision`. The
-/// script replays the run up to the decision, and imitates the mistake by dropping or forging
-/// messages, or by disabling rules on S2. For a needless deletion, S2 deletes all entries after
-/// prevLogIndex, whichever index `answer` names. If necessary, the script then injects faults that
-/// turn the mistake into a safety violation.
+/// script replays the run up to the decision. It then imitates that kind of mistake by dropping or
+/// forging messages, or by disabling rules on S2. If necessary, it also injects faults that turn
+/// the mistake into a safety violation.
 ///
 /// Such faults are not always found, and are not sought for a mistake that only costs time. For
 /// some mistakes that amount to disabling a Rule, a search then looks for a short run from empty
 /// logs that violates safety without that rule. The script shows that run instead. If there is no
 /// such run either, the original run continues without faults.
 ///
-/// After a violation, the script continues until an applied entry is lost, if extendToEntryLoss()
-/// finds a way.
+/// After a violation, extendToEntryLoss() tries to continue the script until an applied entry is
+/// lost.
 ///
 /// `answer` is encoded as described at RolePlayDecision::DecisionKind. The call can take a few
 /// tenths of a second.

@@ -142,9 +142,9 @@ private:
                || decision().kind == RolePlayDecision::DecisionKind::LeaderCommit;
     }
 
-    /// Encodes `answer` as described at RolePlayDecision::DecisionKind. For a leader's commit, the
-    /// highest picked entry counts, because committing an entry commits all earlier ones. In that
-    /// case, the result is at least the leader's previous commitIndex.
+    /// Encodes `answer` as described at RolePlayDecision::DecisionKind. For a leader's commit,
+    /// returns the highest picked index, but at least the previous commitIndex. Lower picks do not
+    /// matter, because committing an entry commits all earlier ones.
     [[nodiscard]] std::uint32_t encodeAnswer(const Answer &answer) const
     {
         const Picks &picks = answer.parts.front();

@@ -47,7 +47,7 @@ struct RolePlayRun {
 };
 
 /// Returns the highest log index that a majority stores, according to the leader's own log and its
-/// matchIndex. Counts the leader and all its peers as the voters of one configuration.
+/// matchIndex. Assumes that all servers are voters, and that no membership change is in progress.
 [[nodiscard]] Index highestIndexOnMajority(const Status &leader);
 
 /// Simulates several runs derived from `seed`, and returns the run with the most varied decisions,

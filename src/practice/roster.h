@@ -62,10 +62,10 @@ public:
     /// address is `typed`. Returns std::nullopt if no student matches, or if several match equally
     /// well.
     [[nodiscard]] std::optional<std::size_t> findStudent(const QString &typed) const;
-    /// Determines the uploader from the `path` that a course platform has given a file. Expects
-    /// Canvas's paths with Format::Canvas, and Moodle's otherwise. `typed` is the index of the
-    /// student named inside the file. That student gets the points if the path identifies no
-    /// uploader, or if the uploader is a group that the student's row names.
+    /// Determines the uploader from the `path` that a course platform has given a file. The
+    /// platform is taken to be Canvas for a Canvas roster, and Moodle otherwise. `typed` is the
+    /// index of the student named inside the file. That student gets the points if the path
+    /// identifies no uploader, or if the roster lists the uploader as that student's group.
     [[nodiscard]] Uploader uploaderOf(const QString &path, std::optional<std::size_t> typed) const;
 
 private:

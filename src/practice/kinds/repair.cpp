@@ -10,9 +10,9 @@ namespace flotilla::practice {
 
 namespace {
 
-/// Returns the prevLogIndex of each AppendEntries that a new leader sends to `follower`, up to and
-/// including the first one that the follower accepts. `leader` has the log with which it was
-/// elected. No message is lost, and after a rejection the leader skips entries as in §5.3.
+/// Returns the prevLogIndex of each AppendEntries that the newly elected `leader` sends to
+/// `follower`, up to and including the first accepted one. Assumes that no message is lost, and
+/// that the leader skips entries after a rejection, as in §5.3.
 std::vector<unsigned> prevLogIndexesTried(const MiniServerState &leader,
                                           const MiniServerState &follower)
 {
