@@ -137,9 +137,10 @@ Result<Done> Cluster::useFiles(std::shared_ptr<DataFolder> files, bool mayBeEdit
     return done;
 }
 
-/// Prepares the folder's databases for being rewritten. A database that another program has changed
-/// is preserved under a new name. So is the file of a server that is marked as lost. The files of
-/// wiped servers, and of servers that the current branch does not have, go to discard().
+/// Prepares the folder's databases for being rewritten. Discards the file of a server whose disk is
+/// wiped, or that the current branch does not have; see discard(). Of the other databases, those
+/// that another program has changed are preserved under a new name. So is a server's file that is
+/// marked as lost.
 Result<Done> Cluster::makeRoom(bool mayBeEdited)
 {
     const RunDirectory &directory = folder()->directory();

@@ -24,8 +24,8 @@ inline constexpr bool kHasRealServers = true;
 /// keep their files.
 struct ClusterOptions {
     /// The folder for the run's files. It must be new or empty, unless a stored run is continued
-    /// (see `resume`) or replaced. With "", real servers with `stores` get a temporary folder that
-    /// is deleted with the cluster, and simulated servers get no folder.
+    /// (see `resume`) or replaced. If it is "", real servers keep any files in a temporary folder
+    /// that is deleted with the cluster, and simulated servers get no folder.
     QString dataFolder;
     /// If true, the run continues from an earlier run's files in `dataFolder`.
     bool resume = false;

@@ -46,9 +46,9 @@ public:
     /// Returns the path of leader_logs.db, or "" while this cluster uses no such file.
     [[nodiscard]] virtual QString ledgerFile() const { return {}; }
     [[nodiscard]] virtual DeterminismReport determinism() const { return {}; }
-    /// Returns a warning about a connection whose send queue has reached kPressureStep bytes,
-    /// because the receiver reads too slowly. The run ends if that queue fills up. Returns "" if
-    /// there is no such connection.
+    /// Returns a warning about a connection whose receiver reads so slowly that the send queue is
+    /// at least a quarter full. The run ends if that queue fills up. Returns "" if there is no such
+    /// connection.
     [[nodiscard]] virtual QString pressure() const { return {}; }
     /// True if sockets or threads have failed, so that the run cannot continue.
     [[nodiscard]] virtual bool isBroken() const { return false; }

@@ -28,8 +28,8 @@ namespace flotilla {
 /// databases.
 struct StoredSetup {
     RunSetup setup;
-    /// True if a server has a file, but is not known from the recorded setup. That setup comes from
-    /// run.ini or the journal, and may be missing altogether.
+    /// True if a server has a file, but is missing from the setup that run.ini or the journal
+    /// records. If no setup is recorded, every server counts as missing.
     bool isGuess = false;
 };
 
@@ -142,9 +142,9 @@ public:
     [[nodiscard]] Result<Done> copyServerFilesFrom(const RunDirectory &from) const;
 
     /// Moves the recorded run (journals, branches and bookmarks) to a new folder earlier-N, and
-    /// returns that folder's path. Returns "" and moves nothing if no run was recorded, or if its
-    /// journal shows that nothing has happened; see setupIfNothingHappened(). After an error, tries
-    /// to move the files back.
+    /// returns that folder's path. Returns "" and moves nothing if there is no run worth keeping;
+    /// see wasRecorded() and setupIfNothingHappened(). After an error, tries to move the files
+    /// back.
     [[nodiscard]] Result<QString> moveRecordToEarlierFolder() const;
     /// Copies the recorded run and the databases to a new folder earlier-N. Returns that folder's
     /// path.
@@ -158,8 +158,8 @@ public:
                                                              FileChange change);
     /// Deletes a database and its companion files. Returns false if one of them cannot be deleted.
     static bool removeDatabase(const QString &file);
-    /// Returns the database paths of serversWithFiles(), at most kMaxServers of them. The list can
-    /// include a database that is lost.
+    /// Returns the paths of the servers' databases, at most kMaxServers of them. The servers come
+    /// from serversWithFiles(), so a listed database may no longer exist.
     [[nodiscard]] QStringList serverFiles() const;
     /// True if deleting the directory would lose more than the current branch: other branches,
     /// earlier runs, or files and tables that Flotilla has not written. Also true if the directory
@@ -187,8 +187,8 @@ public:
     /// names differ only in case, one server gets the plain file name, and the others get a suffix.
     [[nodiscard]] QString serverFile(const Names &names, NodeId server) const;
     /// Returns the names of the servers that have a database here, or the -mark or -wal file of a
-    /// lost database. Unless servers.txt lists the server, its file must pass further tests, which
-    /// keep out a user's copies and unrelated files; see isDatabaseOf() in run_directory.cpp.
+    /// lost database. Tries to ignore files that are merely named like a server's database, such as
+    /// a user's copies; see isDatabaseOf() in run_directory.cpp.
     [[nodiscard]] std::vector<std::string> serversWithFiles() const;
 
 private:

@@ -272,10 +272,10 @@ private:
         return (*store)->load([&](std::string_view name) { return m_names.find(name); });
     }
 
-    /// Fails if the logs contain a configuration, and the setup has too few servers for it, or
-    /// orders them differently from the member list. Without that list, a guessed order fails too.
-    /// The order matters because a configuration refers to servers by their position in the member
-    /// list.
+    /// Checks the order of the setup's servers if a log contains a configuration, because a
+    /// configuration refers to servers by position. The setup must have a server at each such
+    /// position, and must follow the order of the member list. If there is no member list, the
+    /// order must not be a guess.
     [[nodiscard]] Result<Done> checkServerOrder() const
     {
         const NodeSet named = serversNamedInLogs();
@@ -405,11 +405,12 @@ private:
             .arg(RunDirectory::ledgerName(), unknown);
     }
 
-    /// Sets the term of each server whose file is lost to the highest term of all servers. While
-    /// the rules of persistence are on, this covers every term in which the server may have voted
-    /// for a server whose file has survived. A candidate saves its term before it requests votes,
-    /// so its file has at least that term. salvageLostFiles() replaces the term again if it can
-    /// read a part of the lost file.
+    /// Sets the term of each server whose file is lost to the highest term of all servers.
+    /// salvageLostFiles() may later replace this estimate with the term in the damaged file.
+    ///
+    /// Raft requires a candidate to save its term before it requests votes. Under that rule, the
+    /// estimate covers every term in which the server voted for a candidate whose file has
+    /// survived.
     void setTermsOfLostServers()
     {
         Term highest;

@@ -8,9 +8,8 @@ class QString;
 
 namespace flotilla {
 
-/// Returns the port of an address such as "127.0.0.1:7001". Fails if the address has no valid port.
-/// Also fails for any host except 127.0.0.1 and localhost, because the servers accept only local
-/// connections.
+/// Returns the port of an address such as "127.0.0.1:7001", or an error for an invalid address. The
+/// host must be 127.0.0.1 or localhost, because the servers accept only local connections.
 [[nodiscard]] Result<quint16> portOnThisMachine(const QString &address);
 
 } // namespace flotilla
