@@ -12,8 +12,8 @@
 
 namespace flotilla {
 
-/// Returns the last index up to which two logs agree, but at most `limit`. Entries that either log
-/// has forgotten (Log::isForgotten()) count as agreeing.
+/// Returns the last index up to which two logs agree, but at most `limit`. An entry counts as
+/// agreeing if either log has compacted it and no longer knows its term.
 [[nodiscard]] Index sharedUpTo(const Log &one, const Log &other, Index limit);
 
 /// Simulates a server's disk and its write cache in virtual time. It is a copyable value, and
@@ -64,8 +64,9 @@ public:
     void flush();
 
     /// Updates the disk's record of the server's log and of the messages that wait for a save. Call
-    /// it after either may have changed. If the state has changed during the save in progress,
-    /// `coveredBySave` is the number of `waiting` messages that need no further save.
+    /// it after either may have changed. The first `coveredBySave` messages in `waiting` need only
+    /// the save in progress, and the others need the next save. If `coveredBySave` is empty, all
+    /// wait for the same save.
     void trackLogAndWaitingMessages(const Log &log, const std::vector<MessagePtr> &waiting,
                                     std::optional<std::uint32_t> coveredBySave, Instant now);
 

@@ -28,10 +28,11 @@ struct BreakingAnswer : ShortestRunResult {
     Problem problem; ///< The problem of the last search. Use it to replay the moves.
 };
 
-/// Searches for a shortest run that reaches anyViolationGoal(). If `breaking.late` is empty, it
-/// first tries short runs that may hold back one message at a time. If that search stops at
-/// kMostMovesWithLateMessage, a second search tries longer runs that hold back none, as far as
-/// `effort` allows. The reported number of states covers both searches.
+/// Searches for a shortest run that violates a safety property; anyViolationGoal() selects the
+/// properties. If `breaking.late` is empty, the function first tries short runs that may hold back
+/// one message at a time. If that search stops at kMostMovesWithLateMessage, a second search tries
+/// longer runs that hold back none, as far as `effort` allows. The result then has the sum of both
+/// searches' `states`, and the higher `depth` and `peakBytes`.
 [[nodiscard]] BreakingAnswer findBreakingRun(const ViolationSearchQuery &breaking,
                                              const Effort &effort = {});
 

@@ -20,10 +20,10 @@ struct SafetyHistory {
     /// For each server, a bit mask of the terms in which it has been leader. The masks stay 0 if
     /// the table does not track leaders.
     std::array<std::uint64_t, kMostServers> termsLedMasks{};
-    /// The longest log prefix that any server has known to be committed. Commits that
-    /// HistoryTable::withCommitRecorded() ignores count neither here nor in `commitTerms`.
+    /// The longest log prefix that HistoryTable::withCommitRecorded() has recorded as committed.
     InternedLogId committedLog = 0;
-    /// For each entry of `committedLog`, the lowest term in which a server knew it to be committed.
+    /// For each entry of `committedLog`, the lowest recorded term in which a server knew it to be
+    /// committed.
     std::vector<std::uint8_t> commitTerms;
     std::uint64_t committedLogAndTermsHash = 0; ///< A hash of `committedLog` and `commitTerms`.
     /// For each server, a hash of its `termsLedMasks`.

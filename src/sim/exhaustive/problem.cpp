@@ -10,9 +10,9 @@ namespace flotilla::search {
 
 namespace {
 
-/// True if `options` has default values, except for a few options that the search supports and for
-/// those that optionsDrivenOnlyByMoves() overrides. A server with such options sends only the
-/// messages of Figure 2.
+/// True if the search can play a server with `options`. Such a server sends only the messages of
+/// Figure 2. The options copied below, and those that optionsDrivenOnlyByMoves() overrides, may
+/// have any value. The others must have their defaults.
 bool hasSearchableOptions(const RaftOptions &options)
 {
     RaftOptions plain;

@@ -49,7 +49,7 @@ struct ServerState {
     InternedLogId log = 0;
     InternedMessageId voteRequest = 0; ///< A candidate's RequestVote; 0 in other roles.
     /// The peers that can no longer receive `voteRequest`, because they rebooted after it was sent.
-    /// The ids are offsets, like ServerInput::peer.
+    /// Peers are numbered relative to this server: 1 is the next server in the cluster.
     NodeSet voteRequestDroppedTo;
     std::uint8_t currentTerm = 0;
     std::uint8_t lastLogIndex = 0;

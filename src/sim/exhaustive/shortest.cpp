@@ -121,8 +121,9 @@ private:
     }
 
     /// Replaces `slice` with the unvisited successors of the queued states from `first` up to
-    /// `end`, leaving out skipped states and redundant moves. A move that needs write access to the
-    /// tables is added unplayed, with key 0. Several threads may call this at the same time.
+    /// `end`. Ignores the states that skipDominatedStates() has marked, and redundant moves. A move
+    /// that needs write access to the tables is added unplayed, with key 0. Several threads may
+    /// call this at the same time.
     void expand(std::size_t first, std::size_t end, std::vector<Successor> &slice)
     {
         // Work on a local vector to avoid false sharing: other threads fill the neighbouring

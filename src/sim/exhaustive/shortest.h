@@ -10,8 +10,7 @@
 
 namespace flotilla::search {
 
-/// How far a search has come. If findBreakingRun() makes two searches, it adds up their `states`,
-/// and reports the higher `depth` and `peakBytes`.
+/// How far a search has come.
 struct Progress {
     std::uint64_t states = 0;  ///< The number of distinct states reached.
     std::uint32_t depth = 0;   ///< All runs of up to this many moves have been covered.
@@ -40,8 +39,8 @@ enum class SearchOutcome {
 
 struct ShortestRunResult {
     SearchOutcome outcome = SearchOutcome::Exhausted;
-    /// The run without any initial moves, if `outcome` is Found. It is empty if the search starts
-    /// in a goal state.
+    /// The moves from the state in which the search starts to the goal, if `outcome` is Found.
+    /// Empty if the search starts in a goal state.
     std::vector<Move> moves;
     Progress progress;
 };

@@ -47,9 +47,8 @@ public:
     /// Returns a hash, never 0, that is the same for states that differ only in the names of
     /// interchangeable servers.
     [[nodiscard]] std::uint64_t keyOf(const PackedState &state) const { return keyOf(state, true); }
-    /// Returns the key that `state` would have if the current candidates' RequestVotes that reboots
-    /// have dropped were still in flight. Held-back copies are not restored. Returns 0 if no
-    /// current candidate has lost a request to a reboot.
+    /// Returns the key of `state`, ignoring which RequestVotes are marked as dropped by a reboot
+    /// (ServerState::voteRequestDroppedTo). Returns 0 if none is marked.
     [[nodiscard]] std::uint64_t keyIgnoringDroppedRequests(const PackedState &state) const;
     /// True if `state` satisfies the goal. It may add to the tables, so no other thread may use
     /// them during the call.

@@ -58,7 +58,7 @@ std::optional<Action> Adversary::powerFailure(const Engine &engine)
 
 /// Returns an action that damages the intact file of a crashed server, or nothing if no server
 /// qualifies. The server must have rule.refuseDamaged=off, or else it would refuse to restart. The
-/// engine may still refuse the action, for example if it reaches into a snapshot.
+/// engine may refuse the action, for example if a snapshot has replaced the entries to be damaged.
 std::optional<Action> Adversary::damage(const Engine &engine)
 {
     using How = act::Damage::How;

@@ -44,9 +44,9 @@ struct Reruns {
     bool startsBeforeTriggeringAction = false;
     /// False if a `set` action occurred during the original wait.
     bool areSettingsUnchanged = true;
-    /// The actions from the checkpoint to the end of the original wait (or of the timeline, if the
-    /// wait has not ended), except `set` and `reseed`. A rerun repeats them at the same times, for
-    /// as long as it lasts.
+    /// The actions that a rerun repeats at their original times, until the rerun ends. They were
+    /// recorded from the checkpoint to the end of the original wait, or to the end of the timeline
+    /// if that wait is not over. `set` and `reseed` are left out.
     std::vector<RecordedAction> actions;
 
     /// Returns how long a rerun may wait before it counts as never ending.

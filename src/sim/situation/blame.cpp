@@ -158,10 +158,11 @@ Reason explainLostElection(const Situation &situation, const LogTree &tree,
             others};
 }
 
-/// Looks for an election that cannot be won, and explains it. It first lets the marked leaders, and
-/// the leaders of the terms in the logs, win with their own vote alone. It then requires a majority
-/// for one election after another, until no history remains. If even the first search finds no
-/// history, it tries to blame a given vote instead.
+/// Looks for an election that cannot be won, and explains it. The elections in question are those
+/// of the terms in the logs, and of the servers marked as leaders. A first search lets one vote win
+/// each of them. Further searches require a majority in one election after another, until no
+/// history remains. If even the first search finds no history, the function tries to blame a vote
+/// that the situation gives.
 std::optional<Reason> blameElection(const Situation &situation, SearchBudget &budget)
 {
     RuleRelaxation relaxation;

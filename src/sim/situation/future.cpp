@@ -12,10 +12,11 @@ namespace {
 /// The cost of one state, in the steps of a SearchBudget.
 constexpr std::uint64_t kStepsPerState = 200;
 
-/// Searches for the logs that later leaders can have. In each step, a leader sends a follower the
-/// prefix from firstMissingPrefix(), and no more. That can truncate the follower's log, and so
-/// change who can be elected. States with the least up-to-date logs are expanded first. The search
-/// ends early when coverageUpperBound() shows that nothing new can be found.
+/// Searches for the logs that later leaders can have. In each step, a leader sends a follower just
+/// the first entries that the follower lacks; see firstMissingPrefix(). That can truncate the
+/// follower's log, and so change who can be elected. States with the least up-to-date logs are
+/// expanded first. The search ends early when coverageUpperBound() shows that nothing new can be
+/// found.
 class FutureSearch {
 public:
     FutureSearch(const Situation &situation, const LogTree &tree,
@@ -96,9 +97,9 @@ private:
         return *nth;
     }
 
-    /// Returns the shortest prefix of the log `leader` that is in the tree and that the log
-    /// `follower` lacks, as a set with one element. The set is empty if the follower has the
-    /// leader's whole log.
+    /// Returns the shortest prefix of the log `leader` that the log `follower` lacks, as a set with
+    /// one element. Only the prefixes stored in `m_tree` count. The set is empty if the follower
+    /// has the leader's whole log.
     [[nodiscard]] LogSet firstMissingPrefix(LogRank leader, LogRank follower) const
     {
         const LogSet lacking = m_tree.prefixes(leader) & ~m_tree.prefixes(follower);

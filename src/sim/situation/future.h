@@ -25,10 +25,9 @@ struct FutureLeader {
 
 /// The result of searchFutureLeaders(): the logs that later leaders can have.
 struct FutureLeadersResult {
-    /// Example leaders. For each entry that a later leader can have, one example has it; for each
-    /// entry that a later leader can lack, one example lacks it. Examples may be missing if the
-    /// budget runs out. The search also makes a simplification that is not proved; see README.md in
-    /// this folder.
+    /// Example leaders. For each entry, the search looks for a later leader that has it, and for
+    /// one that lacks it. Examples may be missing if the budget runs out. Otherwise the list is
+    /// assumed to be complete; see "What is tested, but not proved" in README.md.
     std::vector<FutureLeader> futureLeaders;
     /// Log prefixes for which it is undecided whether a later leader can have them.
     /// searchFutureLeaders() leaves this set empty unless its budget runs out.

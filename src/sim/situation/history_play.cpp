@@ -160,8 +160,8 @@ private:
     }
 
     /// Delivers the held RequestVote of `candidate` to `voter`. The voter's log was too up to date
-    /// to grant the vote, so the term's leader first overwrites it. The leader sends the longest
-    /// prefix of the voter's final log that is in the tree and still allows the vote.
+    /// to grant the vote, so the term's leader first overwrites it with a prefix of the voter's
+    /// final log. Of the prefixes stored in `m_tree`, it sends the longest that allows the vote.
     void playLateVote(NodeId voter, NodeId candidate)
     {
         const LogRank theirs = mostUpToDateLogIn(m_record.before.allowedLogs[candidate]);

@@ -17,7 +17,8 @@ struct History {
 /// Whether Raft can reach a situation and, if so, a history that reaches it.
 struct Reachability {
     /// Empty if the search ran out of budget or was stopped, or if the LogTree became too large.
-    /// False relies on a simplification that is not proved; see README.md in this folder.
+    /// The search does not try every history before it answers false; see "What is tested, but not
+    /// proved" in README.md.
     std::optional<bool> isPossible;
     std::optional<History> history = {};
 };

@@ -319,10 +319,11 @@ bool TermUndoer::mayVoteFor(const TermRecord &record, NodeId voter, NodeId candi
            || m_situation[voter].votedFor == candidate;
 }
 
-/// True if `server` can be the leader of the term. It must not have voted for anyone else. A server
-/// that has to keep its commitIndex cannot step down by a restart. It must then remain the leader
-/// to the end or to its final crash, or else learn of the next term from another server. In the
-/// second case it cannot be a candidate in that next term.
+/// True if `server` can be the leader of the term. It must not have voted for anyone else.
+///
+/// A server that has to keep its commitIndex cannot step down by a restart, which leaves two ways.
+/// Either it leads until the history ends or until it crashes for good. Or it learns of the next
+/// term from another server, and is not a candidate in that term.
 bool TermUndoer::mayLead(const TermRecord &record, NodeId server) const
 {
     if (!mayVoteFor(record, server, server))

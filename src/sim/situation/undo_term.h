@@ -51,8 +51,8 @@ struct Constraints {
     /// The servers that start an election in the next term, and must keep their commitIndex.
     NodeSet nextTermCandidates;
     /// The servers that must have been candidates in some term up to this point. Each of them
-    /// learns of a later term from a delayed reply to its RequestVote, or to its heartbeat if it
-    /// has won.
+    /// learns of a later term from a delayed reply to a request that it sent as candidate or
+    /// leader.
     NodeSet mustHaveBeenCandidates;
 };
 
@@ -67,8 +67,8 @@ struct TermRecord {
     std::optional<NodeId> leader;
     LogRank logAtElection = 0; ///< The leader's log when it is elected.
     LogRank finalLog = 0;      ///< The leader's log at the end of the term.
-    /// The prefix that the leader has to know to be committed at the end of the term, to explain
-    /// the given commit indexes.
+    /// The prefix that the leader must know to be committed at the end of the term, so that the
+    /// servers can reach the commit indexes that the situation gives.
     LogRank committedPrefix = 0;
     NodeSet voters; ///< Just enough servers to elect the leader, including the leader itself.
     NodeSet losers; ///< The losing candidates that are needed to explain the given votes.

@@ -31,9 +31,9 @@ struct Verdicts {
     /// For an impossible situation of two servers, a third server that would make it possible.
     /// Empty if judge() has found none.
     std::optional<Row> enablingThirdServer = {};
-    /// The last term of the first history found, or 0 if it has none. The search prefers a low last
-    /// term, so this counts as a term that some server must have reached. Set only if a history was
-    /// found and no row gives a currentTerm.
+    /// A term that some server must have reached, according to the search. It is the last term of a
+    /// history that the search has tried to end in as low a term as possible; 0 for an empty
+    /// history. Set only if a history was found and no row gives a currentTerm.
     std::optional<std::uint32_t> lowerBoundOfHighestTerm = {};
     NodeSet electable = {};
     std::vector<JudgedEntry> entries = {}; ///< Sorted by index, then by term.
