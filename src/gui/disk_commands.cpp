@@ -1,5 +1,6 @@
 #include "gui/disk_commands.h"
 
+#include "gui/widgets/growing.h"
 #include "ui_disk_delay_dialog.h"
 
 #include <QDialog>
@@ -81,16 +82,23 @@ void DiskCommands::openDelayDialog()
     Ui::DiskDelayDialog form{};
     form.setupUi(dialog);
     dialog->setWindowTitle(tr("Disk of %1").arg(QString::fromStdString(server.name)));
-    form.delayBox->setValue(static_cast<double>(now.delayMax.micros) / 1000);
+    form.delayBox->show(now.delayMax);
     form.delayBox->selectAll();
     form.blockingBox->setChecked(now.blocking);
-    connect(form.buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
+    connect(form.delayBox, &FigureBox::refused, dialog, [dialog, form](const QString &reason) {
+        form.advice->setText(QStringLiteral("⚠ ") + reason);
+        form.advice->show();
+        growToText(dialog);
+    });
+    connect(form.buttons, &QDialogButtonBox::accepted, dialog, [dialog] {
+        if (applyFiguresIn(dialog))
+            dialog->accept();
+    });
     connect(form.buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     connect(dialog, &QDialog::accepted, this, [this, form, id = server.id] {
         const auto view = m_session->shown().view;
         if (const ServerView *meant = view ? view->server(id) : nullptr)
-            setDiskDelay(*meant, {qRound64(form.delayBox->value() * 1000)},
-                         form.blockingBox->isChecked());
+            setDiskDelay(*meant, form.delayBox->duration(), form.blockingBox->isChecked());
     });
     dialog->open();
 }

@@ -16,6 +16,7 @@
 #include "gui/time/branch_bin.h"
 #include "gui/time/branch_guide.h"
 #include "gui/time/time_cursor.h"
+#include "gui/widgets/figure_box.h"
 #include "gui/window_place.h"
 #include "ui_main_window.h"
 
@@ -75,6 +76,9 @@ MainWindow::MainWindow(RunBook book, Begin begin, QWidget *parent)
     new EtcdCommands(m_session, m_commands, m_selection, m_opener, this);
     new HelpCommands(m_commands, m_opener, this);
     offerPanelOptions(m_side, m_commands, m_selection);
+    for (const FigureBox *box : findChildren<FigureBox *>())
+        connect(box, &FigureBox::refused, m_session,
+                [this](const QString &reason) { Q_EMIT m_session->inputRefused(reason); });
     connect(new InputQueue(m_session, m_commands->keys(), this), &InputQueue::stepEndRequested, this,
             [this] {
                 if (m_cursor->isPast())

@@ -2,9 +2,9 @@
 
 #include "gui/files/file_chooser.h"
 #include "gui/files/run_book.h"
-#include "gui/widgets/figure_box.h"
 #include "gui/widgets/growing.h"
 #include "gui/widgets/set_up.h"
+#include "gui/widgets/time_box.h"
 #include "session/backend_list.h"
 
 #include <QCheckBox>
@@ -57,14 +57,14 @@ public:
         return field;
     }
 
-    FigureBox *addMillisField(const QString &label, const char *name, int least, int most,
-                              int value)
+    TimeBox *addMillisField(const QString &label, const char *name, int least, int most, int value)
     {
-        auto *box = addField<FigureBox>(label, name);
+        auto *box = addField<TimeBox>(label, name);
         box->setDecimals(0);
         box->setRange(least, most);
-        box->setSuffix(tr(" ms"));
         box->setValue(value);
+        connect(box, &FigureBox::refused, this, &EtcdDialog::showError);
+        connect(box, &FigureBox::editingFinished, this, [this] { showError(m_sourceError); });
         return box;
     }
 
@@ -97,10 +97,8 @@ public:
     bool validateSource(const RunSource &source)
     {
         const auto checked = checkSource(source);
-        m_errorLabel->setText(checked ? QString()
-                                      : QStringLiteral("⚠ ")
-                                            + QString::fromStdString(checked.error().message));
-        growToText(this);
+        m_sourceError = checked ? QString() : QString::fromStdString(checked.error().message);
+        showError(m_sourceError);
         return checked.ok();
     }
 
@@ -114,8 +112,8 @@ public:
         m_form->addRow(buttons);
         connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
         connect(buttons, &QDialogButtonBox::accepted, this, [this, makeSource, onAccepted] {
-            for (FigureBox *box : findChildren<FigureBox *>())
-                box->interpretText();
+            if (!applyFiguresIn(this))
+                return;
             const RunSource source = makeSource();
             if (!validateSource(source))
                 return;
@@ -126,6 +124,13 @@ public:
     }
 
 private:
+    void showError(const QString &text)
+    {
+        m_errorLabel->setText(text.isEmpty() ? text : QStringLiteral("⚠ ") + text);
+        growToText(this);
+    }
+
+    QString m_sourceError; ///< The error from the last validateSource(), or "".
     QFormLayout *m_form;
     QLabel *m_errorLabel;
     DesktopFileChooser m_fileChooser;

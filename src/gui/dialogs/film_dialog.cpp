@@ -9,37 +9,34 @@
 #include <QSpinBox>
 
 #include <algorithm>
-#include <cmath>
 #include <utility>
 
 namespace flotilla {
-
-namespace {
-
-Instant instantOf(const FigureBox *box)
-{
-    return Instant{std::llround(box->value() * 1e6)};
-}
-
-} // namespace
 
 FilmDialog::FilmDialog(std::function<Film()> now, QWidget *parent)
     : QDialog(parent), m_ui(std::make_unique<Ui::FilmDialog>()), m_now(std::move(now))
 {
     m_ui->setupUi(this);
     const Film whole = m_now();
-    m_ui->toBox->setValue(static_cast<double>(whole.to.micros) / 1e6);
+    m_ui->fromBox->useSeconds();
+    m_ui->toBox->useSeconds();
+    m_ui->toBox->show(whole.to - Instant{});
     m_ui->paceBox->setValue(whole.pace);
     m_ui->widthBox->setValue(whole.size.width());
     m_ui->heightBox->setValue(whole.size.height());
-    for (FigureBox *box : {m_ui->fromBox, m_ui->toBox, m_ui->paceBox})
+    for (FigureBox *box : findChildren<FigureBox *>()) {
         connect(box, &QDoubleSpinBox::valueChanged, this, &FilmDialog::advise);
+        connect(box, &FigureBox::editingFinished, this, &FilmDialog::advise);
+        connect(box, &FigureBox::refused, this, &FilmDialog::advise);
+    }
     for (QSpinBox *box : {m_ui->widthBox, m_ui->heightBox, m_ui->framesBox})
         connect(box, &QSpinBox::valueChanged, this, &FilmDialog::advise);
     m_ui->buttons->button(QDialogButtonBox::Save)->setText(tr("Export…"));
     m_ui->buttons->button(QDialogButtonBox::Save)->setDefault(true);
-    connect(m_ui->buttons, &QDialogButtonBox::accepted, this,
-            [this] { Q_EMIT wished(film(), m_ui->kindBox->currentIndex() == 0); });
+    connect(m_ui->buttons, &QDialogButtonBox::accepted, this, [this] {
+        if (applyFiguresIn(this))
+            Q_EMIT wished(film(), m_ui->kindBox->currentIndex() == 0);
+    });
     connect(m_ui->buttons, &QDialogButtonBox::rejected, this, &QDialog::close);
     advise();
 }
@@ -55,8 +52,8 @@ Film FilmDialog::film() const
 {
     Film film = m_now();
     const Instant end = film.to;
-    film.from = instantOf(m_ui->fromBox);
-    film.to = std::min(instantOf(m_ui->toBox), end);
+    film.from = Instant{} + m_ui->fromBox->duration();
+    film.to = std::min(Instant{} + m_ui->toBox->duration(), end);
     film.pace = m_ui->paceBox->value();
     film.framesPerSecond = m_ui->framesBox->value();
     film.size = {m_ui->widthBox->value(), m_ui->heightBox->value()};
@@ -69,8 +66,10 @@ void FilmDialog::advise()
     const Film wish = film();
     const auto whyNot = wish.whyNot();
     const int frames = wish.frames();
+    const QString refusal = refusalIn(this);
     m_ui->advice->setText(
-        whyNot ? QString::fromStdString(whyNot->message)
+        !refusal.isEmpty() ? QStringLiteral("⚠ ") + refusal
+        : whyNot           ? QString::fromStdString(whyNot->message)
         : frames == 1
             ? tr("Only one frame: choose a longer time range, or let the run continue first")
             : tr("%1 frames, plays for %2 s")

@@ -26,19 +26,25 @@ NewClusterDialog::NewClusterDialog(QWidget *parent)
     keepInOrder(m_ui->latencyMinBox, m_ui->latencyMaxBox);
     for (FigureBox *box : findChildren<FigureBox *>()) {
         connect(box, &QDoubleSpinBox::valueChanged, this, &NewClusterDialog::advise);
-        connect(m_ui->buttons, &QDialogButtonBox::accepted, box, &FigureBox::interpretText);
+        connect(box, &FigureBox::editingFinished, this, &NewClusterDialog::advise);
+        connect(box, &FigureBox::refused, this, &NewClusterDialog::advise);
     }
     m_ui->buttons->button(QDialogButtonBox::Ok)->setText(tr("Create"));
     m_ui->buttons->button(QDialogButtonBox::Ok)->setDefault(true);
     m_ui->buttons->button(QDialogButtonBox::RestoreDefaults)->setText(tr("Use the paper's timing"));
     connect(m_ui->buttons->button(QDialogButtonBox::RestoreDefaults), &QPushButton::clicked, this,
             [this] {
+                for (FigureBox *box : findChildren<FigureBox *>())
+                    box->interpretText(); // Discards a refused text.
                 show(plainSetup(5, RunOpener::kUsualSeed));
                 advise();
             });
     connect(m_ui->namesEdit, &QLineEdit::textChanged, this, &NewClusterDialog::advise);
     connect(m_ui->clientsBox, &QSpinBox::valueChanged, this, &NewClusterDialog::advise);
-    connect(m_ui->buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
+    connect(m_ui->buttons, &QDialogButtonBox::accepted, this, [this] {
+        if (applyFiguresIn(this))
+            accept();
+    });
     connect(m_ui->buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(this, &QDialog::accepted, this, [this] { Q_EMIT chosen(wished()); });
     advise();
@@ -75,9 +81,10 @@ void NewClusterDialog::advise()
                                                : static_cast<int>(given->servers.size()));
     }
     m_ui->buttons->button(QDialogButtonBox::Ok)->setEnabled(given.ok());
-    const QString advice =
-        given ? timingAdvice(options(), m_ui->latencyMaxBox->duration())
-              : tr("Names: %1.").arg(QString::fromStdString(given.error().message));
+    QString advice = given ? refusalIn(this)
+                           : tr("Names: %1.").arg(QString::fromStdString(given.error().message));
+    if (advice.isEmpty())
+        advice = timingAdvice(options(), m_ui->latencyMaxBox->duration());
     m_ui->namesEdit->setAccessibleDescription(given ? QString() : advice);
     m_ui->advice->setText(advice.isEmpty() ? QString() : QStringLiteral("⚠ ") + advice);
     m_ui->advice->setAccessibleName(advice);

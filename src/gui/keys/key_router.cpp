@@ -9,6 +9,7 @@
 #include "gui/panels/prediction_box.h"
 #include "gui/practice/practice_room.h"
 #include "gui/time/tape_view.h"
+#include "gui/widgets/figure_box.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>
@@ -351,6 +352,8 @@ bool KeyRouter::routeKeyPress(Route route, QKeyEvent &key, QWidget *focus)
             find->clear();
         else if (key.key() == Qt::Key_Escape) // Esc discards the typed text.
             focus->setProperty("value", focus->property("value"));
+        else if (auto *box = qobject_cast<FigureBox *>(focus); box != nullptr && !box->applyText())
+            break;
         focus->clearFocus(); // Losing the focus makes a spin box apply its number.
         Q_EMIT numberLeft();
         break;

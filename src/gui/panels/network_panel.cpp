@@ -16,8 +16,7 @@ NetworkPanel::NetworkPanel(SessionLink *link, Selection *selection, Commands *co
 {
     m_ui->setupUi(this);
     keepInOrder(m_ui->latencyMinBox, m_ui->latencyMaxBox);
-    for (FigureBox *box :
-         {m_ui->latencyMinBox, m_ui->latencyMaxBox, m_ui->lossBox, m_ui->dupBox, m_ui->reorderBox})
+    for (FigureBox *box : findChildren<FigureBox *>())
         m_rest.watch(box);
     connect(m_ui->longReorderBox, &QCheckBox::clicked, this, &NetworkPanel::change);
     connect(&m_rest, &EditRest::settled, this, &NetworkPanel::change);
@@ -137,9 +136,9 @@ void NetworkPanel::showTraits()
     m_shown = traits();
     m_ui->latencyMinBox->show(m_shown.delayMin);
     m_ui->latencyMaxBox->show(m_shown.delayMax);
-    m_ui->lossBox->setValue(m_shown.loss * 100);
-    m_ui->dupBox->setValue(m_shown.dup * 100);
-    m_ui->reorderBox->setValue(m_shown.reorder * 100);
+    m_ui->lossBox->showValue(m_shown.loss * 100);
+    m_ui->dupBox->showValue(m_shown.dup * 100);
+    m_ui->reorderBox->showValue(m_shown.reorder * 100);
     m_ui->longReorderBox->setChecked(m_shown.longReorder);
     m_rest.forget(); // nobody turned them
     m_ui->note->setText(note());
