@@ -118,7 +118,7 @@ void MainWindow::makeTime()
     auto *untilBar = new UntilBar(this);
     m_ui->centre->addNotice(untilBar);
     new RunUntil(m_session, m_commands, m_cursor, untilBar, this);
-    connect(untilBar, &UntilBar::closed, this, &MainWindow::focusStage);
+    connect(untilBar, &UntilBar::left, this, &MainWindow::focusStage);
     auto *finderBar = new FinderBar(this);
     m_ui->centre->addNotice(finderBar);
     m_finder = new RunFinder(m_session, m_opener, m_cursor, finderBar);

@@ -5,7 +5,8 @@ namespace flotilla {
 Panel::Panel(SessionLink *session, Selection *selection, Commands *commands, QWidget *parent)
     : QWidget(parent), m_session(session), m_selection(selection), m_commands(commands)
 {
-    connect(session, &SessionLink::aboutToSwitch, this, [this] { beginRun(); });
+    connect(session, &SessionLink::aboutToSwitch, this,
+            [this](const Snapshot &, bool isOtherRun) { isOtherRun ? beginRun() : beginBranch(); });
     connect(session, &SessionLink::frameChanged, this, [this](const Snapshot &snapshot) {
         if (snapshot.view && gathers())
             showSnapshot(snapshot);

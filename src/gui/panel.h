@@ -19,8 +19,11 @@ class Panel : public QWidget {
 public:
     Panel(SessionLink *session, Selection *selection, Commands *commands, QWidget *parent);
 
-    /// Another run or branch has begun: forget the one before.
+    /// Another run has begun: forget the one before.
     virtual void beginRun() {}
+    /// Called before the first frame of another branch, also after an Undo. A form overrides this,
+    /// because its own change can start a branch while the user goes on typing in it.
+    virtual void beginBranch() { beginRun(); }
     /// At most once a frame, and only while it can be seen. When it comes into sight it gets the
     /// last snapshot again, without its feed.
     virtual void showSnapshot(const Snapshot &snapshot) = 0;

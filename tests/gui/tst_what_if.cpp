@@ -149,9 +149,16 @@ private Q_SLOTS:
         };
         press();
         QCOMPARE(m_user->textOf("submitEdit"), u"two ");
+        QElapsedTimer sinceDeletion;
+        sinceDeletion.start();
         press();
         QCOMPARE(m_user->live().branches->current, 2);
-        press();
+        QVERIFY(StoryTeller::awaits([&] {
+            if (m_user->live().branches->current == 2)
+                press();
+            return m_user->live().branches->current == 1;
+        }));
+        QVERIFY2(sinceDeletion.elapsed() >= 1000, "One press too many has left the branch.");
         QVERIFY(m_user->view().now == kEarly && m_user->live().view->now == kEnd);
         press();
         QCOMPARE(m_user->view().now, earlier);

@@ -224,6 +224,9 @@ bool CommandPalette::eventFilter(QObject *watched, QEvent *event)
         case Qt::Key_Escape:
             giveWay();
             return true;
+        case Qt::Key_Tab:
+        case Qt::Key_Backtab:
+            return true; // Or the search would close, and the next words would become a command.
         case Qt::Key_Up:
         case Qt::Key_Down:
         case Qt::Key_PageUp:

@@ -27,9 +27,13 @@
 #include <QTableView>
 #include <QTextEdit>
 
+#include <chrono>
+
 namespace flotilla {
 
 namespace {
+
+constexpr std::chrono::seconds kGuardAfterDeletion{1};
 
 template <typename... Widgets>
 bool isInstanceOfAny(const QWidget *widget)
@@ -73,6 +77,14 @@ bool producesCharacter(const QKeyEvent &key)
            && key.text().at(0).isPrint();
 }
 
+bool deletesText(const QKeyEvent &key, const QWidget *focus)
+{
+    const auto *edit = qobject_cast<const QLineEdit *>(focus);
+    return edit != nullptr && !edit->text().isEmpty()
+           && (key.key() == Qt::Key_Backspace || key.key() == Qt::Key_Delete
+               || key.matches(QKeySequence::Cut));
+}
+
 /// True for widgets that use Space themselves: a button, a PredictionBox, and a list whose current
 /// item has a check box.
 bool usesSpaceKey(const QWidget *widget)
@@ -85,7 +97,7 @@ bool usesSpaceKey(const QWidget *widget)
 /// True for widgets that leave Enter to the command field while that field has text: the canvas
 /// while it is not navigated by keyboard, the timeline, scroll areas, labels, a PredictionBox, and
 /// the window itself. The window receives the keys after a focused panel has been disabled, which
-/// happens when a new branch starts.
+/// happens when another run opens.
 bool ignoresEnter(const QWidget *widget)
 {
     const auto *stage = qobject_cast<const ClusterCanvas *>(widget);
@@ -195,8 +207,8 @@ KeyRouter::Route KeyRouter::routeOfPlainKey(int key, const QWidget *focus) const
 
 /// Routes Ctrl+Backspace, which has two meanings. It deletes a word on Linux and Windows, and it is
 /// the default shortcut for CommandId::PreviousRun. An editable field gets the keys, but a fresh
-/// press in an empty line edit triggers the command. An auto-repeat does not, so holding the keys
-/// to clear the field does not switch the branch.
+/// press in an empty line edit triggers the command. An auto-repeat or a press soon after a
+/// deletion does not, so clearing the field does not switch the branch.
 ///
 /// If the user has assigned the keys to a command, they get no special treatment.
 KeyRouter::Route KeyRouter::routeOfWordDeletion(const QKeyEvent &key, const QWidget *focus) const
@@ -205,7 +217,8 @@ KeyRouter::Route KeyRouter::routeOfWordDeletion(const QKeyEvent &key, const QWid
         return Route::Default;
     const auto *edit = qobject_cast<const QLineEdit *>(focus);
     const bool isEmpty = edit != nullptr && edit->text().isEmpty();
-    return isEmpty && !key.isAutoRepeat() ? Route::Command : Route::FocusWidget;
+    return isEmpty && !key.isAutoRepeat() && m_recentDeletion.hasExpired() ? Route::Command
+                                                                           : Route::FocusWidget;
 }
 
 /// True if a presentation should treat `key` as coming from a presenter remote. Some remotes send
@@ -328,6 +341,9 @@ bool KeyRouter::handleKeyEvent(QKeyEvent &key, QWidget *focus)
 {
     m_isKeyboardInUse = m_isKeyboardInUse || !isTimeControlKey(key.key());
     const Route route = routeOf(key, focus);
+    if (key.type() == QEvent::KeyPress
+        && deletesText(key, route == Route::CommandField ? m_commandField->lineEdit() : focus))
+        m_recentDeletion.setRemainingTime(kGuardAfterDeletion, Qt::PreciseTimer);
     if (route == Route::Default)
         return false;
     if (key.type() == QEvent::KeyPress)

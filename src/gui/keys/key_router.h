@@ -1,5 +1,6 @@
 #pragma once
 
+#include <QDeadlineTimer>
 #include <QObject>
 #include <QPointer>
 
@@ -87,6 +88,8 @@ private:
     /// True if the user has typed into the focused field since it got the focus. Until then, a
     /// letter that is typed in a spin box normally goes to the command field.
     bool m_hasTypedSinceFocus = false;
+    /// Runs for a short time after a deleting key was pressed in a line edit with text.
+    QDeadlineTimer m_recentDeletion;
     bool m_isKeyboardInUse = false;
     bool m_isPresenting = false;
 };

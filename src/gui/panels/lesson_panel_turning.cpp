@@ -243,7 +243,9 @@ void LessonPanel::leadFocus(bool hadFocus)
     if (isAside() || (!hadFocus && isBetweenPages()) || std::exchange(m_led, led) == led)
         return;
     const auto *field = qobject_cast<QLineEdit *>(window()->focusWidget());
-    const bool isBusy = (field != nullptr && !field->text().isEmpty()) || !isVisible();
+    const bool isTyping =
+        field != nullptr ? !field->text().isEmpty() : isTypedIn(window()->focusWidget());
+    const bool isBusy = isTyping || !isVisible();
     if (commands().keys()->isKeyboardInUse() && (hadFocus || !isBusy))
         target->setFocus(Qt::TabFocusReason);
     else if (hadFocus)

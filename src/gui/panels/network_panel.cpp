@@ -45,6 +45,12 @@ void NetworkPanel::beginRun()
     m_ui->content->setEnabled(false);
 }
 
+void NetworkPanel::beginBranch()
+{
+    if (m_rest.isPending()) // That change was meant for the previous branch.
+        showTraits();
+}
+
 QScrollArea *NetworkPanel::optionsArea() const
 {
     return m_ui->scroll;

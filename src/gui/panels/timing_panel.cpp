@@ -69,6 +69,12 @@ void TimingPanel::beginRun()
     m_ui->content->setEnabled(false);
 }
 
+void TimingPanel::beginBranch()
+{
+    if (m_rest.isPending()) // That change was meant for the previous branch.
+        showOptions();
+}
+
 QScrollArea *TimingPanel::optionsArea() const
 {
     return m_ui->scroll;

@@ -22,6 +22,7 @@ public:
     ~TimingPanel() override;
 
     void beginRun() override;
+    void beginBranch() override;
     void showSnapshot(const Snapshot &snapshot) override;
     [[nodiscard]] QScrollArea *optionsArea() const override;
 

@@ -66,7 +66,7 @@ void RunUntil::begin(const QString &condition)
         return m_bar->showProblem(
             tr("The clock has passed %1. Type a later time, or click the timeline to go back.")
                 .arg(clockText(*stop->at)));
-    m_bar->keep(condition);
+    m_bar->accept(condition);
     m_stop = *stop;
     if (m_stop.at && m_cursor->isPast() && *m_stop.at <= m_session->live().view->now) {
         m_cursor->pause();

@@ -112,12 +112,13 @@ void UntilBar::fill(const ClusterView &view)
     showHint();
 }
 
-void UntilBar::keep(const QString &condition)
+void UntilBar::accept(const QString &condition)
 {
     QStringList conditions = kept();
     conditions.removeAll(condition);
     conditions.prepend(condition);
     QSettings().setValue(kKeptConditionsKey, conditions.mid(0, kMostKept));
+    Q_EMIT left();
 }
 
 void UntilBar::showHint()
@@ -171,7 +172,7 @@ void UntilBar::ask()
 void UntilBar::close()
 {
     hide();
-    Q_EMIT closed();
+    Q_EMIT left();
 }
 
 void UntilBar::keyPressEvent(QKeyEvent *event)

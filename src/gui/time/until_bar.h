@@ -31,12 +31,13 @@ public:
     void showOutcome(const QString &text);
     /// share: of the time after which it is given up.
     void showProgress(const QString &text, double share);
-    /// The condition can be run to: it is offered again.
-    void keep(const QString &condition);
+    /// Remembers a valid condition, to offer it again, and emits left().
+    void accept(const QString &condition);
 
 Q_SIGNALS:
     void asked(const QString &condition);
-    void closed();
+    /// Emitted when the bar no longer needs the focus: it is closed, or has a valid condition.
+    void left();
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;

@@ -5,6 +5,8 @@
 #include <QFormLayout>
 #include <QSpinBox>
 
+#include <utility>
+
 namespace flotilla {
 
 ExtensionRows::ExtensionRows(QFormLayout *form)
@@ -58,7 +60,8 @@ void ExtensionRows::show(const RaftOptions &options)
     m_preVoteBox->setChecked(options.preVote);
     m_checkQuorumBox->setChecked(options.checkQuorum);
     m_readModeBox->setCurrentIndex(static_cast<int>(options.read));
-    if (m_compactAfterBox->hasFocus())
+    if (std::exchange(m_shownCompactAfter, options.compactAfter) == options.compactAfter
+        && m_compactAfterBox->hasFocus())
         return; // Do not overwrite the number that the user is typing.
     const QSignalBlocker blocker(m_compactAfterBox);
     m_compactAfterBox->setValue(static_cast<int>(options.compactAfter));

@@ -41,6 +41,7 @@ private:
     QCheckBox *m_checkQuorumBox;
     QComboBox *m_readModeBox;
     QSpinBox *m_compactAfterBox;
+    std::uint32_t m_shownCompactAfter = 0; ///< The value from the last call of show().
 };
 
 } // namespace flotilla
