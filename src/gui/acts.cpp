@@ -177,10 +177,18 @@ void Acts::activate(const Hit &what)
     const ServerView *hit = view() && id ? view()->server(*id) : nullptr;
     if (!hit)
         return;
-    if (hit->up)
-        crash(hit->id);
+    if (hit->up && hit->paused)
+        act(act::Resume{hit->id});
     else
-        act(act::Restart{{hit->id}});
+        crashOrRestart(*hit);
+}
+
+void Acts::crashOrRestart(const ServerView &server)
+{
+    if (server.up)
+        crash(server.id);
+    else
+        act(act::Restart{{server.id}});
 }
 
 void Acts::connectCluster()
@@ -248,7 +256,7 @@ void Acts::connectServer()
                 slot(*chosen);
         });
     };
-    when(CommandId::ToggleServer, [this](const ServerView &s) { activate(s.id); });
+    when(CommandId::ToggleServer, [this](const ServerView &s) { crashOrRestart(s); });
     when(CommandId::RebuildServer, [this](const ServerView &s) { act(act::Rebuild{s.id}); });
     when(CommandId::PauseServer, [this](const ServerView &s) {
         if (s.paused)

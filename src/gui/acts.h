@@ -23,8 +23,8 @@ class Acts : public QObject {
 public:
     Acts(SessionLink *session, Commands *commands, Selection *selection, QObject *parent);
 
-    /// What Enter on it does: a server crashes, or comes back; a message arrives; a link is cut, or
-    /// joined.
+    /// What Enter on it does: a server crashes, restarts or resumes; a message arrives; a link is
+    /// cut, or joined.
     void activate(const Hit &what);
     /// Rebuilds a server that is down from the leader, as soon as there is one.
     void rebuild(NodeId server);
@@ -52,6 +52,7 @@ private:
     [[nodiscard]] const MessageView *message() const;
     void crashRandom();
     void bringAllBack();
+    void crashOrRestart(const ServerView &server);
     void crash(NodeId server);
     [[nodiscard]] std::string exampleCommand() const;
     [[nodiscard]] Action slowed(const LinkHit &link, bool slow) const;

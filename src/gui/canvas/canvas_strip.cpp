@@ -47,7 +47,9 @@ QString pressWords(const ClusterView &view, const Hit &what)
         const ServerView *pressed = view.server(id);
         if (!pressed)
             return QString();
-        return (pressed->up ? Strip::tr("crash %1") : Strip::tr("restart %1"))
+        return (!pressed->up      ? Strip::tr("restart %1")
+                : pressed->paused ? Strip::tr("resume %1")
+                                  : Strip::tr("crash %1"))
             .arg(nameOf(view, id));
     };
     const auto link = [&view](const LinkHit &pressed) {

@@ -2,7 +2,6 @@
 
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/commands.h"
-#include "gui/words.h"
 #include "model/sides.h"
 #include "picture/geometry.h"
 #include "picture/stage/set_shapes.h"
@@ -80,6 +79,29 @@ QToolButton *RepairButtons::addButton(const QString &text, const QString &tip)
     return button;
 }
 
+/// Returns the Restart button of a crashed server, or else its Resume button.
+QToolButton *RepairButtons::buttonFor(const ServerView &server)
+{
+    QToolButton *&button = (server.up ? m_resumeButtons : m_restartButtons)[server.id];
+    if (!button) {
+        button = addButton(server.up ? tr("Resume") : tr("Restart"), {});
+        button->setObjectName(server.up ? QStringLiteral("resumeButton")
+                                        : QStringLiteral("restartButton"));
+        const Action action =
+            server.up ? Action(act::Resume{server.id}) : Action(act::Restart{{server.id}});
+        connect(button, &QToolButton::clicked, this,
+                [this, action] { Q_EMIT actionRequested(action); });
+    }
+    // The button outlives the run, and the next run may give the server another name.
+    const QString tip =
+        (server.up ? tr("Resume %1") : tr("Restart %1")).arg(QString::fromStdString(server.name));
+    if (button->toolTip() != tip) {
+        button->setToolTip(tip);
+        button->setAccessibleName(tip);
+    }
+    return button;
+}
+
 bool RepairButtons::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::Paint)
@@ -107,6 +129,11 @@ void RepairButtons::updateButtons()
         if (!server || server->up)
             button->hide();
     }
+    for (const auto &[id, button] : m_resumeButtons) {
+        const ServerView *server = view ? view->server(id) : nullptr;
+        if (!server || !server->up || !server->paused)
+            button->hide();
+    }
     placeInCorner(m_healButton, view && hasCutLinks(*view));
     placeInCorner(m_shortHealButton,
                   view && !m_isLesson && m_healButton->isHidden() && hasCutLinks(*view));
@@ -116,15 +143,9 @@ void RepairButtons::updateButtons()
     if (!view)
         return;
     for (const ServerView &server : view->servers) {
-        if (server.up)
+        if (server.up && !server.paused)
             continue;
-        QToolButton *&button = m_restartButtons[server.id];
-        if (!button) {
-            button = addButton(tr("Restart"), tr("Restart %1").arg(nameOf(*view, server.id)));
-            connect(button, &QToolButton::clicked, this,
-                    [this, id = server.id] { Q_EMIT actionRequested(act::Restart{{id}}); });
-            button->setObjectName(QStringLiteral("restartButton"));
-        }
+        QToolButton *button = buttonFor(server);
         const QRectF disc = m_canvas->serverRect(server.id);
         const QPointF centre = disc.center();
         const QPointF down(0, (disc.height() + button->sizeHint().height()) / 2 - 2);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "model/action.h"
+#include "model/view.h"
 
 #include <QObject>
 
@@ -12,7 +13,7 @@ namespace flotilla {
 
 class ClusterCanvas;
 
-/// Shows buttons on the canvas that repair faults: they restart a crashed server, heal cut links,
+/// Shows buttons on the canvas that repair faults: they restart or resume a server, heal cut links,
 /// or release held messages. While the picture is zoomed, a further button resets the zoom.
 class RepairButtons : public QObject {
     Q_OBJECT
@@ -40,11 +41,13 @@ private:
     void updateButtons();
     void placeZoomResetButton();
     QToolButton *addButton(const QString &text, const QString &tip);
+    QToolButton *buttonFor(const ServerView &server);
     void placeInCorner(QToolButton *button, bool isNeeded);
     void placeAtBestCentre(QToolButton *button, std::initializer_list<QPointF> centres);
 
     ClusterCanvas *m_canvas;
     std::map<NodeId, QToolButton *> m_restartButtons;
+    std::map<NodeId, QToolButton *> m_resumeButtons;
     QToolButton *m_healButton;
     /// Replaces m_healButton if that button does not fit, except in a lesson. Its label is shorter.
     QToolButton *m_shortHealButton;
