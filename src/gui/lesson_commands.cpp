@@ -38,7 +38,9 @@ void connectLessons(Commands *commands, SidePanel *side, RunOpener *opener)
         open->setData(lesson.file);
         QObject::connect(open, &QAction::triggered, panel,
                          [panel, file = lesson.file] { panel->open(file); });
-        commands->offer({open, commands->menuOf((*commands)[CommandId::Lessons])});
+        commands->offer({open, lesson.needsEtcd
+                                   ? lesson.group
+                                   : commands->menuOf((*commands)[CommandId::Lessons])});
     }
 }
 

@@ -20,6 +20,7 @@
 #include "gui/panels/disk_panel.h"
 #include "gui/panels/feed_panel.h"
 #include "gui/panels/lesson_panel.h"
+#include "gui/panels/rules_panel.h"
 #include "gui/panels/why_panel.h"
 #include "gui/practice/practice_commands.h"
 #include "gui/practice/progress_commands.h"
@@ -237,7 +238,11 @@ void MainWindow::makeFiles()
 
 void MainWindow::makeLook()
 {
-    auto *status = new StatusLine(m_session, &m_appearance, this);
+    auto *status = new StatusLine(m_session, &m_appearance, &on(CommandId::CommandPalette), this);
+    connect(status, &StatusLine::safetyRequested, this, [this] {
+        side().choose(CommandId::ShowRules);
+        static_cast<RulesPanel *>(side().panel(CommandId::ShowRules))->showSafety();
+    });
     connect(m_ui->pages, &QStackedWidget::currentChanged, status,
             [status](int page) { status->setWanted(page == 0); });
     connect(new TouchHandler(this), &TouchHandler::firstTouchDetected, &m_appearance,

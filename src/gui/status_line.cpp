@@ -2,6 +2,7 @@
 
 #include "explain/violation_words.h"
 #include "gui/appearance.h"
+#include "gui/keys/keyboard.h"
 #include "gui/widgets/elided_label.h"
 #include "gui/widgets/plain_tip.h"
 #include "gui/widgets/reader_name.h"
@@ -74,11 +75,17 @@ private:
     QString m_words;
 };
 
-StatusLine::StatusLine(const SessionLink *session, const Appearance *appearance,
+StatusLine::StatusLine(const SessionLink *session, const Appearance *appearance, QAction *ask,
                        QMainWindow *window)
     : QWidget(window->menuBar()), m_appearance(appearance), m_bar(window->menuBar()),
-      m_check(new CheckButton(this)), m_violation(new ElidedLabel(this))
+      m_ask(ask), m_askButton(new QToolButton(this)), m_check(new CheckButton(this)),
+      m_violation(new ElidedLabel(this))
 {
+    m_askButton->setObjectName(QStringLiteral("askButton"));
+    m_askButton->setToolTip(ask->statusTip());
+    m_askButton->setFocusPolicy(Qt::NoFocus); // The keyboard has the key, and the menu Help.
+    connect(m_askButton, &QToolButton::clicked, ask, &QAction::trigger);
+    connect(ask, &QAction::changed, this, &StatusLine::fit);
     m_check->setObjectName(QStringLiteral("checkButton"));
     m_check->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_check->setPopupMode(QToolButton::InstantPopup);
@@ -96,6 +103,7 @@ StatusLine::StatusLine(const SessionLink *session, const Appearance *appearance,
     m_violation->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 2, 8, 0);
+    row->addWidget(m_askButton);
     row->addStretch();
     row->addWidget(m_violation, 1);
     row->addWidget(m_check);
@@ -103,6 +111,7 @@ StatusLine::StatusLine(const SessionLink *session, const Appearance *appearance,
         window->statusBar()->addWidget(this, 1);
     else
         m_bar->installEventFilter(this);
+    fit();
 }
 
 void StatusLine::setWanted(bool isWanted)
@@ -111,19 +120,44 @@ void StatusLine::setWanted(bool isWanted)
     setVisible(isWanted);
 }
 
-/// Takes the room that the menus leave. On a phone that is enough for the dot.
 bool StatusLine::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest) {
-        const int left = m_bar->actionGeometry(m_bar->actions().back()).right() + 1;
-        setGeometry(left, 0, m_bar->width() - left, m_bar->height());
-        const int em = fontInfo().pixelSize();
-        m_check->setToolButtonStyle(width() > em * 16 ? Qt::ToolButtonTextBesideIcon
-                                                      : Qt::ToolButtonIconOnly);
-        m_violation->setMaximumWidth(width() > em * 26 ? QWIDGETSIZE_MAX : 0);
-        setVisible(m_isWanted && left > 1 && width() > em * 3);
-    }
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
+        fit();
     return QWidget::eventFilter(watched, event);
+}
+
+/// Takes the room that the menus leave. On a phone that is enough for the dot.
+void StatusLine::fit()
+{
+    const QString key = keyText(m_ask->shortcut());
+    const auto withKey = [&key](const QString &text) {
+        return key.isEmpty() ? text : QStringLiteral("%1 (%2)").arg(text, key);
+    };
+    const QString full = withKey(tr("Ask a question…"));
+    setReaderName(m_askButton, full);
+    if (m_bar->isNativeMenuBar())
+        return m_askButton->setText(full);
+    const int left = m_bar->actionGeometry(m_bar->actions().back()).right() + 1;
+    setGeometry(left, 0, m_bar->width() - left, m_bar->height());
+    const int em = fontInfo().pixelSize();
+    const auto roomBeside = [this, em](const QString &text) {
+        return width() - m_askButton->fontMetrics().horizontalAdvance(text) - em * 3;
+    };
+    const bool hasViolation = !m_violation->isHidden();
+    QString text = full;
+    if (roomBeside(text) <= em * (hasViolation ? 50 : 16))
+        text = withKey(tr("Ask…"));
+    if (roomBeside(text) <= em * 3)
+        text = tr("Ask…");
+    m_askButton->setText(text);
+    m_askButton->setVisible(roomBeside(text) > em * 3);
+    const int rest = m_askButton->isHidden() ? width() : roomBeside(text);
+    m_check->setToolButtonStyle(rest > em * (hasViolation ? 26 : 16)
+                                    ? Qt::ToolButtonTextBesideIcon
+                                    : Qt::ToolButtonIconOnly);
+    m_violation->setMaximumWidth(rest > em * 16 ? QWIDGETSIZE_MAX : 0);
+    setVisible(m_isWanted && left > 1 && width() > em * 3);
 }
 
 void StatusLine::makeFacts()
@@ -141,6 +175,10 @@ void StatusLine::makeFacts()
         form->addRow(title, label);
         return label;
     };
+    m_checked = add("checkedLabel", tr("What is checked"), {});
+    m_checked->setWordWrap(true);
+    m_checked->setText(tr("A reference simulation repeats each event without threads, sockets and "
+                          "files. The real servers must reach the same state."));
     m_hash = add("hashLabel", tr("Hash of the run"),
                  tr("A hash of all events so far. The same run has the same hash on every machine "
                     "and at every speed."));
@@ -148,6 +186,9 @@ void StatusLine::makeFacts()
     auto *action = new QWidgetAction(menu);
     action->setDefaultWidget(facts);
     menu->addAction(action);
+    menu->addSeparator();
+    connect(menu->addAction(tr("Show the checks of Raft's safety properties")), &QAction::triggered,
+            this, &StatusLine::safetyRequested);
     m_check->setMenu(menu);
 }
 
@@ -159,6 +200,7 @@ void StatusLine::show(const Snapshot &snapshot)
                         ? tr("none yet")
                         : QStringLiteral("%1").arg(snapshot.runHash, 16, 16, QLatin1Char('0')));
     auto *form = static_cast<QFormLayout *>(m_folder->parentWidget()->layout());
+    form->setRowVisible(m_checked, snapshot.traceFile.isEmpty() && snapshot.can.reference);
     form->setRowVisible(m_hash, snapshot.can.repeats);
     form->setRowVisible(m_folder, snapshot.can.files);
     m_folder->setText(QDir::toNativeSeparators(snapshot.traceFile.isEmpty() ? snapshot.dataFolder
@@ -197,7 +239,8 @@ void StatusLine::showCheck(const Snapshot &snapshot)
         !snapshot.can.repeats ? tr("Click to see where the files of this run are.")
         : isChecked
             ? tr("The reference simulation repeats the run without sockets and files. Both must "
-                 "have the same state after every event. Click to see the run's hash and folder.")
+                 "have the same state after every event. Click to see what is checked, and the "
+                 "run's hash and folder.")
             : tr(
                 "All servers run in one thread, without sockets and files. Real servers handle the "
                 "same events in the same order. Click to see the run's hash."));
@@ -214,7 +257,10 @@ void StatusLine::showCheck(const Snapshot &snapshot)
 
 void StatusLine::showViolation(const std::vector<Violation> &violations)
 {
-    m_violation->setVisible(!violations.empty());
+    if (m_violation->isHidden() != violations.empty()) {
+        m_violation->setVisible(!violations.empty());
+        fit();
+    }
     if (violations.empty())
         return;
     const Violation &first = violations.front();

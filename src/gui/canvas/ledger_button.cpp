@@ -1,6 +1,7 @@
 #include "gui/canvas/ledger_button.h"
 
 #include "gui/canvas/cluster_canvas.h"
+#include "gui/widgets/plain_tip.h"
 
 #include <QEvent>
 #include <QPainter>
@@ -11,7 +12,9 @@ LedgerButton::LedgerButton(ClusterCanvas *canvas) : QToolButton(canvas), m_canva
 {
     setObjectName(QStringLiteral("ledgerButton"));
     setAccessibleName(tr("Show the rows of leader_logs.db"));
-    setToolTip(accessibleName());
+    setAccessibleDescription(tr("Flotilla records the leaders' commits in this file for you. It is "
+                                "no part of Raft, in which each server has only its own log."));
+    setToolTip(plainTip(accessibleDescription() + u' ' + tr("Click to see its rows.")));
     setFocusPolicy(Qt::TabFocus);
     setCursor(Qt::PointingHandCursor);
     hide();

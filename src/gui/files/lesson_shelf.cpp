@@ -47,8 +47,15 @@ QString titleIn(const QString &fileName)
     return {};
 }
 
+bool needsEtcd(const QString &file)
+{
+    return file.contains(u"/etcd/");
+}
+
 QString groupOf(const QString &file)
 {
+    if (needsEtcd(file))
+        return QCoreApplication::translate("LessonShelf", "Needs etcd installed");
     const QString part = file.section(u'/', -2, -2);
     if (part == u"production")
         return QCoreApplication::translate("LessonShelf", "When it went wrong in production");
@@ -77,7 +84,7 @@ QList<ShelfLesson> shelfLessons()
     QList<ShelfLesson> all;
     for (const QString &file : lessonFiles())
         all.append({file, lessonText(titleIn(file)), groupOf(file),
-                    QFileInfo(file).fileName().left(2).toInt()});
+                    QFileInfo(file).fileName().left(2).toInt(), needsEtcd(file)});
     return all;
 }
 
@@ -89,8 +96,8 @@ bool isOnShelf(const QString &file)
 QString lessonAfter(const QString &file)
 {
     QStringList files = lessonFiles();
-    if (!file.contains(u"/etcd/")) // these need a program that the reader may not have
-        files.removeIf([](const QString &other) { return other.contains(u"/etcd/"); });
+    if (!needsEtcd(file)) // these need a program that the reader may not have
+        files.removeIf(needsEtcd);
     return files.contains(file) ? files.value(files.indexOf(file) + 1) : QString();
 }
 

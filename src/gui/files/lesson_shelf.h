@@ -15,6 +15,7 @@ struct ShelfLesson {
     QString title; ///< in the user's language
     QString group; ///< likewise; "" for the first lessons
     int number = 0; ///< in links and in the list; the list has another order
+    bool needsEtcd = false;
 };
 
 /// What a lesson's file says, in the user's language where it is one of the program's own, and with the

@@ -8,6 +8,7 @@
 #include "gui/panels/named_entries.h"
 #include "gui/panels/prediction_box.h"
 #include "gui/panels/predictions.h"
+#include "gui/search/article.h"
 #include "gui/widgets/answer_button.h"
 #include "gui/widgets/plain_tip.h"
 #include "gui/widgets/speech.h"
@@ -421,6 +422,10 @@ void LessonPanel::showTask()
         caption = tr("The run no longer fits the lesson");
         words = tr("Your last action led to a different result than this lesson expects. Undo it, "
                    "or begin again.");
+    } else if (words.isEmpty() && pageNow() == 0 && (leads == Next::GoOn || leads == Next::Turn)
+               && isAnswerFile(m_telling->file)) {
+        caption = tr("See it happen");
+        words = tr("Press Next, and watch the servers.");
     }
     m_ui->taskCaption->setText(caption);
     m_ui->taskLabel->setText(words);

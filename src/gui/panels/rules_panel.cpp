@@ -82,6 +82,11 @@ void RulesPanel::shareRoom()
                                                           m_showsSafety || !m_hasRules ? 1 : 0);
 }
 
+void RulesPanel::showSafety()
+{
+    m_safety->setFolded(false);
+}
+
 void RulesPanel::beginRun()
 {
     m_lit.reset();
@@ -115,7 +120,7 @@ void RulesPanel::showLit()
     m_lit = selection().lit().rule;
     if (!m_lit)
         return m_list->selectionModel()->clear();
-    m_safety->fold();
+    m_safety->setFolded(true);
     const QModelIndex index = m_model->index(static_cast<int>(*m_lit));
     m_list->setCurrentIndex(index);
     m_list->scrollTo(index, QAbstractItemView::PositionAtTop);

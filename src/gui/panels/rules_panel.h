@@ -25,6 +25,8 @@ public:
     void beginRun() override;
     void showSnapshot(const Snapshot &snapshot) override;
     void setTheme(const Theme &theme) override;
+    /// Unfolds the safety properties.
+    void showSafety();
 
 private:
     void shareRoom();

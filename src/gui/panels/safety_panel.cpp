@@ -93,9 +93,9 @@ void SafetyPanel::setAlone(bool isAlone)
     showParts();
 }
 
-void SafetyPanel::fold()
+void SafetyPanel::setFolded(bool isFolded)
 {
-    m_fold->setChecked(false);
+    m_fold->setChecked(!isFolded);
 }
 
 void SafetyPanel::showParts()

@@ -28,7 +28,7 @@ public:
     void setTheme(const Theme &theme) override;
     /// Without rules above it, it is always unfolded.
     void setAlone(bool isAlone);
-    void fold();
+    void setFolded(bool isFolded);
 
 Q_SIGNALS:
     void unfolded(bool isOpen);

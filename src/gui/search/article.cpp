@@ -18,6 +18,14 @@ namespace flotilla {
 
 namespace {
 
+constexpr QLatin1StringView kBuiltInAnswersFolder(":/flotilla/answers");
+
+QString userAnswersFolder()
+{
+    return QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation)
+           + QStringLiteral("/answers");
+}
+
 /// Only this many bytes at the start of a file are searched.
 constexpr qint64 kMostArticleBytes = 256'000;
 
@@ -90,13 +98,17 @@ QList<Article> answersIn(const QString &folder)
 
 QList<Article> builtInAnswers()
 {
-    return answersIn(QStringLiteral(":/flotilla/answers"));
+    return answersIn(kBuiltInAnswersFolder);
 }
 
 QList<Article> userAnswers()
 {
-    return answersIn(QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation)
-                     + QStringLiteral("/answers"));
+    return answersIn(userAnswersFolder());
+}
+
+bool isAnswerFile(const QString &file)
+{
+    return file.startsWith(kBuiltInAnswersFolder) || file.startsWith(userAnswersFolder() + u'/');
 }
 
 QList<Article> lessonArticles()

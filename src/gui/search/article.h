@@ -27,6 +27,8 @@ struct Article {
 [[nodiscard]] QList<Article> builtInAnswers();
 /// Reads the answers that are currently in the user's own answers folder.
 [[nodiscard]] QList<Article> userAnswers();
+/// True if `file` is in the folder of the built-in answers, or in that of the user's own.
+[[nodiscard]] bool isAnswerFile(const QString &file);
 [[nodiscard]] QList<Article> lessonArticles();
 [[nodiscard]] QList<Article> manualSections();
 
