@@ -47,7 +47,7 @@ Result<EtcdOptions> etcdOptionsOfSource(const RunSource &source)
 
 /// Returns a message for the GUI if this platform cannot run etcd, or if `program` is not found.
 /// Returns "" otherwise. The command line gets its own message from EtcdCluster::make().
-QString whyNoEtcd(const QString &program)
+QString whyNoEtcd(const QString &program, bool isInDialog)
 {
     if (!kPlatformCanRunEtcd)
         return EtcdBackend::tr(
@@ -57,10 +57,12 @@ QString whyNoEtcd(const QString &program)
     if (!found && (program.contains(u'/') || qEnvironmentVariableIsSet("FLATPAK_ID")))
         return QString::fromStdString(found.error().message);
     if (!found)
-        return EtcdBackend::tr("There is no program “%1”. Install etcd with “apt install "
-                               "etcd-server” (Debian, Ubuntu) or “brew install etcd” (macOS), or "
-                               "choose its file in File > New etcd cluster.")
-            .arg(program);
+        return EtcdBackend::tr(
+                   "There is no program “%1”. Install etcd with “apt install "
+                   "etcd-server” (Debian, Ubuntu) or “brew install etcd” (macOS), or %2.")
+            .arg(program, isInDialog
+                              ? EtcdBackend::tr("choose its file above")
+                              : EtcdBackend::tr("choose its file in File > New etcd cluster"));
     return {};
 }
 
@@ -76,7 +78,9 @@ Result<std::unique_ptr<Backend>> EtcdBackend::make(const RunSource &source)
     options->program =
         source.settings.value(QStringLiteral("program"), options->program).toString();
     options->dataFolder = source.options.dataFolder;
-    if (const QString why = whyNoEtcd(options->program); !why.isEmpty() && source.isInteractive)
+    const bool isInDialog = source.settings.value(QStringLiteral("inDialog")).toBool();
+    if (const QString why = whyNoEtcd(options->program, isInDialog);
+        !why.isEmpty() && source.isInteractive)
         return Error{why.toStdString(), Fault::Environment};
     if (const auto checked = checkEtcdTimers(*options); !checked)
         return checked.error();

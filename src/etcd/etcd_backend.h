@@ -12,7 +12,8 @@ namespace flotilla {
 ///
 /// It reads "program" (QString) and "story" (bool) from RunSource::settings. Without a script, it
 /// also reads "heartbeat", "electionTimeout" and "delay" (all in microseconds), and "preVote"
-/// (bool). The members' files are kept in ClusterOptions::dataFolder, if that is set.
+/// (bool). The members' files are kept in ClusterOptions::dataFolder, if that is set. The setting
+/// "inDialog" (bool) words the error about a missing program for the dialog "New etcd cluster".
 class EtcdBackend final : public Backend, private TraceSink {
     Q_OBJECT
 

@@ -225,9 +225,7 @@ void Acts::connectCluster()
         if (const auto actions = splitVoteActions(*view(), m_session->shown().options))
             m_session->actAll(*actions);
         else
-            Q_EMIT m_session->inputRefused(QString::fromStdString(actions.error().message), [this] {
-                return !view() || splitVoteActions(*view(), m_session->shown().options);
-            });
+            refuseSplitVote(actions.error().message);
     });
     m_commands->when(CommandId::SpreadTimers, this, [this] { act(act::Timers{false, {}}); });
     m_commands->when(CommandId::UndoAct, this, [this] { m_session->undo(); });
@@ -245,6 +243,17 @@ void Acts::connectCluster()
         if (isCached)
             all.emplace_back(act::Disk{{}, {{}, {}, Duration{}}});
         m_session->actAll(all);
+    });
+}
+
+/// Shows a notice that ends when `reason` no longer applies.
+void Acts::refuseSplitVote(const std::string &reason)
+{
+    Q_EMIT m_session->inputRefused(QString::fromStdString(reason), [this, reason] {
+        if (!view())
+            return true;
+        const auto actions = splitVoteActions(*view(), m_session->shown().options);
+        return actions.ok() || actions.error().message != reason;
     });
 }
 

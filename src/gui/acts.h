@@ -52,6 +52,7 @@ private:
     [[nodiscard]] const MessageView *message() const;
     void crashRandom();
     void bringAllBack();
+    void refuseSplitVote(const std::string &reason);
     void crashOrRestart(const ServerView &server);
     void crash(NodeId server);
     [[nodiscard]] std::string exampleCommand() const;

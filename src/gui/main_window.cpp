@@ -2,6 +2,8 @@
 
 #include "gui/acts.h"
 #include "gui/canvas/diagram_control.h"
+#include "gui/canvas/narrator.h"
+#include "gui/canvas/stage_controller.h"
 #include "gui/etcd_commands.h"
 #include "gui/files/file_commands.h"
 #include "gui/help_commands.h"
@@ -212,7 +214,7 @@ void MainWindow::pauseServers()
 Picture MainWindow::picture() const
 {
     const ClusterCanvas &canvas = *m_ui->canvas;
-    Headline headline = canvas.headline();
+    Headline headline = m_stage->narrator().headlineForExport();
     if (shown().playing && headline.title == shown().news.title)
         headline = withNews(std::move(headline), shown().stillNews());
     return {canvas.view(),           canvas.theme(),      canvas.size(),

@@ -22,6 +22,7 @@ class PracticeCommands;
 class Presentation;
 class RunFinder;
 class SidePanel;
+class StageController;
 class TimeCursor;
 class WindowPlace;
 namespace Ui {
@@ -110,6 +111,7 @@ private:
     Bookmarks *m_bookmarks;
     MessageBar *m_messages;
     SidePanel *m_side = nullptr;
+    StageController *m_stage = nullptr;
     DiagramControl *m_diagram = nullptr;
     FileCommands *m_files = nullptr;
     RunFinder *m_finder = nullptr;

@@ -90,7 +90,7 @@ void MainWindow::makeStage()
     connect(cut, &CutTool::closed, this, &MainWindow::focusStage);
     connect(cut, &CutTool::partitionRequested, this,
             [this](const auto &groups) { m_session->act(act::Partition{groups}); });
-    new StageController(m_session, m_selection, m_opener, lesson, canvas);
+    m_stage = new StageController(m_session, m_selection, m_opener, lesson, canvas);
     m_diagram = new DiagramControl(m_session, m_selection, canvas);
     connect(m_diagram, &DiagramControl::goToMomentRequested, m_cursor, &TimeCursor::lookAtMoment);
 }

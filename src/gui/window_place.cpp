@@ -87,6 +87,11 @@ bool WindowPlace::eventFilter(QObject *watched, QEvent *event)
 
 void WindowPlace::show()
 {
+#ifndef Q_OS_WASM // A browser decides the size of its page.
+    constexpr QSize kSmallestReadableSize(640, 500);
+    m_window->setMinimumSize(
+        kSmallestReadableSize.boundedTo(defaultWindowSize(*m_window->screen())));
+#endif
     const bool isSmall = defaultWindowSize(*m_window->screen()) != kDefaultWindowSize;
     if (isSmall && !QSettings().contains(kGeometryKey))
         m_window->showMaximized();

@@ -13,6 +13,7 @@ std::initializer_list<CommandId> commandsFor(const Hit &what)
         RemoveServer, Inspect,       Why,           RunToChosen,
     };
     static constexpr std::initializer_list<CommandId> kClient = {SubmitCommand, Inspect, Why};
+    static constexpr std::initializer_list<CommandId> kEntry = {Why, Inspect, DamageEntry};
     static constexpr std::initializer_list<CommandId> kMessage = {
         DeliverMessage, DropMessage, DelayMessage, DuplicateMessage, Hold, Inspect, Why,
     };
@@ -29,7 +30,11 @@ std::initializer_list<CommandId> commandsFor(const Hit &what)
                           [](NodeId id) { return id.isServer() ? kServer : kClient; },
                           [](MessageHit) { return kMessage; },
                           [](const LinkHit &) { return kLink; },
-                          [](const EntryHit &in) { return in.server.isServer() ? kServer : kCluster; },
+                          [](const EntryHit &in) {
+                              return !in.server.isServer() ? kCluster
+                                     : in.index == Index{} ? kServer
+                                                           : kEntry;
+                          },
                       },
                       what);
 }

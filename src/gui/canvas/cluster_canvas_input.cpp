@@ -274,7 +274,9 @@ void ClusterCanvas::openMenu(const Hit &what, QPoint at)
     }
     if (server && !server->up)
         m_commands->fill(m_menu, {CommandId::RebuildServer});
-    if (m_selection->server() && !(what == Hit()) && (*m_commands)[CommandId::WipeFile]->isVisible()) {
+    const auto *entry = std::get_if<EntryHit>(&what);
+    if (m_selection->server() && !(what == Hit()) && (!entry || entry->index == Index{})
+        && (*m_commands)[CommandId::WipeFile]->isVisible()) {
         using enum CommandId;
         m_commands->fill(m_menu->addMenu(tr("Disk")), {SlowDisk, StallDisk, DiskDelay, CacheDisk,
                                                        CutPower, WipeFile, CutFile, DamageEntry});

@@ -107,12 +107,14 @@ void Narrator::showSnapshot(const Snapshot &snapshot,
     if (isScripted && m_baseHeadline.isWaitingForTimer)
         m_baseHeadline.detail.clear();
     const ServerView *leader = m_view ? m_view->leader() : nullptr;
+    m_invitation.clear();
     if (leader != nullptr && snapshot.following && snapshot.can.repeats && snapshot.acts == 0
-        && !snapshot.lesson && !m_baseHeadline.isBroken)
-        m_baseHeadline.detail =
-            tr("Your turn: send a command such as x=1, or click %1 to crash it.")
-                .arg(QString::fromStdString(leader->name))
-                .toStdString();
+        && !snapshot.lesson && !m_baseHeadline.isBroken) {
+        m_invitation = tr("Your turn: send a command such as x=1, or click %1 to crash it.")
+                           .arg(QString::fromStdString(leader->name))
+                           .toStdString();
+        m_detailBehindInvitation = std::exchange(m_baseHeadline.detail, m_invitation);
+    }
     // While a lesson is paused at a page, the headline shows the state instead of the news, because
     // the page's text refers to the state. The news of a fast-forward is still shown.
     const bool isPausedAtPage =
@@ -173,6 +175,15 @@ void Narrator::setQuestion(const QString &question)
     m_canvas->setHidesOutcome(!question.isEmpty());
     if (!m_isQuestionPinned && std::exchange(m_predictionQuestion, question) != question)
         updateHeadline();
+}
+
+Headline Narrator::headlineForExport() const
+{
+    Headline headline = m_canvas->headline();
+    const std::size_t place = headline.detail.find(m_invitation);
+    if (!m_invitation.empty() && place != std::string::npos)
+        headline.detail.replace(place, m_invitation.size(), m_detailBehindInvitation);
+    return headline;
 }
 
 void Narrator::updateHeadline()

@@ -24,6 +24,8 @@ public:
     StageController(SessionLink *session, Selection *selection, const RunOpener *opener,
                     LessonPanel *lesson, ClusterCanvas *canvas);
 
+    [[nodiscard]] const Narrator &narrator() const { return *m_narrator; }
+
 private:
     void showFrame(const Snapshot &snapshot);
 

@@ -94,8 +94,10 @@ public:
     }
 
     /// Returns true if checkSource() accepts `source`. Otherwise shows the error in the dialog.
-    bool validateSource(const RunSource &source)
+    bool validateSource(RunSource source)
     {
+        // An error must not send the user to the dialog that is already open.
+        source.settings.insert(QStringLiteral("inDialog"), true);
         const auto checked = checkSource(source);
         m_sourceError = checked ? QString() : QString::fromStdString(checked.error().message);
         showError(m_sourceError);
