@@ -5841,6 +5841,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>Other Rafts</source>
         <translation>其他 Raft 实现</translation>
     </message>
+    <message>
+        <source>Needs etcd installed</source>
+        <translation>需要先安装 etcd</translation>
+    </message>
 </context>
 <context>
     <name>LogPossibleCase</name>
@@ -16128,10 +16132,6 @@ Double-click: continue this branch</source>
         <translation>每次持久化的延迟，单位为毫秒</translation>
     </message>
     <message>
-        <source> ms</source>
-        <translation> 毫秒</translation>
-    </message>
-    <message>
         <source>The server stalls: it &amp;handles nothing while it saves</source>
         <translation>服务器卡住：持久化期间不处理任何事件(&amp;H)</translation>
     </message>
@@ -16330,10 +16330,6 @@ Double-click: continue this branch</source>
         <translation>etcd 成员只能在 Linux 和 macOS 上启动，因为 Windows 无法暂停它们。你可以观察在别处运行的集群。</translation>
     </message>
     <message>
-        <source>There is no program “%1”. Install etcd with “apt install etcd-server” (Debian, Ubuntu) or “brew install etcd” (macOS), or choose its file in File &gt; New etcd cluster.</source>
-        <translation>找不到程序“%1”。请用“apt install etcd-server”（Debian、Ubuntu）或“brew install etcd”（macOS）安装 etcd，或在“文件 &gt; 新建 etcd 集群”中选择它的文件。</translation>
-    </message>
-    <message>
         <source>A message was not understood. It was passed on, but is not shown: %1</source>
         <translation>有一条消息无法解析。它已被转发，但不会显示：%1</translation>
     </message>
@@ -16365,6 +16361,18 @@ Double-click: continue this branch</source>
         <source>%1 has ended: %2</source>
         <translation>%1 已退出：%2</translation>
     </message>
+    <message>
+        <source>There is no program “%1”. Install etcd with “apt install etcd-server” (Debian, Ubuntu) or “brew install etcd” (macOS), or %2.</source>
+        <translation>找不到程序“%1”。请用“apt install etcd-server”（Debian、Ubuntu）或“brew install etcd”（macOS）安装 etcd，或%2。</translation>
+    </message>
+    <message>
+        <source>choose its file above</source>
+        <translation>在上方选择它的文件</translation>
+    </message>
+    <message>
+        <source>choose its file in File &gt; New etcd cluster</source>
+        <translation>在“文件 &gt; 新建 etcd 集群”中选择它的文件</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::EtcdCommands</name>
@@ -16383,10 +16391,6 @@ Double-click: continue this branch</source>
 </context>
 <context>
     <name>flotilla::EtcdDialog</name>
-    <message>
-        <source> ms</source>
-        <translation> ms</translation>
-    </message>
     <message>
         <source>Choose…</source>
         <translation>选择…</translation>
@@ -16697,6 +16701,21 @@ Double-click: continue this branch</source>
     </message>
 </context>
 <context>
+    <name>flotilla::FigureBox</name>
+    <message>
+        <source>“%1” is not a number. Type one such as 5.</source>
+        <translation>“%1”不是数字。请输入数字，例如 5。</translation>
+    </message>
+    <message>
+        <source>“%1” is out of range. Type a value from %2 to %3.</source>
+        <translation>“%1”超出范围。请输入 %2 到 %3 之间的值。</translation>
+    </message>
+    <message>
+        <source>“%1” is too precise for this field. Round it to %2.</source>
+        <translation>“%1”超出了此输入框的精度。请改为 %2。</translation>
+    </message>
+</context>
+<context>
     <name>flotilla::FileCommands</name>
     <message>
         <source>PNG, %1× (*.png)</source>
@@ -16872,10 +16891,6 @@ Double-click: continue this branch</source>
     <message>
         <source>Start time</source>
         <translation>开始时间</translation>
-    </message>
-    <message>
-        <source> s</source>
-        <translation> 秒</translation>
     </message>
     <message>
         <source>to</source>
@@ -17306,6 +17321,14 @@ Double-click: continue this branch</source>
         <source>Show the rows of leader_logs.db</source>
         <translation>显示 leader_logs.db 的各行</translation>
     </message>
+    <message>
+        <source>Flotilla records the leaders&apos; commits in this file for you. It is no part of Raft, in which each server has only its own log.</source>
+        <translation>Flotilla 在这个文件中为你记录各领导者的提交。它不是 Raft 的一部分；在 Raft 中，每台服务器只有自己的日志。</translation>
+    </message>
+    <message>
+        <source>Click to see its rows.</source>
+        <translation>点击可查看其中的行。</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::LessonPanel</name>
@@ -17424,6 +17447,14 @@ Double-click: continue this branch</source>
     <message>
         <source>Page %1 of %2</source>
         <translation>第 %1 页，共 %2 页</translation>
+    </message>
+    <message>
+        <source>See it happen</source>
+        <translation>看看实际过程</translation>
+    </message>
+    <message>
+        <source>Press Next, and watch the servers.</source>
+        <translation>按“下一页”，观察各台服务器。</translation>
     </message>
 </context>
 <context>
@@ -17750,10 +17781,6 @@ Double-click: continue this branch</source>
         <translation>消息的最短延迟</translation>
     </message>
     <message>
-        <source> ms</source>
-        <translation> ms</translation>
-    </message>
-    <message>
         <source>to</source>
         <translation>到</translation>
     </message>
@@ -17919,10 +17946,6 @@ Double-click: continue this branch</source>
     <message>
         <source>Shortest election timeout</source>
         <translation>最短选举超时</translation>
-    </message>
-    <message>
-        <source> ms</source>
-        <translation> ms</translation>
     </message>
     <message>
         <source>to</source>
@@ -19353,6 +19376,14 @@ They are lost when you close the window. Free some space or make the folder writ
         <source>Heal</source>
         <translation>修复</translation>
     </message>
+    <message>
+        <source>Resume</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Resume %1</source>
+        <translation>恢复 %1</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::Role</name>
@@ -20478,10 +20509,6 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>%1 在 %2 s 被违反：%3</translation>
     </message>
     <message>
-        <source>The reference simulation repeats the run without sockets and files. Both must have the same state after every event. Click to see the run&apos;s hash and folder.</source>
-        <translation>参考模拟在没有套接字和文件的情况下重复此运行。每个事件之后二者的状态必须相同。点击可查看运行的哈希和文件夹。</translation>
-    </message>
-    <message>
         <source>Hash of the run</source>
         <translation>运行的哈希</translation>
     </message>
@@ -20516,6 +20543,30 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>New events will be checked</source>
         <translation>将核对新的事件</translation>
+    </message>
+    <message>
+        <source>Ask a question…</source>
+        <translation>提个问题…</translation>
+    </message>
+    <message>
+        <source>Ask…</source>
+        <translation>提问…</translation>
+    </message>
+    <message>
+        <source>What is checked</source>
+        <translation>核对的内容</translation>
+    </message>
+    <message>
+        <source>A reference simulation repeats each event without threads, sockets and files. The real servers must reach the same state.</source>
+        <translation>参考模拟在没有线程、套接字和文件的情况下重复每个事件。真实服务器必须达到相同的状态。</translation>
+    </message>
+    <message>
+        <source>Show the checks of Raft&apos;s safety properties</source>
+        <translation>查看对 Raft 安全性质的检查</translation>
+    </message>
+    <message>
+        <source>The reference simulation repeats the run without sockets and files. Both must have the same state after every event. Click to see what is checked, and the run&apos;s hash and folder.</source>
+        <translation>参考模拟在没有套接字和文件的情况下重复此运行。每个事件之后二者的状态必须相同。点击可查看核对的内容，以及运行的哈希和文件夹。</translation>
     </message>
 </context>
 <context>
@@ -20621,6 +20672,10 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>ask why</source>
         <translation>查看原因</translation>
+    </message>
+    <message>
+        <source>resume %1</source>
+        <translation>恢复 %1</translation>
     </message>
 </context>
 <context>
@@ -20820,6 +20875,13 @@ Here is a short run of three servers that always decide as you did.</source>
     </message>
 </context>
 <context>
+    <name>flotilla::TimeBox</name>
+    <message>
+        <source>“%1” cannot be read as a time. Type one such as 1250ms or 1.25s.</source>
+        <translation>无法把“%1”读作时间。请输入 1250ms 或 1.25s 这样的时间。</translation>
+    </message>
+</context>
+<context>
     <name>flotilla::TimeCommands</name>
     <message>
         <source>Play</source>
@@ -20847,10 +20909,6 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>Each timeout is chosen at random from this range</source>
         <translation>每次超时都从此范围内随机选取</translation>
-    </message>
-    <message>
-        <source> ms</source>
-        <translation> ms</translation>
     </message>
     <message>
         <source>to</source>
