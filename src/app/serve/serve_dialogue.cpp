@@ -220,8 +220,8 @@ void ServeDialogue::executeShow(const ServeLine::Show &what)
         auto lines = showCommandOutput(what, *m_session.backend());
         if (!lines)
             return printAnswer(m_drive.reply(lines.error().message), false);
-        // Say why the wait was given up. Leave out the text of commitObstacleWords(), which the
-        // output of `status` already includes.
+        // Say why the wait was given up. Leave out the text of commitObstacleWords(), so that
+        // `status` does not print it twice.
         if (!why.empty() && why != commitObstacleWords(engine()))
             lines->push_back("The cluster is not at rest. " + why);
         printAnswer(m_drive.replyWith(*lines), false);

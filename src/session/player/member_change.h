@@ -50,9 +50,10 @@ struct MemberChangeOutcome {
     };
     /// Who requested the change.
     enum class Origin {
-        /// The user, with a click that has already applied an action.
+        /// The user, whose click has already recorded an action, such as creating the new server.
         PartOfClick,
-        WholeClick, ///< The user, with a click that records no action until the change is sent.
+        /// The user, whose click records its first action when the change is sent to a leader.
+        WholeClick,
         /// ActionRepeater, which repeats an action of the parent branch.
         Repeat,
         /// Nobody: the leader was already carrying out the change. Its only outcome is
