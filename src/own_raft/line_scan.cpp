@@ -31,9 +31,8 @@ RequestKind kindOfRequest(const RecordedRequest &request)
     return has("vote") && !has("pre") ? RequestKind::Vote : RequestKind::Other;
 }
 
-/// Parses a JSON number as an integer and drops its fraction. Returns nothing if `text` cannot be
-/// parsed. Exponents, as in 1.5e6, are partly supported: the result may be wrong if the exponent
-/// is negative or above 19, or takes the magnitude beyond kMostMicros.
+/// Parses a JSON number as an integer and drops its fraction. An exponent stops enlarging the value
+/// once it has reached kMostMicros. Returns nothing unless `text` begins with a 64-bit integer.
 std::optional<std::int64_t> wholeNumberIn(std::string_view text)
 {
     std::int64_t value = 0;
@@ -48,11 +47,14 @@ std::optional<std::int64_t> wholeNumberIn(std::string_view text)
     const std::size_t digits = text.find_first_not_of('+', exponent + 1);
     std::from_chars(text.data() + std::min(digits, text.size()), end, power);
     const char *fraction = *stop == '.' ? stop + 1 : stop;
-    for (; power > 0 && value < kMostMicros && value > -kMostMicros && power < 20; --power) {
+    power = std::clamp(power, -400, 400); // Beyond the range of a double.
+    for (; power > 0 && value < kMostMicros && value > -kMostMicros; --power) {
         const int digit = fraction < text.data() + exponent ? *fraction++ - '0' : 0;
         value = value * 10 + (text.front() == '-' ? -digit : digit);
     }
-    return power < 0 ? 0 : value;
+    for (; power < 0; ++power)
+        value /= 10;
+    return value;
 }
 
 std::optional<std::int64_t> notNegative(std::optional<std::int64_t> value)

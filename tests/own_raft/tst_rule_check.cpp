@@ -286,6 +286,19 @@ private Q_SLOTS:
         QCOMPARE(recording->steps.front().term, 2);
     }
 
+    void readsNumbersWithAnExponent()
+    {
+        for (const std::string term : {"1500e-1", "1.5e2", "0.00000000000000000015e21"}) {
+            RecordingScript run;
+            run.text.clear();
+            run.add("{'schema':'flotilla-raft/1','began':1}");
+            run.add("{'ev':'st','n':0,'term':" + term + "}");
+            const auto recording = recordingOf(run.text);
+            QVERIFY(recording.ok());
+            QCOMPARE(recording->steps.front().term, 150);
+        }
+    }
+
     /// The labs copy a disk a moment before they stop the server.
     void acceptsThatWhatNobodySawIsLost()
     {
