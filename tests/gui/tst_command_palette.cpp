@@ -120,6 +120,7 @@ private Q_SLOTS:
                  {"can a leader ever stop being leader", "step-down"},
                  {"why is the log 1-indexed", "indexes"},
                  {"why not apply before commit", "apply-waits"},
+                 {"why does a server refuse a vote?", "longest-log"},
                  {"outdated snaps", "old-snapshot"},
                  {"什么是脑裂", "split-brain"},
                  {"为什么节点数是奇数？", "odd-number"}})
