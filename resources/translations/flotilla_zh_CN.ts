@@ -2759,7 +2759,7 @@ Most production systems work this way. “Snapshots, members, fast reads” in t
         <translation>在“打破规则”面板中关闭“领导者读取前先确认”。</translation>
     </message>
     <message>
-        <source>Read x at S1: right-click S1, choose “Submit here”, type get x and press {key:Return}.</source>
+        <source>Read x at S1: right-click S1, choose “Send here”, type get x and press {key:Return}.</source>
         <translation>在 S1 读取 x：右键点击 S1，选择“向它发送命令”，输入 get x，按 {key:Return}。</translation>
     </message>
     <message>
@@ -11865,7 +11865,7 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>在 %1 s 虚拟时间内没有开始选举。</translation>
     </message>
     <message>
-        <source>No entry was committed within %1 s of virtual time, because all entries are committed. Submit a command.</source>
+        <source>No entry was committed within %1 s of virtual time, because all entries are committed. Send a command.</source>
         <translation>在 %1 s 虚拟时间内没有提交条目，因为所有条目都已提交。请发送一条命令。</translation>
     </message>
     <message>
@@ -14067,7 +14067,7 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>退出(&amp;Q)</translation>
     </message>
     <message>
-        <source>&amp;Submit a command…</source>
+        <source>&amp;Send a command…</source>
         <translation>发送命令(&amp;S)…</translation>
     </message>
     <message>
@@ -14115,7 +14115,7 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>修复它的链路(&amp;H)</translation>
     </message>
     <message>
-        <source>&amp;Submit here…</source>
+        <source>&amp;Send here…</source>
         <translation>向它发送命令(&amp;S)…</translation>
     </message>
     <message>
@@ -14427,7 +14427,7 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>转到输入客户端命令的输入框</translation>
     </message>
     <message>
-        <source>Submit an e&amp;xample</source>
+        <source>Send an e&amp;xample</source>
         <translation>发送示例命令(&amp;X)</translation>
     </message>
     <message>
@@ -19023,7 +19023,7 @@ Double-click: continue this branch</source>
         <translation>%1 %</translation>
     </message>
     <message>
-        <source>System setting</source>
+        <source>Like the system</source>
         <translation>跟随系统</translation>
     </message>
     <message>
@@ -20998,7 +20998,7 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>虚拟时间</translation>
     </message>
     <message>
-        <source>Command to submit</source>
+        <source>Command to send</source>
         <translation>要发送的命令</translation>
     </message>
     <message>
@@ -21006,11 +21006,11 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>发送</translation>
     </message>
     <message>
-        <source>Submit the command</source>
+        <source>Send the command</source>
         <translation>发送命令</translation>
     </message>
     <message>
-        <source>Submit the command ({key:Return})</source>
+        <source>Send the command ({key:Return})</source>
         <translation>发送命令（{key:Return}）</translation>
     </message>
     <message>
@@ -21441,7 +21441,7 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>%1 还没有发送命令</translation>
     </message>
     <message>
-        <source>Submit a command first. Then this panel explains its progress.</source>
+        <source>Send a command first. Then this panel explains its progress.</source>
         <translation>请先发送一条命令，此面板随后会说明它的进展。</translation>
     </message>
     <message>

@@ -128,7 +128,7 @@ private Q_SLOTS:
         QCOMPARE(command(CommandId::CrashLeader)->shortcut(),
                  QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_X));
         const QString words = find<QLabel>("conflictLabel")->text();
-        QVERIFY2(words.contains(QStringLiteral("Submit an example")), qPrintable(words));
+        QVERIFY2(words.contains(QStringLiteral("Send an example")), qPrintable(words));
         find<QPushButton>("takeButton")->click();
         QCOMPARE(command(CommandId::CrashLeader)->shortcut(), QKeySequence(Qt::CTRL | Qt::Key_G));
         QVERIFY(command(CommandId::SubmitSomething)->shortcut().isEmpty());

@@ -131,7 +131,7 @@ private Q_SLOTS:
         m_selection->choose(C1);
         m_selection->ask();
         QCOMPARE(title(), QStringLiteral("C1 has not sent a command yet"));
-        QVERIFY(row(0).startsWith(QStringLiteral("Submit a command")));
+        QVERIFY(row(0).startsWith(QStringLiteral("Send a command")));
     }
 
     void goesToTheStepThatIsClicked()

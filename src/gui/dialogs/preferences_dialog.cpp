@@ -79,7 +79,7 @@ void PreferencesDialog::offerSizes()
 /// Each by its own name, so that whoever can't read the others finds it.
 void PreferencesDialog::offerLanguages()
 {
-    m_ui->languageBox->addItem(tr("System setting"), QString());
+    m_ui->languageBox->addItem(tr("Like the system"), QString());
     m_ui->languageBox->addItem(QStringLiteral("English"), QStringLiteral("en"));
     for (const QString &name : translatedLanguages())
         m_ui->languageBox->addItem(QLocale(name).nativeLanguageName(), name);

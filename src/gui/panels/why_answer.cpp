@@ -148,7 +148,7 @@ void Answering::client(NodeId who)
     if (client->status.op == 0) {
         m_answer.title = WhyWords::tr("%1 has not sent a command yet").arg(name(who));
         addLine(WhyLine::Kind::Missing,
-                WhyWords::tr("Submit a command first. Then this panel explains its progress."));
+                WhyWords::tr("Send a command first. Then this panel explains its progress."));
         m_answer.isOpen = true;
         return;
     }

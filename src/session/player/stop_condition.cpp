@@ -77,7 +77,7 @@ QString StopCondition::whyNotMet(const ClusterState &state) const
     case Kind::Commit:
         return leader && leader->status.commitIndex == leader->status.lastLogIndex
                    ? StopWords::tr("No entry was committed within %1 s of virtual time, because "
-                                   "all entries are committed. Submit a command.")
+                                   "all entries are committed. Send a command.")
                          .arg(seconds)
                    : StopWords::tr("No entry was committed within %1 s of virtual time.")
                          .arg(seconds);
