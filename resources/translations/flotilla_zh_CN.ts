@@ -320,12 +320,12 @@
         <translation>让缓存每 %1 刷盘一次</translation>
     </message>
     <message>
-        <source>let saves take no time</source>
-        <translation>让持久化不耗时</translation>
+        <source>remove the disk delay</source>
+        <translation>取消磁盘延迟</translation>
     </message>
     <message>
-        <source>let saves take %1</source>
-        <translation>让持久化耗时 %1</translation>
+        <source>set the disk delay to %1</source>
+        <translation>把磁盘延迟设为 %1</translation>
     </message>
     <message>
         <source>cut the power of all servers</source>

@@ -186,8 +186,9 @@ std::string diskSettingChangeWords(const std::string &name, const std::string &v
         return value == "0ms" ? phrase("Action", "let every save be flushed at once")
                               : phrase("Action", "let the cache be flushed every %1")
                                     .arg(readableDurations(value));
-    return value == "0ms" ? phrase("Action", "let saves take no time")
-                          : phrase("Action", "let saves take %1").arg(readableDurations(value));
+    return value == "0ms"
+               ? phrase("Action", "remove the disk delay")
+               : phrase("Action", "set the disk delay to %1").arg(readableDurations(value));
 }
 
 std::string diskActionWords(const ActionLine &line)
