@@ -4779,8 +4779,8 @@ Source: https://github.com/nats-io/nats-server/issues/7564, with issue 7567.</so
         <translation>如果领导者在回复前崩溃，命令会被应用两次吗？</translation>
     </message>
     <message>
-        <source>It would be, since the client sends it again to the new leader. So each command has a serial number, and the state machine stores each client&apos;s last number and result. A repeated command gets the stored result and is not applied again (§8).</source>
-        <translation>不加处理就会，因为客户端会把它重发给新领导者。所以每条命令都带序列号，状态机保存每个客户端最后的序列号和结果。重复的命令直接得到保存的结果，不会再次应用（§8）。</translation>
+        <source>No, although the client sends it again to the new leader. Each command has a serial number, and the state machine stores each client&apos;s last number and result. A repeated command gets the stored result and is not applied again (§8).</source>
+        <translation>不会，尽管客户端会把它重发给新领导者。每条命令都带序列号，状态机保存每个客户端最后的序列号和结果。重复的命令直接得到保存的结果，不会再次应用（§8）。</translation>
     </message>
     <message>
         <source>The client has sent its command again, and the new leader has replied. The command was applied once.</source>
@@ -5223,8 +5223,8 @@ So there can be two leaders for a short time, but never two in the same term.</s
         <translation>所有选举超时都改为正好 150 ms，领导者崩溃。</translation>
     </message>
     <message>
-        <source>After a rejection the leader goes back: to the end of a shorter log, as for b and e, or before the conflicting term, as for f. It repeats this until it finds an entry that both logs have. Then it sends all entries after that one.</source>
-        <translation>被拒绝后，领导者往回退：退到较短日志的末尾，如 b 和 e；或者退到冲突的任期之前，如 f。如此重复，直到找到双方日志都有的条目，再发送它之后的所有条目。</translation>
+        <source>After each rejection the leader goes back one entry, until both logs match. Then it sends the rest. L uses an optional shortcut (§5.3): it jumps to the end of a shorter log (b, e), or before the conflicting term (f).</source>
+        <translation>每被拒绝一次，领导者就回退一个条目，直到双方日志匹配，再发送其余条目。L 使用了可选的捷径（§5.3）：直接退到较短日志的末尾（b、e），或冲突的任期之前（f）。</translation>
     </message>
     <message>
         <source>The last replies arrive.</source>
