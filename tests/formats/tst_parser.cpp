@@ -140,7 +140,8 @@ private Q_SLOTS:
         QVERIFY(refusalOf("cluster S1 S1\n").startsWith(u"f:1:12: "));
         QVERIFY(refusalOf("cluster S1\nsay \"\xff\"\n").contains(u"UTF-8"));
         QVERIFY(refusalOf("cluster S1\n" + QByteArray(100'000, '\n')).startsWith(u"f:100001:1: "));
-        QVERIFY(refusalOf(QByteArray(kMaxScenarioBytes + 1, ' ')).contains(u"at most"));
+        QCOMPARE(refusalOf(QByteArray(kMaxScenarioBytes + 1, ' ')),
+                 u"f:1:1: a scenario can have at most 4194304 bytes: split the file");
     }
 
     /// Columns count characters, not bytes.

@@ -129,11 +129,9 @@ Result<Script> parseScript(const QString &fileName, const QByteArray &bytes,
                            const ScenarioLimits &limits)
 {
     if (bytes.size() > limits.bytes)
-        return errorAt(
-            fileName, 1, 1,
-            QStringLiteral("the file has %1 bytes, a scenario can have at most %2: split the file")
-                .arg(bytes.size())
-                .arg(limits.bytes));
+        return errorAt(fileName, 1, 1,
+                       QStringLiteral("a scenario can have at most %1 bytes: split the file")
+                           .arg(limits.bytes));
     const auto text = utf8Of(bytes);
     if (!text)
         return errorAt(fileName, 1, 1,
