@@ -144,6 +144,12 @@ private Q_SLOTS:
                  u"f:1:1: a scenario can have at most 4194304 bytes: split the file");
     }
 
+    void namesTheLongestDuration()
+    {
+        QVERIFY(parseScript(QStringLiteral("f"), "cluster S1\nrun 1104516000s\n").ok()); // 35 years
+        QVERIFY(refusalOf("cluster S1\nrun 1136073600s\n").endsWith(u"at most 35 years"));
+    }
+
     /// Columns count characters, not bytes.
     void countsCharacters()
     {

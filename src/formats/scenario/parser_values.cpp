@@ -165,7 +165,7 @@ std::optional<Duration> Parser::duration(const Value &value)
     const double micros = *amount * *scale;
     if (micros > kLongestDurationMicros)
         return complain(value.column,
-                        QStringLiteral("%1 is too long: a run can last at most 30 years")
+                        QStringLiteral("%1 is too long: a run can last at most 35 years")
                             .arg(told(value.text)));
     if (std::abs(micros - std::round(micros)) > 1e-3)
         return complain(value.column,
