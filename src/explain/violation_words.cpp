@@ -189,7 +189,7 @@ std::string contradictionWords(const std::vector<CalledSpan> &calls)
     };
     const auto valueOf = [](const CalledSpan &call) {
         return call.answer.value_or("").empty() ? std::string(phrase("Violation", "no value"))
-                                                : plainText(call.answer->substr(0, 40));
+                                                : shortenedText(*call.answer);
     };
     const CalledSpan *last = lastAnswered([](const CalledSpan &) { return true; });
     if (last == nullptr)
@@ -203,11 +203,9 @@ std::string contradictionWords(const std::vector<CalledSpan> &calls)
             .arg(last->clientName, valueOf(*last), before->clientName, valueOf(*before));
     if (before != nullptr && isRead(*last))
         return phrase("Violation", "%1 read %2 after %3 was confirmed")
-            .arg(last->clientName, valueOf(*last),
-                 plainText(commandLabel(before->command).substr(0, 40)));
+            .arg(last->clientName, valueOf(*last), shortenedText(commandLabel(before->command)));
     return phrase("Violation", "no order of the calls explains that %1 got %2 for %3")
-        .arg(last->clientName, valueOf(*last),
-             plainText(commandLabel(last->command).substr(0, 40)));
+        .arg(last->clientName, valueOf(*last), shortenedText(commandLabel(last->command)));
 }
 
 /// Matches `text` against `pattern`, and returns the substrings at the placeholders %1, %2, … in

@@ -37,6 +37,19 @@ private Q_SLOTS:
         QCOMPARE(QString::fromStdString(violationWords(violation)), shown);
         QCOMPARE(QString::fromStdString(violationSentence(violation)), traced);
     }
+    void countsTheCharactersOfCallsAndNotTheirBytes()
+    {
+        const std::string command = QStringLiteral("新").repeated(20).toStdString();
+        const std::string stale = QStringLiteral("旧").repeated(20).toStdString();
+        Violation violation{"Linearizability", ViolationKind::NoOrderOfCalls};
+        violation.calls = {{{}, "C1", command, "ok", Instant{1}, Instant{2}},
+                           {{}, "C2", "get x", stale, Instant{3}, Instant{4}}};
+        QCOMPARE(violationWords(violation),
+                 "C2 read " + stale + " after " + command + " was confirmed");
+        violation.calls.pop_back();
+        QCOMPARE(violationWords(violation),
+                 "no order of the calls explains that C1 got ok for " + command);
+    }
     /// A trace that is opened shows the same words as the run that wrote it.
     void everyKindHasTheSameWordsAfterATrace()
     {
