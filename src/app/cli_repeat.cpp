@@ -201,12 +201,13 @@ void CommandRepeater::startRun(int number)
 
 void CommandRepeater::finishRun(int number, const QProcess &process)
 {
+    const QDir folder(m_folder.filePath(QString::number(number)));
     if (process.error() == QProcess::FailedToStart) {
         m_startError = process.errorString();
+        removeFolder(folder.path());
         return;
     }
     ++m_finishedRuns;
-    QDir folder(m_folder.filePath(QString::number(number)));
     const bool hasFailed = process.exitStatus() != QProcess::NormalExit || process.exitCode() != 0;
     const QList<RecordedTest> tests = checkRun(folder, hasFailed);
     m_runsWithRecordings += tests.isEmpty() ? 0 : 1;
@@ -269,7 +270,14 @@ Result<Done> CommandRepeater::run(int runs, int jobs)
     }
     if (m_startError.isEmpty())
         return Done{};
-    removeFolder(m_folder.path());
+    // Only the recordings of finished runs that have failed or broken a rule are kept.
+    for (auto &[number, process] : m_runningProcesses) {
+        process.reset();
+        removeFolder(m_folder.filePath(QString::number(number)));
+    }
+    m_runningProcesses.clear();
+    if (exitCode() == 0)
+        removeFolder(m_folder.path());
     return inputError(QStringLiteral("%1 cannot be started (%2); check its name")
                           .arg(m_command.front(), m_startError));
 }

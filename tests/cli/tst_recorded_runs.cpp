@@ -123,6 +123,23 @@ private Q_SLOTS:
             run("check runs/repeat-1/2").said.contains(u"The test printed: Fatal: got no leader"));
     }
 
+    void keepsFailedRunsIfALaterOneCannotStart()
+    {
+#ifdef Q_OS_WIN
+        QSKIP("the command is a shell script");
+#endif
+        write("once", "#!/bin/sh\ncp broken.raft \"$FLOTILLA\"; rm once; exit 1\n");
+        QVERIFY(QFile::setPermissions(m_folder.filePath(QStringLiteral("once")),
+                                      QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
+        const QDir out(m_folder.filePath(QStringLiteral("kept")));
+        QCOMPARE(run("repeat 3 --jobs 1 --out kept -- ./once").code, 2);
+        QVERIFY(out.exists(QStringLiteral("repeat-1/1/broken.raft")));
+        QVERIFY(!out.exists(QStringLiteral("repeat-1/2")));
+
+        QCOMPARE(run("repeat 3 --jobs 2 --out kept -- ./once").code, 2);
+        QVERIFY(!out.exists(QStringLiteral("repeat-2")));
+    }
+
 private:
     QTemporaryDir m_folder;
 };
