@@ -352,19 +352,16 @@ def menu_complaints(pages: list[Path]) -> list[str]:
 
 
 def version_complaints(build: Path) -> list[str]:
-    """Returns how the changelog, the metainfo and the build differ in their newest version."""
+    """Returns how the changelog, the metainfo and the build differ in their versions."""
     cache = (build / "CMakeCache.txt").read_text(encoding="utf-8")
     built = re.search(r"^CMAKE_PROJECT_VERSION:STATIC=(.+)$", cache, re.MULTILINE)
-    changelog = re.search(r"^## (\S+) \((\S+)\)$", (ROOT / "CHANGELOG.md").read_text(encoding="utf-8"), re.MULTILINE)
+    changelog = re.findall(r"^## (\S+) \((\S+)\)$", (ROOT / "CHANGELOG.md").read_text(encoding="utf-8"), re.MULTILINE)
+    if not built or not changelog or changelog[0][0] != built[1]:
+        return ["CHANGELOG.md begins with the version of CMakeLists.txt and its date: ## 1.2.3 (2027-01-31)"]
     metainfo = (ROOT / "packaging/linux/flotilla.metainfo.xml.in").read_text(encoding="utf-8")
-    release = re.search(r'<release version="([^"]+)" date="([^"]+)"', metainfo)
-    if not built or not changelog or not release:
-        return ["CHANGELOG.md begins with a version and its date: ## 1.2.3 (2027-01-31)"]
-    version = release[1].replace("@PROJECT_VERSION@", built[1])
-    if (built[1], release[2]) == changelog.groups() and version == built[1]:
-        return []
-    return [f"The newest version is {changelog[1]} of {changelog[2]} in CHANGELOG.md, {version} of {release[2]} in the "
-            f"metainfo, and {built[1]} in CMakeLists.txt"]
+    releases = re.findall(r'<release version="([^"]+)" date="([^"]+)"', metainfo.replace("@PROJECT_VERSION@", built[1]))
+    return [f"CHANGELOG.md and the metainfo differ in version {version} of {date}"
+            for version, date in sorted(set(changelog) ^ set(releases))]
 
 
 def all_pages() -> list[Path]:
