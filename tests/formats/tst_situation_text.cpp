@@ -196,6 +196,8 @@ private Q_SLOTS:
         addRow("misspelt value", "S1: 1 trem=2", "“trem=2”");
         addRow("two tables", "S1: 1\nS2: 1\n\nS1: 2", "Line 4: S1 has a line already");
         addRow("no index", "S1: 2/2 2/2", "neither number");
+        addRow("pairs with a dot", "S1: 2.0 2.0", "in “2.0” and");
+        addRow("pairs with a comma", "Logs:\r\nS1: 2,0 2,0", "in “2,0” and");
         addRow("missing beginning", "| | 1 | 2 | 3 |\n| S1 | 1 | 1 |\n| S2 | | 1 |", "missing");
         addRow("later beginning", "index 1 2 3\nS1    1 1 2\nS2      1 2", "Line 3: the entries");
         addRow("log in a sentence", "S1: 1 2\nS2: 1\nThe third has 1 2 2.", "Line 3: “The third");

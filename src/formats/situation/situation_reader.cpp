@@ -99,7 +99,10 @@ public:
                                      : bestReadingOf(m_table.rows, !m_table.headingCells.isEmpty());
         if (const auto error = best.error ? best.error : incompleteTableError()) {
             words = {{error->where.at, error->where.text.size(), ClassifiedWord::Role::Problem}};
-            return badInputError(tr("Line %1: %2").arg(lineNumberOf(error->where)).arg(error->why));
+            const QString original = m_text.mid(error->where.at, error->where.text.size());
+            const QString why =
+                error->quotesOriginal ? error->why.arg(shortenedForMessage(original)) : error->why;
+            return badInputError(tr("Line %1: %2").arg(lineNumberOf(error->where)).arg(why));
         }
         words = best.words;
         for (const Span &title : m_table.headingCells)

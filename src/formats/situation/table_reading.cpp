@@ -53,6 +53,17 @@ private:
         return {word, why.arg(shortenedForMessage(word.text))};
     }
 
+    static TableError missingIndexError(const LogToken &item, const Span &term)
+    {
+        const QString why = tr("in “%1” and the other pairs, neither number counts up like an "
+                               "index. Write only the terms.");
+        const QString ending = u'/' + item.fields.back().text;
+        if (item.kind != Kind::Pair)
+            return errorAtWord({term.at, term.text + ending}, why);
+        // A pair does not keep its separator, which is one character such as the dot of "2.0".
+        return {{item.at(), item.fields.front().text + ending}, why, true};
+    }
+
     std::optional<TableError> readName(NodeId id)
     {
         static const auto reserved = caselessPattern(u"^(?:all|none|not)$"_s);
@@ -170,9 +181,7 @@ private:
                                tr("“%1” is not a term. Write the terms of the entries, and then "
                                   "term=, votedFor=, commitIndex=, leader or crashed."));
         if (!isIndex)
-            return errorAtWord({term.at, term.text + u'/' + item.fields.back().text},
-                               tr("in “%1” and the other pairs, neither number counts up like an "
-                                  "index. Write only the terms."));
+            return missingIndexError(item, term);
         static const auto quoted = caselessPattern(u"^'(.+)'$"_s);
         QStringList command;
         for (qsizetype i = 0; i < item.fields.size(); ++i) {

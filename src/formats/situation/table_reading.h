@@ -21,6 +21,8 @@ struct EntryFieldOrder {
 struct TableError {
     Span where;
     QString why;
+    /// True if `why` still has a %1, which stands for the original text at `where`.
+    bool quotesOriginal = false;
 };
 
 /// The result of parsing a table's rows with one EntryFieldOrder. If `error` is set, `reading` is
