@@ -7462,6 +7462,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>现已关闭：%1。</translation>
     </message>
     <message>
+        <source>The network settings stay as they are.</source>
+        <translation>网络设置保持不变。</translation>
+    </message>
+    <message>
         <source>%1 steps down and stores %2.</source>
         <translation>%1 退位，并存储%2。</translation>
     </message>
