@@ -8586,7 +8586,7 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>违反规则</translation>
     </message>
     <message>
-        <source>as far as it knows (commitIndex)</source>
+        <source>last known commit (commitIndex)</source>
         <translation>它所知的提交位置（commitIndex）</translation>
     </message>
     <message>
@@ -8658,7 +8658,7 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>等待磁盘</translation>
     </message>
     <message>
-        <source>Diamond: vote. Square: entries. Barred: refused. Red cross: dropped</source>
+        <source>Diamond: vote. Square: entries. Circled minus: refused. Red cross: dropped</source>
         <translation>菱形：投票。方形：条目。带横杠：被拒绝。红叉：被丢弃</translation>
     </message>
     <message>

@@ -31,7 +31,7 @@ QString legendWords(LegendItem item, bool isShort, const QString &leader)
     case LegendItem::WaitsForSave:
         return Text::tr("waits for the save");
     case LegendItem::CommitIndex:
-        return isShort ? Text::tr("commitIndex") : Text::tr("as far as it knows (commitIndex)");
+        return isShort ? Text::tr("commitIndex") : Text::tr("last known commit (commitIndex)");
     case LegendItem::Compared:
         return Text::tr("compared");
     case LegendItem::MatchIndex:

@@ -44,7 +44,7 @@ void putFlagBefore(QPainter &painter, QRectF &text, qreal type, const QColor &co
 
 QStringList diagramKey()
 {
-    return {Text::tr("Diamond: vote. Square: entries. Barred: refused. Red cross: dropped"),
+    return {Text::tr("Diamond: vote. Square: entries. Circled minus: refused. Red cross: dropped"),
             Text::tr("Grey bands are folded time")};
 }
 
