@@ -5131,6 +5131,18 @@ Is that bad luck? The bars show how long 1,000 other runs from the same crash ar
         <translation>领导者或候选者什么时候退位？</translation>
     </message>
     <message>
+        <source>What if the leader is only slow?</source>
+        <translation>如果领导者只是很慢，会怎样？</translation>
+    </message>
+    <message>
+        <source>Followers cannot tell a slow leader from a crashed one. While its heartbeats arrive within the election timeout, it stays the leader, and clients wait longer. Otherwise the others elect a new leader, and the old one steps down when it sees the higher term (§5.1, §5.2). No committed entry is lost either way (§5.6).</source>
+        <translation>跟随者无法区分领导者是慢还是崩溃了。只要心跳在选举超时之内到达，它就仍是领导者，只是客户端要等得更久。否则其他服务器会选出新领导者，旧领导者看到更高的任期后退位（§5.1、§5.2）。两种情况下，已提交的条目都不会丢失（§5.6）。</translation>
+    </message>
+    <message>
+        <source>S1 has stalled for longer than an election timeout, so the others have elected a new leader. S1 has then seen term 2, and has become a follower.</source>
+        <translation>S1 停顿的时间超过了选举超时，所以其他服务器选出了新领导者。随后 S1 看到任期 2，成为跟随者。</translation>
+    </message>
+    <message>
         <source>When a request or a reply has a higher term than its own: it takes that term and becomes a follower (§5.1). A candidate also steps down for an AppendEntries of its own term, since another server has won (§5.2). A term has no time limit, but with check-quorum a leader also steps down when it reaches no majority (dissertation, §6.2).</source>
         <translation>当请求或回复的任期比自己的高时：它采用那个任期，并成为跟随者（§5.1）。候选者收到本任期的 AppendEntries 时也会退位，因为别的服务器已经获胜（§5.2）。任期没有时限，但启用多数派检查后，领导者联系不上多数派时也会退位（博士论文 §6.2）。</translation>
     </message>
