@@ -37,11 +37,16 @@ show_progress() { # number of units
     [ ! -t 2 ] || printf '           \r' >&2
 }
 
-bash "$root/packaging/deps.sh"
+# Piped input is meant for the program, so no step before it may read any. At a terminal, deps.sh may ask questions.
+if [ -t 0 ]; then
+    bash "$root/packaging/deps.sh"
+else
+    bash "$root/packaging/deps.sh" </dev/null
+fi
 # shellcheck source=packaging/deps/tools.sh
 source "$root/packaging/deps/tools.sh"
 use_tools
-configure_quick ON -DBUILD_TESTING=OFF >&2
+configure_quick ON -DBUILD_TESTING=OFF </dev/null >&2
 
 if [ $program = flotilla ] && why=$(lacks_display); then
     echo "There is no display to open the window on ($why), so here is a scenario in the terminal." >&2
@@ -53,9 +58,10 @@ if [ $program = flotilla ] && why=$(lacks_display); then
     fi
 fi
 
-units=$(ninja -C "$build" -t commands "$program" | grep -c -- '-c .*/Unity/')
+units=$(ninja -C "$build" -t commands "$program" </dev/null | grep -c -- '-c .*/Unity/')
 # Each compiler warns of something else, so its words are shown only if it fails.
-if ! NINJA_STATUS=@ cmake --build "$build" --target "$program" 2>&1 | tee "$build/build.log" | show_progress "$units"; then
+if ! NINJA_STATUS=@ cmake --build "$build" --target "$program" </dev/null 2>&1 \
+    | tee "$build/build.log" | show_progress "$units"; then
     grep -v '^@' "$build/build.log" >&2 || true
     stop_after_build "$build/build.log"
 fi

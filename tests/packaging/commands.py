@@ -34,6 +34,14 @@ class Run(Computer):
         self.run_sh()
         self.assert_said_in_order("(Qt says: no localhost:10)", "|--target|flotilla-cli\n", "|--explain|")
 
+    def test_piped_input_is_left_to_the_program(self) -> None:
+        self.stand_in(self.tree / "packaging/deps.sh", "cat >/dev/null")
+        self.stand_in(self.bin / "cmake", "cat >/dev/null")
+        self.stand_in(self.bin / "ninja", "cat >/dev/null; echo c++ -c src/Unity/unit.cxx")
+        self.stand_in(self.tree / "build/quick/bin/flotilla-cli", "cat")
+        self.call("bash", "-c", 'echo send hello | bash "$0" --cli serve', str(self.tree / "packaging/run.sh"))
+        self.assertEqual(self.out, "send hello\n", self.said)
+
     def test_every_qt_is_offered_for_the_trial(self) -> None:
         self.make_qt(self.home / "my env", "6.11.0")
         self.environment["PATH"] = f"{self.home}/my env/bin:{self.bin}"
