@@ -20,6 +20,14 @@ long_scenario() {
     done
 }
 
+# Windows looks for libstdc++-6.dll in the PATH, where Git Bash puts its own first. The program needs the compiler's.
+prefer_compilers_libraries() {
+    local compiler
+    has_command cygpath || return 0
+    compiler=$(sed -n 's/^set(CMAKE_CXX_COMPILER "\(.*\)").*/\1/p' $build/CMakeFiles/*/CMakeCXXCompiler.cmake)
+    PATH=$(dirname "$(cygpath -u "${compiler##*$'\n'}")"):$PATH
+}
+
 # One thread and fixed seeds, so the profile leads to the same code each time. No workload of `bench` is among
 # these runs, since its figures would be better than what users get.
 train() {
@@ -38,6 +46,7 @@ if grep -qs 'CMAKE_CXX_COMPILER_ID "GNU"' $build/CMakeFiles/*/CMakeCXXCompiler.c
     export CCACHE_BASEDIR= # with a base_dir, ccache gives the two builds different paths, and the profile does not fit
     cmake $build -DFLOTILLA_PROFILE=generate
     cmake --build $build --target flotilla-cli
+    prefer_compilers_libraries
     train
     cmake $build -DFLOTILLA_PROFILE=use
 fi

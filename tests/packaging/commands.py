@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""The README's two commands: what packaging/run.sh starts, and what the end of tests/run.sh says about skips."""
+"""The README's two commands: what packaging/run.sh starts, and what the end of tests/run.sh says about skips. Also the
+training runs of packaging/build.sh."""
 
 import os
 import subprocess
@@ -68,6 +69,22 @@ class Run(Computer):
         self.environment |= {"CXX": "g++-11", "DISPLAY": ":0"}
         self.run_sh()
         self.assertEqual(self.out, f"c++, {fetched}/bin/cmake\n")
+
+
+class Training(Computer):
+    def test_in_git_bash_the_compilers_libraries_come_first(self) -> None:
+        build = self.tree / "build/release"
+        (build / "CMakeFiles/3.25.1").mkdir(parents=True)
+        (build / "CMakeFiles/3.25.1/CMakeCXXCompiler.cmake").write_bytes(
+            b'set(CMAKE_CXX_COMPILER "D:/my Qt/bin/g++.exe")\r\nset(CMAKE_CXX_COMPILER_ID "GNU")\r\n')
+        self.stand_in(self.bin / "cmake")
+        self.stand_in(self.bin / "find")
+        self.stand_in(build / "bin/flotilla-cli", 'echo "$PATH"')
+        self.assertEqual(self.call("bash", str(self.tree / "packaging/build.sh")), 0, self.said)
+        self.assertEqual(self.out, f"{self.bin}\n")
+        self.stand_in(self.bin / "cygpath", 'echo "/d${2#D:}"')
+        self.assertEqual(self.call("bash", str(self.tree / "packaging/build.sh")), 0, self.said)
+        self.assertEqual(self.out, f"/d/my Qt/bin:{self.bin}\n")
 
 
 class Cache(Computer):
