@@ -105,7 +105,9 @@ jobs:
       - uses: jurplel/install-qt-action@v4
         with: { version: "${{ env.QT_VERSION }}" }
       - run: packaging/build.sh "-DCMAKE_PREFIX_PATH=$QT_ROOT_DIR" "-DCMAKE_OSX_ARCHITECTURES=arm64;x86_64" -DLIBZIP_LIBRARY=OFF
-      - run: cd build/release && cpack
+      - name: Pack, in up to three tries # CPack calls hdiutil, which fails at random on runners
+        working-directory: build/release
+        run: cpack || { sleep 20 && cpack; } || { sleep 60 && cpack; }
       - uses: actions/upload-artifact@v7
         with: { name: macos, path: "build/release/packages/*.dmg", if-no-files-found: error }
 
@@ -162,7 +164,11 @@ jobs:
     steps:
       - uses: actions/download-artifact@v7
         with: { name: macos }
-      - run: hdiutil attach ./*.dmg -mountpoint image && ditto image/flotilla.app flotilla.app
+      - name: Open the image, in up to three tries # hdiutil fails at random on runners
+        run: |
+          attach() { hdiutil attach ./*.dmg -mountpoint image; }
+          attach || { sleep 20 && attach; } || { sleep 60 && attach; }
+      - run: ditto image/flotilla.app flotilla.app
       - run: codesign --verify --deep --strict flotilla.app
       - run: flotilla.app/Contents/MacOS/flotilla --quit-after-first-frame
       - run: flotilla.app/Contents/MacOS/flotilla-cli run flotilla.app/Contents/Resources/flotilla/scenarios/walkthrough.flotilla
