@@ -14,5 +14,12 @@ if ($arguments.Count -gt 0 -and $arguments[0] -eq '--cli') {
 Initialize-Build build ON '-DBUILD_TESTING=OFF'
 Invoke-Build $program
 
-& (Join-Path $build "bin/$program.exe") @arguments
+$file = Join-Path $build "bin/$program.exe"
+if ($MyInvocation.ExpectingInput) {
+    # The script is part of a pipeline within PowerShell. With -File, the program inherits standard input instead.
+    # PowerShell would read that to its end first if this script named the variable $input directly.
+    (Get-Variable input).Value | & $file @arguments
+} else {
+    & $file @arguments
+}
 exit $LASTEXITCODE

@@ -4,7 +4,7 @@ $ErrorActionPreference = 'Stop'
 $root = Split-Path -Parent (Split-Path -Parent $PSScriptRoot)
 $build = Join-Path $root 'build/quick'
 
-# Standard output is left to flotilla-cli.
+# Standard output is left to flotilla-cli. So is standard input: "@() |" gives a step an empty one.
 function Write-Note([string]$Text) {
     [Console]::Error.WriteLine($Text)
 }
@@ -21,7 +21,7 @@ function Test-Program([string]$Name) {
 # Runs a program in the root of the source tree, and ends the script if it fails.
 function Invoke-Step([string]$Program, [string[]]$Arguments) {
     Push-Location -LiteralPath $root
-    try { & $Program @Arguments | ForEach-Object { Write-Note $_ } } finally { Pop-Location }
+    try { @() | & $Program @Arguments | ForEach-Object { Write-Note $_ } } finally { Pop-Location }
     if ($LASTEXITCODE) { exit $LASTEXITCODE }
 }
 
@@ -54,7 +54,7 @@ function Install-Msys2([string]$Folder, [string]$Bash) {
         Stop-Script "MSYS2 is not in $Folder. Name its folder in the variable MSYS2_ROOT, and run this again."
     }
     # The first update replaces the shell that runs it, so its exit code says nothing.
-    & $Bash -lc 'pacman --noconfirm -Syuu' | ForEach-Object { Write-Note $_ }
+    @() | & $Bash -lc 'pacman --noconfirm -Syuu' | ForEach-Object { Write-Note $_ }
     Invoke-Step $Bash @('-lc', 'pacman --noconfirm -Syuu')
 }
 
@@ -93,7 +93,7 @@ function Initialize-Build([string]$Purpose, [string]$IfNeeded, [string]$Option) 
 }
 
 function Invoke-Build([string]$Target) {
-    $lines = & cmake --build $build --target $Target | ForEach-Object { Write-Note $_; $_ }
+    $lines = @() | & cmake --build $build --target $Target | ForEach-Object { Write-Note $_; $_ }
     if ($LASTEXITCODE) {
         $log = Join-Path $build 'build.log'
         Set-Content -LiteralPath $log -Value "$($lines -join "`n")" -Encoding UTF8

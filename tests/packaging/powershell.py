@@ -2,6 +2,7 @@
 """packaging/run.ps1 and tests/run.ps1 in PowerShell, with stand-ins for winget, MSYS2 and the tools that it installs.
 deps.sh is the real one."""
 
+import os
 import sys
 import unittest
 
@@ -65,6 +66,22 @@ class PowerShell(Computer):
         script = str(self.tree / "packaging/run.ps1").replace("'", "''")
         self.call(PWSH, "-NoProfile", "-Command", f"& '{script}' --cli run --data=C:\\runs")
         self.assertIn("called: flotilla-cli.exe|run|--data=C:\\runs\n", self.said)
+
+    def test_a_pipeline_reaches_the_command_line(self) -> None:
+        self.stand_in(self.home / "programs/flotilla-cli.exe", "cat")
+        script = str(self.tree / "packaging/run.ps1").replace("'", "''")
+        self.call(PWSH, "-NoProfile", "-Command", f"'send Grüße', 'quit' | & '{script}' --cli serve")
+        self.assertEqual(self.out, "send Grüße\nquit\n", self.said)
+
+    def test_standard_input_reaches_the_command_line_before_it_ends(self) -> None:
+        self.stand_in(self.home / "offered/ucrt64/bin/cmake", "read -rt 1\n" + CMAKE)
+        self.stand_in(self.home / "programs/flotilla-cli.exe", 'read -rt 5 && echo "$REPLY"')
+        reader, writer = os.pipe()
+        self.addCleanup(os.close, reader)
+        self.addCleanup(os.close, writer)
+        os.write(writer, "send Grüße\n".encode())
+        self.call(PWSH, "-NoProfile", "-File", str(self.tree / "packaging/run.ps1"), "--cli", "serve", keyboard=reader)
+        self.assertEqual(self.out, "send Grüße\n", self.said)
 
     def test_the_tests_run_and_their_failure_is_the_scripts(self) -> None:
         self.assertEqual(self.script("tests/run.ps1", "-R", "tst_parser"), 8, self.said)
