@@ -9,6 +9,7 @@ import os
 import re
 import select
 import shlex
+import shutil
 import signal
 import subprocess
 import sys
@@ -26,7 +27,7 @@ HEADING = re.compile(r"^#+ +(.+)$", re.MULTILINE)
 SCENARIO_NAME = re.compile(r"# (\S+\.flotilla)\n")
 MENU_ENTRY = re.compile(r"\*\*([^*>|]+ > [^*|]+)\*\*")
 # In place of packaging/run.sh, which would build first.
-RUN_SCRIPT = '#!/bin/sh\n[ "$1" = --cli ] && shift && exec flotilla-cli "$@"\n'
+RUN_SCRIPT = '#!/bin/sh\n[ "$1" = --cli ] && shift && exec "${0%/*}/../build/quick/bin/flotilla-cli" "$@"\n'
 # In place of "sqlite3 FILE QUERY", which not every system has.
 SQLITE_SCRIPT = f"""#!/bin/sh
 exec {shlex.quote(sys.executable)} -c 'import sqlite3, sys
@@ -44,7 +45,7 @@ class Example(NamedTuple):
     text: str
 
 
-def examples_of(page: Path) -> list[Example]:
+def examples_of(page: Path, root: Path = ROOT) -> list[Example]:
     """Returns the fenced blocks of a page in their order."""
     content = page.read_text(encoding="utf-8")
     found = []
@@ -54,7 +55,7 @@ def examples_of(page: Path) -> list[Example]:
         text = "".join(line[indent:] for line in match["text"].splitlines(keepends=True))
         line = content.count("\n", 0, match.start()) + 1
         named = dict((mark.split("=", 1) + [""])[:2] for mark in marks)
-        found.append(Example(f"{page.relative_to(ROOT)}:{line}", language, named, text))
+        found.append(Example(f"{page.relative_to(root)}:{line}", language, named, text))
     return found
 
 
@@ -120,7 +121,8 @@ class Reader:
         if example.language == "json":
             return self._json_complaint(example)
         if example.language == "text":
-            missing = [line for line in example.text.splitlines() if line not in self.output.splitlines()]
+            printed = self.output if "excerpts" in example.marks else self.output.splitlines()
+            missing = [line for line in example.text.splitlines() if line not in printed]
             return f"is not in the output, which is\n{self.output}" if "output" in example.marks and missing else ""
         return f'"{example.language}" is no kind of example; tests/build/README.md lists them'
 
@@ -232,6 +234,22 @@ def example_complaints(page: Path, cli: Path) -> list[str]:
     return [f"{example.place}: this example {result}" for example, result in results if result]
 
 
+def readme_complaints(page: Path, cli: Path, is_installed: bool) -> list[str]:
+    """Returns what fails if the README's examples are pasted twice into a system that has only a shell and Flotilla."""
+    with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryDirectory() as programs:
+        reader = Reader(cli, Path(folder))
+        reader.environment["PATH"] = programs
+        Path(programs, "bash").symlink_to(shutil.which("bash") or "/bin/bash")
+        if is_installed:
+            Path(programs, "flotilla-cli").symlink_to(cli)
+            Path(folder, "packaging/run.sh").unlink()
+        examples = examples_of(page, page.parent)
+        if not any("output" in example.marks for example in examples):
+            return ["README.md has no example with its output"]
+        return [f"{example.place}: in a clean system, this example {result}"
+                for example in examples * 2 if (result := reader.complaint(example))]
+
+
 def anchors_of(page: Path) -> set[str]:
     """Returns the names by which a link can point to a heading of a page, as code hosts make them."""
     names: set[str] = set()
@@ -259,8 +277,8 @@ def link_complaints(pages: list[Path], root: Path) -> list[str]:
     return complaints
 
 
-def installed_complaints() -> list[str]:
-    """Returns the dead links of the pages as they are installed."""
+def installed_complaints(cli: Path) -> list[str]:
+    """Returns the dead links of the pages as they are installed, and the failing examples of that README."""
     with tempfile.TemporaryDirectory() as folder:
         script = ROOT / "resources" / "docs" / "install.cmake"
         done = subprocess.run(["cmake", f"-DSOURCE_DIR={ROOT}", f"-DPAGES_DIR={folder}", "-P", script],
@@ -268,7 +286,9 @@ def installed_complaints() -> list[str]:
         if done.returncode != 0:
             return [f"The pages can't be installed: {done.stderr}"]
         pages = sorted(Path(folder).resolve().rglob("*.md"))
-        return [f"Installed: {complaint}" for complaint in link_complaints(pages, Path(folder).resolve())]
+        complaints = link_complaints(pages, Path(folder).resolve())
+        complaints += readme_complaints(Path(folder, "README.md"), cli, is_installed=True)
+        return [f"Installed: {complaint}" for complaint in complaints]
 
 
 def command_line_complaints(cli: Path) -> list[str]:
@@ -375,7 +395,8 @@ def main(cli: Path, build: Path, only: list[str]) -> int:
     with ThreadPoolExecutor(2) as workers:
         complaints = sum(workers.map(lambda page: example_complaints(page, cli), pages), [])
     if not only:
-        complaints += link_complaints(pages, ROOT) + installed_complaints() + menu_complaints(pages)
+        complaints += link_complaints(pages, ROOT) + installed_complaints(cli) + menu_complaints(pages)
+        complaints += readme_complaints(ROOT / "README.md", cli, is_installed=False)
         complaints += command_line_complaints(cli) + scenario_complaints(cli) + lesson_complaints()
         complaints += version_complaints(build)
     print("\n".join(complaints), file=sys.stderr)
