@@ -38,18 +38,19 @@ std::optional<qsizetype> endOfQuotation(const QString &text)
 
 bool couldAbbreviate(QStringView label, QStringView text)
 {
-    const QList<QStringView> parts = label.split(u'…');
-    if (parts.size() == 1)
+    qsizetype gap = label.indexOf(u'…');
+    if (gap < 0)
         return label == text;
-    if (!text.startsWith(parts.front()))
+    if (!text.startsWith(label.first(gap)))
         return false;
-    for (qsizetype i = 0; i + 1 < parts.size(); ++i) {
-        const qsizetype at = text.indexOf(parts[i]);
+    for (; gap >= 0; gap = label.indexOf(u'…')) {
+        const qsizetype at = text.indexOf(label.first(gap));
         if (at < 0)
             return false;
-        text = text.sliced(at + parts[i].size());
+        text = text.sliced(at + gap);
+        label = label.sliced(gap + 1);
     }
-    return text.endsWith(parts.back());
+    return text.endsWith(label);
 }
 
 LabelMaker::LabelMaker(const QString &text, const QStringList &set, const LabelFitTest &fits,
@@ -127,19 +128,36 @@ QString LabelMaker::labelFromDifferingChars() const
     // One differing character may not be enough, because `otherText` may have that character at
     // another position. Then try to keep adjacent characters too, so that the label cannot stand
     // for `otherText`.
+    TriedLabels tried;
     for (const QString &otherText : m_otherTexts)
         for (const qsizetype at : {firstDifference(otherText),
                                    m_text.size() - 1 - sharedSuffixLength(m_text, otherText)})
-            for (qsizetype length = 1;
-                 length < kLongestPhrase && couldAbbreviate(labelOf(parts), otherText); ++length)
-                for (qsizetype from = at; from > at - length; --from)
-                    if (const TextRange range = extendedToSafeCuts({from, from + length});
-                        !couldAbbreviate(labelOf(withRange(parts, range)), otherText)
-                        && keepIfFits(parts, range))
-                        break;
+            if (couldAbbreviate(labelOf(parts), otherText))
+                keepCharsAround(parts, at, otherText, tried);
     for (const qsizetype at : differences)
         keepPartOfWord(parts, at);
     return parts.empty() ? labelFromWords(false) : labelOf(extendedToFillRoom(parts));
+}
+
+void LabelMaker::keepCharsAround(KeptRanges &parts, qsizetype at, const QString &otherText,
+                                 TriedLabels &tried) const
+{
+    at = std::max<qsizetype>(at, 0);
+    for (qsizetype length = 1; length < kLongestPhrase; ++length)
+        for (qsizetype from = std::min(at, m_text.size() - length); from >= 0 && from > at - length;
+             --from) {
+            const auto [known, isNew] = tried.try_emplace({from, from + length});
+            QString &label = known->second;
+            if (isNew)
+                if (KeptRanges more = parts;
+                    keepIfFits(more, extendedToSafeCuts({from, from + length})))
+                    label = labelOf(more);
+            if (!label.isEmpty() && !couldAbbreviate(label, otherText)) {
+                parts = withRange(parts, extendedToSafeCuts({from, from + length}));
+                tried.clear();
+                return;
+            }
+        }
 }
 
 std::optional<LabelMaker::KeptRanges> LabelMaker::beginningAndEnd() const
@@ -326,6 +344,7 @@ LabelMaker::KeptRanges LabelMaker::withRange(const KeptRanges &parts, TextRange 
 QString LabelMaker::labelOf(const KeptRanges &parts) const
 {
     QString label;
+    label.reserve(std::min(m_text.size(), kLongestLabel));
     for (const auto &[from, to] : parts)
         label.append(QStringView(from > 0 ? u"…" : u""))
             .append(QStringView(m_text).sliced(from, to - from));

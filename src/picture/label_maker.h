@@ -3,7 +3,9 @@
 #include "picture/shortening.h"
 #include "picture/text_cuts.h"
 
+#include <map>
 #include <optional>
+#include <utility>
 #include <vector>
 
 namespace flotilla {
@@ -35,6 +37,8 @@ public:
 private:
     /// The ranges of the text that a label keeps, in ascending order and with gaps between them.
     using KeptRanges = std::vector<TextRange>;
+    /// Maps the ends of an added range to the resulting label, or to "" if that does not fit.
+    using TriedLabels = std::map<std::pair<qsizetype, qsizetype>, QString>;
 
     [[nodiscard]] KeptRanges withRange(const KeptRanges &parts, TextRange added) const;
     [[nodiscard]] QString labelOf(const KeptRanges &parts) const;
@@ -52,6 +56,10 @@ private:
     [[nodiscard]] KeptRanges extendedToFillRoom(KeptRanges parts) const;
     [[nodiscard]] std::optional<KeptRanges> beginningAndEnd() const;
     void keepDifference(KeptRanges &parts, const QString &otherText) const;
+    /// Adds to `parts` the shortest range around position `at` that fits and rules out
+    /// `otherText`, if it finds one. `tried` caches the labels for the current `parts`.
+    void keepCharsAround(KeptRanges &parts, qsizetype at, const QString &otherText,
+                         TriedLabels &tried) const;
     /// Adds to `parts` as much as fits of the word that contains position `at`.
     void keepPartOfWord(KeptRanges &parts, qsizetype at) const;
 

@@ -32,7 +32,8 @@ struct Face {
     QHash<QString, Laid> texts;
     QHash<QPair<QString, int>, QString> fitted;
     QHash<QPair<size_t, size_t>, QString> labels; ///< by the hashes of a text and of its set
-    QHash<char32_t, qreal> advances;
+    QHash<char16_t, qreal> advances;
+    QHash<QString, qreal> clusterAdvances; ///< For clusters of more than one code unit.
 };
 
 /// The texts that one thread has laid out.
@@ -99,23 +100,36 @@ const Laid &laid(Face &face, const QString &text)
     return *face.texts.insert(text, fresh);
 }
 
-/// Returns the width of a text. Many are tried for one label, so it is shaped only if its characters join.
+/// Returns the width of a grapheme, or of letters that join as in Arabic.
+qreal clusterWidth(Face &face, QStringView cluster)
+{
+    const auto shaped = [&] {
+        return QFontMetricsF(face.font).horizontalAdvance(cluster.toString());
+    };
+    if (cluster.size() == 1) {
+        const char16_t character = cluster.front().unicode();
+        const auto known = face.advances.constFind(character);
+        return known != face.advances.constEnd() ? *known
+                                                 : *face.advances.insert(character, shaped());
+    }
+    QHash<QString, qreal> &advances = face.clusterAdvances;
+    const auto known = advances.constFind(QString::fromRawData(cluster.data(), cluster.size()));
+    if (known != advances.constEnd())
+        return *known;
+    if (advances.size() >= kMostTexts)
+        advances.clear();
+    return *advances.insert(cluster.toString(), shaped());
+}
+
+/// Returns the width of a text, without kerning between its clusters. Many texts are tried for one
+/// label, and shaping each of them would be too slow.
 qreal summedWidth(Face &face, QStringView text)
 {
-    if (std::ranges::any_of(text, [](QChar sign) {
-            return sign.unicode() > 0xFF
-                   && (sign.isMark() || sign.isSurrogate()
-                       || sign.joiningType() != QChar::Joining_None);
-        }))
-        return QFontMetricsF(face.font).horizontalAdvance(text.toString());
+    const TextCuts cuts(text);
     qreal width = 0;
-    for (const QChar sign : text) {
-        const char32_t character = sign.unicode();
-        auto known = face.advances.find(character);
-        if (known == face.advances.end())
-            known = face.advances.insert(character, QFontMetricsF(face.font).horizontalAdvance(
-                                                        QString::fromUcs4(&character, 1)));
-        width += *known;
+    for (qsizetype from = 0, to = 0; from < text.size(); from = to) {
+        to = cuts.endOfCluster(from);
+        width += clusterWidth(face, text.sliced(from, to - from));
     }
     return width;
 }

@@ -36,6 +36,9 @@ QString plainestLabelOf(const QString &text, const QStringList &set, const Label
 {
     if (text.isEmpty() || fits(text))
         return text;
+    // Every shortened label has an ellipsis. If that alone is too wide, the search is in vain.
+    if (QString ellipsis = QStringLiteral("…"); !fits(ellipsis))
+        return ellipsis;
     const LabelMaker maker(text, set, fits, fitsAlone);
     const QString label = maker.labelFromWords(keepsEnd);
     const auto isAlike = [&](const QString &other) {

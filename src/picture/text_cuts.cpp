@@ -5,6 +5,44 @@
 
 namespace flotilla {
 
+namespace {
+
+constexpr char16_t kFirstCombiningMark = 0x300;
+
+/// Returns whether two adjacent code units belong to one grapheme, or nothing if that needs the
+/// full rules of Unicode.
+std::optional<bool> shareGrapheme(QChar before, QChar after)
+{
+    // The Unicode combining class of a virama. In Indic scripts this sign joins two consonants, but
+    // Qt 6.4 reports a grapheme boundary after it.
+    constexpr unsigned char kVirama = 9;
+    // The vowel "am" of Thai and Lao is a letter, but combines like a mark.
+    constexpr char16_t kThaiAm = 0xE33;
+    constexpr char16_t kLaoAm = 0xEB3;
+    const auto isPlain = [](QChar one) {
+        return one.unicode() < kFirstCombiningMark || one == u'…';
+    };
+    // A jamo is a part of a Korean syllable. Whole syllables decompose into them.
+    const auto isJamo = [](QChar one) {
+        return one.script() == QChar::Script_Hangul
+               && one.decompositionTag() == QChar::NoDecomposition;
+    };
+    if (isPlain(after))
+        return false;
+    if (after.isLowSurrogate() || after.isMark() || after == kThaiAm || after == kLaoAm)
+        return true;
+    if (after.category() == QChar::Other_Format || before.category() == QChar::Other_Format)
+        return std::nullopt;
+    if (isPlain(before))
+        return false;
+    if (after.isSurrogate() || after.category() == QChar::Letter_Modifier || isJamo(before)
+        || isJamo(after))
+        return std::nullopt;
+    return before.combiningClass() == kVirama && after.isLetter();
+}
+
+} // namespace
+
 bool isInUnspacedScript(QChar character)
 {
     constexpr std::array kScripts{
@@ -30,18 +68,26 @@ QChar TextCuts::charAt(qsizetype at) const
 
 bool TextCuts::splitsGrapheme(qsizetype at) const
 {
-    constexpr char16_t kFirstMark = 0x300;
-    // The Unicode combining class of a virama. In Indic scripts this sign joins two consonants, but
-    // Qt 6.4 reports a grapheme boundary after it.
-    constexpr unsigned char kVirama = 9;
-    if (at <= 0 || at >= m_text.size()
-        || std::max(m_text[at - 1], m_text[at]).unicode() < kFirstMark)
+    if (at <= 0 || at >= m_text.size())
         return false;
+    if (const auto shares = shareGrapheme(m_text[at - 1], m_text[at]))
+        return *shares;
     if (!m_graphemeFinder)
         m_graphemeFinder.emplace(QTextBoundaryFinder::Grapheme, m_text.toString());
     m_graphemeFinder->setPosition(at);
-    return !m_graphemeFinder->isAtBoundary()
-           || (m_text[at - 1].combiningClass() == kVirama && m_text[at].isLetter());
+    return !m_graphemeFinder->isAtBoundary();
+}
+
+qsizetype TextCuts::endOfCluster(qsizetype from) const
+{
+    const auto mayJoin = [this](qsizetype at) {
+        return m_text[at].joiningType() != QChar::Joining_None;
+    };
+    qsizetype to = from + 1;
+    while (to < m_text.size() && m_text[to].unicode() >= kFirstCombiningMark
+           && ((mayJoin(to) && mayJoin(to - 1)) || splitsGrapheme(to)))
+        ++to;
+    return to;
 }
 
 bool TextCuts::isPartOfNumber(qsizetype at) const

@@ -27,6 +27,10 @@ public:
     /// grapheme counts as a word.
     [[nodiscard]] bool splitsWord(qsizetype at) const;
 
+    /// Returns the end of the cluster that begins at `from`. A cluster is a grapheme, or a run of
+    /// letters that may join, as in Arabic. It has to be shaped as a whole.
+    [[nodiscard]] qsizetype endOfCluster(qsizetype from) const;
+
     /// Returns the range, extended until neither end splits a grapheme. Here and in the next two
     /// functions, each end moves by at most 200 code units.
     [[nodiscard]] TextRange extendedToGraphemes(TextRange range) const;
@@ -43,7 +47,7 @@ private:
     [[nodiscard]] TextRange extended(TextRange range, Splits splits) const;
 
     QStringView m_text;
-    /// Created on first use, because ASCII text does not need it.
+    /// Created on first use, because it is slow and most texts do not need it.
     mutable std::optional<QTextBoundaryFinder> m_graphemeFinder;
 };
 

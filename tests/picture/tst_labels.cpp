@@ -6,6 +6,7 @@
 #include "picture/stage/log_cell.h"
 #include "picture/stage/stage_painter.h"
 #include "picture/stage_run.h"
+#include "picture/text_cuts.h"
 
 #include <QRegularExpression>
 #include <QTest>
@@ -68,6 +69,32 @@ private Q_SLOTS:
         QFETCH(const int, room);
         const QStringList set = QString::fromUtf8(QTest::currentDataTag()).split(u'|');
         QTEST(labelOf(set.front(), set, room), "label");
+    }
+
+    static void joinedCharactersAreMeasuredTogether()
+    {
+        for (const char *parts :
+             {"a|=|📦| |e\u0301|…", "🇩🇪|🇩🇰|👍🏽|👩\u200d⚕\ufe0f|1\ufe0f\u20e3",
+              "คำ|สั่|ง|ซื้|อ", "ल|क्ष्मी|ना", "الطرد| |في", "한|글|\u1112\u1161\u11ab|包|裹"}) {
+            const QString text = QString::fromUtf8(parts).remove(u'|');
+            const TextCuts cuts(text);
+            QStringList clusters;
+            for (qsizetype at = 0; at < text.size(); at += clusters.back().size())
+                clusters << text.sliced(at, cuts.endOfCluster(at) - at);
+            QCOMPARE(clusters.join(u'|'), QString::fromUtf8(parts));
+        }
+    }
+
+    static void noLabelIsSearchedWhereAnEllipsisHasNoRoom()
+    {
+        const QStringList set{QStringLiteral("Meet at noon"), QStringLiteral("Meet at dusk")};
+        QStringList tried;
+        const auto neverFits = [&tried](const QString &label) {
+            tried << label;
+            return false;
+        };
+        QCOMPARE(shortenedAmong(set.front(), set, neverFits), u"…");
+        QCOMPARE(tried, QStringList({set.front(), QStringLiteral("…")}));
     }
 
     static void aTallCellTakesTwoLinesClearOfTermAndTick()
