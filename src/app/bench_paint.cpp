@@ -1,4 +1,5 @@
 #include "app/bench_figures.h"
+#include "picture/lettering.h"
 #include "picture/stage/stage_painter.h"
 #include "sim/pure_engine.h"
 
@@ -156,6 +157,44 @@ Result<double> stageMillis(QSize size)
     return median(std::move(rounds));
 }
 
+/// Returns the CPU time for shortening and laying out the labels of eight similar writes of
+/// `value`. Their keys are numbered from `firstKey`; new numbers bypass the cache of labels.
+double labelMillis(const QString &value, int firstKey)
+{
+    const Theme theme = Theme::light();
+    QPainter unused;
+    Lettering lettering(unused, theme);
+    const Lettering::Type type{11};
+    QStringList set;
+    for (int key = firstKey; key < firstKey + 8; ++key)
+        set << QStringLiteral("orders/2027/customer-%1/status=%2").arg(key).arg(value);
+    const double before = fineCpuMillis();
+    for (const QString &text : set)
+        for (const qreal width : {60.0, 90.0, 150.0}) {
+            const QString broken = lettering.brokenAmong(text, set, type, width - 20, width);
+            for (const QString &line : broken.split(u'\n'))
+                (void)lettering.width(line, type);
+            (void)lettering.width(lettering.fittedAmong(text, set, type, width), type);
+        }
+    return fineCpuMillis() - before;
+}
+
+/// Returns the time for labels in the slowest of several scripts, divided by the time in ASCII.
+double labelRatioOfScripts()
+{
+    const std::array values{QStringLiteral("The parcel has left the warehouse today"),
+                            QStringLiteral("📦 The parcel has left the warehouse today"),
+                            QStringLiteral("พัสดุของคุณออกจากคลังสินค้าแล้วเมื่อเช้านี้"),
+                            QStringLiteral("غادر الطرد المستودع في صباح هذا اليوم"),
+                            QStringLiteral("您的包裹已于今天上午离开仓库正在运往目的地")};
+    std::vector<double> least(values.size(), std::numeric_limits<double>::max());
+    int firstKey = 1000;
+    for (int round = 0; round <= kRounds; ++round) // The first round loads the fonts.
+        for (std::size_t i = 0; i < values.size(); ++i, firstKey += 10)
+            least[i] = std::min(least[i], labelMillis(values[i], firstKey));
+    return *std::max_element(least.begin() + 1, least.end()) / least.front();
+}
+
 } // namespace
 
 Result<Done> measurePaint(Figures &figures)
@@ -197,6 +236,8 @@ Result<Done> measurePaint(Figures &figures)
         return stage.error();
     add(QStringLiteral("paint: the stage, 15 servers, 1920x1080, log of 10,000"),
         "15 servers that append to 10,000 entries, 1920x1080", *stage, 8, unit);
+    add(QStringLiteral("paint: labels, slowest script / ASCII"),
+        "time for labels in the slowest script / in ASCII", labelRatioOfScripts(), 2, ratio);
     return Done{};
 }
 
