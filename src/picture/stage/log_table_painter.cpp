@@ -20,6 +20,7 @@ namespace flotilla {
 namespace {
 
 constexpr std::size_t kMostFoldedTerms = 24;
+constexpr std::size_t kMostShownPairs = 6;
 
 QString indexRange(Index first, Index last)
 {
@@ -31,6 +32,19 @@ QString indexRange(Index first, Index last)
 qreal offsetOfLine(qsizetype line, qsizetype lines, qreal type)
 {
     return static_cast<qreal>(2 * line + 1 - lines) * type * 0.57;
+}
+
+/// True if two servers are certain to have the same lines in the column Values. It looks at the
+/// recently written keys only, so that a large store costs no more than a small one.
+bool showSamePairs(const ServerValues &one, const ServerValues &other)
+{
+    const std::vector<std::string> &keys = one.recentlyWrittenKeys;
+    const std::size_t count = one.store.all().size();
+    return keys.size() >= std::min(count, kMostShownPairs) && keys == other.recentlyWrittenKeys
+           && count == other.store.all().size()
+           && std::ranges::all_of(keys, [&](const std::string &key) {
+                  return one.store.value(key).view() == other.store.value(key).view();
+              });
 }
 
 class LogTablePainter {
@@ -271,8 +285,17 @@ private:
         const qreal room = m_table.rect.right() - valuesLeft();
         std::vector<QStringList> rows;
         QStringList set;
-        for (const ServerView &server : m_view.servers)
-            set += rows.emplace_back(valueLines(values.of(m_view, server), room));
+        std::optional<ServerValues> above;
+        QStringList linesAbove;
+        for (const ServerView &server : m_view.servers) {
+            std::optional<ServerValues> own = values.of(m_view, server);
+            if (!own || !above || !showSamePairs(*own, *above)) {
+                linesAbove = valueLines(own, room);
+                set += linesAbove;
+                above = std::move(own);
+            }
+            rows.push_back(linesAbove);
+        }
         set.removeDuplicates();
         const auto isLong = [&](const QString &line) {
             return lettering.width(line.left(kLongestLabel), {m_fontSize}) > room;
@@ -339,8 +362,8 @@ private:
             return {};
         const qsizetype mostLines = mostValueLines();
         QStringList lines = wrapped(recentKeyValueTexts(*values, 1, true), room);
-        for (std::size_t most = 2; most <= std::min<std::size_t>(values->store.all().size(), 6);
-             ++most) {
+        for (std::size_t most = 2;
+             most <= std::min<std::size_t>(values->store.all().size(), kMostShownPairs); ++most) {
             QStringList more = wrapped(recentKeyValueTexts(*values, most, true), room);
             if (more.size() <= mostLines)
                 lines = std::move(more);

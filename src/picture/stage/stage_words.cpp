@@ -115,11 +115,18 @@ QStringList recentCommandTexts(const ClusterView &view)
     QStringList texts;
     for (const ClientView &client : view.clients)
         texts << commandOfClient(view, client);
+    // Most logs end in the same commands, whose texts are looked up only once.
+    std::vector<const Command *> seen;
     for (const ServerView &server : view.servers) {
         Index at = server.log.lastIndex();
-        for (int left = kLastEntries; left > 0 && server.log.has(at); --left, at = at.previous())
-            if (server.log.at(at).command)
-                texts << entryText(view, server.log.at(at), at, server.log);
+        for (int left = kLastEntries; left > 0 && server.log.has(at); --left, at = at.previous()) {
+            const Entry &entry = server.log.at(at);
+            if (!entry.command || std::ranges::count(seen, entry.command.get()) > 0)
+                continue;
+            if (entry.fromClient())
+                seen.push_back(entry.command.get());
+            texts << entryText(view, entry, at, server.log);
+        }
     }
     texts.removeDuplicates();
     return texts;
