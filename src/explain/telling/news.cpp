@@ -35,8 +35,11 @@ News newsOf(const StoryStep &step, const Timeline &timeline, Telling captionOpti
     if (step.first().as<fact::Violated>() || step.last().moment < timeline.first()
         || step.last().moment >= timeline.end())
         return news;
-    news.precedesViolation = timeline.moment(step.last().moment).marks.contains(Mark::Violation)
-                             && news.steps < timeline.story().stepsUpTo(step.last().moment);
+    // Unlike Timeline::moment(), this need not decode the earlier moments of the chunk.
+    const std::uint64_t last = step.last().moment;
+    timeline.forEachMarked(last, last + 1, Mark::Violation, [&](const Moment &) {
+        news.precedesViolation = news.steps < timeline.story().stepsUpTo(last);
+    });
     return news;
 }
 

@@ -5,11 +5,11 @@
 
 #include <QAbstractItemView>
 #include <QPainter>
-#include <QTextLayout>
 
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <memory>
 
 namespace flotilla {
 
@@ -23,31 +23,22 @@ constexpr qreal kStoryArrowWidth = 2.1;
 
 constexpr qreal kFutureRowOpacity = 0.45;
 
-/// Draws `text` wrapped to the width of `room`, and returns its height. If `painter` is null, it
-/// only measures the text.
-qreal drawWrappedStoryText(QPainter *painter, const QString &text, const QFont &font,
-                           const QColor &ink, const QRectF &room)
+/// Breaks the text of `layout` into lines of at most `width` pixels, and returns their height.
+qreal wrapStoryText(QTextLayout &layout, qreal width)
 {
-    if (text.isEmpty())
-        return 0;
     QTextOption option;
     option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
     option.setTextDirection(Qt::LeftToRight);
-    QTextLayout layout(text, font);
     layout.setTextOption(option);
     layout.setCacheEnabled(true);
     qreal height = 0;
     layout.beginLayout();
     for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
-        line.setLineWidth(room.width());
+        line.setLineWidth(width);
         line.setPosition({0, height});
         height += std::ceil(line.height() * 1.08);
     }
     layout.endLayout();
-    if (painter != nullptr) {
-        painter->setPen(ink);
-        layout.draw(painter, room.topLeft());
-    }
     return height;
 }
 
@@ -74,6 +65,29 @@ void paintStoryBookmarkFlag(QPainter &painter, const QRectF &pole, const Theme &
 StoryDelegate::StoryDelegate(const StoryModel *model, QObject *parent)
     : QStyledItemDelegate(parent), m_model(model)
 {
+}
+
+qreal StoryDelegate::drawWrapped(QPainter *painter, const QString &text, const QFont &font,
+                                 const QColor &ink, const QRectF &room) const
+{
+    if (text.isEmpty())
+        return 0;
+    const std::pair key(text, font);
+    std::unique_ptr<WrappedText> wrapped(m_wrappedTexts.take(key));
+    if (!wrapped || wrapped->width != room.width()) {
+        wrapped = std::make_unique<WrappedText>();
+        wrapped->layout.setText(text);
+        wrapped->layout.setFont(font);
+        wrapped->width = room.width();
+        wrapped->height = wrapStoryText(wrapped->layout, room.width());
+    }
+    if (painter != nullptr) {
+        painter->setPen(ink);
+        wrapped->layout.draw(painter, room.topLeft());
+    }
+    const qreal height = wrapped->height;
+    m_wrappedTexts.insert(key, wrapped.release());
+    return height;
 }
 
 QFont StoryDelegate::smallFont() const
@@ -105,17 +119,17 @@ qreal StoryDelegate::drawRowTexts(QPainter *painter, const StoryRow &row, const 
     QRectF room = rect.adjusted(termBarLeft(row) + em * (kStoryTermBarWidth + 0.6), above,
                                 -unfoldClickAreaWidth(), 0);
     if (!showsTimestamp(row))
-        return drawWrappedStoryText(painter, row.title, smallFont(), m_theme.quiet,
-                                    room.adjusted(em * 0.6, 0, em, 0))
+        return drawWrapped(painter, row.title, smallFont(), m_theme.quiet,
+                           room.adjusted(em * 0.6, 0, em, 0))
                + em * 0.35;
     const bool isStrong = row.kind != StoryRow::Kind::Step
                           || (!m_model->isInFuture(row.step) && m_model->isInFuture(row.step + 1));
-    qreal height = drawWrappedStoryText(
-        painter, row.title, m_theme.font(em * 1.08, isStrong),
-        row.kind == StoryRow::Kind::Violation ? m_theme.alarm : m_theme.ink, room);
+    qreal height =
+        drawWrapped(painter, row.title, m_theme.font(em * 1.08, isStrong),
+                    row.kind == StoryRow::Kind::Violation ? m_theme.alarm : m_theme.ink, room);
     // The reason is drawn lower than the unfold arrow, so it can be wider than the title.
     room.adjust(0, height + 1, em * 1.2, 0);
-    height += drawWrappedStoryText(painter, row.reason, smallFont(), m_theme.quiet, room);
+    height += drawWrapped(painter, row.reason, smallFont(), m_theme.quiet, room);
     return height + 2 * above + 1;
 }
 

@@ -2,7 +2,11 @@
 
 #include "picture/theme.h"
 
+#include <QCache>
 #include <QStyledItemDelegate>
+#include <QTextLayout>
+
+#include <utility>
 
 namespace flotilla {
 
@@ -28,6 +32,17 @@ public:
                const QModelIndex &index) const override;
 
 private:
+    /// A text that is broken into lines for `width`. Both lengths are in pixels.
+    struct WrappedText {
+        QTextLayout layout;
+        qreal width = 0;
+        qreal height = 0;
+    };
+
+    /// Draws `text` wrapped to the width of `room`, and returns its height. If `painter` is null,
+    /// it only measures the text.
+    qreal drawWrapped(QPainter *painter, const QString &text, const QFont &font, const QColor &ink,
+                      const QRectF &room) const;
     [[nodiscard]] QFont smallFont() const;
     /// Returns the distance in pixels from the row's left edge to the bar that shows the term's
     /// colour.
@@ -41,6 +56,8 @@ private:
 
     const StoryModel *m_model;
     Theme m_theme;
+    /// Shaping is slow, and a row is measured again each time before it is painted.
+    mutable QCache<std::pair<QString, QFont>, WrappedText> m_wrappedTexts{256};
     bool m_showsFocusOutline = false;
 };
 

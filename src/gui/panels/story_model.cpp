@@ -19,9 +19,23 @@ namespace {
 constexpr std::size_t kMostEventsOfStep = 60;
 constexpr qint64 kSearchSliceMillis = 8;
 
+/// Returns the moment `number` of `timeline`. A moment in a full chunk is decoded together with
+/// those before it, and the rows above usually need these next. So they are cached in `decoded`.
+Moment cachedMomentOf(const Timeline &timeline, std::uint64_t number, std::vector<Moment> &decoded)
+{
+    const std::uint64_t first = number - number % Timeline::kChunk;
+    if (first + Timeline::kChunk > timeline.end())
+        return timeline.moment(number);
+    if (decoded.empty() || number < decoded.front().number || number > decoded.back().number) {
+        decoded.clear();
+        timeline.forEach(first, number + 1, [&](const Moment &one) { decoded.push_back(one); });
+    }
+    return decoded[static_cast<std::size_t>(number - first)];
+}
+
 /// Returns the term that gives a step its colour. This is the term of the server that acts in the
 /// step. If that term is not known, it is the term of the working leader at that time, if any.
-Term termOfStep(const StoryStep &step, const Timeline &timeline)
+Term termOfStep(const StoryStep &step, const Timeline &timeline, std::vector<Moment> &decoded)
 {
     const StoryFact &titleFact = step.titleFact();
     if (const auto *stood = titleFact.as<fact::StartedElection>())
@@ -30,7 +44,8 @@ Term termOfStep(const StoryStep &step, const Timeline &timeline)
         return elected->term;
     if (titleFact.who.isServer() && titleFact.moment >= timeline.first()
         && titleFact.moment < timeline.end())
-        if (const Moment moment = timeline.moment(titleFact.moment); moment.who == titleFact.who)
+        if (const Moment moment = cachedMomentOf(timeline, titleFact.moment, decoded);
+            moment.who == titleFact.who)
             return moment.term;
     const RunStory &story = timeline.story();
     return story.reigns().size() > 0 ? story.reigns()[story.reignIndexAt(titleFact.moment)].term
@@ -249,7 +264,7 @@ const StoryRow &StoryModel::captionRowOf(std::size_t step) const
                           : facts.titleFact().as<fact::Elected>() ? StoryRow::Kind::Election
                                                                   : StoryRow::Kind::Step;
         auto row = std::make_unique<StoryRow>(
-            StoryRow{kind, step, facts.last().at, termOfStep(facts, m_timeline),
+            StoryRow{kind, step, facts.last().at, termOfStep(facts, m_timeline, m_decodedMoments),
                      QString::fromStdString(news.title), QString::fromStdString(news.detail)});
         m_captionCache.insert(step, row.release());
     }
@@ -266,6 +281,7 @@ void StoryModel::show(const Snapshot &snapshot, std::size_t stepsToList)
     if (std::exchange(m_captionOptions, how) != how)
         m_captionCache.clear();
     m_timeline = snapshot.timeline;
+    m_decodedMoments.clear();
     m_headlineNews = snapshot.news;
     m_pausedAtMoment = snapshot.isStill() ? std::optional(snapshot.moment()) : std::nullopt;
     const std::size_t seen =
@@ -325,6 +341,7 @@ void StoryModel::clear()
 {
     beginResetModel();
     m_timeline = {};
+    m_decodedMoments.clear();
     m_stepCount = m_stepCountThroughCurrent = m_searchedStepCount = 0;
     m_allBookmarks.clear();
     m_listedBookmarks.clear();

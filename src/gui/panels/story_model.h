@@ -123,6 +123,8 @@ private:
 
     const FeedModel *m_feedModel;
     Timeline m_timeline;
+    /// A cache of consecutive moments of m_timeline, from the beginning of one chunk.
+    mutable std::vector<Moment> m_decodedMoments;
     Telling m_captionOptions;
     News m_headlineNews;
     std::size_t m_stepCount = 0;
