@@ -11,6 +11,7 @@ namespace {
 constexpr Marks kMarked = Mark::Election | Mark::Leader | Mark::Commit | Mark::Crash | Mark::Restart
                           | Mark::Pause | Mark::Resume | Mark::Cut | Mark::Heal | Mark::Create
                           | Mark::Violation | Mark::Resign;
+constexpr Marks kRareMarks = Marks::ofBits(kMarked.bits() ^ Marks(Mark::Commit).bits());
 
 } // namespace
 
@@ -32,6 +33,8 @@ void Tape::takeUp(const Timeline &timeline)
     m_end = timeline.frontier();
     timeline.forEachMarked(m_seen, timeline.end(), kMarked, [this](const Moment &moment) {
         m_signs.push_back({moment.at, moment.number, moment.marks, moment.who, moment.term});
+        if (moment.marks.touches(kRareMarks))
+            m_rareSigns.push_back(m_signs.size() - 1);
     });
     m_seen = timeline.end();
     const auto &reigns = timeline.story().reigns();

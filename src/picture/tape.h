@@ -48,6 +48,8 @@ public:
     [[nodiscard]] bool isCut() const { return m_isCut; }
     [[nodiscard]] const std::vector<Stretch> &terms() const { return m_terms; }
     [[nodiscard]] const std::vector<Sign> &signs() const { return m_signs; }
+    /// Returns the places in signs() of all but plain commits, which are most of a long run.
+    [[nodiscard]] const std::vector<std::size_t> &rareSigns() const { return m_rareSigns; }
     [[nodiscard]] const Names &names() const { return m_names; }
     [[nodiscard]] bool showsCrashes() const { return m_traits.showsCrashes; }
     /// True if the lengths of terms() are known.
@@ -64,6 +66,7 @@ public:
 private:
     std::vector<Stretch> m_terms; ///< in order
     std::vector<Sign> m_signs;    ///< in order
+    std::vector<std::size_t> m_rareSigns;
     Names m_names;
     ServerTraits m_traits;
     Instant m_begin;

@@ -57,22 +57,26 @@ void forEachDrawn(const Tape &tape, const TapePlace &place, qreal em, Visit visi
 {
     const qreal perPixel = static_cast<qreal>((place.to - place.from).micros) / place.rect.width();
     const auto cell = std::max<std::int64_t>(1, std::llround(perPixel * em * kCell));
-    const auto &signs = tape.signs();
+    const auto &rare = tape.rareSigns();
+    const auto timeOf = [&tape](std::size_t sign) { return tape.signs()[sign].at; };
     const Instant from{std::max<std::int64_t>(0, place.from.micros - cell)};
-    auto sign = std::ranges::lower_bound(signs, from, {}, &Tape::Sign::at);
-    while (sign != signs.end() && sign->at <= place.to) {
-        const Instant end{(sign->at.micros / cell + 1) * cell};
+    auto next = std::ranges::lower_bound(rare, from, {}, timeOf);
+    while (next != rare.end() && timeOf(*next) <= place.to) {
+        const Instant end{(timeOf(*next).micros / cell + 1) * cell};
         const Tape::Sign *drawn = nullptr;
         auto gravest = kGrave.end();
         // A sign just behind the cell's end would cover the one that is drawn.
-        const auto isNear = [&] { return drawn && (sign->at - drawn->at).micros < cell * 3 / 4; };
-        for (; sign != signs.end() && (sign->at < end || isNear()); ++sign) {
-            if (sign->marks == Mark::Commit || (drawn && sign->marks == drawn->marks))
-                continue; // most of a long run are
+        const auto isNear = [&] {
+            return drawn && (timeOf(*next) - drawn->at).micros < cell * 3 / 4;
+        };
+        for (; next != rare.end() && (timeOf(*next) < end || isNear()); ++next) {
+            const Tape::Sign *sign = &tape.signs()[*next];
+            if (drawn && sign->marks == drawn->marks)
+                continue;
             const auto has = [&sign](Mark mark) { return sign->marks.contains(mark); };
             if (const auto graver = std::find_if(kGrave.begin(), gravest, has); graver != gravest) {
                 gravest = graver;
-                drawn = &*sign;
+                drawn = sign;
             }
         }
         if (drawn)

@@ -70,6 +70,7 @@ void TapeView::show(const Timeline &timeline, Instant seen, bool isPast)
     const auto outlineBefore = outline();
     const std::vector<TapeLabel> labelsBefore = tapeLabels(m_tape, place(), look(), m_theme);
     const Instant endBefore = m_tape.end();
+    const std::size_t signsBefore = m_tape.signs().size();
     const Instant seenBefore = std::exchange(m_seen, seen);
     m_tape.takeUp(timeline);
     m_isPast = isPast;
@@ -79,7 +80,9 @@ void TapeView::show(const Timeline &timeline, Instant seen, bool isPast)
         return update();
     const TapePlace where = place();
     updateBetween(where.x(seenBefore), where.x(seen));
-    updateBetween(where.x(endBefore), where.x(m_tape.end()));
+    // This strip is costly in the history: paintEvent() draws the bounding box of all strips.
+    if (m_tape.end() != endBefore || m_tape.signs().size() != signsBefore)
+        updateBetween(where.x(endBefore), where.x(m_tape.end()));
     const std::vector<TapeLabel> labels = tapeLabels(m_tape, where, look(), m_theme);
     for (const auto &[some, others] : {std::tie(labels, labelsBefore), std::tie(labelsBefore, labels)})
         for (const TapeLabel &label : some)
