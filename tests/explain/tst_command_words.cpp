@@ -32,6 +32,16 @@ private Q_SLOTS:
         QCOMPARE(tracedCommand(forty + " today"), '"' + forty + "…\"");
     }
 
+    void aNumberIsWholeOrAbsentUnlessItIsTooLong()
+    {
+        QCOMPARE(shortenedText("Please transfer 1.250,50 euros from Carol to Alice today"),
+                 std::string("Please transfer … to Alice today"));
+        QCOMPARE(shortenedText("Please transfer to Carl the sum of 1.250.000,50 euros"),
+                 std::string("Please transfer to Carl… euros"));
+        QCOMPARE(shortenedText("ab 12 cdefghijkl 34 m", 10), std::string("ab 12…34 m"));
+        QCOMPARE(shortenedText("12345678901234567890", 10), std::string("12345…7890"));
+    }
+
     void aLongMessageTakesNoLongerToRead()
     {
         const std::string message = shownCommand("Transfer 100 dollars from Carol to Alice");

@@ -38,6 +38,34 @@ bool doesSomething(char32_t c)
            || isFrom(0x2066, 0x2069);
 }
 
+/// True if the byte at `at` belongs to a number such as -5, 1.250,50, 10 000 or 12:30.
+bool isByteOfNumber(std::string_view text, std::size_t at)
+{
+    const auto isDigit = [text](std::size_t place) {
+        return isBetween(byteAt(text, place), '0', '9');
+    };
+    if (!isDigit(at + 1) || isDigit(at))
+        return isDigit(at);
+    if (at == 0 || !isDigit(at - 1))
+        return text[at] == '-';
+    return text[at] == ' ' ? isDigit(at + 2) && isDigit(at + 3)
+                           : std::string_view(".,:/-'").find(text[at]) != std::string_view::npos;
+}
+
+/// Returns the beginning and the end of the number that a cut at `at` would split. Returns `at`
+/// twice if it splits no number, or a number of more than `longest` bytes.
+std::pair<std::size_t, std::size_t> numberAroundCut(std::string_view text, std::size_t at,
+                                                    std::size_t longest)
+{
+    std::size_t from = at;
+    std::size_t to = at;
+    while (to - from <= longest && from > 0 && isByteOfNumber(text, from - 1))
+        --from;
+    while (to - from <= longest && isByteOfNumber(text, to))
+        ++to;
+    return from < at && at < to && to - from <= longest ? std::pair(from, to) : std::pair(at, at);
+}
+
 std::size_t &charactersOfThread()
 {
     thread_local std::size_t characters = kShownCharacters;
@@ -158,6 +186,8 @@ std::string shortenedText(std::string_view text, std::size_t characters)
         first = space + 1;
     if (const auto space = text.find(' ', end); text[end - 1] != ' ' && space - end < last / 2)
         end = space;
+    first = numberAroundCut(text, first, last).first;
+    end = numberAroundCut(text, end, last).second;
     return plainText(text.substr(0, first)) + "…" + plainText(text.substr(end));
 }
 
