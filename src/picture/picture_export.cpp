@@ -134,7 +134,16 @@ QByteArray svgOf(const Picture &picture)
     painter.end();
     // Qt names one font. A viewer that lacks it would take a serif one.
     static const QRegularExpression family(QStringLiteral("font-family=\"([^\"']*)\""));
+    // Qt gives the size in millimetres at 72 dots per inch, but viewers assume 96.
+    static const QRegularExpression size(QStringLiteral("<svg width=\"[^\"]*\" height=\"[^\"]*\""));
+    // XML forbids these characters, even as references.
+    static const QRegularExpression forbidden(
+        QStringLiteral("[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x{fffe}\\x{ffff}]"));
     return QString::fromUtf8(bytes)
+        .replace(size, QStringLiteral("<svg width=\"%1\" height=\"%2\"")
+                           .arg(picture.size.width())
+                           .arg(picture.size.height()))
+        .replace(forbidden, QChar(QChar::ReplacementCharacter))
         .replace(family, QStringLiteral("font-family=\"'\\1', sans-serif\""))
         .toUtf8();
 }

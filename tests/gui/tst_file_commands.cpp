@@ -98,6 +98,15 @@ private Q_SLOTS:
         QVERIFY2(page.contains("480.") && page.contains("360."), page); // in points: one whole page
     }
 
+    void anSvgHasItsSizeInPixelsAndNoControlCharacters()
+    {
+        Picture picture = somePicture();
+        picture.headline = Headline{std::string("a\0b", 3), "one\033two"};
+        const QByteArray svg = svgOf(picture);
+        QVERIFY(QSvgRenderer(svg).isValid());
+        QCOMPARE(QSvgRenderer(svg).defaultSize(), picture.size);
+    }
+
     /// Errors name the file, the cause and the way out.
     void saysWhyAPictureCanNotBeWritten()
     {
