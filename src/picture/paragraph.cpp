@@ -15,6 +15,14 @@ constexpr int kSmallestParagraphFont = 10;   ///< In pixels.
 
 } // namespace
 
+QString drawnPartOf(const QString &text)
+{
+    constexpr qsizetype kMostDrawn = 2000;
+    if (text.size() <= kMostDrawn)
+        return text;
+    return text.left(text[kMostDrawn].isLowSurrogate() ? kMostDrawn - 1 : kMostDrawn) + u'…';
+}
+
 void Paragraph::set(const QString &text, const QFont &font, QSizeF box)
 {
     if (text == m_text && font == m_requestedFont && box == m_availableSize)
@@ -34,7 +42,7 @@ void Paragraph::wrap(const QFont &font)
     m_lines.clear();
     m_longestLineWidth = 0;
     m_isElided = false;
-    const QString text = m_text.simplified();
+    const QString text = drawnPartOf(m_text).simplified();
     const QFontMetricsF metrics(font);
     const int most =
         std::max(1, qFloor(m_availableSize.height() / (font.pixelSize() * kParagraphLineHeight)));

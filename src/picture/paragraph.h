@@ -8,6 +8,10 @@
 
 namespace flotilla {
 
+/// Returns `text`, or its beginning and an ellipsis if it is longer than any caption that can be
+/// read. Laying out a megabyte of text would take seconds.
+[[nodiscard]] QString drawnPartOf(const QString &text);
+
 /// Plain text that is word-wrapped into a box. If the text is too long, the font shrinks first, and
 /// the text is elided as a last resort.
 class Paragraph {

@@ -97,6 +97,14 @@ private Q_SLOTS:
         QCOMPARE(tried, QStringList({set.front(), QStringLiteral("…")}));
     }
 
+    static void onlyTheBeginningOfAHugeCaptionIsLaidOut()
+    {
+        const QString most = QStringLiteral("📦").repeated(1000);
+        QCOMPARE(drawnPartOf(most), most);
+        QCOMPARE(drawnPartOf(most.repeated(250)), most + u'…');
+        QCOMPARE(drawnPartOf(u'a' + most), u'a' + most.chopped(2) + u'…');
+    }
+
     static void aTallCellTakesTwoLinesClearOfTermAndTick()
     {
         StageRun run;

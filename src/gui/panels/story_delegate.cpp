@@ -2,6 +2,7 @@
 
 #include "gui/panels/story_model.h"
 #include "gui/words.h"
+#include "picture/paragraph.h"
 
 #include <QAbstractItemView>
 #include <QPainter>
@@ -72,11 +73,11 @@ qreal StoryDelegate::drawWrapped(QPainter *painter, const QString &text, const Q
 {
     if (text.isEmpty())
         return 0;
-    const std::pair key(text, font);
+    const std::pair key(drawnPartOf(text), font);
     std::unique_ptr<WrappedText> wrapped(m_wrappedTexts.take(key));
     if (!wrapped || wrapped->width != room.width()) {
         wrapped = std::make_unique<WrappedText>();
-        wrapped->layout.setText(text);
+        wrapped->layout.setText(key.first);
         wrapped->layout.setFont(font);
         wrapped->width = room.width();
         wrapped->height = wrapStoryText(wrapped->layout, room.width());

@@ -2,6 +2,7 @@
 
 #include "gui/widgets/plain_tip.h"
 #include "gui/words.h"
+#include "picture/paragraph.h"
 
 #include <QHelpEvent>
 #include <QKeyEvent>
@@ -311,7 +312,8 @@ QString TapeView::wordsAt(QPointF point) const
         tell(Mark::Commit, tr("an entry is committed"));
     }
     if (const ShownBookmark *flag = bookmarkAt(point))
-        words << tr("bookmark at %1: %2").arg(clockText(flag->mark.at), flag->mark.caption);
+        words << tr("bookmark at %1: %2")
+                     .arg(clockText(flag->mark.at), drawnPartOf(flag->mark.caption));
     if (const Parting *parting = partingAt(point))
         words << tr("Another branch starts at %1: %2. Click to switch to it.")
                      .arg(clockText(parting->at), parting->title);

@@ -125,39 +125,37 @@ void StagePainter::paintHeadline(QPainter &painter, const Theme &theme, const St
                        - layout.em / 2);
     }
     const Headline &headline = content.headline;
-    const QString titleText = QString::fromStdString(headline.title);
+    const QString titleText = drawnPartOf(QString::fromStdString(headline.title));
+    const QString words = drawnPartOf(QString::fromStdString(headline.detail));
+    const QString note = drawnPartOf(content.pace);
     if (headline.flag == Headline::Flag::Title)
         putFlagBefore(painter, title, layout.titleSize, theme.ink);
     QRectF detail = layout.detail;
-    const qreal titleSize = shareHeadlineRoom(
-        Lettering(painter, theme), layout, titleText,
-        QString::fromStdString(headline.detail) + u' ' + content.pace, title, detail);
+    const qreal titleSize = shareHeadlineRoom(Lettering(painter, theme), layout, titleText,
+                                              words + u' ' + note, title, detail);
     m_title.set(titleText, theme.font(titleSize, true), title.size());
     m_title.draw(painter, title.topLeft(), headline.isBroken ? theme.alarm : theme.ink);
-    if (!content.pace.isEmpty()) {
+    if (!note.isEmpty()) {
         Lettering lettering(painter, theme);
         const Lettering::Type type{layout.readingSize, true};
-        const QString words = QString::fromStdString(headline.detail);
         const bool hasFlag = headline.flag == Headline::Flag::PaceNote;
-        const qreal needed = lettering.width(content.pace, type) + (hasFlag ? type.pixels : 0);
+        const qreal needed = lettering.width(note, type) + (hasFlag ? type.pixels : 0);
         const qreal indent =
             words.isEmpty() ? 0 : lettering.width(words, {type.pixels}) + type.pixels;
         if (indent + needed > detail.width()) {
             if (hasFlag)
                 putFlagBefore(painter, detail, type.pixels, theme.ink);
-            m_detail.set(hasFlag ? content.pace + QStringLiteral(" · ") + words
-                                 : words + u' ' + content.pace,
+            m_detail.set(hasFlag ? note + QStringLiteral(" · ") + words : words + u' ' + note,
                          theme.font(type.pixels), detail.size());
             return m_detail.draw(painter, detail.topLeft(), theme.quiet);
         }
-        m_playbackNote.set(content.pace, theme.font(type.pixels, true), detail.size());
+        m_playbackNote.set(note, theme.font(type.pixels, true), detail.size());
         QRectF pace = detail.translated(indent, 0);
         if (hasFlag)
             putFlagBefore(painter, pace, type.pixels, theme.ink);
         m_playbackNote.draw(painter, pace.topLeft(), theme.ink);
     }
-    m_detail.set(QString::fromStdString(headline.detail), theme.font(layout.readingSize),
-                 detail.size());
+    m_detail.set(words, theme.font(layout.readingSize), detail.size());
     m_detail.draw(painter, detail.topLeft(), theme.quiet);
 }
 
