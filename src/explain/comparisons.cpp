@@ -19,10 +19,26 @@ Index initialNextIndexOf(const ServerView &leader)
                : log.lastIndex().next();
 }
 
-bool hasMessageBetween(const ClusterView &view, NodeId one, NodeId other)
+/// True if an AppendEntries from `leader` to `peer`, or a reply to one, is in flight in the
+/// leader's term.
+bool isAppendInFlight(const ClusterView &view, const ServerView &leader, NodeId peer)
 {
     return std::ranges::any_of(view.inFlight, [&](const MessageView &flying) {
-        return std::minmax(flying.message->from, flying.message->to) == std::minmax(one, other);
+        const Message &message = *flying.message;
+        return message.term == leader.status.currentTerm
+               && std::minmax(message.from, message.to) == std::minmax(leader.id, peer)
+               && (message.to == peer ? std::holds_alternative<AppendEntries>(message.body)
+                                      : std::holds_alternative<AppendEntriesReply>(message.body));
+    });
+}
+
+/// True if a reply is in flight that rejects an AppendEntries of `server` for its old term.
+bool isBeingRejectedAsLeader(const ClusterView &view, const ServerView &server)
+{
+    return std::ranges::any_of(view.inFlight, [&](const MessageView &flying) {
+        const Message &message = *flying.message;
+        return message.to == server.id && message.term > server.status.currentTerm
+               && std::holds_alternative<AppendEntriesReply>(message.body);
     });
 }
 
@@ -70,7 +86,8 @@ std::vector<LogProbe> logProbesOf(const ClusterView &view, const ServerView &lea
         const bool conflicts = peer.log.has(next) && leader.log.has(next)
                                && peer.log.termAt(next) != leader.log.termAt(next);
         if (next < initialNextIndexOf(leader)
-            || ((!matches || conflicts) && hasMessageBetween(view, leader.id, peer.id)))
+            || ((!matches || conflicts) && isAppendInFlight(view, leader, peer.id)
+                && !isBeingRejectedAsLeader(view, peer)))
             probes.push_back({peer.id, request.prevLogIndex, matches});
     }
     return probes;

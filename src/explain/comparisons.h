@@ -25,8 +25,9 @@ struct LogProbe {
 /// nextIndex to find where their logs match. Followers that are down, are unreachable, need a
 /// snapshot or have a higher term are skipped.
 ///
-/// The leader's first attempt is included only if the logs disagree there, and a message between
-/// the two servers is in flight.
+/// The leader's first attempt is included only if the logs disagree there, and its request or reply
+/// is in flight. It is left out while the follower is being rejected as the leader of an old term,
+/// because the picture would then seem to blame the logs for that rejection.
 [[nodiscard]] std::vector<LogProbe> logProbesOf(const ClusterView &view, const ServerView &leader);
 
 /// Returns the entries that decide a vote in a current election (§5.4.1): the last log entry of the

@@ -216,6 +216,31 @@ private Q_SLOTS:
         QVERIFY(logProbesOf(end, *end.leader()).empty());
     }
 
+    void aRejectionForAnOldTermComparesNoEntries()
+    {
+        StageRun run(3);
+        const NodeId old = run.leader();
+        run.act(act::Isolate{old});
+        run.act(act::Propose{old, "lost"});
+        run.run(1500);
+        run.act(act::Heal{});
+        ClusterView view = run.view();
+        const ServerView &leader = *view.leader();
+        const auto probesWith = [&](const std::vector<Message> &messages) {
+            view.inFlight.clear();
+            for (const Message &message : messages)
+                view.inFlight.emplace_back().message = std::make_shared<const Message>(message);
+            return logProbesOf(view, leader);
+        };
+        const Message stale{old, leader.id, view.server(old)->status.currentTerm, AppendEntries{}};
+        const Message rejection{leader.id, old, leader.status.currentTerm, AppendEntriesReply{}};
+        const Message repair{leader.id, old, leader.status.currentTerm, AppendEntries{}};
+        QVERIFY(probesWith({stale}).empty());
+        QVERIFY(probesWith({rejection}).empty());
+        QVERIFY(probesWith({rejection, repair}).empty());
+        QVERIFY((probesWith({repair}) == std::vector<LogProbe>{{old, Index{1}, true}}));
+    }
+
     void anEntryInFlightHasItsName()
     {
         StageRun run(3);
