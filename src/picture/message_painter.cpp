@@ -93,12 +93,23 @@ struct FigureText {
     {
         const auto *request = std::get_if<ClientRequest>(&message.body);
         if (request == nullptr)
-            return fitted(drawing, tag.text, {tag.type}, tag.size.width() - 2);
+            return ofTag(drawing, tag);
         const QSizeF size = drawing.layout.message.capsule;
         const Lettering::Type type{drawing.layout.readingSize * 0.92};
         const QString text =
             request->command ? wholeCommandText(request->command->text) : QString();
         return fitted(drawing, text, type, size.width() - size.height() * 0.3);
+    }
+
+    /// Returns the whole text if it fits in a slightly smaller font, and otherwise shortens it.
+    [[nodiscard]] static FigureText ofTag(const Drawing &drawing, const EntryTag &tag)
+    {
+        const qreal width = tag.size.width() - 2;
+        const qreal least = std::max(8.0, tag.type * 0.8);
+        for (Lettering::Type type{tag.type}; type.pixels >= least; --type.pixels)
+            if (drawing.lettering.fits(tag.text, type, width))
+                return {tag.text, type};
+        return fitted(drawing, tag.text, {tag.type}, width);
     }
 
     [[nodiscard]] static FigureText fitted(const Drawing &drawing, const QString &whole,

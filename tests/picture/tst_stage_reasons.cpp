@@ -250,6 +250,15 @@ private Q_SLOTS:
         QCOMPARE(seen.textsIn(seen.layout.circle.rect).count(u"x=1"), 2);
     }
 
+    void aNameInFlightThatNearlyFitsStaysWhole()
+    {
+        StageRun run(3);
+        run.act(act::Propose{run.leader(), "Tom & Jerry"});
+        run.run(6);
+        const SeenStage seen(run.view());
+        QVERIFY(seen.textsIn(seen.layout.circle.rect).contains(u"\"Tom & Jerry\""));
+    }
+
     void theCardListsWaitingCommandsAndCountsDownOnlyWhenLate()
     {
         StageRun run;
