@@ -23,6 +23,7 @@
 #include <QToolButton>
 #include <QWidgetAction>
 
+#include <algorithm>
 #include <utility>
 
 namespace flotilla {
@@ -142,7 +143,7 @@ void StatusLine::fit()
     setGeometry(left, 0, m_bar->width() - left, m_bar->height());
     const int em = fontInfo().pixelSize();
     const auto roomBeside = [this, em](const QString &text) {
-        return width() - m_askButton->fontMetrics().horizontalAdvance(text) - em * 3;
+        return width() - m_askButton->fontMetrics().horizontalAdvance(text) - em * 2;
     };
     const bool hasViolation = !m_violation->isHidden();
     QString text = full;
@@ -153,7 +154,8 @@ void StatusLine::fit()
     m_askButton->setText(text);
     m_askButton->setVisible(roomBeside(text) > em * 3);
     const int rest = m_askButton->isHidden() ? width() : roomBeside(text);
-    m_check->setToolButtonStyle(rest > em * (hasViolation ? 26 : 16)
+    const int words = m_check->fontMetrics().horizontalAdvance(m_check->text()) + em * 3;
+    m_check->setToolButtonStyle(rest > (hasViolation ? em * 26 : std::min(words, em * 16))
                                     ? Qt::ToolButtonTextBesideIcon
                                     : Qt::ToolButtonIconOnly);
     m_violation->setMaximumWidth(rest > em * 16 ? QWIDGETSIZE_MAX : 0);
@@ -250,7 +252,10 @@ void StatusLine::showCheck(const Snapshot &snapshot)
     }
     const bool counts =
         isChecked && snapshot.engineWords.isEmpty() && report.equal && report.turnsCompared > 1;
+    const qsizetype lengthBefore = m_check->text().size();
     m_check->setWords(checkWords(snapshot), counts && snapshot.playing);
+    if (m_check->text().size() != lengthBefore)
+        fit();
     if (!m_check->hasFocus() || (isChecked && !report.equal)) // or each count would be spoken
         setReaderName(m_check, m_check->text());
 }

@@ -78,6 +78,8 @@ bool WindowPlace::eventFilter(QObject *watched, QEvent *event)
         QTimer::singleShot(0, this,
                            // Read the geometry after the window has got its frame.
                            [this] { m_baselineGeometry = m_window->saveGeometry(); });
+    if (type == QEvent::Resize && m_keepsReadableSize)
+        QTimer::singleShot(0, this, &WindowPlace::updateMinimumSize);
     const bool isChange = type == QEvent::Move || type == QEvent::Resize || type == QEvent::Show
                           || type == QEvent::WindowStateChange;
     if (isChange && m_window->isVisible())
@@ -85,12 +87,23 @@ bool WindowPlace::eventFilter(QObject *watched, QEvent *event)
     return QObject::eventFilter(watched, event);
 }
 
+/// Keeps the window large enough to read the stage. It may be narrow or low, but not both, so each
+/// limit depends on the other dimension.
+void WindowPlace::updateMinimumSize()
+{
+    constexpr QSize kNarrow(360, 640);
+    constexpr QSize kSmall(640, 500);
+    constexpr QSize kLow(900, 400);
+    const QSize least(m_window->height() >= kNarrow.height() ? kNarrow.width() : kSmall.width(),
+                      m_window->width() >= kLow.width() ? kLow.height() : kSmall.height());
+    m_window->setMinimumSize(least.boundedTo(defaultWindowSize(*m_window->screen())));
+}
+
 void WindowPlace::show()
 {
 #ifndef Q_OS_WASM // A browser decides the size of its page.
-    constexpr QSize kSmallestReadableSize(640, 500);
-    m_window->setMinimumSize(
-        kSmallestReadableSize.boundedTo(defaultWindowSize(*m_window->screen())));
+    m_keepsReadableSize = true;
+    updateMinimumSize();
 #endif
     const bool isSmall = defaultWindowSize(*m_window->screen()) != kDefaultWindowSize;
     if (isSmall && !QSettings().contains(kGeometryKey))

@@ -38,6 +38,7 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
+    void updateMinimumSize();
     void handleGeometrySettled();
 
     QMainWindow *m_window;
@@ -48,6 +49,7 @@ private:
     /// True once the window system has finished placing the new window.
     bool m_isInitialPlacementDone = false;
     bool m_isSavingSuspended = false;
+    bool m_keepsReadableSize = false; ///< Set by show(), except in a browser.
 };
 
 } // namespace flotilla

@@ -140,8 +140,16 @@ private Q_SLOTS:
     {
         m_user->window().appear();
         m_user->window().showNormal();
-        m_user->window().resize(320, 328);
-        QCOMPARE(m_user->window().size(), QSize(640, 500));
+        const auto settlesAt = [this](QSize wanted, QSize size) {
+            return StoryTeller::awaits([&] {
+                m_user->window().resize(wanted);
+                QCoreApplication::processEvents();
+                return m_user->window().size() == size;
+            });
+        };
+        QVERIFY(settlesAt({320, 328}, {640, 500}));
+        QVERIFY(settlesAt({500, 740}, {500, 740}));
+        QVERIFY(settlesAt({1100, 420}, {1100, 420}));
     }
 
     void createIsTheMainButton()
