@@ -93,6 +93,7 @@ void SessionLink::enableSyncRequests()
     };
     awaits(&SessionLink::actionRequested, false);
     awaits(&SessionLink::voterRequested, false);
+    awaits(&SessionLink::autopilotRequested, false);
     awaits(&SessionLink::playRequested, false);
     awaits(&SessionLink::pauseRequested, false);
     awaits(&SessionLink::stepRequested, false);

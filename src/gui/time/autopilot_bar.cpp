@@ -43,8 +43,8 @@ void AutopilotBar::show(const Snapshot &snapshot)
     m_shown = now;
     const QSignalBlocker rateQuiet(m_ui->rateBox);
     const QSignalBlocker seedQuiet(m_ui->seedBox);
-    m_ui->rateBox->setValue(now.faultsPerSecond);
-    m_ui->seedBox->setValue(static_cast<double>(now.seed));
+    m_ui->rateBox->showValue(now.faultsPerSecond);
+    m_ui->seedBox->showValue(static_cast<double>(now.seed));
 }
 
 Autopilot AutopilotBar::chosen(bool on) const
