@@ -165,7 +165,7 @@ private Q_SLOTS:
         QCOMPARE(field()->text(), u"b c");
     }
 
-    void enterSendsAfterANewBranchHasTakenTheFocus()
+    void enterLeavesAFieldThatStartedABranchAndThenSends()
     {
         QVERIFY(m_user->arrivesAt(QStringLiteral("cluster 3\nrun 1s\n"), Instant{1'000'000}));
         m_user->window().commands()[CommandId::ShowTiming]->trigger();
@@ -174,7 +174,9 @@ private Q_SLOTS:
         m_user->part("heartbeatBox")->setFocus();
         LiteralUser::pressKey(QStringLiteral("Up"));
         QTRY_VERIFY(!m_user->shown().past);
-        QVERIFY(QApplication::focusWidget() == nullptr);
+        QVERIFY(m_user->part("heartbeatBox")->hasFocus());
+        LiteralUser::type(QStringLiteral("\r"));
+        QCOMPARE(field()->text(), u"x=1");
         LiteralUser::type(QStringLiteral("\r"));
         QTRY_COMPARE(m_user->view().clients.size(), 1U);
         QCOMPARE(field()->text(), QString());
