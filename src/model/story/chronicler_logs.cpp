@@ -284,6 +284,12 @@ void Chronicler::handleAppendEntries(const ServerEventContext &change, const App
         && !optionsOf(change.sender()).splitTerms && !optionsOf(change.sender()).pipeline;
     if (isOvertaken && verdict == Verdict::Plain && hasBuiltInServers())
         add(change.server.id, fact::KeptEntries{change.sender(), end, after.lastLogIndex});
+    // In a series of commands, the story has moved on once the leader has appended the next one.
+    // The captions about the two commands would otherwise alternate, server by server.
+    const bool isInSeries = memory().consecutiveCommitCount + memory().consecutiveAnswerCount > 0;
+    if (isInSeries && allServers().contains(change.sender())
+        && holdsCommandAt(server(change.sender()), request.leaderCommit.next()))
+        return;
     if (const Index at =
             lastCommandIn(change.server, change.before.commitIndex.next(), after.commitIndex);
         at != Index{} && at <= memory().committed)
