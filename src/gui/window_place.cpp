@@ -94,9 +94,12 @@ void WindowPlace::updateMinimumSize()
     constexpr QSize kNarrow(360, 640);
     constexpr QSize kSmall(640, 500);
     constexpr QSize kLow(900, 400);
-    const QSize least(m_window->height() >= kNarrow.height() ? kNarrow.width() : kSmall.width(),
-                      m_window->width() >= kLow.width() ? kLow.height() : kSmall.height());
-    m_window->setMinimumSize(least.boundedTo(defaultWindowSize(*m_window->screen())));
+    std::optional<QSize> least;
+    for (const QSize readable : {kNarrow, kSmall, kLow})
+        if (m_window->width() >= readable.width() && m_window->height() >= readable.height())
+            least = least.value_or(readable).boundedTo(readable);
+    m_window->setMinimumSize(
+        least.value_or(kSmall).boundedTo(defaultWindowSize(*m_window->screen())));
 }
 
 void WindowPlace::show()

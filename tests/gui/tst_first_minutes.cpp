@@ -149,6 +149,7 @@ private Q_SLOTS:
         };
         QVERIFY(settlesAt({320, 328}, {640, 500}));
         QVERIFY(settlesAt({500, 740}, {500, 740}));
+        QTRY_COMPARE(m_user->window().minimumHeight(), 640); // A drag stops here.
         QVERIFY(settlesAt({1100, 420}, {1100, 420}));
     }
 
