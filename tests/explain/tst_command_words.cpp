@@ -1,6 +1,8 @@
 #include "explain/message_words.h"
 #include "explain/telling/news.h"
 #include "model/command_label.h"
+#include "model/story/fact_formats.h"
+#include "model/text/json_writer.h"
 
 #include <QTest>
 
@@ -32,14 +34,30 @@ private Q_SLOTS:
         QCOMPARE(tracedCommand(forty + " today"), '"' + forty + "…\"");
     }
 
-    void aNumberIsWholeOrAbsentUnlessItIsTooLong()
+    void aNumberStaysWholeIfThereIsRoom()
     {
         QCOMPARE(shortenedText("Please transfer 1.250,50 euros from Carol to Alice today"),
-                 std::string("Please transfer … to Alice today"));
+                 std::string("Please transfer 1.250,50… to Alice today"));
         QCOMPARE(shortenedText("Please transfer to Carl the sum of 1.250.000,50 euros"),
-                 std::string("Please transfer to Carl… euros"));
+                 std::string("Please transfer to …1.250.000,50 euros"));
+        QCOMPARE(shortenedText("Please transfer 1.250,50 euros to account 123456789012345"),
+                 std::string("Please transfer 1.250,50…123456789012345"));
+        QCOMPARE(shortenedText("Please transfer 1.250,50 euros to account 1234567890123456"),
+                 std::string("Please transfer 1.250,50…"));
         QCOMPARE(shortenedText("ab 12 cdefghijkl 34 m", 10), std::string("ab 12…34 m"));
         QCOMPARE(shortenedText("12345678901234567890", 10), std::string("12345…7890"));
+    }
+
+    void theJsonOfAFactHasTwentyCharactersOfItsCommand()
+    {
+        StoryFact sent;
+        sent.body =
+            fact::SentCommand{.command = fact::Excerpt::ofCommand(makeCommand(
+                                  "Please transfer to Carl the sum of 1.250.000,50 euros"))};
+        std::string text;
+        JsonWriter json(text);
+        writeFact(json, sent, Names{});
+        QVERIFY2(text.find("Please transfer to C…") != std::string::npos, text.c_str());
     }
 
     void aLongMessageTakesNoLongerToRead()
