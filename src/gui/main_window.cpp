@@ -210,12 +210,12 @@ void MainWindow::pauseServers()
         Q_EMIT m_session->pauseRequested();
 }
 
-/// The canvas as it is, in the theme of the window.
+/// The canvas in the theme of the window, without hints for the mouse.
 Picture MainWindow::picture() const
 {
     const ClusterCanvas &canvas = *m_ui->canvas;
     Headline headline = m_stage->narrator().headlineForExport();
-    if (shown().playing && headline.title == shown().news.title)
+    if (shown().playing && shown().news.isStep && headline.title == shown().news.title)
         headline = withNews(std::move(headline), shown().stillNews());
     return {canvas.view(),           canvas.theme(),      canvas.size(),
             canvas.options().wishes, std::move(headline), {},

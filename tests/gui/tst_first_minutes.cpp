@@ -134,6 +134,12 @@ private Q_SLOTS:
         m_user->save(QStringLiteral("stage.svg"), CommandId::ExportPicture);
         const QByteArray picture = m_user->contentOf(QStringLiteral("stage.svg"));
         QVERIFY(picture.contains("leads term 1") && !picture.contains("Your turn"));
+
+        StoryTeller::type(QStringLiteral("Buy milk\rBuy bread\r"));
+        QTRY_VERIFY(m_user->canvas().headline().detail.starts_with("To send two at once"));
+        m_user->save(QStringLiteral("queue.svg"), CommandId::ExportPicture);
+        const QByteArray queue = m_user->contentOf(QStringLiteral("queue.svg"));
+        QVERIFY(queue.contains("waits at C1") && !queue.contains("right-click"));
     }
 
     void theWindowStaysReadable()

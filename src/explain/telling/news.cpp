@@ -109,8 +109,10 @@ News newsOfAction(const std::string &action)
 
 News newsOfQueuedCommand(const std::string &command, const std::string &client)
 {
-    return {phrase("Notice", "%1 waits at %2.").arg(commandPhrase(command), client),
-            phrase("Notice", "To send two at once, add a client (right-click), and select it.")};
+    return {.title = phrase("Notice", "%1 waits at %2.").arg(commandPhrase(command), client),
+            .detail =
+                phrase("Notice", "To send two at once, add a client (right-click), and select it."),
+            .hasMouseHint = true};
 }
 
 News newsOfUndo(const std::string &action, std::size_t furtherCommands)

@@ -26,6 +26,8 @@ struct News {
     /// True if this caption stands for the part of a run that a lesson skips through.
     bool isFastForward = false;
     bool isUndo = false;
+    /// True if `detail` says what to do with the mouse, which makes no sense in an exported picture.
+    bool hasMouseHint = false;
 
     bool operator==(const News &) const = default;
 };

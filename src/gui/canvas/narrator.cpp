@@ -107,13 +107,13 @@ void Narrator::showSnapshot(const Snapshot &snapshot,
     if (isScripted && m_baseHeadline.isWaitingForTimer)
         m_baseHeadline.detail.clear();
     const ServerView *leader = m_view ? m_view->leader() : nullptr;
-    m_invitation.clear();
+    m_mouseHint.clear();
     if (leader != nullptr && snapshot.following && snapshot.can.repeats && snapshot.acts == 0
         && !snapshot.lesson && !m_baseHeadline.isBroken) {
-        m_invitation = tr("Your turn: send a command such as x=1, or click %1 to crash it.")
-                           .arg(QString::fromStdString(leader->name))
-                           .toStdString();
-        m_detailBehindInvitation = std::exchange(m_baseHeadline.detail, m_invitation);
+        m_mouseHint = tr("Your turn: send a command such as x=1, or click %1 to crash it.")
+                          .arg(QString::fromStdString(leader->name))
+                          .toStdString();
+        m_detailBehindHint = std::exchange(m_baseHeadline.detail, m_mouseHint);
     }
     // While a lesson is paused at a page, the headline shows the state instead of the news, because
     // the page's text refers to the state. The news of a fast-forward is still shown.
@@ -127,6 +127,10 @@ void Narrator::showSnapshot(const Snapshot &snapshot,
     news.precedesViolation = news.precedesViolation || hasPageAfterViolation(snapshot);
     if (!isPausedAtPage)
         m_baseHeadline = withNews(std::move(m_baseHeadline), news);
+    if (news.hasMouseHint) {
+        m_mouseHint = news.detail;
+        m_detailBehindHint.clear();
+    }
     // When the lesson plays on after a question, keep the question in the headline until the first
     // caption arrives. Otherwise the description of the cluster state would flash up in between.
     m_isQuestionPinned = !m_predictionQuestion.isEmpty() && snapshot.lesson && snapshot.playing
@@ -180,9 +184,9 @@ void Narrator::setQuestion(const QString &question)
 Headline Narrator::headlineForExport() const
 {
     Headline headline = m_canvas->headline();
-    const std::size_t place = headline.detail.find(m_invitation);
-    if (!m_invitation.empty() && place != std::string::npos)
-        headline.detail.replace(place, m_invitation.size(), m_detailBehindInvitation);
+    const std::size_t place = headline.detail.find(m_mouseHint);
+    if (!m_mouseHint.empty() && place != std::string::npos)
+        headline.detail.replace(place, m_mouseHint.size(), m_detailBehindHint);
     return headline;
 }
 

@@ -34,7 +34,7 @@ public:
     /// reveal the answer. Pass "" to restore the headline. While the lesson plays on without a
     /// caption, the previous question stays.
     void setQuestion(const QString &question);
-    /// Returns the canvas's headline, with the state's detail in place of the invitation to act.
+    /// Returns the canvas's headline, without a hint on what to do with the mouse.
     [[nodiscard]] Headline headlineForExport() const;
 
 private:
@@ -45,9 +45,9 @@ private:
     ClusterCanvas *m_canvas;
     std::shared_ptr<const ClusterView> m_view;
     Headline m_baseHeadline; ///< The headline before a question or the selection is applied to it.
-    /// The invitation "Your turn: …" for the current frame, or "" if the frame has none.
-    std::string m_invitation;
-    std::string m_detailBehindInvitation;
+    /// The current frame's hint for the mouse, such as "Your turn: …"; "" if it has none.
+    std::string m_mouseHint;
+    std::string m_detailBehindHint;
     News m_lastNews;
     /// The caption of the bookmark at which an Undo has left the run. "" if there is no bookmark
     /// there, or if the latest news is not an Undo. In a pause, a bookmark's caption normally
