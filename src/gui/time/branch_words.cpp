@@ -2,6 +2,7 @@
 
 #include "explain/action_words.h"
 #include "gui/words.h"
+#include "picture/paragraph.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -94,7 +95,7 @@ QStringList unreachedBookmarkCaptions(const Snapshot &shown)
         captions += shown.lesson->captions.mid(shown.lesson->bookmarks.size());
     QStringList words;
     for (const QString &caption : captions.mid(0, kMostNamed))
-        words << QStringLiteral("“%1”").arg(caption);
+        words << QStringLiteral("“%1”").arg(drawnPartOf(caption).simplified());
     if (captions.size() > kMostNamed)
         words << BranchWords::tr("and %1 more").arg(captions.size() - kMostNamed);
     // Name no bookmarks for a run without recorded actions, such as a trace.
