@@ -14,8 +14,9 @@ namespace flotilla {
 class Appearance;
 class ElidedLabel;
 
-/// Fills the menu bar beside the menus. It has the button for asking a question, and says whether the
-/// run is correct. A click on that status shows what was checked, and the run's hash and folder.
+/// Has the button for asking a question, and says whether the run is correct. A click on that status
+/// shows what was checked, and the run's hash and folder. It sits beside the menus, or in the status
+/// bar if the menu bar is native.
 class StatusLine : public QWidget {
     Q_OBJECT
 

@@ -115,7 +115,7 @@ void ClusterCanvas::mouseReleaseEvent(QMouseEvent *event)
     if (isClick) {
         const auto *id = std::get_if<NodeId>(&press.what);
         const bool isServer = id && id->isServer();
-        // The click crashes or restarts a server. Selected, it would keep a second ring.
+        // The click crashes, restarts or resumes a server. Selected, it would keep a second ring.
         m_selection->choose(isServer && !m_task && !m_isReadOnly ? Hit() : press.what);
         const bool isFigure = isServer || std::holds_alternative<EntryHit>(press.what);
         if (m_task ? !pressWordsOf(press.what).isEmpty() : isFigure && !press.isSecond)

@@ -82,7 +82,7 @@ bool deletesText(const QKeyEvent &key, const QWidget *focus)
     const auto *edit = qobject_cast<const QLineEdit *>(focus);
     return edit != nullptr && !edit->text().isEmpty()
            && (key.key() == Qt::Key_Backspace || key.key() == Qt::Key_Delete
-               || key.matches(QKeySequence::Cut));
+               || key.matches(QKeySequence::Cut) || key.matches(QKeySequence::DeleteCompleteLine));
 }
 
 /// True for widgets that use Space themselves: a button, a PredictionBox, and a list whose current
