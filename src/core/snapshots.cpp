@@ -57,7 +57,8 @@ void Raft::compact()
 
 /// Returns the first log index to keep for followers that are catching up from a snapshot. Without
 /// these entries, such a follower would need another snapshot, and under load it might never catch
-/// up. Nothing is kept for a follower that is silent, or whose next entry is already discarded.
+/// up. Nothing is kept for a follower that is silent, or if an entry that the follower needs after
+/// its snapshot is already discarded.
 ///
 /// The result does not exceed `most`. It can be lower only on a leader with the option
 /// `snapshotCatchUp`.

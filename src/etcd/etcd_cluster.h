@@ -104,7 +104,7 @@ public:
     /// Sets the speed of the members that Flotilla has started, relative to the wall clock: 0 stops
     /// them, and 1 or more is real time.
     void setSpeed(double speed);
-    /// Sets the speed to 0, and advances the run to the next queued message or the next Raft tick.
+    /// Sets the speed to 0, and advances the run to the next due message or the next Raft tick.
     /// A message is forwarded, along with the heartbeats and heartbeat replies that are due for the
     /// same receiver. That receiver then runs for a few milliseconds. For a tick, the members all
     /// run that long. Paused members stay stopped in both cases.

@@ -105,8 +105,8 @@ public:
     /// request, records the matching unanswered request as received, if there is one.
     void recordOutputLine(NodeId member, const QString &line);
     /// Resolves forwarded messages that have been unanswered for too long. Such a message is
-    /// recorded as received if the receiver's disk shows that it was an accepted AppendEntries, and
-    /// otherwise as dropped. Messages to a paused member keep waiting. Call this several times per
+    /// recorded as dropped, unless the receiver's disk shows that it was an AppendEntries that
+    /// brought new entries. Messages to a paused member keep waiting. Call this several times per
     /// second.
     void expireUnconfirmedDeliveries();
 

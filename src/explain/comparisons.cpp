@@ -32,7 +32,8 @@ bool isAppendInFlight(const ClusterView &view, const ServerView &leader, NodeId 
     });
 }
 
-/// True if a reply is in flight that rejects an AppendEntries of `server` for its old term.
+/// True if a reply is in flight that rejects an AppendEntries of `server` for its old term, and
+/// `server` has not reached the term of that reply yet.
 bool isBeingRejectedAsLeader(const ClusterView &view, const ServerView &server)
 {
     return std::ranges::any_of(view.inFlight, [&](const MessageView &flying) {

@@ -45,9 +45,10 @@ private:
     std::vector<RecordingFilePart> m_parts;
     /// The index in `m_parts` of the first part of the file that is being read.
     std::size_t m_firstPartIndexOfCurrentFile = 0;
-    /// A postponed error about the previous line, which was incomplete or overwritten. Such damage
-    /// is tolerated at the end of a test, where the recording is just marked as cut off. read()
+    /// A postponed error about the previous line, which was incomplete or overwritten. read()
     /// returns the error if another line of the same test follows, other than the "end" line.
+    /// Otherwise the recording is just marked as cut off. If the header has a start time, several
+    /// processes may share the file, so a line that is merely incomplete is skipped instead.
     std::optional<Error> m_pendingCutOffLineError;
 };
 

@@ -374,8 +374,8 @@ void SetupCheck::checkSections()
 
 /// Detects a program that does not call the recorder's Killed() when it stops a server. The
 /// recorder may then mistake a restart for a new cluster, and begin a new recording. Such a
-/// recording is recognised by two signs: its test name ends in a number, as in "TestPersist-2", and
-/// its first server starts as a follower in a term above 0.
+/// recording is recognised by two signs: its test name ends in a hyphen and a number, as in
+/// "TestPersist-2", and its first server starts as a follower in a term above 0.
 void SetupCheck::checkKilledIsRecorded()
 {
     const std::string &test = m_evidence.recording.test;

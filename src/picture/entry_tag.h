@@ -17,7 +17,7 @@ struct ClusterLayout;
 /// a horizontal box like a log cell, with a pointer towards the receiver.
 struct EntryTag {
     QString text;   ///< Empty if the message is not drawn as a tag.
-    qreal type = 0; ///< The font size, in pixels.
+    qreal type = 0; ///< The font size, in pixels. A text that is too wide may be drawn smaller.
     QSizeF size;    ///< The size of the box, without the pointer.
 
     [[nodiscard]] static EntryTag of(const ClusterLayout &layout, const ClusterView &view,

@@ -13,7 +13,7 @@ namespace flotilla {
 [[nodiscard]] QString drawnPartOf(const QString &text);
 
 /// Plain text that is word-wrapped into a box. If the text is too long, the font shrinks first, and
-/// the text is elided as a last resort.
+/// the text is elided as a last resort. A huge text is cut by drawnPartOf(), whatever the box.
 class Paragraph {
 public:
     /// Lays the text out, unless nothing has changed since the last call.

@@ -91,7 +91,8 @@ public:
                    : whole;
     }
 
-    /// Returns the whole value after whatever fits of the key. The result may be too long.
+    /// Returns a label that keeps the whole value and shortens only the key, if necessary to a lone
+    /// ellipsis, as in `…=42`. The caller must check that the label fits.
     [[nodiscard]] QString withWholeValue() const
     {
         return shortenedKeyFor(m_value) + m_operator + m_value;

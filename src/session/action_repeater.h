@@ -14,10 +14,12 @@ namespace flotilla {
 
 class BranchDiff;
 
-/// Repeats in a branch the actions that its parent branch made after the fork, as far as possible
-/// at the same times and on the same servers. One click of the user can consist of several actions,
-/// and a recording does not group them. So clicks are recognised from the parent branch's state
-/// before each action.
+/// Carries out a Repeat: takes the actions that the parent branch has after the fork, and applies
+/// them in the current branch. As far as possible, they keep their times and their servers.
+///
+/// One click of the user, such as "cause a split vote", can consist of several actions, and the
+/// recording does not say which actions belong together. To recognise such a click, the repeater
+/// looks at the state that the parent branch was in before each action.
 class ActionRepeater {
 public:
     /// Prepares to repeat the actions of `parent`. `live` is the engine of the branch, and `driver`

@@ -35,8 +35,8 @@ public:
     [[nodiscard]] bool isEmpty() const { return m_waitingActions.empty(); }
     /// Removes and returns the oldest action.
     [[nodiscard]] Item take();
-    /// Makes the action from take() the point that Undo goes back to, and returns true. Returns
-    /// false if its click already has such a point. Call this once the action has been recorded.
+    /// Call this once the action from take() has been recorded. Returns true for the first such
+    /// action of a click. The caller must then make that action the point that Undo goes back to.
     [[nodiscard]] bool claimUndoPoint();
     /// True if the click of the action from take() already has a point that Undo goes back to.
     [[nodiscard]] bool hasUndoPoint() const { return m_hasUndoPoint; }

@@ -65,9 +65,9 @@ void Session::requestVoter(SessionRun &run, const std::string &name)
 {
     const std::vector<ServerView> &servers = run.backend->state().servers;
     const auto server = std::ranges::find(servers, name, &ServerView::name);
-    // The server is missing or down if the preceding action, which creates or restarts it, was
-    // refused. Give up in that case. An etcd member may be down, because it starts only after it
-    // has been added.
+    // The same click may first have tried to create or restart the server. If that was refused, the
+    // server is missing or down, so give up. But it is normal for an etcd member to be down here,
+    // because it starts only after it has been added to the cluster.
     if (server == servers.end() || (!server->up && !server->traits.startsAfterAdding))
         return;
     const Driver before = run.driver;

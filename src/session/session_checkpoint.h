@@ -13,7 +13,7 @@
 namespace flotilla {
 
 /// An entry of the Undo stack. A click or a Repeat gets one entry, which refers to its first
-/// recorded action. Actions loaded from a file or folder get one entry each.
+/// recorded action. If a run already has recorded actions when it is opened, each gets one entry.
 struct UserAction {
     std::size_t recordingIndex = 0; ///< The index of the action in the engine's recording.
     /// The driver that Undo restores; null if none was saved.

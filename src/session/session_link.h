@@ -56,12 +56,13 @@ public:
     /// True while the link waits for the session's answer (see awaitAnswer()), at most until the
     /// sync timeout expires. User input should wait meanwhile.
     [[nodiscard]] bool isBehind() const { return m_syncTimeout.isActive(); }
-    /// Makes isBehind() true until the session has handled the requests so far. An action may then
-    /// still wait for a busy back end.
+    /// Asks the session to answer once it has handled all requests sent so far. This does not
+    /// block; isBehind() is true while the link waits. The answer does not mean that every action
+    /// has been applied, because a busy back end leaves actions queued.
     ///
-    /// Does nothing before enableSyncRequests(), or while a run is being opened. If an earlier wait
-    /// was given up, for example at its timeout, the new wait begins only when the session has
-    /// answered the earlier one.
+    /// Does nothing before enableSyncRequests(), or while a run is being opened. If the link has
+    /// given up on an earlier answer, for example after a timeout, the new wait begins only when
+    /// that late answer arrives.
     void awaitAnswer();
     void handleSyncAnswer();
     /// Sets how long isBehind() stays true without an answer.

@@ -32,7 +32,8 @@ namespace flotilla {
 [[nodiscard]] NodeId firstServerOf(NodeSet some);
 
 /// Writes the caption of a step: a title that says what happened, and a detail that usually gives
-/// the reason. It reads no cluster state, so the step may lie beyond the end of the timeline.
+/// the reason. The text comes mostly from the step's facts, and the step may lie beyond the end of
+/// the timeline.
 class CaptionWriter {
 public:
     CaptionWriter(const StoryStep &step, const Timeline &timeline, Telling captionOptions);

@@ -167,9 +167,10 @@ private:
             reading.doubts << tr("The numbers fall in most logs, so they may not all be terms.");
     }
 
-    /// Tells the user about text that was not read, with up to two messages in `reading`. Skipped
-    /// lines give a doubt, or just a note if they are titles above the table. Ignored remarks give
-    /// a doubt if one has a digit or a state such as "leader", and otherwise a note.
+    /// Tells the user about unread text that may matter, with up to two messages in `reading`. The
+    /// skipped lines that m_table lists give a doubt, or just a note if they are titles above the
+    /// table. Ignored remarks give a doubt if one has a digit or a state such as "leader", and
+    /// otherwise a note.
     void reportUnreadLines(ParsedSituation &reading) const
     {
         static const auto word = caselessPattern(QStringLiteral(R"(\p{L}+|\d)"));

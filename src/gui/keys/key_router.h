@@ -59,7 +59,8 @@ private:
         Command,     ///< A shortcut, even if the focused widget would claim the key.
         /// The command field, whichever widget has the focus.
         CommandField,
-        /// Ends the input in a spin box or in the event list's search field.
+        /// Ends the input in a spin box or in the event list's search field. After Enter, a
+        /// FigureBox that refuses its text keeps the focus.
         LeaveField,
         /// The presentation, through presenterKeyPressed().
         PresenterRemote,

@@ -228,7 +228,7 @@ bool LessonPanel::hasOwnFocus() const
 }
 
 /// Moves the focus to the control that the reader needs next: the question, the help button or the
-/// Next button. The move is not repeated while the page and that control stay the same.
+/// Next button. The move is normally not repeated while the page and that control stay the same.
 ///
 /// `hadFocus` says whether the panel had the focus before it was updated. A mouse user's focus is
 /// moved only then, so that it does not jump elsewhere when a button disappears.

@@ -40,7 +40,7 @@ private:
     };
 
     /// Draws `text` wrapped to the width of `room`, and returns its height. If `painter` is null,
-    /// it only measures the text.
+    /// it only measures the text. A huge text is cut off; see drawnPartOf().
     qreal drawWrapped(QPainter *painter, const QString &text, const QFont &font, const QColor &ink,
                       const QRectF &room) const;
     [[nodiscard]] QFont smallFont() const;

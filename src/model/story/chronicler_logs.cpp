@@ -373,8 +373,8 @@ void Chronicler::recordStoredEntries(const ServerEventContext &change, const App
                                   isUncommittedOlderTerm, isSaving},
                    matchesLeaderLog || !hasDeleted);
     }
-    // Record nothing for routine entries from the working leader: while only commits get captions,
-    // if the entries are already committed, or for a lone no-op.
+    // Storing entries from the working leader needs no fact in three cases: the story currently
+    // skips routine steps, the entries are already committed, or the only new entry is a no-op.
     if (works
         && (memory().captionsOnlyCommits() || last <= memory().committed
             || (last == firstNew && log.has(last) && !log.at(last).command)))

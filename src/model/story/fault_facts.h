@@ -255,8 +255,9 @@ struct FailedRetries {
     std::uint32_t rounds = 0;
     /// For Cause::VotesDropped: the servers whose votes for `candidates` were dropped.
     NodeSet droppedVoters = {};
-    /// The candidate (for Cause::CutOff) or a leader (for Cause::NoLeader), if that server's
-    /// messages reach a majority but too few replies can return. Otherwise NodeId{}.
+    /// A server whose messages reach a majority, but which cannot get enough replies back. For
+    /// Cause::CutOff, this is the candidate. For Cause::NoLeader, it is a server that still acts as
+    /// leader. NodeId{} if that server does not have this problem, and for other causes.
     NodeId serverLackingReplies = {};
     /// True if `serverLackingReplies` is a leader whose heartbeats are known to restart the
     /// election timers of all running voters.

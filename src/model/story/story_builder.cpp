@@ -91,8 +91,10 @@ bool StoryBuilder::continuesStep(const StoryFact &next) const
     if (const auto *rival = next.as<fact::StartedElection>();
         rival && isNewActor && !rival->isPreVote
         && rival->cause != fact::StartedElection::Cause::Action) {
+        // If the last step shows votes in the term of this new candidacy, the candidacy joins that
+        // step. The dummy fact `vote` supplies the group key that such a step has.
         const StoryFact vote{{}, {}, {}, {}, fact::Voted{.term = rival->term}};
-        if (vote.groupKey() == lastStep.groupKey) // A rival candidate joins the votes of its term.
+        if (vote.groupKey() == lastStep.groupKey)
             return true;
     }
     const bool mayRepeat = next.as<fact::Voted>() || next.as<fact::Stored>()

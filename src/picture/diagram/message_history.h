@@ -29,8 +29,9 @@ public:
         bool mayHaveNotes = false;
     };
     struct Arrow : Passage {
-        /// True while the message counts as idle. When an idle message arrives or is dropped, its
-        /// arrow is either removed or stops being idle.
+        /// True if the message is in flight and counts as idle, like a routine heartbeat. When it
+        /// arrives or is dropped, this becomes false if the message has turned out to be worth
+        /// drawing. Otherwise the arrow is removed from arrows().
         bool isIdle = false;
     };
     struct IdleMessageCounts {

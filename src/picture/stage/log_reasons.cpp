@@ -66,8 +66,8 @@ public:
     }
 
     /// Draws a check mark in the row of `server`, on the entry at the leader's matchIndex for that
-    /// server. In the leader's own row, the mark is on the last entry that the leader has saved.
-    /// Draws nothing if no column contains that index, as for index 0.
+    /// server. In the leader's own row, the mark is on its last saved entry; without a DiskView,
+    /// every entry counts as saved. Draws nothing if no column contains the index, as for index 0.
     void drawMatchIndex(const ServerView &leader, NodeId server) const
     {
         Index match;

@@ -260,8 +260,9 @@ private:
     }
 
     /// Returns a text such as "commit 12, 3 behind", which replaces the log of a server whose
-    /// entries are unknown, such as a watched etcd member. "Behind" refers to the leader's commit
-    /// index. Returns "unknown" if there is nothing to report.
+    /// entries are unknown, such as a watched etcd member. "Behind" counts the committed entries
+    /// that the server lacks, according to the leader's matchIndex for it. Returns "unknown" if
+    /// there is nothing to report.
     [[nodiscard]] QString watchedMemberText(const ServerView &server) const
     {
         QStringList parts;

@@ -93,8 +93,8 @@ private:
     /// Starts servers that take over the files of a run that has not been played yet.
     Result<Done> startInPlaceOfUnplayedRun(RunSetup setup);
     Result<Done> setNetwork(const std::optional<act::Net> &network);
-    /// Starts servers at a checkpoint, and rewrites the run's journal and database files to match.
-    /// If the files cannot be written, the servers run without them.
+    /// Starts servers at a checkpoint, and rewrites the run's journal to match. Real servers also
+    /// rewrite their databases. If the files cannot be written, the servers run without them.
     Result<Done> continueFrom(const BuiltInCheckpoint &checkpoint);
     [[nodiscard]] ServersResult startServersFrom(const BuiltInCheckpoint &checkpoint);
     [[nodiscard]] ServersResult launchServers(std::unique_ptr<LiveCluster> cluster,

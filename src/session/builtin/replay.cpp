@@ -209,7 +209,7 @@ private:
 
     /// True if the failures appear to be intended. When the command `explore` finds a run that
     /// makes no progress, it writes a scenario whose last `run until` and `expect` lines demand
-    /// progress, and are meant to fail.
+    /// progress. At least one of them is meant to fail.
     [[nodiscard]] bool isExploreFinding() const
     {
         const std::vector<Failure> &failures = m_result.lines.failures;
