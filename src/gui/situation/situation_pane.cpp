@@ -22,9 +22,9 @@ namespace flotilla {
 
 namespace {
 
-/// The number of search steps that the GUI thread may spend on the verdicts after a keystroke. It
-/// is small, so that typing stays responsive. A search that needs more is repeated in the
-/// background.
+/// The number of steps that each search for the verdicts may take in the GUI thread after a
+/// keystroke. It is small, so that typing stays responsive. A search that needs more is repeated in
+/// the background.
 constexpr std::uint64_t kSearchStepsPerKeystroke = situation::kDefaultSearchSteps / 200;
 
 /// The delay between the last keystroke and writing the logs to storage.

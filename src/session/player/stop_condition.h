@@ -31,8 +31,8 @@ struct StopCondition {
     // The remaining fields apply only to Kind::Condition.
     QString text = {};
     std::function<bool(const ClusterState &)> isMet = {};
-    /// If true, `isMet` can also be evaluated on past states, because a timeline stores all the
-    /// data that the condition needs.
+    /// If true, `isMet` may also be evaluated on past states from a timeline. There, all entries of
+    /// a server without a DiskView count as saved.
     bool appliesToHistory = false;
     /// The time to stop at, if the condition is a time. It overrides `within`.
     std::optional<Instant> at = {};
