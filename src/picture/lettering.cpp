@@ -34,6 +34,7 @@ struct Face {
     QHash<QPair<size_t, size_t>, QString> labels; ///< by the hashes of a text and of its set
     QHash<char16_t, qreal> advances;
     QHash<QString, qreal> clusterAdvances; ///< For clusters of more than one code unit.
+    QHash<QPair<QChar::Script, char16_t>, qreal> signAdvances; ///< See signWidthBeside().
 };
 
 /// The texts that one thread has laid out.
@@ -121,15 +122,41 @@ qreal clusterWidth(Face &face, QStringView cluster)
     return *advances.insert(cluster.toString(), shaped());
 }
 
+bool hasScript(QChar character)
+{
+    return character.script() > QChar::Script_Common;
+}
+
+/// Returns the width of a digit or other sign in a text with the script of `letter`. Qt may draw
+/// such a sign with the font of that script, in which it has another width.
+qreal signWidthBeside(Face &face, QChar sign, QChar letter)
+{
+    const QPair<QChar::Script, char16_t> key(letter.script(), sign.unicode());
+    if (const auto known = face.signAdvances.constFind(key); known != face.signAdvances.constEnd())
+        return *known;
+    const QFontMetricsF metrics(face.font);
+    const QString before = QString(letter) + u' '; // The space prevents kerning.
+    return *face.signAdvances.insert(key, metrics.horizontalAdvance(before + sign)
+                                              - metrics.horizontalAdvance(before));
+}
+
 /// Returns the width of a text, without kerning between its clusters. Many texts are tried for one
 /// label, and shaping each of them would be too slow.
 qreal summedWidth(Face &face, QStringView text)
 {
     const TextCuts cuts(text);
+    // Qt gives a sign the script of the last letter before it, or else that of the first letter.
+    const auto *firstLetter = std::ranges::find_if(text, hasScript);
+    QChar letter = firstLetter != text.end() ? *firstLetter : QChar(u'a');
     qreal width = 0;
     for (qsizetype from = 0, to = 0; from < text.size(); from = to) {
         to = cuts.endOfCluster(from);
-        width += clusterWidth(face, text.sliced(from, to - from));
+        const bool isLetter = hasScript(text[from]);
+        if (isLetter)
+            letter = text[from];
+        width += !isLetter && to == from + 1 && letter.script() != QChar::Script_Latin
+                     ? signWidthBeside(face, text[from], letter)
+                     : clusterWidth(face, text.sliced(from, to - from));
     }
     return width;
 }

@@ -2,6 +2,7 @@
 #include "model/command_label.h"
 #include "model/story/run_story.h"
 #include "picture/ink_sheet.h"
+#include "picture/lettering.h"
 #include "picture/shortening.h"
 #include "picture/stage/log_cell.h"
 #include "picture/stage/stage_painter.h"
@@ -82,6 +83,22 @@ private Q_SLOTS:
             for (qsizetype at = 0; at < text.size(); at += clusters.back().size())
                 clusters << text.sliced(at, cuts.endOfCluster(at) - at);
             QCOMPARE(clusters.join(u'|'), QString::fromUtf8(parts));
+        }
+    }
+
+    /// The tests' monospace font has no Hebrew, so Qt draws the digits with another font too.
+    static void aLabelFitsIfItsScriptHasAnotherFont()
+    {
+        Theme theme = Theme::light();
+        theme.base = QFont(QStringLiteral("monospace"));
+        QPainter unused;
+        Lettering lettering(unused, theme);
+        const Lettering::Type type{11};
+        const QStringList set{QStringLiteral("שלום#10#11#12#13#14#15#16#17#18#19"),
+                              QStringLiteral("תודה#10#11#12#13#14#15#16#17#18#19")};
+        for (int room = 60; room < 200; ++room) {
+            const QString label = lettering.fittedAmong(set.front(), set, type, room);
+            QVERIFY2(lettering.width(label, type) <= room + 1, qPrintable(label));
         }
     }
 
