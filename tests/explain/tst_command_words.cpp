@@ -34,16 +34,16 @@ private Q_SLOTS:
         QCOMPARE(tracedCommand(forty + " today"), '"' + forty + "…\"");
     }
 
-    void aNumberStaysWholeIfThereIsRoom()
+    void aNumberStaysWholeUnlessItIsTooLong()
     {
         QCOMPARE(shortenedText("Please transfer 1.250,50 euros from Carol to Alice today"),
                  std::string("Please transfer 1.250,50… to Alice today"));
         QCOMPARE(shortenedText("Please transfer to Carl the sum of 1.250.000,50 euros"),
-                 std::string("Please transfer to …1.250.000,50 euros"));
-        QCOMPARE(shortenedText("Please transfer 1.250,50 euros to account 123456789012345"),
-                 std::string("Please transfer 1.250,50…123456789012345"));
-        QCOMPARE(shortenedText("Please transfer 1.250,50 euros to account 1234567890123456"),
-                 std::string("Please transfer 1.250,50…"));
+                 std::string("Please transfer to Carl…1.250.000,50 euros"));
+        QCOMPARE(shortenedText("The server is at 192.168.100.200 and it is not offline"),
+                 std::string("The server is at 192.168.100.200… is not offline"));
+        QCOMPARE(shortenedText("The server is at 192.168.100.200 since noon"),
+                 std::string("The server is at 192.168.100.200 since noon"));
         QCOMPARE(shortenedText("ab 12 cdefghijkl 34 m", 10), std::string("ab 12…34 m"));
         QCOMPARE(shortenedText("12345678901234567890", 10), std::string("12345…7890"));
     }

@@ -114,15 +114,13 @@ void makeBody(FactBody &body, std::size_t kind, std::index_sequence<kinds...>)
     ((kind == kinds ? void(body.emplace<kinds>()) : void()), ...);
 }
 
-/// Returns the first 20 characters of the unshortened text of `excerpt`, with an ellipsis if it has
-/// more. The quotes around a command are kept and not counted. Programs that read the JSON may rely
-/// on this length.
-std::string beginningForJson(const fact::Excerpt &excerpt, bool isCommand)
+/// Returns the first 20 characters of `shown`, the text of an Excerpt, with an ellipsis if it has
+/// more. If `mayHaveQuotes` is set, surrounding quotes are kept and not counted. Programs that read
+/// the JSON may rely on this length.
+std::string beginningForJson(std::string_view shown, bool mayHaveQuotes)
 {
     constexpr std::size_t kCharacters = 20;
-    const SentenceRoom room(SentenceRoom::kWhole);
-    const std::string shown = isCommand ? excerpt.asCommand() : excerpt.asValue();
-    return isCommand && shown.size() > 1 && shown.starts_with('"')
+    return mayHaveQuotes && shown.size() > 1 && shown.starts_with('"')
                ? '"' + beginningOf(shown.substr(1, shown.size() - 2), kCharacters) + '"'
                : beginningOf(shown, kCharacters);
 }
@@ -235,7 +233,7 @@ void writeFact(JsonWriter &json, const StoryFact &fact, const Names &names)
             return;
         if constexpr (std::is_same_v<Value, fact::Excerpt>) {
             if (!value.text.empty())
-                json.field(key, beginningForJson(value, key == "command"));
+                json.field(key, beginningForJson(value.text, key == "command"));
         } else if (!isOmittedFromJson(value)) {
             writeFactValue(json.key(key), value, names);
         }

@@ -66,38 +66,6 @@ std::pair<std::size_t, std::size_t> numberAroundCut(std::string_view text, std::
     return from < at && at < to && to - from <= longest ? std::pair(from, to) : std::pair(at, at);
 }
 
-std::size_t bytesOfFirst(std::string_view text, std::size_t characters)
-{
-    std::size_t bytes = 0;
-    for (; characters > 0 && bytes < text.size(); --characters)
-        bytes += std::max<std::size_t>(utf8Length(text.substr(bytes)), 1);
-    return bytes;
-}
-
-/// The bytes of a text that an ellipsis replaces.
-struct Gap {
-    std::size_t from = 0;
-    std::size_t to = 0;
-};
-
-/// Returns the gap between the first `head` and the last `tail` characters of `text`. The gap
-/// takes a few more characters if that keeps the words whole.
-Gap gapBetween(std::string_view text, std::size_t head, std::size_t tail)
-{
-    std::size_t from = bytesOfFirst(text, head);
-    std::size_t to = text.size();
-    for (std::size_t count = 0; count < tail && to > from; ++count)
-        for (int bytes = 0; bytes < 4 && to > from; ++bytes)
-            if ((static_cast<unsigned char>(text[--to]) & 0xC0U) != 0x80U)
-                break;
-    if (const auto space = text.rfind(' ', from - 1);
-        text[from] != ' ' && space < from && from - space <= 4)
-        from = space + 1;
-    if (const auto space = text.find(' ', to); text[to - 1] != ' ' && space - to < tail / 2)
-        to = space;
-    return {from, to};
-}
-
 std::size_t &charactersOfThread()
 {
     thread_local std::size_t characters = kShownCharacters;
@@ -197,20 +165,33 @@ std::string beginningOf(std::string_view text, std::size_t characters)
 
 std::string shortenedText(std::string_view text, std::size_t characters)
 {
-    if (text.size() <= characters || bytesOfFirst(text, characters) == text.size())
+    const auto bytesOfFirst = [text](std::size_t count) {
+        std::size_t bytes = 0;
+        for (; count > 0 && bytes < text.size(); --count)
+            bytes += std::max<std::size_t>(utf8Length(text.substr(bytes)), 1);
+        return bytes;
+    };
+    if (text.size() <= characters || bytesOfFirst(characters) == text.size())
         return plainText(text);
-    const std::size_t tail = characters * 2 / 5;
-    const std::size_t head = characters - tail - 1;
-    Gap gap = gapBetween(text, head, tail);
-    // A cut number reads as another amount, so the other side gives up the room that it needs.
-    // If a number is still cut after that, it is left out.
-    if (const std::size_t more = numberAroundCut(text, gap.from, tail).second - gap.from; more > 0)
-        gap = gapBetween(text, head + more, tail - more);
-    else if (const std::size_t earlier = gap.to - numberAroundCut(text, gap.to, tail).first;
-             earlier > 0)
-        gap = gapBetween(text, head - earlier, tail + earlier);
-    return plainText(text.substr(0, numberAroundCut(text, gap.from, tail).first)) + "…"
-           + plainText(text.substr(numberAroundCut(text, gap.to, tail).second));
+    const std::size_t last = characters * 2 / 5;
+    std::size_t first = bytesOfFirst(characters - last - 1);
+    std::size_t end = text.size();
+    for (std::size_t count = 0; count < last && end > first; ++count)
+        for (int bytes = 0; bytes < 4 && end > first; ++bytes)
+            if ((static_cast<unsigned char>(text[--end]) & 0xC0U) != 0x80U)
+                break;
+    // A few characters are left out with the middle, if that keeps the words whole.
+    if (const auto space = text.rfind(' ', first - 1);
+        text[first] != ' ' && space < first && first - space <= 4)
+        first = space + 1;
+    if (const auto space = text.find(' ', end); text[end - 1] != ' ' && space - end < last / 2)
+        end = space;
+    // A cut number would read as another amount.
+    first = numberAroundCut(text, first, last).second;
+    end = numberAroundCut(text, end, last).first;
+    if (first >= end)
+        return plainText(text);
+    return plainText(text.substr(0, first)) + "…" + plainText(text.substr(end));
 }
 
 std::string commandWords(std::string_view command)

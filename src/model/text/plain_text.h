@@ -49,8 +49,8 @@ private:
 /// False if nothing can have been left out of a text.
 [[nodiscard]] bool hasEllipsis(std::string_view text);
 
-/// Returns a text as plain text. Of one with more characters, it returns so many: the beginning, an
-/// ellipsis, and the end, which often tells two messages apart.
+/// Returns `text` as plain text. A longer one is cut to `characters`: the beginning, an ellipsis, and
+/// the end, which often tells two messages apart. A few more are kept if that leaves a number whole.
 [[nodiscard]] std::string shortenedText(std::string_view text,
                                         std::size_t characters = SentenceRoom::characters());
 
