@@ -32,13 +32,14 @@ RequestKind kindOfRequest(const RecordedRequest &request)
 }
 
 /// Parses a JSON number as an integer and drops its fraction. An exponent stops enlarging the value
-/// once it has reached kMostMicros. Returns nothing unless `text` begins with a 64-bit integer.
+/// once it has reached kMostMicros. Returns nothing unless `text` begins with a 64-bit integer and
+/// has only the characters of a number.
 std::optional<std::int64_t> wholeNumberIn(std::string_view text)
 {
     std::int64_t value = 0;
     const char *end = text.data() + text.size();
     const auto [stop, error] = std::from_chars(text.data(), end, value);
-    if (error != std::errc())
+    if (error != std::errc() || text.find_first_not_of("0123456789+-.eE") != std::string_view::npos)
         return std::nullopt;
     const std::size_t exponent = text.find_first_of("eE");
     if (exponent == std::string_view::npos)

@@ -299,6 +299,19 @@ private Q_SLOTS:
         }
     }
 
+    /// A killed process has left half a line, which the line of another process continues.
+    void skipsAHalfLineThatEndsInANumber()
+    {
+        RecordingScript run;
+        run.text.clear();
+        run.add("{'schema':'flotilla-raft/1','began':1}");
+        run.add("{'ev':'st','n':0,'term':9{'ev':'st','n':1,'commit':0}");
+        const auto recording = recordingOf(run.text);
+        QVERIFY(recording.ok());
+        QCOMPARE(recording->steps.size(), std::size_t{1});
+        QVERIFY(!recording->steps.front().term);
+    }
+
     /// The labs copy a disk a moment before they stop the server.
     void acceptsThatWhatNobodySawIsLost()
     {
