@@ -31,7 +31,7 @@ void TrafficShaper::enqueue(std::uint32_t id, NodeId from, NodeId to,
         m_queued[id] = {from, to, std::move(intercepted), now + randomDelay(traits)};
     if (!m_links.isUp(from, to))
         return drop(id, DropReason::Partition);
-    if (std::uniform_real_distribution<>()(m_random) < traits.loss)
+    if (!m_links.isManual() && std::uniform_real_distribution<>()(m_random) < traits.loss)
         return drop(id, DropReason::Loss);
     if (m_links.isManual() || m_heldLinks.contains(link)) {
         queued.due = Instant::never();
@@ -40,7 +40,12 @@ void TrafficShaper::enqueue(std::uint32_t id, NodeId from, NodeId to,
     // A random delay must not let a message overtake an earlier one on the same link.
     Instant &last = m_lastDueByLink[link];
     queued.due = last = std::max(queued.due, last);
-    if (queued.due <= now && !m_clock.isStopped())
+    // After a hold, the link's earlier messages are due but still wait for the timer.
+    const auto goesFirst = [&](const auto &other) {
+        return other.first < id && other.second.due <= now
+               && Link(other.second.from, other.second.to) == link;
+    };
+    if (queued.due <= now && !m_clock.isStopped() && std::ranges::none_of(m_queued, goesFirst))
         release(id);
     else
         updateTimer();

@@ -1,5 +1,6 @@
 #include "etcd/recorder.h"
 #include "etcd/told_story.h"
+#include "etcd/traffic_shaper.h"
 #include "explain/violation_words.h"
 #include "formats/trace/trace_check.h"
 #include "formats/trace/trace_writer.h"
@@ -100,6 +101,28 @@ class TestMemberRecorder : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    static void heldMessagesKeepTheirOrderAndAreNotLost()
+    {
+        const MemberClock clock;
+        std::vector<std::uint32_t> passed;
+        const auto note = [&passed](std::uint32_t id) { passed.push_back(id); };
+        TrafficShaper shaper(clock, {note, [](std::uint32_t, DropReason) {}}, 1);
+        const TrafficShaper::Link link(NodeId{0}, NodeId{1});
+        const auto send = [&](std::uint32_t id) {
+            shaper.enqueue(id, link.first, link.second, {{}, [] { return true; }, [](bool) {}});
+        };
+        shaper.hold(link, true);
+        send(1);
+        shaper.hold(link, false);
+        send(2);
+        QTRY_COMPARE(passed, (std::vector<std::uint32_t>{1, 2}));
+
+        shaper.links().setTraits({.loss = 1});
+        shaper.links().setManual(true);
+        send(3);
+        QVERIFY(shaper.queued().contains(3));
+    }
+
     /// etcd leads with the vote that completes its majority, and its own log counts no further one.
     static void countsNoVoteBeyondTheMajority()
     {
