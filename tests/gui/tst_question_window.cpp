@@ -209,6 +209,10 @@ private Q_SLOTS:
         told->history.committed = told->server(leader)->log.prefix(safe.index);
         desk.stage()->setView(told);
         QCOMPARE(desk.stage()->grab().toImage(), before);
+        auto known = std::make_shared<ClusterView>(question.view);
+        known->servers[leader.value].status.commitIndex = safe.index;
+        desk.stage()->setView(known);
+        QVERIFY(!desk.stage()->wordsOf(leader).contains(u"commitIndex"));
     }
 
     void asS2AMistakeCanBeWatched()

@@ -348,7 +348,7 @@ QString ClusterCanvas::wordsOf(const Hit &what) const
         return termWords(*m_view, *entry, !m_options.hidesCommits);
     if (m_view && isBare && !std::holds_alternative<MessageHit>(what)
         && !std::holds_alternative<LinkHit>(what))
-        return bareWords(*m_view, what, m_task->timeouts);
+        return bareWords(*m_view, what, m_task->timeouts, !m_task->hidesCommits);
     return m_view ? inspectionOf(*m_view, what, m_painter.values()) : QString();
 }
 

@@ -191,7 +191,8 @@ QString termWords(const ClusterView &view, EntryHit hit, bool withCommits)
     return words.join(QStringLiteral(" · "));
 }
 
-QString bareWords(const ClusterView &view, const Hit &hit, const QStringList &timeouts)
+QString bareWords(const ClusterView &view, const Hit &hit, const QStringList &timeouts,
+                  bool withCommits)
 {
     const auto *entry = std::get_if<EntryHit>(&hit);
     const auto *id = entry ? &entry->server : std::get_if<NodeId>(&hit);
@@ -211,7 +212,7 @@ QString bareWords(const ClusterView &view, const Hit &hit, const QStringList &ti
         words << Phrases::tr("election timeout %1").arg(timeout);
     if (status.votedFor)
         words << Phrases::tr("voted for %1").arg(nameOf(view, *status.votedFor));
-    if (server->up && status.commitIndex != Index{})
+    if (withCommits && server->up && status.commitIndex != Index{})
         words << QStringLiteral("commitIndex %1").arg(status.commitIndex.value);
     return words.join(QStringLiteral(" · "));
 }

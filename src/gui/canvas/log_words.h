@@ -18,9 +18,9 @@ namespace flotilla {
 [[nodiscard]] QString logWords(const ClusterView &view, EntryHit hit, AppliedValues &values);
 /// Describes a server, its log or one of its entries briefly for a practice question, with details
 /// such as role, term and vote. `timeouts` holds the election timeouts that the question states,
-/// indexed by server id. Returns "" for any other kind of `hit`.
+/// indexed by server id. `withCommits` adds the commitIndex. Returns "" for other kinds of `hit`.
 [[nodiscard]] QString bareWords(const ClusterView &view, const Hit &hit,
-                                const QStringList &timeouts);
+                                const QStringList &timeouts, bool withCommits);
 /// Describes an entry for an exercise: its name, its term and, if `withCommits` is set, whether it
 /// is committed. The entry's content is included if isIdentifiedByTerm() is false. Returns "" if
 /// the server's log does not contain the entry.
