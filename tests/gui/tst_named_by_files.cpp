@@ -33,7 +33,9 @@ constexpr const char *kCommandNames =
     "TermsStandard TermsOkabeIto BiggerType SmallerType ZoomIn ZoomOut ZoomToFit FullScreen "
     "Present ResetLayout Lessons Questions Puzzles OwnLogs EditLogs LessonNext LessonBack "
     "LessonAnswer LessonRestart OpenAssignment ExportProgress ImportProgress CommandPalette "
-    "CheatSheet FirstSteps Manual ScenarioLanguage TraceFormat About GiveCommand CopyMermaid";
+    "CheatSheet FirstSteps Manual ScenarioLanguage TraceFormat About GiveCommand CopyMermaid "
+    "AddClient DiskDelay CutLinkOtherWay EditLink NextStep PreviousStep BackToParent "
+    "RepeatActions FindEvent";
 
 /// A word of `look`, and the widget that its button has to show; "" if it is about the stage.
 struct Look {
