@@ -259,9 +259,9 @@ private Q_SLOTS:
         PureEngine engine(script->setup);
         engine.addSink(&feed);
         QVERIFY(engine.start().ok() && playScript(*script, engine).done.ok());
-        for (const char *line : {"Action: set the disk delay to 10 ms and let the cache be flushed "
-                                 "every 1000 ms on S2",
-                                 "S2 appends entry 2 from S1", "S2 begins to save entry 2",
+        const char *setting =
+            "Action: set the disk delay to 10 ms and let the cache be flushed every 1000 ms on S2";
+        for (const char *line : {setting, "S2 appends entry 2 from S1", "S2 begins to save entry 2",
                                  "S2 has saved entry 2 to the cache", "Action: cut the power of S2",
                                  "S2 loses power, and with it entry 2",
                                  "S2 does not restart: entry 1 of its file is unreadable"})
