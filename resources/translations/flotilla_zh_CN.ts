@@ -7478,6 +7478,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>网络设置保持不变。</translation>
     </message>
     <message>
+        <source>The disk settings stay as they are.</source>
+        <translation>磁盘设置保持不变。</translation>
+    </message>
+    <message>
         <source>%1 steps down and stores %2.</source>
         <translation>%1 退位，并存储%2。</translation>
     </message>

@@ -3,8 +3,6 @@
 #include "explain/message_words.h"
 #include "explain/telling/caption_writer.h"
 
-#include <algorithm>
-
 namespace flotilla {
 
 namespace {
@@ -115,20 +113,11 @@ std::string actionEffectWords(const fact::GenericAction &acted, const ActionLine
     return {};
 }
 
-/// True if `moment` has changed neither the settings of any link nor manual delivery. False if the
-/// timeline lacks that moment or the one before it.
-bool keepsNetworkSettings(const Timeline &timeline, std::uint64_t moment)
+/// Returns the caption of a `net` or `disk` action that changes nothing.
+News keptSettingsNews(const ActionLine &line)
 {
-    if (moment <= timeline.first() || moment >= timeline.end())
-        return false;
-    const LinkTable before = timeline.at(moment - 1).links;
-    const LinkTable after = timeline.at(moment).links;
-    const std::vector<NodeId> endpoints = timeline.names().all();
-    for (const NodeId from : endpoints)
-        for (const NodeId to : endpoints)
-            if (before.traits(from, to) != after.traits(from, to))
-                return false;
-    return before.isManual() == after.isManual();
+    return {line.verb == "net" ? phrase("News", "The network settings stay as they are.")
+                               : phrase("News", "The disk settings stay as they are.")};
 }
 
 } // namespace
@@ -173,13 +162,9 @@ News CaptionWriter::captionFor(const fact::GenericAction &acted) const
     const std::string &text =
         acted.textWithoutUnchangedOptions.empty() ? acted.text : acted.textWithoutUnchangedOptions;
     const ActionLine line(text);
-    News news = acted.isByUser ? newsOfAction(text) : scriptedActionNews(line);
-    // "Now off: …" would claim a change. The sentences for numbers, "… is now 0 %", stay true.
-    if (!acted.isByUser && !line.option("longreorder").empty()
-        && std::ranges::all_of(m_titleFacts, [this](const StoryFact *one) {
-               return keepsNetworkSettings(m_timeline, one->moment);
-           }))
-        news = {phrase("News", "The network settings stay as they are.")};
+    News news = acted.isByUser        ? newsOfAction(text)
+                : acted.keepsSettings ? keptSettingsNews(line)
+                                      : scriptedActionNews(line);
     if (std::string effect = actionEffectWords(acted, line); !effect.empty())
         news.detail = std::move(effect);
     else if (std::string outlook = majorityOutlookWords(); !outlook.empty())

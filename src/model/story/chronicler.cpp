@@ -73,8 +73,7 @@ Chronicler::Chronicler(Scene scene, const Timeline &before, std::uint64_t moment
 
 void Chronicler::copyStateFromScene()
 {
-    m_linksBeforeAction = m_scene.links;
-    m_optionsBeforeAction = m_scene.options;
+    m_beforeAction.assign(m_scene.links, m_scene.options, m_scene.servers);
     for (const ServerView &one : m_scene.servers) {
         m_statuses.at(one.id.value) = one.status;
         if (one.leader && one.status.role == Role::Follower)

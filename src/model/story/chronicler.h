@@ -4,6 +4,7 @@
 #include "model/author.h"
 #include "model/event.h"
 #include "model/prospect.h"
+#include "model/story/run_settings.h"
 #include "model/story/story_builder.h"
 #include "model/view.h"
 
@@ -180,7 +181,6 @@ private:
     void countAffectedMessage(const Message &message);
     void handleInjectedMessage(const Message &message);
     void finishActionFacts();
-    [[nodiscard]] std::string effectiveActionText() const;
     [[nodiscard]] bool isPartOfCrash(const fact::GenericAction &acted) const;
     [[nodiscard]] bool isWorthAStep(const fact::GenericAction &acted) const;
 
@@ -294,9 +294,7 @@ private:
     std::array<Status, kMaxServers> m_statuses;
     std::array<LeaderContact, kMaxServers> m_leaderContacts;
     std::array<TrackedClient, kMaxClients> m_clients;
-    LinkTable m_linksBeforeAction; ///< The links before this turn's action.
-    std::vector<RaftOptions>
-        m_optionsBeforeAction; ///< The servers' options before this turn's action.
+    RunSettings m_beforeAction; ///< The settings before this turn's action.
     std::optional<Log> m_logBeforeDeletion;
     /// The most recent action. Null if this chronicler has seen no action, or if the what::Act
     /// event had no Action object.

@@ -1,9 +1,5 @@
 #include "model/story/chronicler.h"
 
-#include "model/option_text.h"
-
-#include <algorithm>
-
 namespace flotilla {
 
 namespace {
@@ -44,32 +40,6 @@ fact::GenericAction::MessageContent messageContentOf(const Message &message)
         return MessageContent::Votes;
     return std::holds_alternative<ClientReply>(message.body) ? MessageContent::Answers
                                                              : MessageContent::Mixed;
-}
-
-/// Removes each option of `change` that already has the requested value in all items of `before`.
-/// The option "invariants" is always kept. Returns true if some options were removed and others
-/// remain.
-template <typename Change, typename Settings>
-bool removeUnchangedOptions(Change &change, const std::vector<Settings> &before)
-{
-    bool hasRemoved = false;
-    bool hasKept = false;
-    forEachValue(change, [&](std::string_view name, auto &value) {
-        if (!value)
-            return;
-        Change alone;
-        readOption(alone, name, valueText(*value));
-        const bool alters =
-            name == "invariants" || std::ranges::any_of(before, [&](const Settings &old) {
-                Settings changed = old;
-                alone.applyTo(changed);
-                return changed != old;
-            });
-        (alters ? hasKept : hasRemoved) = true;
-        if (!alters)
-            value.reset();
-    });
-    return hasRemoved && hasKept;
 }
 
 } // namespace
@@ -179,50 +149,24 @@ bool Chronicler::isWorthAStep(const fact::GenericAction &acted) const
         return !m_turn.hasSameTimeAsLastAction
                || StoryFact{0, m_now, {}, {}, acted}.groupKey() == lastStep.groupKey;
     if (const auto *net = std::get_if<act::Net>(m_lastAction.get()); net && !net->change.loss)
-        return net->manual != m_linksBeforeAction.isManual() || m_now > Instant{};
+        return net->manual != m_beforeAction.links.isManual() || m_now > Instant{};
     return !isCurrentActionOneOf<act::Heartbeat, act::Compact, act::Reseed>();
-}
-
-std::string Chronicler::effectiveActionText() const
-{
-    const auto textOf = [this](auto action, const auto &before) {
-        return removeUnchangedOptions(action.change, before) ? actionText(action, m_scene.names)
-                                                             : std::string();
-    };
-    if (const auto *set = std::get_if<act::Set>(m_lastAction.get())) {
-        std::vector<RaftOptions> named;
-        for (const NodeId id : set->servers)
-            if (id.value < m_optionsBeforeAction.size())
-                named.push_back(m_optionsBeforeAction[id.value]);
-        return textOf(*set, named.empty() ? m_optionsBeforeAction : named);
-    }
-    if (const auto *link = std::get_if<act::NetLink>(m_lastAction.get()))
-        return textOf(*link, std::vector{m_linksBeforeAction.traits(link->from, link->to),
-                                         m_linksBeforeAction.traits(link->to, link->from)});
-    const auto *net = std::get_if<act::Net>(m_lastAction.get());
-    if (net == nullptr)
-        return {};
-    std::vector<LinkTraits> all;
-    const std::vector<NodeId> endpoints = m_scene.names.all();
-    for (const NodeId from : endpoints)
-        for (const NodeId to : endpoints)
-            all.push_back(m_linksBeforeAction.traits(from, to));
-    return textOf(*net, all);
 }
 
 void Chronicler::finishActionFacts()
 {
-    if (auto *acted = findInTurn<fact::GenericAction>())
-        acted->textWithoutUnchangedOptions = effectiveActionText();
+    if (auto *acted = findInTurn<fact::GenericAction>()) {
+        SettingsEffect effect = m_beforeAction.effectOf(*m_lastAction, m_scene.names);
+        acted->textWithoutUnchangedOptions = std::move(effect.shorterText);
+        acted->keepsSettings = effect.changesNothing;
+    }
     for (StoryFact &one : m_turnFacts)
         if (const auto *acted = one.as<fact::GenericAction>(); acted && !isWorthAStep(*acted))
             one.stepRole = StoryFact::StepRole::Uncaptioned;
     if (isCurrentActionOneOf<act::SetLink, act::Isolate, act::Heal, act::Partition>())
         recordLinkChanges();
-    if (!m_turn.mayChangeLeader)
-        return;
-    m_linksBeforeAction = m_scene.links;
-    m_optionsBeforeAction = m_scene.options;
+    if (m_turn.mayChangeLeader)
+        m_beforeAction.assign(m_scene.links, m_scene.options, m_scene.servers);
 }
 
 } // namespace flotilla

@@ -281,8 +281,8 @@ void Chronicler::recordLinkChanges()
     fact::NetworkChange network;
     network.isFullyHealed = countLinks(m_scene.names, LinkTable(), m_scene.links, network) == 0;
     network.healedLinkCount =
-        countLinks(m_scene.names, m_scene.links, m_linksBeforeAction, network);
-    network.cutLinkCount = countLinks(m_scene.names, m_linksBeforeAction, m_scene.links, network);
+        countLinks(m_scene.names, m_scene.links, m_beforeAction.links, network);
+    network.cutLinkCount = countLinks(m_scene.names, m_beforeAction.links, m_scene.links, network);
     if (network.cutLinkCount + network.healedLinkCount == 0)
         return;
     ClusterView view;
@@ -295,7 +295,7 @@ void Chronicler::recordLinkChanges()
         return server(id).up || isCommittedMember(id, m_scene.servers, memory().committed);
     });
     view.members.learners = view.members.learners | named;
-    view.links = m_linksBeforeAction;
+    view.links = m_beforeAction.links;
     const std::vector<NodeSet> before = partitionOf(view);
     view.links = m_scene.links;
     if (std::vector<NodeSet> sides = partitionOf(view); sides != before)

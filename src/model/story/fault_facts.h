@@ -40,6 +40,8 @@ struct GenericAction {
     /// A shorter form of `text` that omits options which already had the requested value. Empty if
     /// no option or all of them would be omitted; use `text` then.
     std::string textWithoutUnchangedOptions = {};
+    /// True for a `net` or `disk` action with options that changes no existing link or disk.
+    bool keepsSettings = false;
     /// True if a dropped or duplicated message, other than a heartbeat, is from a server that is
     /// down.
     bool isSenderDown = false;
@@ -55,6 +57,7 @@ struct GenericAction {
         visit("sender", it.sender);
         visit("cargo", it.messageContent);
         visit("changes", it.textWithoutUnchangedOptions);
+        visit("_keepsSettings", it.keepsSettings);
         visit("_senderDown", it.isSenderDown);
         visit("_voters", it.requestedVoters);
     }
