@@ -72,6 +72,16 @@ private Q_SLOTS:
         QCOMPARE(m_user->view().now, kEarly);
     }
 
+    void savingNamesAnUnreachedBookmarkByTheBeginningOfItsCaption()
+    {
+        m_user->openText("cluster 3\nrun until leader\nbookmark \"Who leads\\nnow?"
+                         + QByteArray(" la").repeated(100'000) + "\"\n");
+        m_user->save(QStringLiteral("part.flotilla"));
+        const QString notice = m_user->notice("messageBar");
+        QVERIFY(notice.contains(u"has not reached: “Who leads now? la la"));
+        QVERIFY(notice.endsWith(u"…”.") && notice.size() < 3000);
+    }
+
     void aPresentationHasNoHintAndItsNoticeFades()
     {
         lookBack();
