@@ -42,6 +42,7 @@ for step in "$@"; do
         ;;
     install) bash "$tools/install.sh" "$cli" || failed+=("$step") ;;
     tests)
+        "$tools/wine.sh" wineboot # creates wine's folder, which can fail if two tests try it at once
         build_flotilla all
         ctest --test-dir "$build" --parallel "$(count_jobs test)" --output-on-failure || failed+=("$step")
         ;;
