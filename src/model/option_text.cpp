@@ -51,15 +51,14 @@ void parseOptionValue(std::optional<Duration> &value, std::string_view text)
         value = Duration{static_cast<std::int64_t>(*number) * (text.ends_with("ms") ? 1000 : 1)};
 }
 
+/// Parses a range such as "5ms..15ms". A single duration stands for both ends.
 void parseOptionValue(std::optional<std::pair<Duration, Duration>> &range, std::string_view text)
 {
     const std::size_t dots = text.find("..");
-    if (dots == std::string_view::npos)
-        return;
     std::optional<Duration> least;
     std::optional<Duration> most;
     parseOptionValue(least, text.substr(0, dots));
-    parseOptionValue(most, text.substr(dots + 2));
+    parseOptionValue(most, dots == std::string_view::npos ? text : text.substr(dots + 2));
     if (least && most && *least <= *most)
         range.emplace(*least, *most);
 }
@@ -103,6 +102,11 @@ void readOption(OptionsChange &change, std::string_view name, std::string_view t
 }
 
 void readOption(TraitsChange &change, std::string_view name, std::string_view text)
+{
+    readNamedOption(change, name, text);
+}
+
+void readOption(DiskOptionsChange &change, std::string_view name, std::string_view text)
 {
     readNamedOption(change, name, text);
 }

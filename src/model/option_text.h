@@ -1,7 +1,7 @@
 #pragma once
 
-// Converts the options of the scenario commands `set` and `net` to and from text, in the form that
-// recorded runs and traces use. Both directions take the options' names from forEachValue().
+// Converts the options of the scenario commands `set`, `net` and `disk` to and from text, in the
+// form that recorded runs and traces use. forEachValue() lists the options' names.
 
 #include "model/action.h"
 #include "model/message_fields.h"
@@ -42,9 +42,9 @@ std::string valueText(const T &value)
         return numeral(value);
 }
 
-/// Calls visit(name, value) for each option of `change`, which is a TraitsChange or an
-/// OptionsChange. Each value is a std::optional. The options come in the order in which
-/// actionText() writes them. The `rule.*` switches are not visited.
+/// Calls visit(name, value) for each option of `change`, which is a TraitsChange, a
+/// DiskOptionsChange or an OptionsChange. Each value is a std::optional. The options come in the
+/// order in which actionText() writes them. The `rule.*` switches are not visited.
 template <typename Change, typename Visit>
 void forEachValue(Change &change, const Visit &visit)
 {
@@ -54,6 +54,10 @@ void forEachValue(Change &change, const Visit &visit)
         visit("dup", change.dup);
         visit("reorder", change.reorder);
         visit("longreorder", change.longReorder);
+    } else if constexpr (std::is_same_v<std::remove_const_t<Change>, DiskOptionsChange>) {
+        visit("delay", change.delay);
+        visit("blocking", change.blocking);
+        visit("flush", change.flush);
     } else {
         visit("electionTimeout", change.electionTimeout);
         forEachOption([&](const char *name, auto value, auto) { visit(name, change.*value); });
@@ -67,5 +71,6 @@ void forEachValue(Change &change, const Visit &visit)
 /// any other text enables it.
 void readOption(OptionsChange &change, std::string_view name, std::string_view text);
 void readOption(TraitsChange &change, std::string_view name, std::string_view text);
+void readOption(DiskOptionsChange &change, std::string_view name, std::string_view text);
 
 } // namespace flotilla

@@ -9,15 +9,17 @@ namespace flotilla {
 
 namespace {
 
-act::Set parseSetAction(const ActionLine &line, const Names &names)
+/// Reads an act::Set or an act::Disk.
+template <typename Act>
+Act parseSettingsAction(const ActionLine &line, const Names &names)
 {
-    act::Set set;
+    Act action;
     for (const std::string &word : line.words)
         if (const auto id = names.find(word); id && id->isServer())
-            set.servers.push_back(*id);
+            action.servers.push_back(*id);
     for (const auto &[name, value] : line.options)
-        readOption(set.change, name, value);
-    return set;
+        readOption(action.change, name, value);
+    return action;
 }
 
 act::Partition parsePartitionAction(const ActionLine &line, const Names &names)
@@ -69,14 +71,11 @@ act::Reconfig parseReconfigAction(const ActionLine &line, NodeId leader, const N
 std::optional<Action> emptyActionForVerb(std::string_view verb)
 {
     const std::initializer_list<std::pair<std::string_view, Action>> kinds{
-        {"settle", act::Settle{}},       {"advance", act::Advance{}},
-        {"timers", act::Timers{}},       {"reseed", act::Reseed{}},
-        {"timeout", act::Timeout{}},     {"heartbeat", act::Heartbeat{}},
-        {"drop", act::Drop{}},           {"dup", act::Duplicate{}},
-        {"delay", act::Delay{}},         {"inject", act::Inject{}},
-        {"disk", act::Disk{}},           {"persist", act::Persist{}},
-        {"powerfail", act::PowerFail{}}, {"restart", act::Restart{}},
-        {"compact", act::Compact{}},     {"reconfig", act::Reconfig{}},
+        {"settle", act::Settle{}},   {"advance", act::Advance{}}, {"timers", act::Timers{}},
+        {"reseed", act::Reseed{}},   {"timeout", act::Timeout{}}, {"heartbeat", act::Heartbeat{}},
+        {"drop", act::Drop{}},       {"dup", act::Duplicate{}},   {"delay", act::Delay{}},
+        {"inject", act::Inject{}},   {"persist", act::Persist{}}, {"powerfail", act::PowerFail{}},
+        {"restart", act::Restart{}}, {"compact", act::Compact{}}, {"reconfig", act::Reconfig{}},
         {"learner", act::Learner{}}};
     for (const auto &[known, action] : kinds)
         if (verb == known)
@@ -92,7 +91,9 @@ std::optional<Action> actionInTrace(std::string_view text, const Names &names)
     const auto first = names.find(line.word(0));
     const auto second = names.find(line.word(1));
     if (line.verb == "set")
-        return parseSetAction(line, names);
+        return parseSettingsAction<act::Set>(line, names);
+    if (line.verb == "disk")
+        return parseSettingsAction<act::Disk>(line, names);
     if (line.verb == "partition")
         return parsePartitionAction(line, names);
     if (line.verb == "create")

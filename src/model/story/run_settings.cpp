@@ -13,22 +13,15 @@ namespace {
 template <typename Change, typename Visit>
 void forEachRemovableOption(Change &change, const Visit &visit)
 {
-    const auto visitValue = [&visit](std::string_view name, auto &value) {
+    // The rules come first, because `noop=off` overrides `rule.noop=on` in the same action.
+    if constexpr (std::is_same_v<Change, OptionsChange>)
+        for (RuleSet *rules : {&change.rulesOn, &change.rulesOff})
+            RuleSet(*rules).forEach(
+                [&](Rule rule) { visit([rules, rule] { rules->erase(rule); }); });
+    forEachValue(change, [&visit](std::string_view name, auto &value) {
         if (value && name != "invariants")
             visit([&value] { value.reset(); });
-    };
-    if constexpr (std::is_same_v<Change, DiskOptionsChange>) {
-        visitValue("delay", change.delay);
-        visitValue("blocking", change.blocking);
-        visitValue("flush", change.flush);
-    } else {
-        // The rules come first, because `noop=off` overrides `rule.noop=on` in the same action.
-        if constexpr (std::is_same_v<Change, OptionsChange>)
-            for (RuleSet *rules : {&change.rulesOn, &change.rulesOff})
-                RuleSet(*rules).forEach(
-                    [&](Rule rule) { visit([rules, rule] { rules->erase(rule); }); });
-        forEachValue(change, visitValue);
-    }
+    });
 }
 
 template <typename Change, typename Settings>
