@@ -1,5 +1,7 @@
 #include "model/story/retry_counter.h"
 
+#include <algorithm>
+
 namespace flotilla {
 
 namespace {
@@ -17,9 +19,27 @@ CountEffect effectOnRequests(const RetryCount &count, const StoryFact &fact)
     return isRetry && !fact.isCaptioned() ? CountEffect::Adds : CountEffect::Ends;
 }
 
+/// True if `fact` stops a server of `group`, or may cut a link between two of them.
+bool isFaultWithin(NodeSet group, const StoryFact &fact)
+{
+    if (const auto *health = fact.as<fact::Health>())
+        return !health->isRunningAfterwards() && group.contains(fact.who);
+    const auto *network = fact.as<fact::NetworkChange>();
+    if (network == nullptr || network->cutLinkCount == 0)
+        return false;
+    const auto isInGroup = [group](NodeId id) { return id.isServer() && group.contains(id); };
+    if (network->cutLinkCount == 1)
+        return isInGroup(network->from) && isInGroup(network->to);
+    return std::ranges::none_of(network->sides,
+                                [group](NodeSet side) { return (group - side).empty(); });
+}
+
 CountEffect effectOnElections(const RetryCount &count, const StoryFact &fact, bool beginsRound)
 {
     using Kind = RetryCount::Kind;
+    // The summary step says which servers keep trying, and how many voters they reach.
+    if (count.kind == Kind::CutOffElections && isFaultWithin(count.reachableServers, fact))
+        return CountEffect::Ends;
     const auto *candidacy = fact.as<fact::StartedElection>();
     if (candidacy == nullptr)
         return CountEffect::None;
@@ -48,6 +68,7 @@ RetryCount firstCountOf(const StoryFact &fact, const fact::FailedRetries &failed
         count.client = fact.who;
     } else if (failedRetries.cause == fact::FailedRetries::Cause::CutOff) {
         count.kind = Kind::CutOffElections;
+        count.reachableServers = failedRetries.reachableServers;
         count.servers = failedRetries.reachesElectableServer ? failedRetries.candidates
                                                              : failedRetries.reachableServers;
     } else if (failedRetries.cause == fact::FailedRetries::Cause::LeaderExists) {

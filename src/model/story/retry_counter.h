@@ -20,6 +20,8 @@ struct RetryCount {
     Kind kind = {};
     NodeId client = {};   ///< Set only for Kind::ClientRequests.
     NodeSet servers = {}; ///< Set only for Kind::CutOffElections and Kind::ElectionsUnderLeader.
+    /// For Kind::CutOffElections: the servers that the summary step counts as reachable.
+    NodeSet reachableServers = {};
     std::uint32_t tries = 1;
     std::uint64_t lastMoment = 0; ///< The moment of the last try.
     bool isFinal = false;
@@ -36,7 +38,7 @@ public:
     void record(const StoryFact &fact, std::size_t step, bool beginsRound);
     /// Ends the counts after a change such as a fault or a new leader. Counts of
     /// Kind::CutOffElections continue, because their servers may still be unable to reach a
-    /// majority.
+    /// majority. record() ends such a count if a fault hits its reachable servers.
     void endAllExceptCutOff();
     void endCounts(RetryCount::Kind kind);
 
