@@ -76,6 +76,22 @@ private Q_SLOTS:
         QVERIFY(millis > 0 || refusals[0][0].toString().contains(typed));
     }
 
+    void aTimeFieldKeepsItsUnitInSightWhileANumberIsTyped()
+    {
+        // Returns the picture of the field's text after `typed` has replaced it.
+        const auto pictureOf = [](const char *typed, bool usesSeconds) {
+            TimeBox box(nullptr);
+            if (usesSeconds)
+                box.useSeconds();
+            box.setFixedSize(200, 30);
+            box.selectAll();
+            QTest::keyClicks(&box, QString::fromLatin1(typed));
+            return box.grab().toImage();
+        };
+        QVERIFY(pictureOf("25", false) != pictureOf("25", true));
+        QCOMPARE(pictureOf("25us", false), pictureOf("25us", true));
+    }
+
     void theFormsOfThisTestHaveAllFields()
     {
         begin(false);

@@ -2,14 +2,53 @@
 
 #include "formats/scenario/parser.h"
 
+#include <QLineEdit>
+#include <QPainter>
 #include <QRegularExpression>
 
 #include <cmath>
+#include <functional>
+#include <utility>
 
 namespace flotilla {
 
+namespace {
+
+/// A line edit that draws a unit after a text that ends with a digit. The unit is no part of the
+/// text, so the user can type another one.
+class UnitHintEdit : public QLineEdit {
+public:
+    UnitHintEdit(std::function<QString()> unit, QWidget *parent)
+        : QLineEdit(parent), m_unit(std::move(unit))
+    {
+    }
+
+protected:
+    void paintEvent(QPaintEvent *event) override
+    {
+        QLineEdit::paintEvent(event);
+        if (text().isEmpty() || !text().back().isDigit())
+            return;
+        QRect room = cursorRect();
+        room.setLeft(room.center().x()
+                     + fontMetrics().horizontalAdvance(text().mid(cursorPosition())));
+        room.setRight(width());
+        QPainter painter(this);
+        painter.setPen(palette().color(QPalette::PlaceholderText));
+        painter.drawText(room, Qt::AlignLeft | Qt::AlignTop, m_unit());
+    }
+
+private:
+    std::function<QString()> m_unit;
+};
+
+} // namespace
+
 TimeBox::TimeBox(QWidget *parent) : FigureBox(parent)
 {
+    auto *edit = new UnitHintEdit([this] { return unitText(); }, this);
+    edit->setObjectName(lineEdit()->objectName()); // Qt's styles know the editor by its name.
+    setLineEdit(edit);
     setInputMethodHints(Qt::ImhPreferNumbers); // A unit needs letters.
     setValue(0);                               // The base class has written it without the unit.
 }
