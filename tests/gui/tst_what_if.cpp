@@ -174,6 +174,20 @@ private Q_SLOTS:
         QCOMPARE(m_user->view().now, earlier);
     }
 
+    void aHeldKeyStaysInTheBranchEvenIfOneRepeatLooksLikeAFreshPress()
+    {
+        lookBack();
+        StoryTeller::type(QStringLiteral("Water the plants\r"));
+        m_user->rest();
+        QWidget *field = m_user->part("submitEdit");
+        field->setFocus();
+        QKeyEvent repeat(QEvent::KeyPress, Qt::Key_Backspace, Qt::ControlModifier, {}, true);
+        QCoreApplication::sendEvent(field, &repeat);
+        StoryTeller::pressKey(QStringLiteral("Ctrl+Backspace"));
+        m_user->rest();
+        QCOMPARE(m_user->live().branches->current, 2);
+    }
+
     void keysMoveTimeAfterAClickInEvents()
     {
         lookBack();

@@ -341,8 +341,11 @@ bool KeyRouter::handleKeyEvent(QKeyEvent &key, QWidget *focus)
 {
     m_isKeyboardInUse = m_isKeyboardInUse || !isTimeControlKey(key.key());
     const Route route = routeOf(key, focus);
+    // On a busy computer, Qt for X11 reports some repeats of a held key as fresh presses.
+    const bool holdsBackspace = key.key() == Qt::Key_Backspace && key.isAutoRepeat();
     if (key.type() == QEvent::KeyPress
-        && deletesText(key, route == Route::CommandField ? m_commandField->lineEdit() : focus))
+        && (holdsBackspace
+            || deletesText(key, route == Route::CommandField ? m_commandField->lineEdit() : focus)))
         m_recentDeletion.setRemainingTime(kGuardAfterDeletion, Qt::PreciseTimer);
     if (route == Route::Default)
         return false;

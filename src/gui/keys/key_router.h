@@ -89,7 +89,8 @@ private:
     /// True if the user has typed into the focused field since it got the focus. Until then, a
     /// letter that is typed in a spin box normally goes to the command field.
     bool m_hasTypedSinceFocus = false;
-    /// Runs for a short time after a deleting key was pressed in a line edit with text.
+    /// Runs for a short time after a deleting key was pressed in a line edit with text, and after
+    /// each repeat of a held Backspace.
     QDeadlineTimer m_recentDeletion;
     bool m_isKeyboardInUse = false;
     bool m_isPresenting = false;
