@@ -120,6 +120,8 @@ private Q_SLOTS:
             action(CommandId::ToggleServer)->trigger();
             QTRY_VERIFY(!view().servers[place].up);
         }
+        QTRY_VERIFY(row(2).isValid());
+        QCOMPARE(figures(2), QStringList()); // No time has passed in the branch.
         while (view().now <= commonEnd)
             runTo(CommandId::RunToElection);
         QTRY_COMPARE(figures(2),

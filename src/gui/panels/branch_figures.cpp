@@ -17,6 +17,8 @@ class BranchFigures {
 public:
     static QStringList linesOf(const BranchFacts &branch, const BranchFacts *parent)
     {
+        if (parent != nullptr && branch.end == branch.parting)
+            return {};
         const bool compares = parent != nullptr && parent->end > branch.parting;
         const Instant to = compares ? std::min(branch.end, parent->end) : branch.end;
         const OutageStatistics own = outagesBetween(branch.timeline, branch.parting, to);

@@ -11,7 +11,8 @@ namespace flotilla {
 /// have begun earlier. `parent` is the parent branch, and may be null.
 ///
 /// If the parent branch continues after `branch` has left it, the lines compare the two branches.
-/// The first line then names the time range that both branches cover.
+/// The first line then names the time range that both branches cover. There are no lines until
+/// time has passed in `branch` since it left its parent.
 [[nodiscard]] QStringList branchFigureLines(const BranchFacts &branch, const BranchFacts *parent);
 
 } // namespace flotilla

@@ -93,7 +93,7 @@ void BranchesModel::write(const BranchFacts &branch, const BranchFacts *parent, 
     const QString line = brief + QStringLiteral(" · ")
                          + tr("%1 committed").arg(QLocale().toString(branch.committed.value));
     const QStringList figures = branchFigureLines(branch, parent);
-    const QString all = line + u'\n' + figures.join(u'\n');
+    const QString all = (QStringList{line} + figures).join(u'\n');
     set(title, Qt::DisplayRole);
     set(figures, FiguresRole);
     set(brief, WordsRole);

@@ -23,9 +23,10 @@ Row describeBranch(const QModelIndex &index, bool isWide, bool isLow)
     using enum RowPart::Ink;
     Row row{{{index.data().toString(), Plain, index.data(BranchesModel::IsCurrentRole).toBool()}},
             {{index.data(BranchesModel::WordsRole).toString(), Quiet}}};
-    if (isLow && !isWide && !index.data(BranchesModel::IsCurrentRole).toBool())
-        return row;
     const QStringList figures = index.data(BranchesModel::FiguresRole).toStringList();
+    if (figures.isEmpty()
+        || (isLow && !isWide && !index.data(BranchesModel::IsCurrentRole).toBool()))
+        return row;
     for (const QString &line : isWide ? QStringList{figures.join(QStringLiteral(" · "))} : figures)
         row.further.push_back({line, Quiet});
     return row;
