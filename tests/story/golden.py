@@ -164,6 +164,17 @@ class Stories(unittest.TestCase):
                     if file.parent.name == "lessons":
                         self.assertNotIn(" You ", played.stdout)
 
+    def test_an_unreadable_option_in_a_trace_does_not_count_as_unchanged(self) -> None:
+        name = "repeated-settings"
+        edited = output(name, "--trace", "-").replace("delay=5ms", "delay=5")
+        with tempfile.TemporaryDirectory() as folder:
+            trace = Path(folder, "run.ndjson")
+            trace.write_text(edited, "utf-8")
+            told = run(trace, "--story").stdout
+        # One action of each kind has no delay, and still changes nothing.
+        self.assertEqual(told.count("The disk settings stay as they are."), 1)
+        self.assertEqual(told.count("The network settings stay as they are."), 1)
+
     def test_the_referee_finds_planted_faults(self) -> None:
         def plant(name: str, kind: str, /, **keys: Any) -> str:
             steps = copy.deepcopy(story(name))

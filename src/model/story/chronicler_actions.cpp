@@ -1,5 +1,7 @@
 #include "model/story/chronicler.h"
 
+#include <algorithm>
+
 namespace flotilla {
 
 namespace {
@@ -40,6 +42,13 @@ fact::GenericAction::MessageContent messageContentOf(const Message &message)
         return MessageContent::Votes;
     return std::holds_alternative<ClientReply>(message.body) ? MessageContent::Answers
                                                              : MessageContent::Mixed;
+}
+
+/// True if `action` has as many options as `text`, from which it was read. The reader of a trace
+/// skips an option that it does not understand.
+bool hasAllOptionsOf(std::string_view text, const Action &action, const Names &names)
+{
+    return std::ranges::count(actionText(action, names), '=') == std::ranges::count(text, '=');
 }
 
 } // namespace
@@ -157,6 +166,9 @@ void Chronicler::finishActionFacts()
 {
     if (auto *acted = findInTurn<fact::GenericAction>()) {
         SettingsEffect effect = m_beforeAction.effectOf(*m_lastAction, m_scene.names);
+        if ((effect.changesNothing || !effect.shorterText.empty())
+            && !hasAllOptionsOf(acted->text, *m_lastAction, m_scene.names))
+            effect = {};
         acted->textWithoutUnchangedOptions = std::move(effect.shorterText);
         acted->keepsSettings = effect.changesNothing;
     }
