@@ -54,4 +54,17 @@ struct TranscriptStep {
     return lines.join(u'\n');
 }
 
+/// Returns the lines that only one of the two outputs has, for the message of a failure.
+[[nodiscard]] inline QString differences(const QStringList &expected, const QStringList &shown)
+{
+    QString text;
+    for (const QString &line : expected)
+        if (!shown.contains(line))
+            text += QStringLiteral("\n  expected: ") + line;
+    for (const QString &line : shown)
+        if (!expected.contains(line))
+            text += QStringLiteral("\n  shown:    ") + line;
+    return text;
+}
+
 } // namespace flotilla::test

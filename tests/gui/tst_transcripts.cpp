@@ -48,7 +48,7 @@ private Q_SLOTS:
             if (step.output.value(0) == u"failed")
                 impossible << place;
             if (!renews && step.output != expected)
-                QFAIL(qUtf8Printable(place + differences(expected, step.output)));
+                QFAIL(qUtf8Printable(place + test::differences(expected, step.output)));
         }
         if (renews) {
             QFile renewed(file);
@@ -56,19 +56,6 @@ private Q_SLOTS:
             QVERIFY(renewed.write(test::transcriptText(steps).toUtf8()) > 0);
             QVERIFY2(impossible.isEmpty(), qUtf8Printable(impossible.join(u'\n')));
         }
-    }
-
-private:
-    [[nodiscard]] static QString differences(const QStringList &expected, const QStringList &shown)
-    {
-        QString text;
-        for (const QString &line : expected)
-            if (!shown.contains(line))
-                text += QStringLiteral("\n  expected: ") + line;
-        for (const QString &line : shown)
-            if (!expected.contains(line))
-                text += QStringLiteral("\n  shown:    ") + line;
-        return text;
     }
 };
 
