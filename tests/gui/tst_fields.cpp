@@ -189,6 +189,24 @@ private Q_SLOTS:
         QCOMPARE(m_sent, QStringList());
     }
 
+    void spaceAndUndoActOnTheRunAfterAFieldHasStartedABranch()
+    {
+        begin(true);
+        m_user->command(CommandId::ShowTiming);
+        m_user->part("heartbeatBox")->setFocus(Qt::TabFocusReason);
+        StoryTeller::pressKey(QStringLiteral("Up"));
+        QTRY_VERIFY(m_user->live().options[0].heartbeat == Duration::millis(55));
+        // Undo follows at once, while the panel still waits for further steps of the arrow.
+        StoryTeller::pressKey(QStringLiteral("Up"));
+        StoryTeller::pressKey(QKeySequence(QKeySequence::Undo).toString(QKeySequence::NativeText));
+        QTRY_COMPARE(m_user->textOf("heartbeatBox"), u"55 ms");
+        m_user->rest();
+        QVERIFY(m_user->live().options[0].heartbeat == Duration::millis(55));
+        QVERIFY(m_user->part("heartbeatBox")->hasFocus());
+        StoryTeller::pressKey(QStringLiteral("Space"));
+        QTRY_VERIFY(m_user->shown().playing);
+    }
+
     void aRefusedTextKeepsTheFocus_data() { addTimesAndKeys(); }
     void aRefusedTextKeepsTheFocus()
     {

@@ -77,6 +77,11 @@ bool producesCharacter(const QKeyEvent &key)
            && key.text().at(0).isPrint();
 }
 
+bool isUndoOrRedo(const QKeyEvent &key)
+{
+    return key.matches(QKeySequence::Undo) || key.matches(QKeySequence::Redo);
+}
+
 bool deletesText(const QKeyEvent &key, const QWidget *focus)
 {
     const auto *edit = qobject_cast<const QLineEdit *>(focus);
@@ -154,6 +159,9 @@ KeyRouter::Route KeyRouter::routeOf(const QKeyEvent &key, const QWidget *focus) 
     }
     if (key.keyCombination() == QKeyCombination(Qt::ControlModifier, Qt::Key_Backspace))
         return routeOfWordDeletion(key, focus);
+    if (isUntouchedNumberField(focus)
+        && (isUndoOrRedo(key) || (isPlain && key.key() == Qt::Key_Space)))
+        return Route::Command;
     if (producesCharacter(key) && key.key() != Qt::Key_Space)
         return routeOfCharacter(key, focus);
     if (isLeftOrRight(key.key()) && (key.modifiers() & ~Qt::KeypadModifier) == Qt::ShiftModifier) {
@@ -259,6 +267,13 @@ bool KeyRouter::navigatesInWidget(int key, const QWidget *focus) const
                focus);
 }
 
+/// True if `widget` is a spin box whose text is not one that the user has typed.
+bool KeyRouter::isUntouchedNumberField(const QWidget *widget) const
+{
+    const auto *box = qobject_cast<const QAbstractSpinBox *>(widget);
+    return box != nullptr && m_typedNumber != box->text();
+}
+
 bool KeyRouter::hasCommandField() const
 {
     return m_commandField != nullptr && m_commandField->lineEdit()->isVisible()
@@ -332,6 +347,10 @@ void KeyRouter::recordFocusChange(QWidget *focus, Qt::FocusReason reason)
         return;
     m_focusedByKeyboard = reason == Qt::MouseFocusReason ? nullptr : focus;
     m_hasTypedSinceFocus = false;
+    m_typedNumber.reset();
+    if (isInstanceOfAny<QAbstractSpinBox>(focus))
+        connect(focus->findChild<QLineEdit *>(), &QLineEdit::textEdited, this,
+                &KeyRouter::recordTypedNumber, Qt::UniqueConnection);
 }
 
 /// Routes a ShortcutOverride or KeyPress event. For each key, Qt first sends a ShortcutOverride. If
@@ -351,6 +370,9 @@ bool KeyRouter::handleKeyEvent(QKeyEvent &key, QWidget *focus)
         return false;
     if (key.type() == QEvent::KeyPress)
         return routeKeyPress(route, key, focus);
+    // A panel applies a step of the arrows after a delay. Undo has to find that change in the run.
+    if (auto *box = qobject_cast<QAbstractSpinBox *>(focus); box && route == Route::Command)
+        Q_EMIT box->editingFinished();
     key.setAccepted(route != Route::Command);
     return true;
 }

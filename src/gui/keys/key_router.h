@@ -4,6 +4,8 @@
 #include <QObject>
 #include <QPointer>
 
+#include <optional>
+
 class QAction;
 class QKeyEvent;
 class QKeySequence;
@@ -72,6 +74,7 @@ private:
     [[nodiscard]] Route routeOfWordDeletion(const QKeyEvent &key, const QWidget *focus) const;
     [[nodiscard]] bool isPresenterRemoteKey(int key, const QWidget *focus) const;
     [[nodiscard]] bool navigatesInWidget(int key, const QWidget *focus) const;
+    [[nodiscard]] bool isUntouchedNumberField(const QWidget *widget) const;
     [[nodiscard]] bool hasCommandField() const;
     [[nodiscard]] bool isCommandField(const QWidget *widget) const;
 
@@ -79,6 +82,7 @@ private:
     bool handleKeyEvent(QKeyEvent &key, QWidget *focus);
     bool routeKeyPress(Route route, QKeyEvent &key, QWidget *focus);
     void recordFocusChange(QWidget *focus, Qt::FocusReason reason);
+    void recordTypedNumber(const QString &text) { m_typedNumber = text; }
 
     QWidget *m_window;
     Typing *m_commandField = nullptr;
@@ -89,6 +93,9 @@ private:
     /// True if the user has typed into the focused field since it got the focus. Until then, a
     /// letter that is typed in a spin box normally goes to the command field.
     bool m_hasTypedSinceFocus = false;
+    /// The text of the focused spin box after the user's last edit; empty if there was none since
+    /// it got the focus. QLineEdit::isModified() forgets an edit when the box adds its suffix.
+    std::optional<QString> m_typedNumber;
     /// Runs for a short time after a deleting key was pressed in a line edit with text, and after
     /// each repeat of a held Backspace.
     QDeadlineTimer m_recentDeletion;
