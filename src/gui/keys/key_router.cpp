@@ -176,12 +176,12 @@ KeyRouter::Route KeyRouter::routeOf(const QKeyEvent &key, const QWidget *focus) 
 KeyRouter::Route KeyRouter::routeOfCharacter(const QKeyEvent &key, const QWidget *focus) const
 {
     const bool isLetter = key.text().front().isLetter();
-    const bool beginsNoNumber = isLetter && !m_hasTypedSinceFocus && hasCommandField()
-                                && isInstanceOfAny<QAbstractSpinBox>(focus);
     // A symbol such as ">" needs Shift, so also look it up without modifiers.
     const bool isOfCommand = commandForKey(key.keyCombination()) != nullptr
                              || (!isLetter && commandForKey(key.key()) != nullptr);
-    if ((forwardsTextToCommandField(focus) || beginsNoNumber) && !isOfCommand)
+    if (beginsMessageInNumberField(key.text(), focus))
+        return isOfCommand ? Route::Command : Route::CommandField;
+    if (forwardsTextToCommandField(focus) && !isOfCommand)
         return Route::CommandField;
     return isTypedIn(focus) ? Route::FocusWidget : Route::Default;
 }
@@ -293,6 +293,13 @@ bool KeyRouter::forwardsTextToCommandField(const QWidget *focus) const
                                              : !focus->testAttribute(Qt::WA_InputMethodEnabled);
 }
 
+bool KeyRouter::beginsMessageInNumberField(const QString &text, const QWidget *focus) const
+{
+    const auto *box = qobject_cast<const FigureBox *>(focus);
+    return !text.isEmpty() && text.front().isLetter() && hasCommandField()
+           && isUntouchedNumberField(focus) && (box == nullptr || !box->hasOnlyUnitSelected());
+}
+
 QAction *KeyRouter::commandForKey(const QKeySequence &key) const
 {
     for (QAction *command : m_window->actions())
@@ -346,7 +353,6 @@ void KeyRouter::recordFocusChange(QWidget *focus, Qt::FocusReason reason)
     if (reason == Qt::ActiveWindowFocusReason || reason == Qt::PopupFocusReason)
         return;
     m_focusedByKeyboard = reason == Qt::MouseFocusReason ? nullptr : focus;
-    m_hasTypedSinceFocus = false;
     m_typedNumber.reset();
     if (isInstanceOfAny<QAbstractSpinBox>(focus))
         connect(focus->findChild<QLineEdit *>(), &QLineEdit::textEdited, this,
@@ -383,7 +389,6 @@ bool KeyRouter::routeKeyPress(Route route, QKeyEvent &key, QWidget *focus)
     case Route::Default:
     case Route::Command:
     case Route::FocusWidget:
-        m_hasTypedSinceFocus = m_hasTypedSinceFocus || producesCharacter(key);
         return false;
     case Route::CommandField:
         m_commandField->handleKey(key);

@@ -35,6 +35,9 @@ public:
 
     /// True if text that is typed while `focus` has the focus should go to the command field.
     [[nodiscard]] bool forwardsTextToCommandField(const QWidget *focus) const;
+    /// True if `focus` is a spin box, but `text` is meant for the command field. That is so if the
+    /// text begins with a letter, and the user is not editing the spin box.
+    [[nodiscard]] bool beginsMessageInNumberField(const QString &text, const QWidget *focus) const;
     /// Returns the command whose shortcut is `key`, even if it is disabled. Returns nullptr if no
     /// command has that shortcut.
     [[nodiscard]] QAction *commandForKey(const QKeySequence &key) const;
@@ -90,9 +93,6 @@ private:
     /// the focused event list resets this to null too. Focus changes caused by a popup or by
     /// activating the window do not count.
     QPointer<QWidget> m_focusedByKeyboard;
-    /// True if the user has typed into the focused field since it got the focus. Until then, a
-    /// letter that is typed in a spin box normally goes to the command field.
-    bool m_hasTypedSinceFocus = false;
     /// The text of the focused spin box after the user's last edit; empty if there was none since
     /// it got the focus. QLineEdit::isModified() forgets an edit when the box adds its suffix.
     std::optional<QString> m_typedNumber;

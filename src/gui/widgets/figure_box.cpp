@@ -135,6 +135,12 @@ bool FigureBox::applyText()
     return false;
 }
 
+bool FigureBox::hasOnlyUnitSelected() const
+{
+    return text().endsWith(unitText())
+           && lineEdit()->selectionStart() >= text().size() - unitText().size();
+}
+
 QString FigureBox::textFromValue(double value) const
 {
     QString text = locale().toString(value, 'f', QLocale::FloatingPointShortest);

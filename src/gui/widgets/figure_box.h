@@ -21,6 +21,8 @@ public:
     [[nodiscard]] QString refusal() const;
     /// Applies the typed text. If it is refused, selects it, emits refused() and returns false.
     bool applyText();
+    /// True if the selection lies within the unit, so that a typed letter would change the unit.
+    [[nodiscard]] bool hasOnlyUnitSelected() const;
 
     [[nodiscard]] QString textFromValue(double value) const override;
     [[nodiscard]] double valueFromText(const QString &text) const override;
