@@ -141,9 +141,11 @@ bool Typing::eventFilter(QObject *watched, QEvent *event)
     case QEvent::KeyPress:
         setTouchInUse(false);
         return false;
-    case QEvent::InputMethod:
-        return receivesTextForField(watched)
-               && handleInputMethodEvent(*static_cast<QInputMethodEvent *>(event));
+    case QEvent::InputMethod: {
+        auto &input = *static_cast<QInputMethodEvent *>(event);
+        return receivesTextForField(watched, input.commitString() + input.preeditString())
+               && handleInputMethodEvent(input);
+    }
     case QEvent::InputMethodQuery:
         return kOffersInputMethod && !m_isTouchInUse && receivesTextForField(watched)
                && answerInputMethodQuery(*static_cast<QInputMethodQueryEvent *>(event),
@@ -170,12 +172,14 @@ bool Typing::eventFilter(QObject *watched, QEvent *event)
     }
 }
 
-bool Typing::receivesTextForField(const QObject *receiver) const
+bool Typing::receivesTextForField(const QObject *receiver, const QString &text) const
 {
     const QWidget *focus = m_field->window()->focusWidget();
     if (focus == nullptr)
         focus = m_field->window();
-    return receiver == focus && m_keyRouter->forwardsTextToCommandField(focus);
+    return receiver == focus
+           && (m_isComposing || m_keyRouter->forwardsTextToCommandField(focus)
+               || m_keyRouter->beginsMessageInNumberField(text, focus));
 }
 
 /// Forwards an input method's text to the field. The field gets the focus only when the text is

@@ -41,8 +41,9 @@ private:
     bool answerInputMethodQuery(QInputMethodQueryEvent &query, const QWidget &focus);
 
     /// True if `receiver` is the focused widget, and text typed there should go to the command
-    /// field.
-    [[nodiscard]] bool receivesTextForField(const QObject *receiver) const;
+    /// field. In a spin box, that depends on the `text`.
+    [[nodiscard]] bool receivesTextForField(const QObject *receiver,
+                                            const QString &text = {}) const;
     /// Gives the field the focus, and inserts `text`.
     void insertText(const QString &text);
     /// Joins the lines that the user has pasted or dropped into the field with a visible "↵", and
