@@ -1,3 +1,4 @@
+#include "gui/keys/key_router.h"
 #include "gui/main_window.h"
 
 #include "gui/acts.h"
@@ -87,7 +88,10 @@ void MainWindow::makeStage()
         on(CommandId::ShowSpacetime).setChecked(false);
         cut->open();
     });
-    connect(cut, &CutTool::closed, this, &MainWindow::focusStage);
+    connect(cut, &CutTool::closed, this, [this] {
+        if (!isTypedIn(focusWidget()))
+            focusStage();
+    });
     connect(cut, &CutTool::partitionRequested, this,
             [this](const auto &groups) { m_session->act(act::Partition{groups}); });
     m_stage = new StageController(m_session, m_selection, m_opener, lesson, canvas);
