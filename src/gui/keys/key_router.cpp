@@ -221,7 +221,9 @@ KeyRouter::Route KeyRouter::routeOfPlainKey(int key, const QWidget *focus) const
 /// If the user has assigned the keys to a command, they get no special treatment.
 KeyRouter::Route KeyRouter::routeOfWordDeletion(const QKeyEvent &key, const QWidget *focus) const
 {
-    if (!isTypedIn(focus) || KeyBindings().isAssignedByUser(key.keyCombination()))
+    const auto *editor = qobject_cast<const QPlainTextEdit *>(focus);
+    const bool isEditable = isTypedIn(focus) || (editor != nullptr && !editor->isReadOnly());
+    if (!isEditable || KeyBindings().isAssignedByUser(key.keyCombination()))
         return Route::Default;
     const auto *edit = qobject_cast<const QLineEdit *>(focus);
     const bool isEmpty = edit != nullptr && edit->text().isEmpty();
