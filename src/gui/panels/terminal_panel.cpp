@@ -70,6 +70,12 @@ TerminalPanel::TerminalPanel(SessionLink *link, Selection *selection, Commands *
 /// Redirects text that is typed in the output view to the input field, as in any terminal.
 bool TerminalPanel::eventFilter(QObject *watched, QEvent *event)
 {
+    if (event->type() == QEvent::InputMethod) { // Qt would write it into the read-only output.
+        QCoreApplication::sendEvent(m_input, event);
+        if (!static_cast<QInputMethodEvent *>(event)->commitString().isEmpty())
+            m_input->setFocus(Qt::OtherFocusReason);
+        return true;
+    }
     const bool isPress = event->type() == QEvent::KeyPress;
     const auto *key = isPress || event->type() == QEvent::ShortcutOverride
                           ? static_cast<QKeyEvent *>(event)
