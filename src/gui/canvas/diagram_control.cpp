@@ -223,7 +223,9 @@ bool DiagramControl::handleKeyPress(const QKeyEvent &event)
     const int key = event.key();
     if (event.modifiers().testFlag(Qt::AltModifier)) // Alt+Left/Right turn a lesson's pages.
         return false;
-    if (key == Qt::Key_Left || key == Qt::Key_Right)
+    if (key == Qt::Key_Right && !m_session->shown().past)
+        (*m_canvas->commands())[CommandId::Step]->trigger();
+    else if (key == Qt::Key_Left || key == Qt::Key_Right)
         goToAdjacentEvent(key == Qt::Key_Right);
     else if ((key == Qt::Key_Up || key == Qt::Key_Down) && m_canvas->isNavigated())
         selectAdjacentLane(key == Qt::Key_Down);
