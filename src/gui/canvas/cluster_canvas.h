@@ -1,6 +1,7 @@
 #pragma once
 
 #include "explain/headline.h"
+#include "gui/base/key_claims.h"
 #include "gui/canvas/canvas_camera.h"
 #include "gui/canvas/canvas_strip.h"
 #include "gui/canvas/canvas_task.h"
@@ -29,7 +30,7 @@ struct Diagram;
 /// What is pointed at changes with the mouse alone: a message that is pointed at stays so while it
 /// flies on, and what passes under a mouse at rest is not pointed at. Keys put the mouse aside until
 /// it is moved again.
-class ClusterCanvas : public QWidget {
+class ClusterCanvas : public QWidget, public KeyClaimant {
     Q_OBJECT
 
 public:
@@ -132,6 +133,7 @@ public:
     /// True if it is part of the answer to the task.
     [[nodiscard]] bool isPicked(const Hit &what) const;
     [[nodiscard]] QSize minimumSizeHint() const override;
+    [[nodiscard]] KeyClaim claimOf(const QKeyEvent &key, const KeyContext &context) const override;
 
     void chooseNothing() { m_selection->choose({}); }
     /// Chooses it as keys do: the mouse is put aside, and what lies out of sight is shown.

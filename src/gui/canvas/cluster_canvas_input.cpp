@@ -371,6 +371,17 @@ bool ClusterCanvas::letGo()
     return had;
 }
 
+KeyClaim ClusterCanvas::claimOf(const QKeyEvent &key, const KeyContext &context) const
+{
+    const int plain = plainKeyOf(key);
+    if (context.focus != this)
+        return KeyClaim::Usual;
+    if (isEnterKey(plain))
+        return isNavigated() ? KeyClaim::Usual : KeyClaim::Yield;
+    const bool moves = (isNavigated() && isArrowKey(plain)) || (m_diagram && isLeftOrRight(plain));
+    return moves && !context.isAssignedByUser ? KeyClaim::Take : KeyClaim::Usual;
+}
+
 void ClusterCanvas::keyPressEvent(QKeyEvent *event)
 {
     const Hit chosen = m_selection->chosen();

@@ -225,6 +225,13 @@ void CutTool::cutAlongLine()
     Q_EMIT partitionRequested(groups);
 }
 
+KeyClaim CutTool::claimOf(const QKeyEvent &key, const KeyContext & /*context*/) const
+{
+    const int plain = plainKeyOf(key);
+    return isArrowKey(plain) || isEnterKey(plain) || plain == Qt::Key_Escape ? KeyClaim::Take
+                                                                             : KeyClaim::Usual;
+}
+
 void CutTool::keyPressEvent(QKeyEvent *event)
 {
     switch (event->key()) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "gui/base/key_claims.h"
 #include "picture/theme.h"
 
 #include <QLineF>
@@ -24,7 +25,7 @@ serversOnEachSide(const QLineF &line, const std::vector<QPointF> &servers);
 /// Partitions the cluster along a line that the user draws through it. While open, the tool covers
 /// the canvas and proposes a line. The user can accept that line with a click, or rotate it with
 /// the arrow keys.
-class CutTool : public QWidget {
+class CutTool : public QWidget, public KeyClaimant {
     Q_OBJECT
 
 public:
@@ -33,6 +34,7 @@ public:
 
     void setTheme(const Theme &theme) { m_theme = theme; }
     void open();
+    [[nodiscard]] KeyClaim claimOf(const QKeyEvent &key, const KeyContext &context) const override;
 
 Q_SIGNALS:
     void partitionRequested(const std::vector<std::vector<flotilla::NodeId>> &groups);

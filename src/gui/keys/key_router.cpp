@@ -1,15 +1,8 @@
 #include "gui/keys/key_router.h"
 
-#include "gui/canvas/cluster_canvas.h"
-#include "gui/canvas/cut_tool.h"
 #include "gui/keys/key_bindings.h"
 #include "gui/keys/pasted_lines.h"
 #include "gui/keys/typing.h"
-#include "gui/panels/feed_panel.h"
-#include "gui/panels/prediction_box.h"
-#include "gui/practice/practice_room.h"
-#include "gui/time/tape_view.h"
-#include "gui/widgets/figure_box.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>
@@ -24,7 +17,6 @@
 #include <QPlainTextEdit>
 #include <QScrollArea>
 #include <QScrollBar>
-#include <QTableView>
 #include <QTextEdit>
 
 #include <chrono>
@@ -41,16 +33,6 @@ bool isInstanceOfAny(const QWidget *widget)
     return ((qobject_cast<const Widgets *>(widget) != nullptr) || ...);
 }
 
-bool isLeftOrRight(int key)
-{
-    return key == Qt::Key_Left || key == Qt::Key_Right;
-}
-
-bool isUpOrDown(int key)
-{
-    return key == Qt::Key_Up || key == Qt::Key_Down;
-}
-
 bool isPageKey(int key)
 {
     return key == Qt::Key_PageUp || key == Qt::Key_PageDown;
@@ -60,21 +42,6 @@ bool isTimeControlKey(int key)
 {
     return key == Qt::Key_Space || key == Qt::Key_Period || key == Qt::Key_Comma
            || key == Qt::Key_F5 || key == Qt::Key_Shift || isPageKey(key) || isLeftOrRight(key);
-}
-
-/// True if the key produces a printable character, and no modifier is held except Shift or AltGr.
-/// AltGr arrives as Ctrl+Alt on Windows, and as Alt on macOS.
-bool producesCharacter(const QKeyEvent &key)
-{
-    const Qt::KeyboardModifiers held =
-        key.modifiers() & ~(Qt::ShiftModifier | Qt::KeypadModifier | Qt::GroupSwitchModifier);
-#ifdef Q_OS_MACOS
-    const Qt::KeyboardModifiers altGr = Qt::AltModifier;
-#else
-    const Qt::KeyboardModifiers altGr = Qt::ControlModifier | Qt::AltModifier;
-#endif
-    return (held == Qt::NoModifier || held == altGr) && !key.text().isEmpty()
-           && key.text().at(0).isPrint();
 }
 
 bool isUndoOrRedo(const QKeyEvent &key)
@@ -90,40 +57,21 @@ bool deletesText(const QKeyEvent &key, const QWidget *focus)
                || key.matches(QKeySequence::Cut) || key.matches(QKeySequence::DeleteCompleteLine));
 }
 
-/// True for widgets that use Space themselves: a button, a PredictionBox, and a list whose current
-/// item has a check box.
+/// True for Qt's widgets that use Space themselves: a button, and a list whose current item has a
+/// check box.
 bool usesSpaceKey(const QWidget *widget)
 {
     const auto *view = qobject_cast<const QAbstractItemView *>(widget);
-    return isInstanceOfAny<QAbstractButton, PredictionBox>(widget)
+    return isInstanceOfAny<QAbstractButton>(widget)
            || (view != nullptr && view->currentIndex().data(Qt::CheckStateRole).isValid());
 }
 
-/// True for widgets that leave Enter to the command field while that field has text: the canvas
-/// while it is not navigated by keyboard, the timeline, scroll areas, labels, a PredictionBox, and
-/// the window itself. The window receives the keys after a focused panel has been disabled, which
-/// happens when another run opens.
+/// True for Qt's widgets that leave Enter to the command field while that field has text: scroll
+/// areas, labels, and the window itself. The window receives the keys after a focused panel has
+/// been disabled, which happens when another run opens.
 bool ignoresEnter(const QWidget *widget)
 {
-    const auto *stage = qobject_cast<const ClusterCanvas *>(widget);
-    return stage != nullptr
-               ? !stage->isNavigated()
-               : widget->isWindow()
-                     || isInstanceOfAny<TapeView, QScrollArea, QLabel, PredictionBox>(widget);
-}
-
-bool isListOfEvents(const QWidget *widget)
-{
-    return isInstanceOfAny<QTableView>(widget)
-           && isInstanceOfAny<FeedPanel>(widget->parentWidget());
-}
-
-template <typename Panel>
-bool isInPanel(const QWidget *widget)
-{
-    while (widget != nullptr && !isInstanceOfAny<Panel>(widget))
-        widget = widget->parentWidget();
-    return widget != nullptr;
+    return widget->isWindow() || isInstanceOfAny<QScrollArea, QLabel>(widget);
 }
 
 } // namespace
@@ -144,9 +92,41 @@ KeyRouter::KeyRouter(QWidget *window) : QObject(window), m_window(window)
 
 KeyRouter::Route KeyRouter::routeOf(const QKeyEvent &key, const QWidget *focus) const
 {
-    const bool isPlain = (key.modifiers() & ~Qt::KeypadModifier) == Qt::NoModifier;
-    if (m_isPresenting && isPlain && isPresenterRemoteKey(key.key(), focus))
-        return Route::PresenterRemote;
+    const Route route = routeByClaim(key, focus);
+    return m_isPresenting && isPresenterRemoteKey(plainKeyOf(key), route, focus)
+               ? Route::PresenterRemote
+               : route;
+}
+
+/// Asks `focus` and then its ancestors, and returns the first claim other than KeyClaim::Usual.
+KeyClaim KeyRouter::claimOf(const QKeyEvent &key, const QWidget *focus) const
+{
+    const KeyContext context{focus, focus == m_focusedByKeyboard, m_isPresenting,
+                             KeyBindings().isAssignedByUser(key.keyCombination())};
+    for (const QWidget *widget = focus; widget != nullptr; widget = widget->parentWidget())
+        if (const auto *claimant = dynamic_cast<const KeyClaimant *>(widget))
+            if (const KeyClaim claim = claimant->claimOf(key, context); claim != KeyClaim::Usual)
+                return claim;
+    return KeyClaim::Usual;
+}
+
+KeyRouter::Route KeyRouter::routeByClaim(const QKeyEvent &key, const QWidget *focus) const
+{
+    switch (claimOf(key, focus)) {
+    case KeyClaim::Take:
+        return Route::FocusWidget;
+    case KeyClaim::Yield:
+        return isEnterKey(key.key()) ? routeToTypedText(key.key(), focus) : Route::Command;
+    case KeyClaim::Leave:
+        return Route::LeaveField;
+    case KeyClaim::Usual:
+        break;
+    }
+    return routeOfUnclaimedKey(key, focus);
+}
+
+KeyRouter::Route KeyRouter::routeOfUnclaimedKey(const QKeyEvent &key, const QWidget *focus) const
+{
     if (key.matches(QKeySequence::Paste)) {
         if ((!forwardsTextToCommandField(focus) && !isCommandField(focus))
             || KeyBindings().isAssignedByUser(key.keyCombination()))
@@ -159,8 +139,7 @@ KeyRouter::Route KeyRouter::routeOf(const QKeyEvent &key, const QWidget *focus) 
     }
     if (key.keyCombination() == QKeyCombination(Qt::ControlModifier, Qt::Key_Backspace))
         return routeOfWordDeletion(key, focus);
-    if (isUntouchedNumberField(focus)
-        && (isUndoOrRedo(key) || (isPlain && key.key() == Qt::Key_Space)))
+    if (isUntouchedNumberField(focus) && (isUndoOrRedo(key) || plainKeyOf(key) == Qt::Key_Space))
         return Route::Command;
     if (producesCharacter(key) && key.key() != Qt::Key_Space)
         return routeOfCharacter(key, focus);
@@ -170,7 +149,7 @@ KeyRouter::Route KeyRouter::routeOf(const QKeyEvent &key, const QWidget *focus) 
         return isInstanceOfAny<QLineEdit, QTextEdit, QPlainTextEdit>(focus) ? Route::FocusWidget
                                                                             : Route::Default;
     }
-    return isPlain ? routeOfPlainKey(key.key(), focus) : Route::Default;
+    return plainKeyOf(key) != 0 ? routeOfPlainKey(key.key(), focus) : Route::Default;
 }
 
 KeyRouter::Route KeyRouter::routeOfCharacter(const QKeyEvent &key, const QWidget *focus) const
@@ -188,9 +167,7 @@ KeyRouter::Route KeyRouter::routeOfCharacter(const QKeyEvent &key, const QWidget
 
 KeyRouter::Route KeyRouter::routeOfPlainKey(int key, const QWidget *focus) const
 {
-    const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter;
-    const bool hasText = hasCommandField() && !m_commandField->lineEdit()->text().isEmpty();
-    if (isCommandField(focus) && !hasText
+    if (isCommandField(focus) && m_commandField->lineEdit()->text().isEmpty()
         && (key == Qt::Key_Space || key == Qt::Key_End || isLeftOrRight(key)))
         return Route::Command;
     if (isCommandField(focus))
@@ -198,19 +175,24 @@ KeyRouter::Route KeyRouter::routeOfPlainKey(int key, const QWidget *focus) const
     if (key == Qt::Key_Space)
         return focus == m_focusedByKeyboard && usesSpaceKey(focus) ? Route::FocusWidget
                                                                    : Route::Default;
-    if ((isEnter || key == Qt::Key_Escape) && isInstanceOfAny<QAbstractSpinBox, CutTool>(focus))
-        return isInstanceOfAny<CutTool>(focus) ? Route::FocusWidget : Route::LeaveField;
-    if (key == Qt::Key_Escape && isInstanceOfAny<QLineEdit>(focus) && isInPanel<FeedPanel>(focus))
-        return Route::LeaveField; // Esc leaves the search field, as it leaves a spin box.
-    if ((key == Qt::Key_End || isLeftOrRight(key)) && isListOfEvents(focus)
-        && focus != m_focusedByKeyboard)
-        return Route::Command;
+    if ((isEnterKey(key) || key == Qt::Key_Escape) && isInstanceOfAny<QAbstractSpinBox>(focus))
+        return Route::LeaveField;
     if (navigatesInWidget(key, focus))
         return Route::FocusWidget;
-    if (!forwardsTextToCommandField(focus) || commandForKey(key) != nullptr)
-        return Route::Default;
-    const bool isForText = key == Qt::Key_Backspace || (isEnter && ignoresEnter(focus));
-    return isUpOrDown(key) || (hasText && isForText) ? Route::CommandField : Route::Default;
+    if (key == Qt::Key_Backspace || (isEnterKey(key) && ignoresEnter(focus)))
+        return routeToTypedText(key, focus);
+    return isUpOrDown(key) && forwardsTextToCommandField(focus) && commandForKey(key) == nullptr
+               ? Route::CommandField
+               : Route::Default;
+}
+
+/// Routes Enter or Backspace to the command field, if that has text and the key is no shortcut.
+KeyRouter::Route KeyRouter::routeToTypedText(int key, const QWidget *focus) const
+{
+    return forwardsTextToCommandField(focus) && !m_commandField->lineEdit()->text().isEmpty()
+                   && commandForKey(key) == nullptr
+               ? Route::CommandField
+               : Route::Default;
 }
 
 /// Routes Ctrl+Backspace, which has two meanings. It deletes a word on Linux and Windows, and it is
@@ -232,36 +214,29 @@ KeyRouter::Route KeyRouter::routeOfWordDeletion(const QKeyEvent &key, const QWid
 }
 
 /// True if a presentation should treat `key` as coming from a presenter remote. Some remotes send
-/// Right and Left instead of the page keys.
-bool KeyRouter::isPresenterRemoteKey(int key, const QWidget *focus) const
+/// Right and Left instead of the page keys. `usual` is the key's route outside a presentation.
+bool KeyRouter::isPresenterRemoteKey(int key, Route usual, const QWidget *focus)
 {
     if (key == Qt::Key_Escape)
-        return !isTypedIn(focus) && !isInstanceOfAny<CutTool>(focus);
+        return !isTypedIn(focus) && usual != Route::FocusWidget;
     if (!isLeftOrRight(key))
         return isPageKey(key);
-    if (KeyBindings().isAssignedByUser(key) || isInPanel<PracticeRoom>(focus))
-        return false;
-    const Route usual = routeOfPlainKey(key, focus);
-    return usual == Route::Command || (usual == Route::Default && !isTypedIn(focus))
-           || isInstanceOfAny<PredictionBox>(focus);
+    return !KeyBindings().isAssignedByUser(key)
+           && (usual == Route::Command || (usual == Route::Default && !isTypedIn(focus)));
 }
 
 /// True if `key` must be reserved for navigation in the focused widget, even if it is a shortcut.
 /// Only the arrow keys, the page keys, Home and End can be reserved.
 bool KeyRouter::navigatesInWidget(int key, const QWidget *focus) const
 {
-    if (isLeftOrRight(key) || isUpOrDown(key)) {
-        if (const auto *stage = qobject_cast<const ClusterCanvas *>(focus))
-            return (stage->isNavigated() || (stage->diagram() != nullptr && isLeftOrRight(key)))
-                   && !KeyBindings().isAssignedByUser(key);
+    if (isArrowKey(key)) {
         // The arrow keys move between checkable buttons, such as answers and tabs.
         if (const auto *button = qobject_cast<const QAbstractButton *>(focus))
             return focus == m_focusedByKeyboard && button->isCheckable();
         if (const auto *area = qobject_cast<const QScrollArea *>(focus))
             return (isLeftOrRight(key) ? area->horizontalScrollBar() : area->verticalScrollBar())
                 ->isVisible();
-        if (isInstanceOfAny<CutTool, QMenuBar, PredictionBox>(focus)
-            || (isInstanceOfAny<TapeView>(focus) && focus == m_focusedByKeyboard))
+        if (isInstanceOfAny<QMenuBar>(focus))
             return true;
     }
     return key >= Qt::Key_Home && key <= Qt::Key_PageDown
@@ -297,9 +272,10 @@ bool KeyRouter::forwardsTextToCommandField(const QWidget *focus) const
 
 bool KeyRouter::beginsMessageInNumberField(const QString &text, const QWidget *focus) const
 {
-    const auto *box = qobject_cast<const FigureBox *>(focus);
     return !text.isEmpty() && text.front().isLetter() && hasCommandField()
-           && isUntouchedNumberField(focus) && (box == nullptr || !box->hasOnlyUnitSelected());
+           && isUntouchedNumberField(focus)
+           && claimOf(QKeyEvent(QEvent::KeyPress, Qt::Key_unknown, {}, text), focus)
+                  == KeyClaim::Usual;
 }
 
 QAction *KeyRouter::commandForKey(const QKeySequence &key) const
@@ -328,8 +304,6 @@ bool KeyRouter::eventFilter(QObject *watched, QEvent *event)
     }
     case QEvent::MouseButtonPress:
         m_isKeyboardInUse = false;
-        if (isListOfEvents(m_focusedByKeyboard) && watched->parent() == m_focusedByKeyboard)
-            m_focusedByKeyboard = nullptr;
         return false;
     case QEvent::FocusIn:
         if (widget() != nullptr)
@@ -400,8 +374,6 @@ bool KeyRouter::routeKeyPress(Route route, QKeyEvent &key, QWidget *focus)
             find->clear();
         else if (key.key() == Qt::Key_Escape) // Esc discards the typed text.
             focus->setProperty("value", focus->property("value"));
-        else if (auto *box = qobject_cast<FigureBox *>(focus); box != nullptr && !box->applyText())
-            break;
         focus->clearFocus(); // Losing the focus makes a spin box apply its number.
         Q_EMIT numberLeft();
         break;

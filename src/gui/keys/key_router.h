@@ -1,5 +1,7 @@
 #pragma once
 
+#include "gui/base/key_claims.h"
+
 #include <QDeadlineTimer>
 #include <QObject>
 #include <QPointer>
@@ -7,7 +9,6 @@
 #include <optional>
 
 class QAction;
-class QKeyEvent;
 class QKeySequence;
 class QWidget;
 
@@ -20,8 +21,11 @@ class Typing;
 [[nodiscard]] bool isTypedIn(const QWidget *widget);
 
 /// Decides where each key press in a window goes: to the focused widget, a command's shortcut, the
-/// command field (where the user types client commands) or the presentation. It also stops the
-/// mouse wheel from changing a combo box or an unfocused spin box while the user scrolls past it.
+/// command field (where the user types client commands) or the presentation. It has the rules for
+/// Qt's own widgets. Flotilla's widgets state theirs as a KeyClaimant.
+///
+/// It also stops the mouse wheel from changing a combo box or an unfocused spin box while the user
+/// scrolls past it.
 class KeyRouter : public QObject {
     Q_OBJECT
 
@@ -32,6 +36,8 @@ public:
     void setCommandField(Typing *field) { m_commandField = field; }
     /// Sets whether a presentation is running. See presenterKeyPressed() for its keys.
     void setPresenting(bool isPresenting) { m_isPresenting = isPresenting; }
+    /// Treats the focused widget from now on as if it had got the focus from the mouse.
+    void endFocusByKeyboard() { m_focusedByKeyboard = nullptr; }
 
     /// True if text that is typed while `focus` has the focus should go to the command field.
     [[nodiscard]] bool forwardsTextToCommandField(const QWidget *focus) const;
@@ -46,8 +52,8 @@ public:
     [[nodiscard]] bool isKeyboardInUse() const { return m_isKeyboardInUse; }
 
 Q_SIGNALS:
-    /// Emitted when the user leaves a spin box with Enter or Esc, or the event list's search field
-    /// with Esc. The receiver should give the focus to the stage.
+    /// Emitted when the user leaves a spin box with Enter or Esc, or another field with a key that
+    /// is claimed as KeyClaim::Leave. The receiver should give the focus to the stage.
     void numberLeft();
     /// Emitted in a presentation for a key of a presenter remote: Page Down, Page Up, Right, Left
     /// or Esc, without modifiers. The last three are not always reported. For example, the focused
@@ -64,18 +70,21 @@ private:
         Command,     ///< A shortcut, even if the focused widget would claim the key.
         /// The command field, whichever widget has the focus.
         CommandField,
-        /// Ends the input in a spin box or in the event list's search field. After Enter, a
-        /// FigureBox that refuses its text keeps the focus.
+        /// Ends the input in the focused field; see numberLeft().
         LeaveField,
         /// The presentation, through presenterKeyPressed().
         PresenterRemote,
     };
 
     [[nodiscard]] Route routeOf(const QKeyEvent &key, const QWidget *focus) const;
+    [[nodiscard]] KeyClaim claimOf(const QKeyEvent &key, const QWidget *focus) const;
+    [[nodiscard]] Route routeByClaim(const QKeyEvent &key, const QWidget *focus) const;
+    [[nodiscard]] Route routeOfUnclaimedKey(const QKeyEvent &key, const QWidget *focus) const;
     [[nodiscard]] Route routeOfCharacter(const QKeyEvent &key, const QWidget *focus) const;
     [[nodiscard]] Route routeOfPlainKey(int key, const QWidget *focus) const;
     [[nodiscard]] Route routeOfWordDeletion(const QKeyEvent &key, const QWidget *focus) const;
-    [[nodiscard]] bool isPresenterRemoteKey(int key, const QWidget *focus) const;
+    [[nodiscard]] Route routeToTypedText(int key, const QWidget *focus) const;
+    [[nodiscard]] static bool isPresenterRemoteKey(int key, Route usual, const QWidget *focus);
     [[nodiscard]] bool navigatesInWidget(int key, const QWidget *focus) const;
     [[nodiscard]] bool isUntouchedNumberField(const QWidget *widget) const;
     [[nodiscard]] bool hasCommandField() const;
@@ -89,9 +98,9 @@ private:
 
     QWidget *m_window;
     Typing *m_commandField = nullptr;
-    /// The widget that last got the focus; null if it got the focus from the mouse. A click into
-    /// the focused event list resets this to null too. Focus changes caused by a popup or by
-    /// activating the window do not count.
+    /// The widget that last got the focus; null if it got the focus from the mouse, and after
+    /// endFocusByKeyboard(). Focus changes caused by a popup or by activating the window do not
+    /// count.
     QPointer<QWidget> m_focusedByKeyboard;
     /// The text of the focused spin box after the user's last edit; empty if there was none since
     /// it got the focus. QLineEdit::isModified() forgets an edit when the box adds its suffix.

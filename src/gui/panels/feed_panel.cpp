@@ -1,5 +1,6 @@
 #include "gui/panels/feed_panel.h"
 
+#include "gui/keys/key_router.h"
 #include "gui/panels/feed_filter.h"
 #include "gui/panels/feed_model.h"
 #include "gui/panels/story_model.h"
@@ -93,6 +94,7 @@ void FeedPanel::setUpStory()
 {
     m_ui->column->insertWidget(1, m_storyView, 1);
     setTabOrder(m_ui->feedView, m_storyView);
+    m_storyView->viewport()->installEventFilter(this);
     auto *empty = new EmptyNote(m_storyView, {});
     const auto explainEmpty = [this, empty] {
         empty->setText(m_story->told() == 0     ? tr("No events yet.")
@@ -167,10 +169,24 @@ void FeedPanel::setHidesOutcome(bool hides)
     showStory();
 }
 
+KeyClaim FeedPanel::claimOf(const QKeyEvent &key, const KeyContext &context) const
+{
+    const int plain = plainKeyOf(key);
+    if (context.focus == m_ui->textEdit && plain == Qt::Key_Escape)
+        return KeyClaim::Leave;
+    // A click on a row goes to its time, and the user goes on from there with the keys of time.
+    const bool isInList = context.focus == m_ui->feedView || context.focus == m_storyView;
+    return isInList && !context.isFocusByKeyboard && (plain == Qt::Key_End || isLeftOrRight(plain))
+               ? KeyClaim::Yield
+               : KeyClaim::Usual;
+}
+
 /// Only the rows in sight are measured, just before they are painted: there may be thousands.
 bool FeedPanel::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() == QEvent::Paint) {
+    if (event->type() == QEvent::MouseButtonPress)
+        commands().keys()->endFocusByKeyboard();
+    if (event->type() == QEvent::Paint && watched == m_ui->feedView->viewport()) {
         QTableView *list = m_ui->feedView;
         for (int row = std::max(list->rowAt(0), 0);
              row < m_filter->rowCount() && list->rowViewportPosition(row) < list->height(); ++row)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "gui/base/key_claims.h"
 #include "gui/panel.h"
 
 #include <memory>
@@ -21,7 +22,7 @@ class UpNextPanel;
 /// The story so far: the captions of its steps, oldest first. "Every event" lists the single events
 /// in their place, newest on top, with filters and the next events above them. A click goes to a
 /// step or an event.
-class FeedPanel : public Panel {
+class FeedPanel : public Panel, public KeyClaimant {
     Q_OBJECT
 
 public:
@@ -38,6 +39,7 @@ public:
     void showAll();
     /// Hides what could answer the open question of a lesson.
     void setHidesOutcome(bool hides);
+    [[nodiscard]] KeyClaim claimOf(const QKeyEvent &key, const KeyContext &context) const override;
 
 Q_SIGNALS:
     /// Emitted when the user wants to see a step of the story. number: from 0.

@@ -151,6 +151,20 @@ QString PredictionBox::screenReaderText() const
                       : spokenTogether(QStringList{m_questionLabel->text()} + m_answerTexts);
 }
 
+KeyClaim PredictionBox::claimOf(const QKeyEvent &key, const KeyContext &context) const
+{
+    const int plain = plainKeyOf(key);
+    if (context.focus != this)
+        return KeyClaim::Usual;
+    const bool turnsPage =
+        context.isPresenting && isLeftOrRight(plain) && !context.isAssignedByUser;
+    if (isEnterKey(plain) || turnsPage)
+        return KeyClaim::Yield;
+    return isArrowKey(plain) || (plain == Qt::Key_Space && context.isFocusByKeyboard)
+               ? KeyClaim::Take
+               : KeyClaim::Usual;
+}
+
 void PredictionBox::keyPressEvent(QKeyEvent *event)
 {
     const int key = event->key();

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "gui/base/key_claims.h"
+
 #include <QFrame>
 #include <QList>
 #include <QStringList>
@@ -16,7 +18,7 @@ namespace flotilla {
 
 /// Shows a lesson's question, with a button for each answer. The box itself takes the focus first,
 /// because a focused answer would look as if it had been chosen.
-class PredictionBox : public QFrame {
+class PredictionBox : public QFrame, public KeyClaimant {
     Q_OBJECT
 
 public:
@@ -40,6 +42,7 @@ public:
     [[nodiscard]] bool withholdsAnswers() const;
     /// Returns the question and its options for a screen reader; "" while the box is hidden.
     [[nodiscard]] QString screenReaderText() const;
+    [[nodiscard]] KeyClaim claimOf(const QKeyEvent &key, const KeyContext &context) const override;
 
 Q_SIGNALS:
     void answered(std::size_t option);

@@ -171,6 +171,12 @@ void PracticeRoom::updateLayout()
                                isBelow ? kExerciseHeightPercent : beside);
 }
 
+KeyClaim PracticeRoom::claimOf(const QKeyEvent &key, const KeyContext & /*context*/) const
+{
+    // A presentation would use these keys to step the run, which the room hides.
+    return isLeftOrRight(plainKeyOf(key)) ? KeyClaim::Take : KeyClaim::Usual;
+}
+
 bool PracticeRoom::event(QEvent *event)
 {
     if (event->type() == QEvent::Resize)

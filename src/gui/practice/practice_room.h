@@ -1,12 +1,11 @@
 #pragma once
 
+#include "gui/base/key_claims.h"
 #include "picture/theme.h"
 
 #include <QWidget>
 
 #include <memory>
-
-class QKeyEvent;
 
 namespace flotilla {
 
@@ -19,7 +18,7 @@ class PracticeRoom;
 /// The page that replaces the view of the run while the user practises. It shows the panel of one
 /// exercise, and has a canvas on which the exercise can draw. The run, its timeline and its panels
 /// are hidden because they would give answers away.
-class PracticeRoom : public QWidget {
+class PracticeRoom : public QWidget, public KeyClaimant {
     Q_OBJECT
 
 public:
@@ -39,6 +38,7 @@ public:
     /// exercises.
     void setBackLeadsToAssignment(bool isInAssignment);
     void setTheme(const Theme &theme);
+    [[nodiscard]] KeyClaim claimOf(const QKeyEvent &key, const KeyContext &context) const override;
 
 Q_SIGNALS:
     void exerciseListRequested();

@@ -244,6 +244,14 @@ void TapeView::leaveEvent(QEvent *event)
     QWidget::leaveEvent(event);
 }
 
+KeyClaim TapeView::claimOf(const QKeyEvent &key, const KeyContext &context) const
+{
+    if (isEnterKey(plainKeyOf(key)))
+        return KeyClaim::Yield;
+    return isArrowKey(plainKeyOf(key)) && context.isFocusByKeyboard ? KeyClaim::Take
+                                                                    : KeyClaim::Usual;
+}
+
 void TapeView::keyPressEvent(QKeyEvent *event)
 {
     switch (event->key()) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "gui/base/key_claims.h"
 #include "gui/gesture.h"
 #include "picture/tape.h"
 #include "session/snapshot.h"
@@ -12,7 +13,7 @@ namespace flotilla {
 
 /// The timeline: drag anywhere to look at that time, turn the wheel or pinch to zoom, with Shift to scroll.
 /// It shows the whole run until it is zoomed, and its scale never changes under the mouse.
-class TapeView : public QWidget {
+class TapeView : public QWidget, public KeyClaimant {
     Q_OBJECT
 
 public:
@@ -47,6 +48,7 @@ public:
 
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
+    [[nodiscard]] KeyClaim claimOf(const QKeyEvent &key, const KeyContext &context) const override;
 
 public Q_SLOTS:
     void zoomIn();

@@ -135,12 +135,6 @@ bool FigureBox::applyText()
     return false;
 }
 
-bool FigureBox::hasOnlyUnitSelected() const
-{
-    return text().endsWith(unitText())
-           && lineEdit()->selectionStart() >= text().size() - unitText().size();
-}
-
 QString FigureBox::textFromValue(double value) const
 {
     QString text = locale().toString(value, 'f', QLocale::FloatingPointShortest);
@@ -171,6 +165,19 @@ QSize FigureBox::minimumSizeHint() const
     const int spared = metrics.horizontalAdvance(textFromValue(maximum()) + suffix())
                        - metrics.horizontalAdvance(QStringLiteral("1000") + unitText());
     return sizeHint() - QSize(std::max(0, spared), 0);
+}
+
+KeyClaim FigureBox::claimOf(const QKeyEvent &key, const KeyContext & /*context*/) const
+{
+    // A refused text keeps the focus, so that its correction cannot become a client's command.
+    if (isEnterKey(plainKeyOf(key)) && !refusal().isEmpty())
+        return KeyClaim::Take;
+    const bool hasOnlyUnitSelected =
+        text().endsWith(unitText())
+        && lineEdit()->selectionStart() >= text().size() - unitText().size();
+    return hasOnlyUnitSelected && producesCharacter(key) && key.text().front().isLetter()
+               ? KeyClaim::Take
+               : KeyClaim::Usual;
 }
 
 void FigureBox::keyPressEvent(QKeyEvent *event)

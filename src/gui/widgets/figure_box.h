@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/result.h"
+#include "gui/base/key_claims.h"
 
 #include <QDoubleSpinBox>
 
@@ -9,7 +10,7 @@ namespace flotilla {
 /// A field for a number, shown without trailing zeros: "5 %", "0.25 %". It takes both decimal signs,
 /// whatever the language. It does not filter what is typed. Instead, it refuses a wrong text as a
 /// whole when the user leaves the field.
-class FigureBox : public QDoubleSpinBox {
+class FigureBox : public QDoubleSpinBox, public KeyClaimant {
     Q_OBJECT
 
 public:
@@ -21,8 +22,6 @@ public:
     [[nodiscard]] QString refusal() const;
     /// Applies the typed text. If it is refused, selects it, emits refused() and returns false.
     bool applyText();
-    /// True if the selection lies within the unit, so that a typed letter would change the unit.
-    [[nodiscard]] bool hasOnlyUnitSelected() const;
 
     [[nodiscard]] QString textFromValue(double value) const override;
     [[nodiscard]] double valueFromText(const QString &text) const override;
@@ -33,6 +32,7 @@ public:
 
     /// Room for four digits: there is no more in a narrow panel.
     [[nodiscard]] QSize minimumSizeHint() const override;
+    [[nodiscard]] KeyClaim claimOf(const QKeyEvent &key, const KeyContext &context) const override;
 
 Q_SIGNALS:
     void refused(const QString &reason);
