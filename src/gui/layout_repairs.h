@@ -11,9 +11,6 @@ namespace flotilla {
 class LayoutRepairs : public QObject {
 public:
     explicit LayoutRepairs(QObject *parent);
-
-protected:
-    bool eventFilter(QObject *watched, QEvent *event) override;
 };
 
 } // namespace flotilla

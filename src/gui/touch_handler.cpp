@@ -1,5 +1,6 @@
 #include "gui/touch_handler.h"
 
+#include "gui/base/application_events.h"
 #include "picture/geometry.h"
 
 #include <QAbstractScrollArea>
@@ -49,7 +50,7 @@ TouchHandler::TouchHandler(QObject *parent) : QObject(parent)
 {
     m_longPressTimer.setSingleShot(true);
     connect(&m_longPressTimer, &QTimer::timeout, this, &TouchHandler::openContextMenu);
-    qApp->installEventFilter(this);
+    ApplicationEvents::instance().addFilter(EventStage::Touch, this);
 }
 
 bool TouchHandler::eventFilter(QObject *watched, QEvent *event)

@@ -19,7 +19,7 @@ class TouchHandler : public QObject {
     Q_OBJECT
 
 public:
-    /// Installs an event filter for the whole application.
+    /// Handles the touches in all windows of the application.
     explicit TouchHandler(QObject *parent);
 
 Q_SIGNALS:

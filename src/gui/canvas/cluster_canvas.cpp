@@ -1,5 +1,6 @@
 #include "gui/canvas/cluster_canvas.h"
 
+#include "gui/base/application_events.h"
 #include "gui/canvas/canvas_accessible.h"
 #include "gui/canvas/canvas_announcer.h"
 #include "gui/canvas/log_words.h"
@@ -35,7 +36,8 @@ ClusterCanvas::ClusterCanvas(QWidget *parent)
     setMouseTracking(true);
     setFocusPolicy(Qt::StrongFocus);
     setAttribute(Qt::WA_OpaquePaintEvent);
-    qApp->installEventFilter(this);
+    connect(&ApplicationEvents::instance(), &ApplicationEvents::mousePressed, this,
+            [this] { m_isReached = false; });
 }
 
 void ClusterCanvas::setSelection(Selection *selection)

@@ -166,7 +166,6 @@ protected:
     void mouseDoubleClickEvent(QMouseEvent *event) override;
     void contextMenuEvent(QContextMenuEvent *event) override;
     void leaveEvent(QEvent *event) override;
-    bool eventFilter(QObject *watched, QEvent *event) override;
     bool event(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void focusInEvent(QFocusEvent *event) override;
@@ -253,7 +252,6 @@ private:
     QPointF m_mouseAside;     ///< where the mouse was pointed anew, or put aside
     bool m_keysLead = false;  ///< the ring was moved by keys, and the mouse not since
     bool m_isReached = false; ///< by Tab or by a screen reader
-    bool m_isTabbing = false; ///< the last thing that was pressed is the Tab key
     std::optional<Press> m_press;
     bool m_isByFinger = false; ///< the last press; a finger is less exact than a mouse
     QPointer<QMenu> m_menu;

@@ -1,3 +1,4 @@
+#include "gui/base/application_events.h"
 #include "gui/canvas/canvas_announcer.h"
 #include "gui/canvas/canvas_menu.h"
 #include "gui/canvas/canvas_walk.h"
@@ -308,18 +309,6 @@ void ClusterCanvas::takeUp(const Hit &what)
     update();
 }
 
-/// Focus also comes from what is hidden or can't be used any more, and looks as if Tab had brought it.
-bool ClusterCanvas::eventFilter(QObject *watched, QEvent *event)
-{
-    if (event->type() == QEvent::KeyPress) {
-        const int key = static_cast<QKeyEvent *>(event)->key();
-        m_isTabbing = key == Qt::Key_Tab || key == Qt::Key_Backtab;
-    } else if (event->type() == QEvent::MouseButtonPress) {
-        m_isTabbing = m_isReached = false;
-    }
-    return QWidget::eventFilter(watched, event);
-}
-
 bool ClusterCanvas::event(QEvent *event)
 {
     if (const auto gesture = m_gestures.read(*event); gesture && m_view) {
@@ -422,7 +411,9 @@ void ClusterCanvas::keyPressEvent(QKeyEvent *event)
 void ClusterCanvas::focusInEvent(QFocusEvent *event)
 {
     const bool forward = event->reason() == Qt::TabFocusReason;
-    if (m_view && m_isTabbing && (forward || event->reason() == Qt::BacktabFocusReason)) {
+    // Qt gives the same reason when it moves the focus away from a hidden or disabled widget.
+    const bool isTabbing = ApplicationEvents::instance().wasTabPressed();
+    if (m_view && isTabbing && (forward || event->reason() == Qt::BacktabFocusReason)) {
         if (forward)
             takeUp(nextEndpoint(*m_view, {}, true));
         else if (!m_view->servers.empty())

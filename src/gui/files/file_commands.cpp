@@ -3,6 +3,7 @@
 #include "formats/input/file_kind.h"
 #include "formats/input/run_link.h"
 #include "formats/scenario/recording.h"
+#include "gui/base/application_events.h"
 #include "gui/commands.h"
 #include "gui/dialogs/film_dialog.h"
 #include "gui/dialogs/new_cluster_dialog.h"
@@ -21,7 +22,6 @@
 #include <QClipboard>
 #include <QDir>
 #include <QFileInfo>
-#include <QFileOpenEvent>
 #include <QMainWindow>
 #include <QMenu>
 #include <QMessageBox>
@@ -114,7 +114,8 @@ FileCommands::FileCommands(SessionLink *session, Commands *commands, RunOpener *
     (*commands)[CommandId::Quit]->setVisible(m_chooser->hasDisk()); // the browser has its own
     connect(session, &SessionLink::saved, this, &FileCommands::endSaving);
     watchUnsavedActions();
-    qApp->installEventFilter(this);
+    connect(&ApplicationEvents::instance(), &ApplicationEvents::fileOpenRequested, this,
+            [this](const QString &fileOrLink) { open(fileOrLink); });
 }
 
 QMenu *FileCommands::builtInScenarios()
@@ -139,16 +140,6 @@ QMenu *FileCommands::builtInScenarios()
                 [this, path] { m_opener->openScenario(path); });
     }
     return menu;
-}
-
-bool FileCommands::eventFilter(QObject *watched, QEvent *event)
-{
-    if (event->type() != QEvent::FileOpen)
-        return QObject::eventFilter(watched, event);
-    const auto *request = static_cast<QFileOpenEvent *>(event);
-    open(request->file().isEmpty() ? QString::fromLatin1(request->url().toEncoded())
-                                   : request->file());
-    return true;
 }
 
 void FileCommands::showSnapshot(const Snapshot &snapshot)

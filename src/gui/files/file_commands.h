@@ -62,10 +62,6 @@ Q_SIGNALS:
     void assignmentRead(const flotilla::practice::Assignment &assignment);
     void told(flotilla::MessageBar::Tone tone, const QString &text);
 
-protected:
-    /// macOS names a file that was double-clicked in an event of the application.
-    bool eventFilter(QObject *watched, QEvent *event) override;
-
 private:
     [[nodiscard]] QMenu *builtInScenarios();
     void chooseCluster();

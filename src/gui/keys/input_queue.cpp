@@ -1,5 +1,6 @@
 #include "gui/keys/input_queue.h"
 
+#include "gui/base/application_events.h"
 #include "gui/keys/key_router.h"
 #include "session/session_link.h"
 
@@ -25,7 +26,7 @@ InputQueue::InputQueue(SessionLink *session, const KeyRouter *keys, QWidget *win
 {
     connect(&m_deliveryTimer, &QTimer::timeout, this, &InputQueue::deliverNext);
     connect(session, &SessionLink::caughtUp, &m_deliveryTimer, qOverload<>(&QTimer::start));
-    QCoreApplication::instance()->installEventFilter(this);
+    ApplicationEvents::instance().addFilter(EventStage::Queue, this);
 }
 
 /// Intercepts key and mouse events at the QWindow, before Qt matches them to a shortcut or a

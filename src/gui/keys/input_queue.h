@@ -24,7 +24,6 @@ class InputQueue : public QObject {
     Q_OBJECT
 
 public:
-    /// Create this object after the application's other event filters, so that Qt calls it first.
     InputQueue(SessionLink *session, const KeyRouter *keys, QWidget *window);
 
     [[nodiscard]] bool isEmpty() const { return m_queue.empty(); }

@@ -1,5 +1,6 @@
 #include "gui/keys/key_router.h"
 
+#include "gui/base/application_events.h"
 #include "gui/keys/key_bindings.h"
 #include "gui/keys/pasted_lines.h"
 #include "gui/keys/typing.h"
@@ -87,7 +88,7 @@ bool isTypedIn(const QWidget *widget)
 
 KeyRouter::KeyRouter(QWidget *window) : QObject(window), m_window(window)
 {
-    QCoreApplication::instance()->installEventFilter(this);
+    ApplicationEvents::instance().addFilter(EventStage::Keys, this);
 }
 
 KeyRouter::Route KeyRouter::routeOf(const QKeyEvent &key, const QWidget *focus) const

@@ -1,5 +1,6 @@
 #include "gui/keys/typing.h"
 
+#include "gui/base/application_events.h"
 #include "gui/keys/key_router.h"
 #include "gui/keys/key_texts.h"
 #include "gui/keys/pasted_lines.h"
@@ -52,7 +53,7 @@ Typing::Typing(QLineEdit *field, KeyRouter *keys)
 {
     keys->setCommandField(this);
     connect(field, &QLineEdit::textEdited, this, &Typing::showLineBreaksAsSymbols);
-    QCoreApplication::instance()->installEventFilter(this);
+    ApplicationEvents::instance().addFilter(EventStage::Typing, this);
 }
 
 QStringList Typing::commands() const

@@ -1,10 +1,9 @@
 #include "gui/time/user_choice_watcher.h"
 
+#include "gui/base/application_events.h"
 #include "gui/canvas/cut_tool.h"
 #include "gui/dialogs/command_palette.h"
 
-#include <QCoreApplication>
-#include <QEvent>
 #include <QMenu>
 #include <QTimer>
 
@@ -28,20 +27,19 @@ bool isChoiceWidgetIn(const QObject *window, const QObject *object)
 
 UserChoiceWatcher::UserChoiceWatcher(QWidget *window) : QObject(window)
 {
-    QCoreApplication::instance()->installEventFilter(this);
+    const ApplicationEvents *events = &ApplicationEvents::instance();
+    connect(events, &ApplicationEvents::shown, this, &UserChoiceWatcher::handleWidgetShown);
+    connect(events, &ApplicationEvents::hidden, this, &UserChoiceWatcher::handleChoiceClosed);
 }
 
-bool UserChoiceWatcher::eventFilter(QObject *watched, QEvent *event)
+void UserChoiceWatcher::handleWidgetShown(const QWidget *widget)
 {
-    if (event->type() == QEvent::Hide) {
-        handleChoiceClosed(watched);
-    } else if (event->type() == QEvent::Show && isChoiceWidgetIn(parent(), watched)) {
-        m_openChoices.insert(watched);
-        connect(watched, &QObject::destroyed, this, &UserChoiceWatcher::handleChoiceClosed,
-                Qt::UniqueConnection);
-        Q_EMIT choosingChanged(true);
-    }
-    return false;
+    if (!isChoiceWidgetIn(parent(), widget))
+        return;
+    m_openChoices.insert(widget);
+    connect(widget, &QObject::destroyed, this, &UserChoiceWatcher::handleChoiceClosed,
+            Qt::UniqueConnection);
+    Q_EMIT choosingChanged(true);
 }
 
 /// Handles a choice widget that was hidden or destroyed. The signal is deferred, because Qt hides a

@@ -23,10 +23,8 @@ Q_SIGNALS:
     /// triggered first.
     void choosingChanged(bool isChoosing);
 
-protected:
-    bool eventFilter(QObject *watched, QEvent *event) override;
-
 private:
+    void handleWidgetShown(const QWidget *widget);
     void handleChoiceClosed(QObject *choice);
 
     QSet<const QObject *> m_openChoices;
