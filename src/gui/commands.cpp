@@ -11,6 +11,7 @@
 #include <QMenu>
 #include <QMenuBar>
 #include <QRegularExpression>
+#include <QToolButton>
 
 #include <algorithm>
 #include <utility>
@@ -252,6 +253,15 @@ void Commands::restoreShortcuts()
         action->setShortcuts(keys);
         action->setToolTip(tipWithKeys(action));
     }
+}
+
+QToolButton *commandButton(QAction *command, QWidget *parent)
+{
+    auto *button = new QToolButton(parent);
+    button->setObjectName(command->objectName() + QStringLiteral("Button"));
+    button->setDefaultAction(command);
+    button->setAccessibleName(Commands::nameOf(command));
+    return button;
 }
 
 } // namespace flotilla

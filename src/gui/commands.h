@@ -16,6 +16,7 @@
 class QActionGroup;
 class QMenu;
 class QMenuBar;
+class QToolButton;
 class QWidget;
 
 namespace flotilla {
@@ -254,5 +255,9 @@ private:
     bool m_isRunHidden = false;
     QMenuBar *m_bar = nullptr;
 };
+
+/// Creates a tool button that triggers `command`. Its object name and accessible name are derived
+/// from the command.
+[[nodiscard]] QToolButton *commandButton(QAction *command, QWidget *parent);
 
 } // namespace flotilla

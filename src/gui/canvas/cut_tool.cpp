@@ -50,6 +50,7 @@ CutTool::CutTool(ClusterCanvas *canvas)
     setMouseTracking(true);
     setContextMenuPolicy(Qt::PreventContextMenu);
     setObjectName(QStringLiteral("cutTool"));
+    setProperty("holdsTime", true); // See UserChoiceWatcher.
     setAccessibleName(tr("Partition the cluster"));
     setFocusPolicy(Qt::StrongFocus);
     setCursor(Qt::CrossCursor);

@@ -43,6 +43,7 @@ CommandPalette::CommandPalette(const Commands *commands, QWidget *window)
       m_show(new QPushButton(tr("Show me"), this)), m_model(new QStandardItemModel(this))
 {
     setObjectName(QStringLiteral("commandPalette"));
+    setProperty("holdsTime", true); // See UserChoiceWatcher.
     setAutoFillBackground(true);
     m_line->setObjectName(QStringLiteral("paletteLine"));
     m_line->setPlaceholderText(tr("Ask about Raft, or find a command"));

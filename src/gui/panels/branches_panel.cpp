@@ -5,6 +5,7 @@
 #include "gui/widgets/set_up.h"
 
 #include <QLabel>
+#include <QToolButton>
 #include <QTreeView>
 
 namespace flotilla {

@@ -1,8 +1,6 @@
 #include "gui/time/user_choice_watcher.h"
 
 #include "gui/base/application_events.h"
-#include "gui/canvas/cut_tool.h"
-#include "gui/dialogs/command_palette.h"
 
 #include <QMenu>
 #include <QTimer>
@@ -13,10 +11,7 @@ namespace {
 
 bool isChoiceWidgetIn(const QObject *window, const QObject *object)
 {
-    if (qobject_cast<const QMenu *>(object) == nullptr
-        && qobject_cast<const CutTool *>(object) == nullptr
-        && qobject_cast<const CommandPalette *>(object) == nullptr
-        && !object->property("holdsTime").toBool())
+    if (qobject_cast<const QMenu *>(object) == nullptr && !object->property("holdsTime").toBool())
         return false;
     while (object != nullptr && object != window)
         object = object->parent();

@@ -8,8 +8,8 @@ class QWidget;
 namespace flotilla {
 
 /// Detects when the user is making a choice, so that the run's time can be paused meanwhile. A
-/// choice is in progress while one of these is open: a menu, the command search, the partition
-/// tool, or a dialog with the property `holdsTime`.
+/// choice is in progress while a menu is open, or a widget with the property `holdsTime`, such as
+/// the command search.
 class UserChoiceWatcher : public QObject {
     Q_OBJECT
 

@@ -1,11 +1,8 @@
 #pragma once
 
-#include "gui/commands.h"
-
 #include <QBoxLayout>
 #include <QLabel>
 #include <QListView>
-#include <QToolButton>
 
 namespace flotilla {
 
@@ -25,17 +22,6 @@ inline void setUpPlainLabel(QLabel *label, const char *name)
     label->setObjectName(QLatin1StringView(name));
     label->setTextFormat(Qt::PlainText);
     label->setWordWrap(true);
-}
-
-/// Creates a tool button that triggers `command`. Its object name and accessible name are derived
-/// from the command.
-[[nodiscard]] inline QToolButton *commandButton(QAction *command, QWidget *parent)
-{
-    auto *button = new QToolButton(parent);
-    button->setObjectName(command->objectName() + QStringLiteral("Button"));
-    button->setDefaultAction(command);
-    button->setAccessibleName(Commands::nameOf(command));
-    return button;
 }
 
 /// Sets up the list view of a panel, without a frame and with rows as wide as the list.
