@@ -67,17 +67,23 @@ def added_files() -> list[str] | None:
 
 
 def code_of(text: str) -> list[str]:
-    """Returns the words of a C++ text, without its line comments. A NOLINT comment counts as code."""
-    return LINE_COMMENT_OR_STRING.sub(lambda found: found[1] or "", text).split()
+    """Returns the words of a C++ text, without its line comments and its includes of the project's headers. A NOLINT
+    comment counts as code."""
+    return LINE_COMMENT_OR_STRING.sub(lambda found: found[1] or "", INCLUDE.sub("", text)).split()
 
 
 def unchanged_files() -> set[str]:
-    """Returns the full paths of the sources that are as in ANALYZED, apart from comments and spacing."""
+    """Returns the full paths of the sources that are as in ANALYZED, apart from their place, their includes, comments
+    and spacing."""
     sources = {name for name in (git("ls-tree", "-r", "--name-only", ANALYZED) or "").splitlines() if name.endswith(".cpp")}
-    for name in sources & set((git("diff", "--name-only", "--no-renames", ANALYZED) or "").splitlines()):
-        path = Path(ROOT, name)
-        if not path.exists() or code_of(path.read_text("utf-8")) != code_of(git("show", f"{ANALYZED}:{name}") or ""):
-            sources.remove(name)
+    for change in (git("diff", "--name-status", "--find-renames", "-l0", ANALYZED) or "").splitlines():
+        before, after = change.split("\t")[1], change.split("\t")[-1]
+        if before not in sources:
+            continue
+        sources.remove(before)
+        path = Path(ROOT, after)
+        if path.exists() and code_of(path.read_text("utf-8")) == code_of(git("show", f"{ANALYZED}:{before}") or ""):
+            sources.add(after)
     return {os.path.join(ROOT, name) for name in sources}
 
 
