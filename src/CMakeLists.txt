@@ -118,11 +118,11 @@ flotilla_library(flotilla_picture FOLDERS picture LINK flotilla_engine Qt6::Gui 
 flotilla_library(flotilla_gui FOLDERS gui LINK flotilla_run flotilla_picture Qt6::Widgets)
 # A change in the window rebuilds one unit. More units would slow the first build, since each reads Qt's headers again.
 flotilla_unit(flotilla_gui window ".")
-flotilla_unit(flotilla_gui panels "/gui/panels/[^/]*$")
-flotilla_unit(flotilla_gui events "/gui/panels/(feed|inspect|up_next|why)[^/]*$")
-flotilla_unit(flotilla_gui stage "/gui/(canvas|keys|time|widgets)/[^/]*$")
-flotilla_unit(flotilla_gui files "/gui/(dialogs|files)/[^/]*$")
-flotilla_unit(flotilla_gui practice "/gui/(practice|situation)/[^/]*$")
-flotilla_unit(flotilla_gui search "/gui/(finder|search)/[^/]*$|mocs_compilation")
+flotilla_unit(flotilla_gui panels "/src/gui/panels/([^/]*/)?[^/]*$")
+flotilla_unit(flotilla_gui events "/src/gui/panels/(events|why)/[^/]*$")
+flotilla_unit(flotilla_gui stage "/src/gui/(canvas|time|widgets)/[^/]*$")
+flotilla_unit(flotilla_gui files "/src/gui/(dialogs|files)/[^/]*$")
+flotilla_unit(flotilla_gui practice "/src/gui/(exercise|practice|situation)/[^/]*$")
+flotilla_unit(flotilla_gui search "/src/gui/(etcd|finder|search)/[^/]*$|mocs_compilation")
 
 add_subdirectory(app)

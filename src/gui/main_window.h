@@ -1,9 +1,9 @@
 #pragma once
 
-#include "gui/appearance.h"
-#include "gui/commands.h"
+#include "gui/base/appearance.h"
+#include "gui/base/selection.h"
 #include "gui/files/run_opener.h"
-#include "gui/selection.h"
+#include "gui/input/commands.h"
 #include "picture/picture_export.h"
 #include "session/session_link.h"
 

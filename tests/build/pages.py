@@ -336,7 +336,7 @@ def lesson_complaints() -> list[str]:
 
 def menu_entries() -> dict[str, str]:
     """Returns every menu entry of the window ("Time > Step back") with its key. Menus are entries too."""
-    table = (ROOT / "src/gui/command_table.cpp").read_text(encoding="utf-8")
+    table = (ROOT / "src/gui/input/command_table.cpp").read_text(encoding="utf-8")
     paths: dict[str, str] = {}
     entries = {}
     for parent, name, title in re.findall(r'\{Menu::(\w+), "menu(\w+)", SAYS\("([^"]+)"\)', table):

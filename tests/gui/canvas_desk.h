@@ -1,7 +1,7 @@
 #pragma once
 
-#include "gui/acts.h"
-#include "gui/appearance.h"
+#include "gui/actions/acts.h"
+#include "gui/base/appearance.h"
 #include "gui/canvas/cluster_canvas.h"
 
 #include <QContextMenuEvent>

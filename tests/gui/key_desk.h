@@ -1,14 +1,14 @@
 #pragma once
 
-#include "gui/command_table.h"
 #include "gui/files/lesson_shelf.h"
+#include "gui/input/command_table.h"
+#include "gui/input/key_router.h"
 #include "gui/key_effects.h"
-#include "gui/keys/key_router.h"
 #include "gui/practice/practice_commands.h"
-#include "gui/side_panel.h"
 #include "gui/story_teller.h"
 #include "gui/ways_to_open.h"
 #include "gui/widgets/edit_rest.h"
+#include "gui/window/side_panel.h"
 #include "practice/puzzle.h"
 #include "practice/quiz.h"
 

@@ -1,11 +1,11 @@
 #pragma once
 
+#include "gui/base/words.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/canvas/cut_tool.h"
 #include "gui/main_window.h"
 #include "gui/situation/situation_stage.h"
 #include "gui/time/tape_view.h"
-#include "gui/words.h"
 
 #include <QAbstractItemView>
 #include <QAbstractSpinBox>

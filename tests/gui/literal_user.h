@@ -1,9 +1,9 @@
 #pragma once
 
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/commands.h"
 #include "gui/files/run_loader.h"
-#include "gui/keys/input_queue.h"
+#include "gui/input/commands.h"
+#include "gui/input/input_queue.h"
 #include "gui/main_window.h"
 #include "gui/widget_faults.h"
 #include "session/session_thread.h"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/keys/input_queue.h"
+#include "gui/input/input_queue.h"
 #include "gui/main_window.h"
 #include "gui/practice/practice_commands.h"
 #include "gui/widget_faults.h"

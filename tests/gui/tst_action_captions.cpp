@@ -1,5 +1,5 @@
 #include "explain/message_words.h"
-#include "gui/command_table.h"
+#include "gui/input/command_table.h"
 #include "gui/literal_user.h"
 #include "model/story/run_story.h"
 

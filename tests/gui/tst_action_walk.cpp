@@ -1,7 +1,7 @@
+#include "gui/base/keyboard.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/dialogs/palette_delegate.h"
 #include "gui/files/lesson_shelf.h"
-#include "gui/keys/keyboard.h"
 #include "gui/main_window.h"
 #include "gui/practice/practice_commands.h"
 #include "session/session_thread.h"

@@ -1,11 +1,11 @@
+#include "gui/base/words.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/main_window.h"
 #include "gui/panels/branches_model.h"
-#include "gui/side_panel.h"
 #include "gui/time/bookmarks.h"
 #include "gui/time/time_cursor.h"
 #include "gui/widgets/message_bar.h"
-#include "gui/words.h"
+#include "gui/window/side_panel.h"
 #include "model/durations.h"
 #include "session/session_thread.h"
 

@@ -1,10 +1,10 @@
-#include "gui/commands.h"
 #include "gui/dialogs/about_dialog.h"
 #include "gui/dialogs/cheat_sheet.h"
-#include "gui/dialogs/fuzzy.h"
 #include "gui/dialogs/manual.h"
 #include "gui/files/run_opener.h"
+#include "gui/input/commands.h"
 #include "gui/main_window.h"
+#include "gui/search/fuzzy.h"
 #include "gui/search/window_search.h"
 
 #include <QApplication>

@@ -1,6 +1,6 @@
 #include "core/hash.h"
 #include "gui/literal_user.h"
-#include "gui/panels/story_view.h"
+#include "gui/panels/events/story_view.h"
 #include "model/command_label.h"
 
 #include <QClipboard>

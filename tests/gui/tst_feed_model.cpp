@@ -1,4 +1,4 @@
-#include "gui/panels/feed_model.h"
+#include "gui/panels/events/feed_model.h"
 
 #include <QAbstractItemModelTester>
 #include <QTest>

@@ -1,6 +1,6 @@
-#include "gui/commands.h"
-#include "gui/panels/feed_model.h"
-#include "gui/panels/feed_panel.h"
+#include "gui/input/commands.h"
+#include "gui/panels/events/feed_model.h"
+#include "gui/panels/events/feed_panel.h"
 #include "picture/views.h"
 
 #include <QCheckBox>

@@ -1,4 +1,4 @@
-#include "gui/keys/key_router.h"
+#include "gui/input/key_router.h"
 #include "gui/story_teller.h"
 #include "gui/widgets/time_box.h"
 

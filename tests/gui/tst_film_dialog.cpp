@@ -1,4 +1,4 @@
-#include "gui/dialogs/film_dialog.h"
+#include "gui/files/film_dialog.h"
 #include "gui/files/run_book.h"
 #include "gui/main_window.h"
 #include "gui/widgets/message_bar.h"

@@ -3,7 +3,7 @@
 #include "gui/dialogs/about_dialog.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/main_window.h"
-#include "gui/side_panel.h"
+#include "gui/window/side_panel.h"
 
 #include <QDir>
 #include <QPushButton>

@@ -1,4 +1,4 @@
-#include "gui/commands.h"
+#include "gui/input/commands.h"
 
 #include <QAction>
 #include <QComboBox>

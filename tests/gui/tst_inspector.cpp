@@ -1,5 +1,5 @@
-#include "gui/panels/inspector_model.h"
-#include "gui/panels/inspector_panel.h"
+#include "gui/panels/why/inspector_model.h"
+#include "gui/panels/why/inspector_panel.h"
 #include "picture/views.h"
 
 #include <QAbstractItemModelTester>

@@ -1,9 +1,9 @@
+#include "gui/base/keyboard.h"
 #include "gui/canvas_desk.h"
-#include "gui/command_table.h"
 #include "gui/dialogs/manual.h"
-#include "gui/keys/key_bindings.h"
-#include "gui/keys/key_texts.h"
-#include "gui/keys/keyboard.h"
+#include "gui/input/command_table.h"
+#include "gui/input/key_bindings.h"
+#include "gui/input/key_texts.h"
 #include "gui/main_window.h"
 #include "session/session_thread.h"
 

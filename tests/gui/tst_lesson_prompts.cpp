@@ -1,6 +1,6 @@
+#include "gui/base/words.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/literal_user.h"
-#include "gui/words.h"
 
 #include <QElapsedTimer>
 #include <QFile>

@@ -1,11 +1,11 @@
 #include "formats/scenario/parser.h"
+#include "gui/base/words.h"
 #include "gui/main_window.h"
 #include "gui/panels/luck_view.h"
-#include "gui/panels/why_panel.h"
-#include "gui/side_panel.h"
+#include "gui/panels/why/why_panel.h"
 #include "gui/time/tape_view.h"
 #include "gui/time/time_cursor.h"
-#include "gui/words.h"
+#include "gui/window/side_panel.h"
 #include "session/session_thread.h"
 
 #include <QMenu>

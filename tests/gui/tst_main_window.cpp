@@ -1,8 +1,8 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/main_window.h"
-#include "gui/side_panel.h"
 #include "gui/time/time_cursor.h"
 #include "gui/widgets/message_bar.h"
+#include "gui/window/side_panel.h"
 #include "sim/recorded.h"
 
 #include <QAbstractItemView>

@@ -1,7 +1,7 @@
+#include "gui/base/words.h"
 #include "gui/literal_user.h"
 #include "gui/practice/practice_commands.h"
 #include "gui/time/tape_view.h"
-#include "gui/words.h"
 #include "practice/puzzle.h"
 
 #include <QFileDialog>

@@ -1,12 +1,12 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/finder/finder_bar.h"
 #include "gui/main_window.h"
-#include "gui/panels/broken_rules_bar.h"
-#include "gui/side_panel.h"
+#include "gui/panels/rules/broken_rules_bar.h"
 #include "gui/time/autopilot_bar.h"
 #include "gui/time/until_bar.h"
 #include "gui/widget_faults.h"
 #include "gui/widgets/message_bar.h"
+#include "gui/window/side_panel.h"
 
 #include <QSettings>
 #include <QStandardPaths>

@@ -1,4 +1,4 @@
-#include "gui/language.h"
+#include "gui/base/language.h"
 #include "gui/widgets/figure_box.h"
 #include "gui/widgets/row_copier.h"
 

@@ -1,7 +1,7 @@
 #include "gui/canvas/cut_tool.h"
 #include "gui/canvas/repair_buttons.h"
-#include "gui/canvas/why_button.h"
 #include "gui/canvas_desk.h"
+#include "gui/panels/why/why_button.h"
 #include "picture/geometry.h"
 #include "sim/recorded.h"
 

@@ -1,6 +1,6 @@
 #include "gui/literal_user.h"
-#include "gui/panels/story_model.h"
-#include "gui/panels/story_view.h"
+#include "gui/panels/events/story_model.h"
+#include "gui/panels/events/story_view.h"
 
 #include <QClipboard>
 #include <QLineEdit>

@@ -1,7 +1,7 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/main_window.h"
-#include "gui/panels/lesson_panel.h"
+#include "gui/panels/lesson/lesson_panel.h"
 #include "gui/time/time_cursor.h"
 #include "gui/widget_faults.h"
 #include "session/session_thread.h"

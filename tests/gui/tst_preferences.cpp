@@ -1,6 +1,6 @@
-#include "gui/appearance.h"
+#include "gui/base/appearance.h"
+#include "gui/base/language.h"
 #include "gui/dialogs/preferences_dialog.h"
-#include "gui/language.h"
 #include "gui/main_window.h"
 
 #include <QApplication>

@@ -1,10 +1,10 @@
+#include "gui/base/language.h"
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/command_table.h"
-#include "gui/commands.h"
-#include "gui/language.h"
+#include "gui/input/command_table.h"
+#include "gui/input/commands.h"
 #include "gui/main_window.h"
-#include "gui/side_panel.h"
 #include "gui/widgets/elided_label.h"
+#include "gui/window/side_panel.h"
 #include "session/session_thread.h"
 
 #include <QAbstractButton>

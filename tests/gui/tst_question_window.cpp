@@ -1,5 +1,5 @@
 #include "formats/situation/situation_text.h"
-#include "gui/language.h"
+#include "gui/base/language.h"
 #include "gui/practice_desk.h"
 #include "practice/answer.h"
 #include "practice/progress.h"

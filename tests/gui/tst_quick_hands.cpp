@@ -1,6 +1,6 @@
 #include "core/hash.h"
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/keys/input_queue.h"
+#include "gui/input/input_queue.h"
 #include "gui/main_window.h"
 #include "gui/time/time_cursor.h"
 #include "gui/widgets/message_bar.h"

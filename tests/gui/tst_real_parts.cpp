@@ -1,6 +1,6 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/main_window.h"
-#include "gui/panels/why_answer.h"
+#include "gui/panels/why/why_answer.h"
 #include "session/session_link.h"
 #include "session/session_thread.h"
 

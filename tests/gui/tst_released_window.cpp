@@ -1,8 +1,8 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/main_window.h"
-#include "gui/side_panel.h"
 #include "gui/time/bookmarks.h"
 #include "gui/widgets/message_bar.h"
+#include "gui/window/side_panel.h"
 #include "released/released.h"
 #include "session/session_thread.h"
 

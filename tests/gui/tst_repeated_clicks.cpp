@@ -1,4 +1,4 @@
-#include "gui/selection.h"
+#include "gui/base/selection.h"
 #include "gui/story_teller.h"
 #include "model/story/run_story.h"
 #include "servers/cluster/outside_client.h"

@@ -1,9 +1,9 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/finder/finder_bar.h"
 #include "gui/main_window.h"
-#include "gui/panels/broken_rules_bar.h"
-#include "gui/side_panel.h"
+#include "gui/panels/rules/broken_rules_bar.h"
 #include "gui/time/time_cursor.h"
+#include "gui/window/side_panel.h"
 #include "session/session_thread.h"
 
 #include <QFile>

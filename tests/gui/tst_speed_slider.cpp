@@ -1,5 +1,5 @@
+#include "gui/base/words.h"
 #include "gui/time/speed_slider.h"
-#include "gui/words.h"
 
 #include <QSignalSpy>
 #include <QStyleOptionSlider>

@@ -1,5 +1,5 @@
+#include "gui/base/words.h"
 #include "gui/story_teller.h"
-#include "gui/words.h"
 
 #include <QLineEdit>
 #include <QSettings>

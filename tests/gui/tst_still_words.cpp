@@ -1,4 +1,4 @@
-#include "gui/panels/story_model.h"
+#include "gui/panels/events/story_model.h"
 #include "gui/story_teller.h"
 
 #include <QStandardPaths>

@@ -1,9 +1,9 @@
+#include "gui/base/words.h"
 #include "gui/files/run_opener.h"
 #include "gui/literal_user.h"
-#include "gui/panels/story_model.h"
-#include "gui/panels/story_view.h"
-#include "gui/side_panel.h"
-#include "gui/words.h"
+#include "gui/panels/events/story_model.h"
+#include "gui/panels/events/story_view.h"
+#include "gui/window/side_panel.h"
 #include "picture/text.h"
 
 #include <QLineEdit>

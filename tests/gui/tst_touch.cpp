@@ -1,7 +1,7 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/main_window.h"
-#include "gui/panels/lesson_panel.h"
-#include "gui/side_panel.h"
+#include "gui/panels/lesson/lesson_panel.h"
+#include "gui/window/side_panel.h"
 #include "session/session_thread.h"
 
 #include <QApplication>

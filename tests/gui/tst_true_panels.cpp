@@ -1,11 +1,11 @@
 #include "claims.h"
 #include "every_state.h"
-#include "gui/commands.h"
-#include "gui/dialogs/timing_advice.h"
-#include "gui/panels/claim_model.h"
-#include "gui/panels/inspection.h"
-#include "gui/panels/safety_panel.h"
-#include "gui/words.h"
+#include "gui/base/words.h"
+#include "gui/files/timing_advice.h"
+#include "gui/input/commands.h"
+#include "gui/panels/rules/claim_model.h"
+#include "gui/panels/rules/safety_panel.h"
+#include "gui/panels/why/inspection.h"
 #include "model/message_fields.h"
 
 #include <QLabel>

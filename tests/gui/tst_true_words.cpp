@@ -1,7 +1,7 @@
 #include "every_state.h"
+#include "gui/base/words.h"
 #include "gui/canvas/log_words.h"
-#include "gui/panels/why_answer.h"
-#include "gui/words.h"
+#include "gui/panels/why/why_answer.h"
 
 #include <QRegularExpression>
 #include <QTest>

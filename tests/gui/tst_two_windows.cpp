@@ -1,6 +1,6 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/main_window.h"
-#include "gui/side_panel.h"
+#include "gui/window/side_panel.h"
 
 #include <QSettings>
 #include <QStandardPaths>

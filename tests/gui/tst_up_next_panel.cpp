@@ -1,6 +1,6 @@
-#include "gui/acts.h"
-#include "gui/panels/up_next_model.h"
-#include "gui/panels/up_next_panel.h"
+#include "gui/actions/acts.h"
+#include "gui/panels/events/up_next_model.h"
+#include "gui/panels/events/up_next_panel.h"
 
 #include <QAbstractItemModelTester>
 #include <QListView>

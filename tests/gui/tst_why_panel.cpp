@@ -1,4 +1,4 @@
-#include "gui/panels/why_panel.h"
+#include "gui/panels/why/why_panel.h"
 
 #include "explain/headline.h"
 #include "picture/cluster_painter.h"

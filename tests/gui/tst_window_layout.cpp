@@ -1,13 +1,13 @@
 #include "formats/scenario/parser.h"
+#include "gui/base/language.h"
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/command_table.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/files/run_loader.h"
-#include "gui/language.h"
+#include "gui/input/command_table.h"
 #include "gui/main_window.h"
 #include "gui/offscreen.h"
-#include "gui/side_panel.h"
 #include "gui/widget_faults.h"
+#include "gui/window/side_panel.h"
 #include "session/session.h"
 
 #include <QDir>

@@ -1,5 +1,5 @@
 #include "gui/main_window.h"
-#include "gui/side_panel.h"
+#include "gui/window/side_panel.h"
 
 #include <QAction>
 #include <QScreen>

@@ -1,11 +1,11 @@
 #pragma once
 
+#include "gui/base/words.h"
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/commands.h"
+#include "gui/input/commands.h"
 #include "gui/main_window.h"
 #include "gui/time/branch_words.h"
 #include "gui/widgets/message_bar.h"
-#include "gui/words.h"
 
 #include <QAbstractButton>
 #include <QAction>

@@ -1,9 +1,9 @@
 #include "gui/canvas/append_buttons.h"
 
 #include "explain/headline.h"
+#include "gui/base/words.h"
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/commands.h"
-#include "gui/words.h"
+#include "gui/input/commands.h"
 #include "model/working_leader.h"
 
 #include <QAction>

@@ -1,10 +1,10 @@
 #include "gui/canvas/canvas_announcer.h"
 
 #include "explain/message_words.h"
+#include "gui/base/words.h"
 #include "gui/canvas/canvas_accessible.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/widgets/speech.h"
-#include "gui/words.h"
 
 #include <chrono>
 #include <utility>

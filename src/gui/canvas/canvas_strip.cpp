@@ -1,8 +1,8 @@
 #include "gui/canvas/canvas_strip.h"
 
+#include "gui/base/words.h"
 #include "gui/canvas/log_words.h"
-#include "gui/keys/key_texts.h"
-#include "gui/words.h"
+#include "gui/input/key_texts.h"
 #include "picture/lettering.h"
 
 #include <QCoreApplication>

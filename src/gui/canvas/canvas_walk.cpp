@@ -1,6 +1,6 @@
 #include "gui/canvas/canvas_walk.h"
 
-#include "gui/words.h"
+#include "gui/base/words.h"
 #include "picture/stage/log_table.h"
 
 #include <algorithm>

@@ -1,12 +1,12 @@
 #pragma once
 
 #include "explain/headline.h"
+#include "gui/base/gesture.h"
 #include "gui/base/key_claims.h"
+#include "gui/base/selection.h"
 #include "gui/canvas/canvas_camera.h"
 #include "gui/canvas/canvas_strip.h"
 #include "gui/canvas/canvas_task.h"
-#include "gui/gesture.h"
-#include "gui/selection.h"
 #include "model/real_parts.h"
 #include "model/view.h"
 

@@ -1,9 +1,9 @@
 #include "gui/base/application_events.h"
+#include "gui/base/keyboard.h"
 #include "gui/canvas/canvas_announcer.h"
 #include "gui/canvas/canvas_menu.h"
 #include "gui/canvas/canvas_walk.h"
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/keys/keyboard.h"
 #include "picture/geometry.h"
 
 #include <QApplication>

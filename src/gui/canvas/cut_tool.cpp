@@ -1,9 +1,9 @@
 #include "gui/canvas/cut_tool.h"
 
+#include "gui/base/words.h"
 #include "gui/canvas/canvas_strip.h"
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/keys/key_texts.h"
-#include "gui/words.h"
+#include "gui/input/key_texts.h"
 #include "model/sides.h"
 #include "picture/geometry.h"
 

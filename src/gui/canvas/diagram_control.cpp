@@ -1,11 +1,11 @@
 #include "gui/canvas/diagram_control.h"
 
 #include "explain/message_words.h"
+#include "gui/base/words.h"
 #include "gui/canvas/canvas_announcer.h"
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/commands.h"
-#include "gui/keys/key_texts.h"
-#include "gui/words.h"
+#include "gui/input/commands.h"
+#include "gui/input/key_texts.h"
 #include "picture/diagram/mermaid.h"
 
 #include <QApplication>

@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "gui/gesture.h"
-#include "gui/selection.h"
+#include "gui/base/gesture.h"
+#include "gui/base/selection.h"
 #include "picture/diagram/diagram.h"
 #include "session/session_link.h"
 

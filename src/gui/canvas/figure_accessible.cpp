@@ -1,11 +1,11 @@
 #include "gui/canvas/figure_accessible.h"
 
+#include "gui/base/keyboard.h"
+#include "gui/base/words.h"
 #include "gui/canvas/canvas_menu.h"
 #include "gui/canvas/canvas_strip.h"
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/canvas/log_words.h"
-#include "gui/keys/keyboard.h"
-#include "gui/words.h"
 
 #include <QCoreApplication>
 #include <QWindow>

@@ -2,8 +2,8 @@
 
 #include "core/state_machine.h"
 #include "explain/message_words.h"
-#include "gui/saving_words.h"
-#include "gui/words.h"
+#include "gui/base/saving_words.h"
+#include "gui/base/words.h"
 #include "model/committed.h"
 #include "model/text/plain_text.h"
 #include "picture/stage/log_table.h"

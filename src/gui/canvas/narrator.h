@@ -1,7 +1,7 @@
 #pragma once
 
 #include "explain/headline.h"
-#include "gui/selection.h"
+#include "gui/base/selection.h"
 #include "session/snapshot.h"
 
 #include <QObject>

@@ -1,7 +1,7 @@
 #include "gui/canvas/repair_buttons.h"
 
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/commands.h"
+#include "gui/input/commands.h"
 #include "model/sides.h"
 #include "picture/geometry.h"
 #include "picture/stage/set_shapes.h"

@@ -1,6 +1,6 @@
 #include "gui/canvas/start_card.h"
 
-#include "gui/commands.h"
+#include "gui/input/commands.h"
 #include "gui/widgets/set_up.h"
 #include "gui/widgets/shortcut_button.h"
 #include "gui/widgets/speech.h"

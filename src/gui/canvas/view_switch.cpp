@@ -1,7 +1,7 @@
 #include "gui/canvas/view_switch.h"
 
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/commands.h"
+#include "gui/input/commands.h"
 
 #include <QEvent>
 #include <QToolButton>

@@ -1,7 +1,7 @@
 #include "gui/dialogs/cheat_sheet.h"
 
-#include "gui/commands.h"
-#include "gui/keys/keyboard.h"
+#include "gui/base/keyboard.h"
+#include "gui/input/commands.h"
 
 #include <QAction>
 #include <QGridLayout>

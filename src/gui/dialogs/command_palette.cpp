@@ -1,9 +1,9 @@
 #include "gui/dialogs/command_palette.h"
 
-#include "gui/commands.h"
+#include "gui/base/keyboard.h"
 #include "gui/dialogs/palette_delegate.h"
-#include "gui/keys/key_texts.h"
-#include "gui/keys/keyboard.h"
+#include "gui/input/commands.h"
+#include "gui/input/key_texts.h"
 #include "gui/widgets/set_up.h"
 
 #include <QApplication>

@@ -1,8 +1,8 @@
 #include "gui/dialogs/manual.h"
 
 #include "formats/files/held_files.h"
-#include "gui/keys/key_bindings.h"
-#include "gui/keys/key_texts.h"
+#include "gui/input/key_bindings.h"
+#include "gui/input/key_texts.h"
 
 #include <QAction>
 #include <QDir>

@@ -1,8 +1,8 @@
 #include "gui/dialogs/preferences_dialog.h"
 
-#include "gui/appearance.h"
+#include "gui/base/appearance.h"
+#include "gui/base/language.h"
 #include "gui/files/run_opener.h"
-#include "gui/language.h"
 #include "ui_preferences_dialog.h"
 
 #include <QLocale>

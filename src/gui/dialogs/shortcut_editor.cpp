@@ -1,7 +1,7 @@
 #include "gui/dialogs/shortcut_editor.h"
 
-#include "gui/commands.h"
-#include "gui/keys/keyboard.h"
+#include "gui/base/keyboard.h"
+#include "gui/input/commands.h"
 #include "ui_shortcut_editor.h"
 
 #include <QHeaderView>

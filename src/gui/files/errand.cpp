@@ -1,6 +1,6 @@
 #include "gui/files/errand.h"
 
-#include "gui/background.h"
+#include "gui/base/background.h"
 
 #include <QFutureWatcher>
 #include <QProgressDialog>

@@ -1,7 +1,7 @@
 #include "gui/files/lesson_shelf.h"
 
 #include "formats/scenario/lexer.h"
-#include "gui/keys/key_texts.h"
+#include "gui/input/key_texts.h"
 #include "practice/progress.h"
 #include "session/player/lesson_state.h"
 

@@ -1,9 +1,9 @@
 #include "gui/files/link_commands.h"
 
 #include "formats/situation/situation_text.h"
-#include "gui/commands.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/files/run_opener.h"
+#include "gui/input/commands.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

@@ -1,6 +1,6 @@
 #include "gui/files/opening_notice.h"
 
-#include "gui/words.h"
+#include "gui/base/words.h"
 #include "model/time_text.h"
 #include "session/snapshot.h"
 

@@ -1,8 +1,8 @@
 #include "gui/files/run_opener.h"
 
+#include "gui/base/words.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/time/branch_words.h"
-#include "gui/words.h"
 #include "servers/data_folder/data_folder.h"
 
 #include <QDir>

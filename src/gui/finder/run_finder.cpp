@@ -2,7 +2,7 @@
 
 #include "explain/violation_words.h"
 #include "gui/files/run_opener.h"
-#include "gui/panels/safety_words.h"
+#include "gui/panels/rules/safety_words.h"
 #include "gui/time/time_cursor.h"
 #include "model/check/broken_rules.h"
 #include "session/player/staged_run.h"

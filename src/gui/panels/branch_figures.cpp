@@ -1,6 +1,6 @@
 #include "gui/panels/branch_figures.h"
 
-#include "gui/words.h"
+#include "gui/base/words.h"
 #include "model/durations.h"
 
 #include <QCoreApplication>

@@ -1,8 +1,8 @@
 #include "gui/panels/branches_model.h"
 
+#include "gui/base/words.h"
 #include "gui/panels/branch_figures.h"
 #include "gui/widgets/plain_tip.h"
-#include "gui/words.h"
 
 #include <QLocale>
 #include <QScopedValueRollback>

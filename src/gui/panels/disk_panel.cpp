@@ -1,12 +1,12 @@
 #include "gui/panels/disk_panel.h"
 
+#include "gui/base/words.h"
 #include "gui/panels/disk_delegate.h"
 #include "gui/panels/disk_file.h"
 #include "gui/panels/disk_table.h"
 #include "gui/widgets/empty_note.h"
 #include "gui/widgets/plain_tip.h"
 #include "gui/widgets/row_copier.h"
-#include "gui/words.h"
 #include "servers/data_folder/run_directory.h"
 #include "ui_disk_panel.h"
 

@@ -1,8 +1,8 @@
 #include "gui/panels/disk_table.h"
 
+#include "gui/base/words.h"
 #include "gui/panels/disk_file.h"
 #include "gui/widgets/plain_tip.h"
-#include "gui/words.h"
 #include "model/text/plain_text.h"
 
 #include <QApplication>

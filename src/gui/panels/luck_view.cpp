@@ -1,9 +1,9 @@
 #include "gui/panels/luck_view.h"
 
 #include "explain/luck.h"
-#include "gui/background.h"
+#include "gui/base/background.h"
+#include "gui/base/words.h"
 #include "gui/widgets/plain_tip.h"
-#include "gui/words.h"
 
 #include <QMouseEvent>
 #include <QPainter>

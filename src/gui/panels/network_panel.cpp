@@ -1,6 +1,6 @@
 #include "gui/panels/network_panel.h"
 
-#include "gui/words.h"
+#include "gui/base/words.h"
 #include "ui_network_panel.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "gui/panel.h"
+#include "gui/panels/panel.h"
 #include "gui/widgets/edit_rest.h"
 
 #include <memory>

@@ -1,6 +1,6 @@
 #include "gui/panels/output_panel.h"
 
-#include "gui/words.h"
+#include "gui/base/words.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "gui/panel.h"
+#include "gui/panels/panel.h"
 
 #include <memory>
 #include <vector>

@@ -1,6 +1,6 @@
 #include "gui/panels/terminal_panel.h"
 
-#include "gui/words.h"
+#include "gui/base/words.h"
 
 #include <QClipboard>
 #include <QGridLayout>

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "gui/panel.h"
+#include "gui/panels/panel.h"
 
 class QLineEdit;
 class QPlainTextEdit;

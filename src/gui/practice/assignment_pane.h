@@ -1,6 +1,6 @@
 #pragma once
 
-#include "gui/practice/exercise.h"
+#include "gui/exercise/exercise.h"
 #include "practice/coursework.h"
 
 #include <cstddef>

@@ -2,17 +2,17 @@
 
 #include "formats/situation/situation_text.h"
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/command_table.h"
+#include "gui/exercise/practice_room.h"
 #include "gui/files/run_opener.h"
-#include "gui/panels/lesson_panel.h"
+#include "gui/input/command_table.h"
+#include "gui/panels/lesson/lesson_panel.h"
 #include "gui/practice/assignment_pane.h"
 #include "gui/practice/demo_auto_player.h"
-#include "gui/practice/practice_room.h"
 #include "gui/practice/puzzle_pane.h"
 #include "gui/practice/quiz_pane.h"
-#include "gui/side_panel.h"
 #include "gui/situation/situation_pane.h"
-#include "gui/window_frame.h"
+#include "gui/window/side_panel.h"
+#include "gui/window/window_frame.h"
 
 #include <QMenu>
 #include <QRandomGenerator>

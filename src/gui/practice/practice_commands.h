@@ -1,6 +1,6 @@
 #pragma once
 
-#include "gui/practice/learn_home.h"
+#include "gui/panels/lesson/learn_home.h"
 #include "picture/theme.h"
 
 #include <QObject>

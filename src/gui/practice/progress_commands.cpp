@@ -1,6 +1,6 @@
 #include "gui/practice/progress_commands.h"
 
-#include "gui/commands.h"
+#include "gui/input/commands.h"
 #include "practice/kept_work.h"
 #include "practice/progress.h"
 

@@ -1,7 +1,7 @@
 #include "gui/practice/quiz_pane.h"
 
+#include "gui/base/keyboard.h"
 #include "gui/canvas/cluster_canvas.h"
-#include "gui/keys/keyboard.h"
 #include "gui/practice/answer_form.h"
 #include "gui/widgets/speech.h"
 #include "picture/stage/log_table.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "gui/practice/exercise.h"
+#include "gui/exercise/exercise.h"
 #include "gui/practice/progress_dots.h"
 #include "gui/practice/round_review.h"
 #include "practice/quiz.h"

@@ -1,6 +1,6 @@
 #include "gui/search/window_search.h"
 
-#include "gui/dialogs/fuzzy.h"
+#include "gui/search/fuzzy.h"
 
 #include <QAction>
 

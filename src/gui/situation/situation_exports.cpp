@@ -2,8 +2,8 @@
 
 #include "formats/input/run_link.h"
 #include "formats/situation/situation_text.h"
-#include "gui/commands.h"
 #include "gui/files/file_commands.h"
+#include "gui/input/commands.h"
 
 #include <QClipboard>
 #include <QDir>

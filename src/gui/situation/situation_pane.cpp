@@ -2,7 +2,7 @@
 
 #include "formats/input/run_link.h"
 #include "formats/situation/situation_text.h"
-#include "gui/background.h"
+#include "gui/base/background.h"
 #include "gui/situation/situation_exports.h"
 #include "gui/situation/situation_stage.h"
 #include "practice/kept_work.h"

@@ -1,6 +1,6 @@
 #include "gui/time/bookmarks.h"
 
-#include "gui/words.h"
+#include "gui/base/words.h"
 
 #include <QInputDialog>
 #include <QLineEdit>

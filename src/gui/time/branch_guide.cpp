@@ -1,11 +1,11 @@
 #include "gui/time/branch_guide.h"
 
-#include "gui/commands.h"
-#include "gui/keys/key_texts.h"
+#include "gui/base/words.h"
+#include "gui/input/commands.h"
+#include "gui/input/key_texts.h"
 #include "gui/time/bookmarks.h"
 #include "gui/time/branch_words.h"
 #include "gui/widgets/message_bar.h"
-#include "gui/words.h"
 
 namespace flotilla {
 

@@ -1,7 +1,7 @@
 #include "gui/time/branch_words.h"
 
 #include "explain/action_words.h"
-#include "gui/words.h"
+#include "gui/base/words.h"
 #include "picture/paragraph.h"
 
 #include <QCoreApplication>

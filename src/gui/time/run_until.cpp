@@ -1,8 +1,8 @@
 #include "gui/time/run_until.h"
 
+#include "gui/base/words.h"
 #include "gui/time/time_cursor.h"
 #include "gui/time/until_bar.h"
-#include "gui/words.h"
 #include "session/player/stop_condition.h"
 
 #include <QElapsedTimer>

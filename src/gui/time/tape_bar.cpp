@@ -1,8 +1,8 @@
 #include "gui/time/tape_bar.h"
 
-#include "gui/commands.h"
+#include "gui/base/words.h"
+#include "gui/input/commands.h"
 #include "gui/time/tape_view.h"
-#include "gui/words.h"
 
 #include <QAction>
 #include <QHBoxLayout>

@@ -1,7 +1,7 @@
 #include "gui/time/tape_view.h"
 
+#include "gui/base/words.h"
 #include "gui/widgets/plain_tip.h"
-#include "gui/words.h"
 #include "picture/paragraph.h"
 
 #include <QHelpEvent>

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "gui/base/gesture.h"
 #include "gui/base/key_claims.h"
-#include "gui/gesture.h"
 #include "picture/tape.h"
 #include "session/snapshot.h"
 

@@ -1,6 +1,6 @@
 #include "gui/time/time_commands.h"
 
-#include "gui/selection.h"
+#include "gui/base/selection.h"
 #include "gui/time/time_cursor.h"
 #include "gui/widgets/glyphs.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "gui/commands.h"
+#include "gui/input/commands.h"
 #include "picture/theme.h"
 #include "session/session_link.h"
 

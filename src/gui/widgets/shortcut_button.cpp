@@ -1,6 +1,6 @@
 #include "gui/widgets/shortcut_button.h"
 
-#include "gui/keys/keyboard.h"
+#include "gui/base/keyboard.h"
 #include "gui/widgets/reader_name.h"
 
 #include <QAction>

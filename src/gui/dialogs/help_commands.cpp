@@ -1,0 +1,61 @@
+#include "gui/dialogs/help_commands.h"
+
+#include "gui/dialogs/about_dialog.h"
+#include "gui/dialogs/cheat_sheet.h"
+#include "gui/dialogs/command_palette.h"
+#include "gui/dialogs/manual.h"
+#include "gui/files/run_opener.h"
+#include "gui/input/commands.h"
+#include "gui/input/key_bindings.h"
+
+#include <QMainWindow>
+
+#include <utility>
+
+namespace flotilla {
+
+HelpCommands::HelpCommands(Commands *commands, RunOpener *opener, QMainWindow *window)
+    : QObject(window), m_commands(commands), m_window(window)
+{
+    auto *palette = new CommandPalette(commands, window);
+    commands->when(CommandId::CommandPalette, this,
+                   [palette, window] { palette->open(window->centralWidget()->geometry()); });
+    connect(palette, &CommandPalette::sectionChosen, this, &HelpCommands::openManual);
+    connect(palette, &CommandPalette::answerChosen, opener, [opener](const QString &file) {
+        auto run = loadScenario(file, 1);
+        if (run) // as a lesson, it is not among the user's stored runs
+            run->storage = LoadedRun::Storage::AsGiven;
+        opener->open(std::move(run));
+    });
+    commands->when(CommandId::CheatSheet, this, [this] { switchSheet(); });
+    commands->when(CommandId::Manual, this, [this] { openManual(QStringLiteral("README")); });
+    commands->when(CommandId::FirstSteps, this, [this] { openManual(QStringLiteral("stage")); });
+    commands->when(CommandId::ScenarioLanguage, this,
+                   [this] { openManual(QStringLiteral("scenario")); });
+    commands->when(CommandId::TraceFormat, this, [this] { openManual(QStringLiteral("trace")); });
+    KeyBindings::follow(this, [this] { delete m_sheet; }); // it would show the old key
+    commands->when(CommandId::About, this, [this] { (new AboutDialog(m_window))->show(); });
+}
+
+void HelpCommands::switchSheet()
+{
+    if (m_sheet) {
+        m_sheet->close();
+        return;
+    }
+    m_sheet = new CheatSheet(*m_commands, m_window);
+    m_sheet->show();
+    m_sheet->activateWindow(); // so that Escape closes it
+}
+
+void HelpCommands::openManual(const QString &page, const QString &heading)
+{
+    if (!m_manual)
+        m_manual = new Manual(m_window);
+    m_manual->show(); // first, since the place of a heading depends on the width
+    m_manual->open(page, heading);
+    m_manual->raise();
+    m_manual->activateWindow();
+}
+
+} // namespace flotilla

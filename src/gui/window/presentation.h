@@ -1,0 +1,50 @@
+#pragma once
+
+#include "gui/input/commands.h"
+
+#include <QObject>
+
+#include <optional>
+
+class QMainWindow;
+
+namespace flotilla {
+
+class Appearance;
+class SidePanel;
+
+/// The presentation mode, for showing the cluster to an audience: large fonts, full screen, no menu
+/// bar, and support for a presenter remote.
+///
+/// Page Down advances through the steps of the run or through the open lesson, and Page Up goes
+/// back. When the presentation ends, the previous font size, choice of panel and full-screen state
+/// are restored.
+class Presentation : public QObject {
+    Q_OBJECT
+
+public:
+    /// `window` becomes the parent.
+    Presentation(Commands *commands, Appearance *appearance, SidePanel *side, QMainWindow *window);
+
+    void end();
+
+Q_SIGNALS:
+    /// Emitted when the presentation begins or ends.
+    void activeChanged(bool isOn);
+
+private:
+    void begin();
+    void handleRemoteKey(int key);
+
+    Commands *m_commands;
+    Appearance *m_appearance;
+    QMainWindow *m_window;
+    SidePanel *m_sidePanel;
+    /// The panel that was chosen before the presentation; empty if the user had chosen to hide the
+    /// side panel.
+    std::optional<CommandId> m_previousPanel;
+    bool m_wasFullScreen = false;
+    bool m_isActive = false;
+};
+
+} // namespace flotilla
