@@ -1,11 +1,12 @@
-# The name of a file, or the folder serve, says which program it belongs to. All others belong to both, and to the tests.
+# The folders cli, serve and bench belong to flotilla-cli. Of the other files, those whose name does not say otherwise
+# belong to both programs, and to the tests.
 flotilla_glob(shared_sources . *.cpp *.h)
-flotilla_glob(cli_sources . main_cli.cpp cli_* serve/*.cpp serve/*.h)
-flotilla_glob(bench_sources . bench*)
-flotilla_glob(no_bench_sources . no_bench.cpp)
+flotilla_glob(cli_sources . cli/*.cpp cli/*.h serve/*.cpp serve/*.h)
+flotilla_glob(bench_sources bench bench*)
+flotilla_glob(no_bench_sources bench no_bench.cpp)
 flotilla_glob(window_sources . main_gui.cpp window_*)
 flotilla_glob(browser_sources . browser_*)
-list(REMOVE_ITEM shared_sources ${cli_sources} ${bench_sources} ${no_bench_sources} ${window_sources} ${browser_sources})
+list(REMOVE_ITEM shared_sources ${window_sources} ${browser_sources})
 
 add_library(flotilla_app STATIC ${shared_sources})
 target_link_libraries(flotilla_app PUBLIC flotilla_run $<$<PLATFORM_ID:Darwin>:objc>)
@@ -34,7 +35,7 @@ endif()
 set_source_files_properties(serve/key_reader.cpp serve/line_editor.cpp serve/raw_terminal.cpp
     PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
-qt_add_executable(flotilla WIN32 ${window_sources} bench_workload.cpp)
+qt_add_executable(flotilla WIN32 ${window_sources} bench/bench_workload.cpp)
 target_compile_definitions(flotilla PRIVATE FLOTILLA_HOMEPAGE="${FLOTILLA_HOMEPAGE}")
 target_link_libraries(flotilla PRIVATE flotilla_gui flotilla_app flotilla_resources flotilla_texts)
 if(EMSCRIPTEN)
@@ -44,7 +45,8 @@ endif()
 if(WIN32)
     target_link_libraries(flotilla-cli PRIVATE ws2_32)
     # The headers of Windows define macros such as `small` and `near`.
-    set_source_files_properties(bench_limits.cpp bench_workload.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+    set_source_files_properties(bench/bench_limits.cpp bench/bench_workload.cpp
+        PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
     target_sources(flotilla-cli PRIVATE "${CMAKE_SOURCE_DIR}/packaging/windows/flotilla.rc")
     target_sources(flotilla PRIVATE "${CMAKE_SOURCE_DIR}/packaging/windows/flotilla.rc")
 endif()

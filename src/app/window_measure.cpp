@@ -1,6 +1,6 @@
 #include "app/window_measure.h"
 
-#include "app/bench_figures.h"
+#include "app/bench/bench_figures.h"
 #include "core/invariant.h"
 #include "gui/main_window.h"
 #include "gui/time/time_cursor.h"

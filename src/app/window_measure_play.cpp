@@ -1,4 +1,4 @@
-#include "app/bench_figures.h"
+#include "app/bench/bench_figures.h"
 #include "app/window_measure.h"
 #include "gui/main_window.h"
 

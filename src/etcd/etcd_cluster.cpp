@@ -1,6 +1,6 @@
 #include "etcd/etcd_cluster.h"
 
-#include "etcd/socket_owner.h"
+#include "etcd/proxy/socket_owner.h"
 #include "model/text/phrases.h"
 
 #include <QCryptographicHash>

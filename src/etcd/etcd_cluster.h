@@ -8,8 +8,8 @@
 #include "etcd/etcd_program.h"
 #include "etcd/member.h"
 #include "etcd/member_requests.h"
-#include "etcd/recorder.h"
-#include "etcd/traffic_shaper.h"
+#include "etcd/proxy/traffic_shaper.h"
+#include "etcd/recorder/recorder.h"
 #include "model/action.h"
 
 #include <QElapsedTimer>

@@ -2,7 +2,7 @@
 
 #include "etcd/member_output.h"
 #include "etcd/member_process.h"
-#include "etcd/peer_proxy.h"
+#include "etcd/proxy/peer_proxy.h"
 
 #include <QString>
 

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "etcd/http_reader.h"
+#include "etcd/proxy/http_reader.h"
 
 #include <QByteArray>
 #include <QJsonObject>

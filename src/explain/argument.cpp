@@ -5,7 +5,7 @@
 #include "explain/message_words.h"
 #include "explain/tally.h"
 #include "explain/violation_focus.h"
-#include "explain/why.h"
+#include "explain/why/why.h"
 #include "model/check/broken_rules.h"
 #include "model/committed.h"
 #include "model/story/run_story.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "explain/why.h"
+#include "explain/why/why.h"
 #include "model/violation.h"
 
 #include <cstddef>

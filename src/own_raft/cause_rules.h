@@ -1,6 +1,6 @@
 #pragma once
 
-#include "own_raft/complaint.h"
+#include "own_raft/recording/complaint.h"
 #include "own_raft/rule_table.h"
 #include "own_raft/stall.h"
 

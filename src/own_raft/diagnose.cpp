@@ -1,14 +1,14 @@
 #include "own_raft/diagnose.h"
 
 #include "model/text/phrases.h"
+#include "own_raft/checks/log_safety.h"
+#include "own_raft/checks/message_check.h"
+#include "own_raft/checks/progress_watch.h"
+#include "own_raft/checks/rule_judge.h"
+#include "own_raft/checks/setup_check.h"
 #include "own_raft/failure_chain.h"
-#include "own_raft/log_safety.h"
-#include "own_raft/message_check.h"
 #include "own_raft/printed_stacks.h"
 #include "own_raft/progress_analysis.h"
-#include "own_raft/progress_watch.h"
-#include "own_raft/rule_judge.h"
-#include "own_raft/setup_check.h"
 
 #include <algorithm>
 #include <optional>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "model/diagnosis.h"
-#include "own_raft/recording.h"
+#include "own_raft/recording/recording.h"
 
 namespace flotilla {
 

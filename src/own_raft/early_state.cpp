@@ -1,6 +1,6 @@
 #include "own_raft/early_state.h"
 
-#include "own_raft/call_matcher.h"
+#include "own_raft/recording/call_matcher.h"
 
 #include <cstdint>
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "own_raft/complaint.h"
 #include "own_raft/finding_list.h"
-#include "own_raft/recorded_cluster.h"
+#include "own_raft/recording/complaint.h"
+#include "own_raft/recording/recorded_cluster.h"
 #include "own_raft/rule_table.h"
 #include "own_raft/state_history.h"
 

@@ -2,7 +2,7 @@
 
 #include "model/diagnosis.h"
 #include "model/text/plain_text.h"
-#include "own_raft/recording.h"
+#include "own_raft/recording/recording.h"
 
 #include <cstdint>
 #include <string>

@@ -1,7 +1,7 @@
 #include "model/text/phrases.h"
+#include "own_raft/checks/rule_judge.h"
 #include "own_raft/finding_words.h"
 #include "own_raft/progress_analysis.h"
-#include "own_raft/rule_judge.h"
 
 #include <algorithm>
 #include <cstdlib>

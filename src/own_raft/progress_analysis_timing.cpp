@@ -1,7 +1,7 @@
 #include "model/text/phrases.h"
-#include "own_raft/call_matcher.h"
 #include "own_raft/finding_words.h"
 #include "own_raft/progress_analysis.h"
+#include "own_raft/recording/call_matcher.h"
 
 #include <algorithm>
 

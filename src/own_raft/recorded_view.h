@@ -1,7 +1,7 @@
 #pragma once
 
 #include "model/view.h"
-#include "own_raft/recorded_cluster.h"
+#include "own_raft/recording/recorded_cluster.h"
 
 #include <string>
 #include <vector>

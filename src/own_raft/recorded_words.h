@@ -2,7 +2,7 @@
 
 #include "explain/words.h"
 #include "model/feed_line.h"
-#include "own_raft/recorded_cluster.h"
+#include "own_raft/recording/recorded_cluster.h"
 
 #include <string>
 #include <vector>

@@ -2,7 +2,7 @@
 
 #include "formats/trace/trace_import.h"
 #include "model/diagnosis.h"
-#include "own_raft/recording.h"
+#include "own_raft/recording/recording.h"
 
 #include <functional>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "own_raft/recorded_cluster.h"
+#include "own_raft/recording/recorded_cluster.h"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,6 +1,6 @@
-#include "etcd/recorder.h"
+#include "etcd/proxy/traffic_shaper.h"
+#include "etcd/recorder/recorder.h"
 #include "etcd/told_story.h"
-#include "etcd/traffic_shaper.h"
 #include "explain/violation_words.h"
 #include "formats/trace/trace_check.h"
 #include "formats/trace/trace_writer.h"

@@ -1,6 +1,6 @@
-#include "etcd/http_reader.h"
-#include "etcd/peer_stream.h"
-#include "etcd/request_words.h"
+#include "etcd/proxy/http_reader.h"
+#include "etcd/proxy/peer_stream.h"
+#include "etcd/recorder/request_words.h"
 
 #include <QFile>
 #include <QTest>

@@ -1,4 +1,4 @@
-#include "explain/why.h"
+#include "explain/why/why.h"
 
 #include "formats/trace/trace_import.h"
 #include "servers/random_run.h"

@@ -1,4 +1,4 @@
-#include "explain/why_not.h"
+#include "explain/why/why_not.h"
 
 #include "core/hash.h"
 #include "sim/checkpoint.h"

@@ -1,6 +1,6 @@
 #include "gui/practice_desk.h"
 #include "practice/coursework.h"
-#include "practice/grading.h"
+#include "practice/grading/grading.h"
 
 #include <QDir>
 #include <QFile>

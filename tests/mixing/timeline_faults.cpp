@@ -1,6 +1,6 @@
 #include "mixing/timeline_faults.h"
 
-#include "explain/why.h"
+#include "explain/why/why.h"
 #include "model/committed.h"
 #include "picture/cluster_painter.h"
 #include "picture/diagram/diagram.h"

@@ -1,4 +1,4 @@
-#include "explain/why.h"
+#include "explain/why/why.h"
 #include "gui/claims.h"
 #include "gui/every_state.h"
 #include "mixing/every_run.h"

@@ -3,7 +3,7 @@
 #include "model/text/trace_lines.h"
 #include "own_raft/diagnose.h"
 #include "own_raft/finding_words.h"
-#include "own_raft/recording_reader.h"
+#include "own_raft/recording/recording_reader.h"
 
 #include <QByteArray>
 #include <QByteArrayList>

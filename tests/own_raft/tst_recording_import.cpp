@@ -1,12 +1,12 @@
 #include "explain/telling/news.h"
 #include "explain/violation_words.h"
-#include "explain/why.h"
+#include "explain/why/why.h"
 #include "model/durations.h"
 #include "model/story/run_story.h"
 #include "model/text/trace_lines.h"
 #include "own_raft/diagnose.h"
+#include "own_raft/recording/recording_reader.h"
 #include "own_raft/recording_import.h"
-#include "own_raft/recording_reader.h"
 #include "own_raft/recording_script.h"
 
 #include <QDir>

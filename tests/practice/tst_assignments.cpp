@@ -1,10 +1,10 @@
 #include "formats/input/file_kind.h"
 #include "formats/scenario/parser.h"
 #include "practice/answer.h"
-#include "practice/grade_tables.h"
+#include "practice/grading/grade_tables.h"
+#include "practice/grading/roster.h"
 #include "practice/puzzle.h"
 #include "practice/quiz.h"
-#include "practice/roster.h"
 #include "sim/exhaustive/shortest.h"
 
 #include <QDir>

@@ -2,7 +2,7 @@
 #include "formats/scenario/parser.h"
 #include "formats/situation/situation_text.h"
 #include "practice/coursework.h"
-#include "practice/grade_tables.h"
+#include "practice/grading/grade_tables.h"
 #include "practice/no_work.h"
 #include "practice/progress.h"
 #include "practice/puzzle.h"

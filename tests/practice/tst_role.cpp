@@ -2,7 +2,7 @@
 #include "practice/answer.h"
 #include "practice/question_scene.h"
 #include "practice/quiz.h"
-#include "practice/role_play_mistake.h"
+#include "practice/role_play/role_play_mistake.h"
 #include "session/backend/engine_backend.h"
 #include "session/player/runner.h"
 #include "sim/pure_engine.h"

@@ -1,6 +1,6 @@
 #include "explain/headline.h"
-#include "explain/why.h"
-#include "explain/why_not.h"
+#include "explain/why/why.h"
+#include "explain/why/why_not.h"
 #include "formats/scenario/parser.h"
 #include "formats/trace/trace_import.h"
 #include "formats/trace/trace_writer.h"

@@ -1,4 +1,4 @@
-#include "explain/why.h"
+#include "explain/why/why.h"
 #include "formats/scenario/parser.h"
 #include "session/player/runner.h"
 #include "sim/pure_engine.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "app/cli_story.h"
+#include "app/cli/cli_story.h"
 #include "app/serve/line_editor.h"
 
 #include <optional>

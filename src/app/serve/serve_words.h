@@ -1,6 +1,6 @@
 #pragma once
 
-#include "app/cli_tables.h"
+#include "app/cli/cli_tables.h"
 #include "app/serve/serve_line.h"
 
 namespace flotilla {

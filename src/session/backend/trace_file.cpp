@@ -5,8 +5,8 @@
 #include "formats/trace/trace_reader.h"
 #include "model/text/trace_lines.h"
 #include "own_raft/diagnose.h"
+#include "own_raft/recording/recording_reader.h"
 #include "own_raft/recording_import.h"
-#include "own_raft/recording_reader.h"
 
 #include <QBuffer>
 #include <QCoreApplication>

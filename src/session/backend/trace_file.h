@@ -3,7 +3,7 @@
 #include "core/result.h"
 #include "formats/trace/trace_check.h"
 #include "formats/trace/trace_import.h"
-#include "own_raft/recording.h"
+#include "own_raft/recording/recording.h"
 
 #include <QString>
 #include <QStringList>

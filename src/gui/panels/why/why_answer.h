@@ -1,7 +1,7 @@
 #pragma once
 
-#include "explain/why.h"
-#include "explain/why_not.h"
+#include "explain/why/why.h"
+#include "explain/why/why_not.h"
 #include "gui/base/selection.h"
 #include "session/snapshot.h"
 

@@ -1,0 +1,248 @@
+#include "app/cli/cli_tables.h"
+#include "app/cli/cli_verb.h"
+#include "app/cli/cli_verbs.h"
+#include "app/serve/client_advice.h"
+#include "app/serve/input.h"
+#include "app/terminal.h"
+#include "core/key_value.h"
+#include "explain/message_words.h"
+#include "model/command_label.h"
+#include "model/text/plain_text.h"
+#include "servers/cluster/outside_client.h"
+#include "servers/link/address.h"
+
+#include <QEventLoop>
+#include <QFileInfo>
+#include <QTextStream>
+
+namespace flotilla {
+
+namespace {
+
+QString help()
+{
+    return QStringLiteral(
+        "Examples, while flotilla-cli serve takes clients at 127.0.0.1:7001:\n"
+        "  flotilla-cli client 127.0.0.1:7001 hello\n"
+        "  flotilla-cli client 127.0.0.1:7001 \"put x 1\"\n"
+        "  flotilla-cli client 127.0.0.1:7001 \"get x\"\n"
+        "  flotilla-cli client 127.0.0.1:7001 < messages.txt\n\n"
+        "Usage: flotilla-cli client [HOST:]PORT [\"TEXT\"|-]\n\n"
+        "Sends commands to a cluster that flotilla-cli serve runs on this machine, and prints the\n"
+        "results. The command is TEXT, or each line of standard input. Use the port of any "
+        "server:\n"
+        "the client finds the leader and repeats a command until it gets a reply. Each command is\n"
+        "applied once. If serve is restarted before a write is answered, its result is unknown.\n"
+        "Standard input may be UTF-8 or UTF-16, with the line ends of any system.\n\n"
+        "These commands use the key-value store. Any other text is appended to the log as it is.\n"
+        "  put x 1       set x to 1\n"
+        "  cas x 2 1     set x to 2 if it is 1; the order is KEY VALUE EXPECTED\n"
+        "  append x 3    add 3 at its end\n"
+        "  get x         read it: 23\n\n"
+        "Exit code: 0 success, 1 a command failed or is unknown, 2 wrong usage, 4 no cluster "
+        "replies.\n");
+}
+
+constexpr const char *kMajorityAdvice = "In serve, type status, and then restart all or heal.";
+
+int refuse(const QString &text)
+{
+    complain(text.toStdString() + " (see flotilla-cli client --help)");
+    return 2;
+}
+
+/// Its commands one by one, and what became of them.
+class ClientSession {
+public:
+    explicit ClientSession(const QString &where, quint16 port) : m_where(where), m_client(port)
+    {
+        QObject::connect(&m_client, &OutsideClient::joined, &m_loop, [this] {
+            m_hasJoined = true;
+            m_isNewSession = m_open.has_value();
+            if (!m_open)
+                m_loop.quit();
+        });
+        QObject::connect(&m_client, &OutsideClient::clusterLost, &m_loop, [this](int seconds) {
+            complain("the cluster at " + m_where.toStdString() + " is gone; waiting up to "
+                     + std::to_string(seconds) + " s for it to start again");
+        });
+        QObject::connect(&m_client, &OutsideClient::majorityLost, &m_loop, [this] {
+            complain("no majority of the servers is up and connected, so "
+                     + commandWords(m_open.value_or("")) + " waits. " + kMajorityAdvice);
+        });
+        QObject::connect(&m_client, &OutsideClient::answered, &m_loop,
+                         [this](const NoteReturned &answer) {
+                             tell(answer);
+                             m_loop.quit();
+                         });
+        QObject::connect(&m_client, &OutsideClient::failed, &m_loop, [this](const QString &why) {
+            m_failure = why;
+            m_loop.quit();
+        });
+        QObject::connect(&m_client, &OutsideClient::refused, &m_loop, [this](const QString &why) {
+            m_failure = why;
+            m_isRefused = true;
+            m_loop.quit();
+        });
+        m_loop.exec();
+    }
+
+    void send(const std::string &typed)
+    {
+        if (m_failure)
+            return;
+        const std::string text = typedCall(typed);
+        if (text.size() > kMaxCommandBytes)
+            return refuseSize(commandWords(text), std::to_string(text.size()));
+        if (const std::string advice = spellingAdvice(text); !advice.empty())
+            complain("warning: " + advice);
+        m_open = text;
+        m_client.submit(text);
+        m_loop.exec();
+    }
+    /// Fails one command, without sending it.
+    void leaveOut(const std::string &why)
+    {
+        complain(why);
+        m_hasFailed = true;
+    }
+    void refuseSize(const std::string &what, const std::string &bytes)
+    {
+        leaveOut(what + " has " + bytes + " bytes; a command can have at most "
+                 + std::to_string(kMaxCommandBytes) + " bytes");
+    }
+    [[nodiscard]] bool isOver() const { return m_failure.has_value(); }
+
+    int end()
+    {
+        if (!m_failure)
+            return m_hasFailed ? 1 : 0;
+        if (m_isRefused) {
+            complain("the cluster at " + m_where.toStdString()
+                     + " refuses this client: " + m_failure->toStdString());
+            return 4;
+        }
+        QTextStream err(stderr);
+        err << "flotilla-cli: no reply from a cluster at " << m_where << ": " << *m_failure << ". ";
+        if (m_open)
+            err << "Whether " << QString::fromStdString(commandWords(*m_open))
+                << " was applied is unknown. ";
+        if (m_client.lacksMajority())
+            err << "No majority of the servers was up and connected. " << kMajorityAdvice;
+        else
+            err << "Check that flotilla-cli serve is running with this port.";
+        if (!m_hasJoined)
+            err << " The ports on the window's stage are for servers only. To open ports for "
+                   "clients, search for \"Accept external clients\" in Help > Ask or find.";
+        err << '\n';
+        return 4;
+    }
+
+private:
+    void tell(const NoteReturned &answer)
+    {
+        const ClientStatus &status = m_client.status();
+        m_open.reset();
+        m_hasFailed = m_hasFailed || answer.outcome != Outcome::Ok;
+        QTextStream out(stdout);
+        out << QString::fromStdString(commandWords(commandLabel(answer.command->text))) << ": ";
+        if (answer.outcome != Outcome::Ok)
+            out << outcomeName(answer.outcome) << ", "
+                << QString::fromStdString(plainText(answer.value));
+        else if (const auto index = committedAt(*answer.command, answer.value))
+            out << "committed as entry " << index->value;
+        else
+            out << QString::fromStdString(wholeValue(answer.value));
+        out << " (" << QString::fromStdString(m_client.nameOf(status.server));
+        if (status.redirectedFrom)
+            out << ", redirected by "
+                << QString::fromStdString(m_client.nameOf(*status.redirectedFrom));
+        out << (std::exchange(m_isNewSession, false) ? ", in a new session)\n" : ")\n");
+        out.flush();
+        if (answer.outcome != Outcome::Ok)
+            return;
+        if (const std::string advice = m_advice.adviceFor(answer.command->text); !advice.empty())
+            complain(commandWords(answer.command->text) + " was stored as text. " + advice);
+    }
+
+    QString m_where;
+    QEventLoop m_loop;
+    OutsideClient m_client;
+    ClientAdvice m_advice;
+    std::optional<std::string> m_open; ///< sent, and not answered yet
+    std::optional<QString> m_failure;
+    bool m_hasJoined = false;
+    bool m_hasFailed = false;
+    bool m_isRefused = false;
+    bool m_isNewSession = false; ///< and that has not been said yet
+};
+
+void sendInputLines(ClientSession &session)
+{
+    LineDecoder input;
+    for (std::size_t number = 1; !session.isOver(); ++number) {
+        const std::optional<InputLine> line = awaitLine(input);
+        if (!line)
+            return;
+        const std::string text = line->text.toStdString();
+        if (!faultOfUnedited(text).empty() && readsUneditedLines())
+            complain(
+                "warning: the line has a cursor key or was cut by the terminal, and is sent so");
+        if (line->flaw == InputLine::Flaw::TooLong)
+            session.refuseSize("line " + std::to_string(number),
+                               "more than " + std::to_string(kMaxInputLine));
+        else if (line->flaw != InputLine::Flaw::None)
+            session.leaveOut("line " + std::to_string(number)
+                             + " is not sent: " + line->flawWords().toStdString());
+        else if (!text.empty())
+            session.send(text);
+    }
+}
+
+} // namespace
+
+int runClient(const QStringList &given)
+{
+    if (asksForHelp(given)) {
+        QTextStream(stdout) << help();
+        return 0;
+    }
+    QStringList arguments = given;
+    if (arguments.value(0) == u"--port" || arguments.value(0) == u"-p") // as serve has it
+        arguments.removeFirst();
+    else if (arguments.value(0).startsWith(u"--port="))
+        arguments[0] = arguments[0].section(u'=', 1);
+    if (arguments.isEmpty())
+        return refuse(QStringLiteral(
+            "no cluster given; add the address of one of its servers, for example 127.0.0.1:7001"));
+    if (arguments.size() > 2)
+        return refuse(QStringLiteral("unexpected argument \"%1\"; put the command in quotes")
+                          .arg(arguments[2]));
+    const bool isPort = arguments[0].toUInt() > 0;
+    const QString where = isPort ? QStringLiteral("127.0.0.1:") + arguments[0] : arguments[0];
+    const auto port = portOnThisMachine(where);
+    if (!port)
+        return refuse(QString::fromStdString(port.error().message));
+
+    const QString text = arguments.value(1, QStringLiteral("-"));
+    if (text.isEmpty())
+        return refuse(QStringLiteral("the command is empty; write one such as \"put x 3\""));
+    ClientSession session(where, *port);
+    if (text != u"-") {
+        session.send(text.toStdString());
+        if (ClientAdvice::looksLikeOption(text) && !isTerminal(stdin))
+            complain("standard input was not sent, since " + commandWords(text.toStdString())
+                     + " is taken for the command. To send a file, write: flotilla-cli client "
+                     + arguments[0].toStdString() + " < FILE");
+        else if (QFileInfo(text).isFile())
+            complain("the name " + commandWords(text.toStdString())
+                     + " is taken for the command. To send the lines of that file, write: "
+                       "flotilla-cli client "
+                     + arguments[0].toStdString() + " < FILE");
+        return session.end();
+    }
+    sendInputLines(session);
+    return session.end();
+}
+
+} // namespace flotilla

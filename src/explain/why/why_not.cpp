@@ -1,0 +1,351 @@
+#include "explain/why/why_not.h"
+
+#include "core/key_value.h"
+#include "explain/disk_facts.h"
+#include "explain/message_words.h"
+#include "explain/tally.h"
+#include "explain/way_there.h"
+#include "model/committed.h"
+#include "model/text/phrases.h"
+#include "model/working_leader.h"
+
+namespace flotilla {
+
+namespace {
+
+/// A button's words.
+std::string words(const Action &action, const Names &names)
+{
+    return std::visit(
+        Overload{
+            [&](const act::Restart &restart) {
+                return phrase("WhyNot", "Restart %1").arg(names.of(restart.servers.front()));
+            },
+            [&](const act::Resume &resume) {
+                return phrase("WhyNot", "Resume %1").arg(names.of(resume.server));
+            },
+            [&](const act::SetLink &link) {
+                return phrase("WhyNot", "Heal the link between %1 and %2")
+                    .arg(names.of(link.from), names.of(link.to));
+            },
+            [&](const act::Heal &heal) {
+                return phrase("WhyNot", "Heal all links of %1").arg(names.of(*heal.server));
+            },
+            [&](const act::Timeout &timeout) {
+                return phrase("WhyNot", "Let the election timer of %1 expire")
+                    .arg(names.of(timeout.server));
+            },
+            [](const act::Net &net) -> std::string {
+                return net.change.loss ? phrase("WhyNot", "Deliver all messages, without loss")
+                                       : phrase("WhyNot", "Deliver messages automatically");
+            },
+            [&](const auto &other) { return actionText(other, names); },
+        },
+        action);
+}
+
+class Asking {
+public:
+    Asking(const ClusterView &view, const Names &names, ServerOptions options)
+        : m_view(view), m_names(names), m_options(options)
+    {
+    }
+
+    WhyNot ask(const why::Uncommitted &entry);
+    WhyNot ask(const why::Unelected &server);
+    WhyNot ask(const why::Waiting &client);
+
+private:
+    [[nodiscard]] const std::string &name(NodeId id) const { return m_names.of(id); }
+    void say(std::string text, const char *section)
+    {
+        m_told.missing.push_back({std::move(text), section});
+    }
+    /// What stands between a server and each other voter.
+    void sayObstacles(NodeId around);
+    void sayLink(NodeId one, NodeId other);
+    void sayRefusals(const ServerView &candidate);
+    void sayManual()
+    {
+        if (m_view.links.isManual())
+            say(phrase("WhyNot", "Messages are held until you deliver them"), "");
+    }
+    void offer(const std::optional<WayThere> &way);
+    /// Returns "3", or "both majorities".
+    [[nodiscard]] static std::string neededWords(const std::vector<Tally> &tallies)
+    {
+        return tallies.size() > 1 ? phrase("WhyNot", "both majorities")
+                                  : numeral(tallies.front().needs);
+    }
+
+    const ClusterView &m_view;
+    const Names &m_names;
+    ServerOptions m_options;
+    WhyNot m_told;
+};
+
+void Asking::sayObstacles(NodeId around)
+{
+    m_view.voters.forEach([&](NodeId peer) {
+        const Obstacles there = obstaclesTo(m_view, around, peer);
+        if (there.down)
+            say(phrase("WhyNot", "%1 is down").arg(name(peer)), "§5.5");
+        const ServerView &server = *m_view.server(peer);
+        if (server.isDamaged())
+            say(phrase("WhyNot", "%1 is damaged: %2")
+                    .arg(name(peer), fileDamageWords(server.disk->damage)),
+                "Figure 2");
+        if (server.disk && server.disk->save)
+            say((server.isBlocked()
+                     ? phrase("WhyNot", "%1 handles nothing until it has saved %2")
+                     : phrase("WhyNot", "%1 is saving %2, which counts only after the save"))
+                    .arg(name(peer),
+                         newContentWords(server.disk->saved, server.disk->save->content)),
+                "Figure 2");
+        if (there.paused)
+            say(phrase("WhyNot", "%1 is paused").arg(name(peer)), "");
+        if (peer != around)
+            sayLink(around, peer);
+    });
+}
+
+void Asking::sayLink(NodeId one, NodeId other)
+{
+    const LinkTable &links = m_view.links;
+    const bool there = carriesMessages(links, one, other);
+    const bool back = carriesMessages(links, other, one);
+    if (!links.isUp(one, other) || !links.isUp(other, one))
+        say(phrase("WhyNot", "The link between %1 and %2 is cut").arg(name(one), name(other)), "");
+    else if (!there && !back)
+        say(phrase("WhyNot", "All messages between %1 and %2 are lost").arg(name(one), name(other)),
+            "");
+    else if (!there || !back)
+        say(phrase("WhyNot", "All messages from %1 to %2 are lost")
+                .arg(name(there ? other : one), name(there ? one : other)),
+            "");
+}
+
+void Asking::sayRefusals(const ServerView &candidate)
+{
+    std::vector<NodeId> unsure;
+    for (const ServerView &voter : m_view.servers)
+        if (voter.voter && voter.id != candidate.id && wouldVoteFor(voter, candidate)
+            && !willVoteFor(m_view, voter, candidate))
+            unsure.push_back(voter.id);
+    if (!unsure.empty())
+        say(phrase("WhyNot",
+                   "Commands that %1 does not have are on their way. Servers that store them first "
+                   "will reject its RequestVote. Let some time pass and ask again")
+                .arg(name(candidate.id)),
+            "§5.4.1");
+    for (const ServerView &voter : m_view.servers) {
+        if (!voter.voter || voter.id == candidate.id || wouldVoteFor(voter, candidate))
+            continue;
+        if (voter.log.lastTerm() != candidate.log.lastTerm())
+            say(phrase("WhyNot", "%1 would reject a RequestVote from %2: the last entry of %1 has "
+                                 "the newer term %3, the last entry of %2 has term %4")
+                    .arg(name(voter.id), name(candidate.id), numeral(voter.log.lastTerm()),
+                         numeral(candidate.log.lastTerm())),
+                "§5.4.1");
+        else
+            say(phrase("WhyNot", "%1 would reject a RequestVote from %2: both logs end in term %3, "
+                                 "but the log of %1 is longer (%4 entries, not %5)")
+                    .arg(name(voter.id), name(candidate.id), numeral(voter.log.lastTerm()),
+                         numeral(voter.log.lastIndex()), numeral(candidate.log.lastIndex())),
+                "§5.4.1");
+    }
+}
+
+void Asking::offer(const std::optional<WayThere> &way)
+{
+    m_told.isHopeless = !way;
+    if (!way)
+        return;
+    for (const Action &action : way->acts)
+        m_told.remedies.push_back({action, words(action, m_names)});
+}
+
+WhyNot Asking::ask(const why::Uncommitted &entry)
+{
+    const ServerView *holder = m_view.server(entry.server);
+    if (!holder || !holder->log.has(entry.index)) {
+        m_told.isHopeless = true;
+        say(phrase("WhyNot", "%1 has no entry %2").arg(name(entry.server), numeral(entry.index)),
+            "");
+        return m_told;
+    }
+    if (isCommitted(m_view, *holder, entry.index)) {
+        m_told.isSo = true;
+        return m_told;
+    }
+    const std::uint64_t hash = holder->log.hashAt(entry.index);
+    const Term term = holder->log.termAt(entry.index);
+    const auto has = [&](const ServerView &server) {
+        return server.log.hashAt(entry.index) == hash;
+    };
+    NodeSet holders;
+    for (const ServerView &server : m_view.servers) {
+        if (server.voter && has(server))
+            holders.insert(server.id);
+        if (server.status.commitIndex >= entry.index && server.log.has(entry.index)
+            && !has(server)) {
+            say(phrase("WhyNot", "Another entry is committed at index %1: the one of term %3 on "
+                                 "%2. So this entry will be deleted")
+                    .arg(numeral(entry.index), name(server.id),
+                         numeral(server.log.termAt(entry.index))),
+                "§5.4.3");
+            m_told.isHopeless = true;
+            return m_told;
+        }
+    }
+    if (m_view.members.isJoint())
+        say(phrase("WhyNot", "The members are changing. So the entry needs a majority of the old "
+                             "voters and one of the new voters")
+                .arg(),
+            "§6");
+    const std::vector<Tally> copies = talliesOf(
+        m_view.members.isJoint() ? m_view.members : Configuration{m_view.voters}, holders);
+    say((!m_view.isMajority(holders)
+             ? phrase("WhyNot", "Entry %1 is on %2 servers; it needs %3")
+             : phrase("WhyNot", "Entry %1 is on a majority (%2 servers), but no leader has "
+                                "committed it yet"))
+            .arg(numeral(entry.index), talliesWords(copies), neededWords(copies)),
+        "§5.3");
+    const ServerView *leader = m_view.leader();
+    const NodeId around = leader ? leader->id : entry.server;
+    if (!leader)
+        say(phrase("WhyNot", "There is no leader that could commit it"), "§5.2");
+    else if (!has(*leader))
+        say(phrase("WhyNot", "%1, the leader of term %2, does not have this entry and will replace "
+                             "it with its own")
+                .arg(name(leader->id), numeral(leader->status.currentTerm)),
+            "§5.3");
+    else if (term != leader->status.currentTerm
+             && !optionsIn(m_options, leader->id).isOff(Rule::CurrentTermCommit))
+        say(phrase("WhyNot", "It is of term %1, but %2 leads term %3. It is committed together "
+                             "with the first committed entry of term %3")
+                .arg(numeral(term), name(leader->id), numeral(leader->status.currentTerm)),
+            "§5.4.2");
+    sayManual();
+    sayObstacles(around);
+    if (!leader || !has(*leader))
+        sayRefusals(*holder);
+    const auto way = wayTo(m_view, {has, std::nullopt, false});
+    offer(way);
+    const bool isOlder = way && leader && way->leader == leader->id
+                         && leader->log.lastTerm() != leader->status.currentTerm;
+    if (isOlder) {
+        const Action propose = act::Propose{leader->id, "go on"};
+        m_told.remedies.push_back(
+            {propose, phrase("WhyNot", "Propose an entry of term %1 to %2")
+                          .arg(numeral(leader->status.currentTerm), name(leader->id))});
+    }
+    return m_told;
+}
+
+WhyNot Asking::ask(const why::Unelected &asked)
+{
+    const ServerView *server = m_view.server(asked.server);
+    if (!server || !server->voter) {
+        m_told.isHopeless = true;
+        say(phrase("WhyNot", "%1 is a non-voting server, so it cannot become leader")
+                .arg(name(asked.server)),
+            "§5.2");
+        return m_told;
+    }
+    const ServerView *leader = m_view.leader();
+    const bool leads = server->leads();
+    if (leader && leads && server->status.currentTerm == leader->status.currentTerm) {
+        m_told.isSo = true;
+        return m_told;
+    }
+    const RuleSet off = optionsIn(m_options, asked.server).broken;
+    const std::vector<Tally> votes =
+        talliesOf(membersFor(m_view, *server), server->status.votesGranted, off);
+    if (leads)
+        say(phrase("WhyNot", "%1 still acts as leader of term %2, but %3 leads the newer term %4")
+                .arg(name(asked.server), numeral(server->status.currentTerm), name(leader->id),
+                     numeral(leader->status.currentTerm)),
+            "§5.1");
+    else if (leader && canAct(*leader, m_options) && canAct(*server, m_options)
+             && !off.contains(Rule::HeartbeatReset) && !m_view.links.isManual()
+             && server->status.currentTerm <= leader->status.currentTerm
+             && carriesMessages(m_view.links, leader->id, asked.server))
+        say(phrase("WhyNot", "%1 receives heartbeats from %2, the leader of term %3. Each one "
+                             "restarts its election timer")
+                .arg(name(asked.server), name(leader->id), numeral(leader->status.currentTerm)),
+            "§5.2");
+    else if (server->up && server->status.role == Role::PreCandidate)
+        say(phrase("WhyNot",
+                   "%1 is asking whether it could win: %2 servers would vote for it; it needs %3")
+                .arg(name(asked.server), talliesWords(votes), neededWords(votes)),
+            "");
+    else if (server->up && server->status.role == Role::Candidate)
+        say(phrase("WhyNot", "%1 is a candidate in term %2 and has %3 votes; it needs %4")
+                .arg(name(asked.server), numeral(server->status.currentTerm), talliesWords(votes),
+                     neededWords(votes)),
+            "§5.2");
+    else if (server->up)
+        say(phrase("WhyNot", "The election timer of %1 has not expired yet")
+                .arg(name(asked.server)),
+            "§5.2");
+    sayManual();
+    sayObstacles(asked.server);
+    sayRefusals(*server);
+    offer(wayTo(m_view, {[&](const ServerView &one) { return one.id == asked.server; },
+                         std::nullopt, false}));
+    return m_told;
+}
+
+WhyNot Asking::ask(const why::Waiting &asked)
+{
+    const ClientView *client = m_view.client(asked.client);
+    if (!client || !client->status.open) {
+        m_told.isSo = true;
+        return m_told;
+    }
+    const std::string &who = name(asked.client);
+    const NodeId server = client->status.server;
+    say(phrase("WhyNot", "%1 has sent %3 to %2 and has received no reply yet")
+            .arg(who, name(server), commandPhrase(client->command)),
+        "§8");
+    if (client->status.waiting > 0)
+        say(phrase("WhyNot",
+                   "%1 sends one command at a time, and keeps %2 more until it has the reply")
+                .arg(who, numeral(client->status.waiting)),
+            "§8");
+    const ServerView *leader = m_view.leader();
+    if (!leader)
+        say(phrase("WhyNot", "There is no leader that could accept its command"), "§5.2");
+    else if (leader->id != server)
+        say(phrase("WhyNot", "%1 is not the leader; %2 is").arg(name(server), name(leader->id)),
+            "§8");
+    else if (const auto call = callIn(client->command);
+             call && call->kind == Call::Kind::Get
+             && leader->log.lastIndex() == leader->status.lastApplied)
+        say(phrase("WhyNot", "The leader %1 replies when it has committed an entry of its own term "
+                             "and a majority has answered its heartbeat")
+                .arg(name(leader->id)),
+            "§8");
+    else
+        say(phrase("WhyNot", "The leader %1 replies when the entry is applied, after a majority "
+                             "has stored it")
+                .arg(name(leader->id)),
+            "§5.3");
+    sayManual();
+    sayObstacles(leader ? leader->id : server);
+    sayLink(asked.client, leader ? leader->id : server);
+    offer(wayTo(m_view, {[](const ServerView &) { return true; }, asked.client, true}));
+    return m_told;
+}
+
+} // namespace
+
+WhyNot whyNot(const ClusterView &view, const Names &names, const WhyNotSubject &subject,
+              ServerOptions options)
+{
+    return std::visit([&](const auto &of) { return Asking(view, names, options).ask(of); },
+                      subject);
+}
+
+} // namespace flotilla
