@@ -175,9 +175,7 @@ KeyClaim FigureBox::claimOf(const QKeyEvent &key, const KeyContext & /*context*/
     const bool hasOnlyUnitSelected =
         text().endsWith(unitText())
         && lineEdit()->selectionStart() >= text().size() - unitText().size();
-    return hasOnlyUnitSelected && producesCharacter(key) && key.text().front().isLetter()
-               ? KeyClaim::Take
-               : KeyClaim::Usual;
+    return hasOnlyUnitSelected && producesCharacter(key) ? KeyClaim::Take : KeyClaim::Usual;
 }
 
 void FigureBox::keyPressEvent(QKeyEvent *event)
