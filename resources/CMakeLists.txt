@@ -33,5 +33,6 @@ add_custom_target(translations
     COMMAND "${CMAKE_COMMAND}" "-DSOURCE_DIR=${CMAKE_SOURCE_DIR}" "-DOUTPUT=${lesson_texts}"
         -P "${CMAKE_CURRENT_SOURCE_DIR}/lesson_texts.cmake"
     COMMAND Qt6::lupdate -no-obsolete -locations none -tr-function-alias translate+=phrase,QT_TR_NOOP+=SAYS
+        -I "${CMAKE_SOURCE_DIR}/src" # it finds the class of a tr() through the includes
         "${CMAKE_SOURCE_DIR}/src" "${CMAKE_SOURCE_DIR}/ui" "${lesson_texts}" -ts ${translations}
     VERBATIM)

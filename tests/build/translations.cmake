@@ -19,7 +19,7 @@ foreach(file IN LISTS translations)
     set(copy "${WORK_DIR}/${name}")
     file(COPY "${file}" DESTINATION "${WORK_DIR}") # the tree stays as it is
     execute_process(
-        COMMAND "${LUPDATE}" -silent -no-obsolete -locations none
+        COMMAND "${LUPDATE}" -silent -no-obsolete -locations none -I "${SOURCE_DIR}/src"
             -tr-function-alias translate+=phrase,QT_TR_NOOP+=SAYS
             "${SOURCE_DIR}/src" "${SOURCE_DIR}/ui" "${OUTPUT}" -ts "${copy}"
         RESULT_VARIABLE result ERROR_VARIABLE words)
