@@ -6106,6 +6106,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>In your run, the messages of term %1 were held.</source>
         <translation>在你的运行中，任期 %1 的消息被扣留。</translation>
     </message>
+    <message>
+        <source>The wait began when %1 stepped down for the higher term of %2.</source>
+        <translation>等待始于 %1 因 %2 的任期更高而退位。</translation>
+    </message>
 </context>
 <context>
     <name>News</name>
@@ -7726,14 +7730,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>随后又尝试了 %1 次。</translation>
     </message>
     <message>
-        <source>In term %1, %2 was down.</source>
-        <translation>在任期 %1，%2 处于宕机状态。</translation>
-    </message>
-    <message>
-        <source>In term %1, %2 were down.</source>
-        <translation>在任期 %1，%2 都处于宕机状态。</translation>
-    </message>
-    <message>
         <source>Term %1 failed while messages were held.</source>
         <translation>任期 %1 的选举在消息被扣留期间失败。</translation>
     </message>
@@ -7772,6 +7768,34 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>Requests and votes wait to be delivered.</source>
         <translation>请求和选票都在等待送达。</translation>
+    </message>
+    <message>
+        <source>It was paused for %1, and handled no answers.</source>
+        <translation>它被暂停了 %1，没有处理任何回复。</translation>
+    </message>
+    <message>
+        <source>Its save blocked it for %1, so it handled no answers.</source>
+        <translation>它被持久化阻塞了 %1，因此没有处理任何回复。</translation>
+    </message>
+    <message>
+        <source>Its request of term %1 was lost while %2 was down.</source>
+        <translation>它在任期 %1 的请求在 %2 宕机期间丢失了。</translation>
+    </message>
+    <message>
+        <source>Its requests of term %1 were lost while %2 were down.</source>
+        <translation>它在任期 %1 的请求在 %2 宕机期间都丢失了。</translation>
+    </message>
+    <message>
+        <source>No heartbeat came for %1. %2 is blocked by its save.</source>
+        <translation>已有 %1 没有收到心跳。%2 正被持久化阻塞。</translation>
+    </message>
+    <message>
+        <source>%2 tried %1 more times.</source>
+        <translation>%2 又尝试了 %1 次。</translation>
+    </message>
+    <message>
+        <source>%1 can store that. Old and new voters each need a majority.</source>
+        <translation>%1 能存储它。新旧投票者各自都需要多数派。</translation>
     </message>
 </context>
 <context>
@@ -12943,10 +12967,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>多数派告诉 %1 会投票给它。因此它在任期 %2 发起选举，并投票给自己</translation>
     </message>
     <message>
-        <source>%1 led term %2 and stepped down: no majority had answered it for as long as the longest election timeout</source>
-        <translation>%1 曾领导任期 %2 并退位：在最长选举超时的时间内，没有多数派回复它</translation>
-    </message>
-    <message>
         <source>%1 learned that %2 would vote for it in term %3</source>
         <translation>%1 得知 %2 在任期 %3 会投票给它</translation>
     </message>
@@ -13137,6 +13157,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>%1. It had this vote already, and counts it once</source>
         <translation>%1。它已有这张选票，只计一次</translation>
+    </message>
+    <message>
+        <source>%1 led term %2 and stepped down: it had received no answers from a majority for the longest election timeout</source>
+        <translation>%1 曾领导任期 %2 并退位：在最长选举超时的时间内，它没有收到多数派的回复</translation>
     </message>
 </context>
 <context>
@@ -13748,10 +13772,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>询问自己能否赢得任期 %1 的选举</translation>
     </message>
     <message>
-        <source>steps down: no majority has answered in time</source>
-        <translation>退位：没有多数派及时回复</translation>
-    </message>
-    <message>
         <source>would vote for %1 in term %2</source>
         <translation>在任期 %2 会投票给 %1</translation>
     </message>
@@ -13846,10 +13866,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>appends new members as entry %1: %2</source>
         <translation>把新成员追加为条目 %1：%2</translation>
-    </message>
-    <message>
-        <source>gives up the change of members: %1 has not answered in time, and stays a learner</source>
-        <translation>放弃成员变更：%1 没有及时回复，仍是学习者</translation>
     </message>
     <message>
         <source>ignores the term of %1, which has lost its vote</source>
@@ -14058,6 +14074,14 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>ignores %1: it has just heard a leader, or restarted</source>
         <translation>忽略 %1：它刚收到领导者的消息，或刚重启</translation>
+    </message>
+    <message>
+        <source>steps down: it has received no answers from a majority in time</source>
+        <translation>退位：它没有及时收到多数派的回复</translation>
+    </message>
+    <message>
+        <source>gives up the change of members: it has received no answer in time from %1, which stays a learner</source>
+        <translation>放弃成员变更：它没有及时收到 %1 的回复，后者仍是学习者</translation>
     </message>
 </context>
 <context>

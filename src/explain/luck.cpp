@@ -1,11 +1,13 @@
 #include "explain/luck.h"
 
+#include "explain/message_words.h"
 #include "model/story/run_story.h"
 #include "model/text/phrases.h"
 
 #include <functional>
 #include <optional>
 #include <set>
+#include <utility>
 
 namespace flotilla {
 
@@ -49,6 +51,8 @@ std::string lostElectionReason(const std::string &who, const fact::NotElected &d
         return phrase("Luck", "In your run, messages of the election of term %1 were lost.")
             .arg(term);
     case VotesLate:
+        if (defeat.wasHeldUp)
+            break;
         if (defeat.areMessagesHeld)
             return phrase("Luck", "In your run, the messages of term %1 were held.").arg(term);
         return phrase("Luck", "In your run, the votes of term %1 came too late.").arg(term);
@@ -61,9 +65,27 @@ std::string lostElectionReason(const std::string &who, const fact::NotElected &d
     return {};
 }
 
+/// Returns a sentence on the higher term that has deposed the leader at the start of `wait`, or ""
+/// if the wait began in another way.
+std::string depositionReason(const Timeline &timeline, const Wait &wait)
+{
+    std::string reason;
+    forEachFactDuring(timeline, wait, [&](const StoryFact &one) {
+        const auto *yielded = one.as<fact::Yielded>();
+        if (one.moment == wait.cause && yielded != nullptr && yielded->wasLeader
+            && yielded->cause == fact::Yielded::Cause::HigherTerm && yielded->sender.isServer())
+            reason =
+                phrase("Luck", "The wait began when %1 stepped down for the higher term of %2.")
+                    .arg(timeline.names().of(one.who), timeline.names().of(yielded->sender));
+    });
+    return reason;
+}
+
+/// Explains a wait for a leader by the elections that have begun during it.
 std::string leaderWaitReason(const Timeline &timeline, const Wait &wait)
 {
     std::set<Term> terms;
+    std::set<std::pair<NodeId, Term>> candidacies;
     std::set<Term> splitTerms;
     std::optional<Instant> begun;
     std::string firstDefeat;
@@ -73,7 +95,9 @@ std::string leaderWaitReason(const Timeline &timeline, const Wait &wait)
             stood != nullptr && !stood->isPreVote) {
             terms.insert(stood->term);
             begun = begun.value_or(one.at);
-        } else if (const auto *defeat = one.as<fact::NotElected>()) {
+            candidacies.emplace(one.who, stood->term);
+        } else if (const auto *defeat = one.as<fact::NotElected>();
+                   defeat != nullptr && candidacies.contains({one.who, defeat->term})) {
             if (defeat->reason == fact::NotElected::Reason::SplitVote && !defeat->isLogBehind)
                 splitTerms.insert(defeat->term);
             if (firstDefeat.empty())
@@ -123,8 +147,9 @@ std::string clientWaitReason(const Timeline &timeline, const Wait &wait)
 
 std::string waitLengthExplanationWords(const Timeline &timeline, const Wait &wait)
 {
-    return wait.client.isClient() ? clientWaitReason(timeline, wait)
-                                  : leaderWaitReason(timeline, wait);
+    return wait.client.isClient()
+               ? clientWaitReason(timeline, wait)
+               : followedBy(depositionReason(timeline, wait), leaderWaitReason(timeline, wait));
 }
 
 std::string luckVerdictWords(const Wait &wait, const Distribution &otherRuns, Duration timeLimit)

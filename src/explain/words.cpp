@@ -137,14 +137,14 @@ Words::Line Words::say(const what::StepDown &stepDown)
     return Said{FeedKind::Election,
                 stepDown.isRemoved
                     ? phrase("Words", "steps down: it is not a voter any more")
-                    : phrase("Words", "steps down: no majority has answered in time")};
+                    : phrase("Words", "steps down: it has received no answers from a majority in time")};
 }
 
 Words::Line Words::say(const what::GiveUpChange &givenUp)
 {
     return Said{FeedKind::Fault,
-                phrase("Words", "gives up the change of members: %1 has not answered in time, and "
-                                "stays a learner")
+                phrase("Words", "gives up the change of members: it has received no answer in time "
+                                "from %1, which stays a learner")
                     .arg(name(givenUp.silent))};
 }
 

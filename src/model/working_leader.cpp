@@ -50,13 +50,17 @@ bool isRunning(const ServerView &server)
     return server.up && !server.paused;
 }
 
+bool isStall(Duration length, const RaftOptions &options)
+{
+    return length.micros > options.electionTimeoutMin.micros / 3;
+}
+
 bool canAct(const ServerView &server, ServerOptions options)
 {
     if (!isRunning(server) || !server.isBlocked())
         return isRunning(server);
     const SaveInProgress save = server.disk->save.value_or(SaveInProgress{});
-    return (save.end - save.begin).micros
-           <= optionsIn(options, server.id).electionTimeoutMin.micros / 3;
+    return !isStall(save.end - save.begin, optionsIn(options, server.id));
 }
 
 NodeSet runningAmong(const std::vector<ServerView> &servers)

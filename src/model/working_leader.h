@@ -18,8 +18,10 @@ using ServerOptions = std::span<const RaftOptions>;
 
 /// True if `server` is up and not paused.
 [[nodiscard]] bool isRunning(const ServerView &server);
+/// True if `length` is more than a third of the minimum election timeout in `options`.
+[[nodiscard]] bool isStall(Duration length, const RaftOptions &options);
 /// True if `server` is running and not stalled. A server is stalled while it is blocked by a save
-/// that takes more than a third of its minimum election timeout.
+/// whose length isStall().
 [[nodiscard]] bool canAct(const ServerView &server, ServerOptions options);
 /// Returns the servers that are up and not paused.
 [[nodiscard]] NodeSet runningAmong(const std::vector<ServerView> &servers);

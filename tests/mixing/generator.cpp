@@ -18,6 +18,9 @@ Generator::Generator(std::uint64_t seed, Focus focus)
         for (const Move move : hazardMoves())
             m_moves.insert(m_moves.end(), m_dice.oneOf<std::size_t>({1, 3, 5}), move);
     }
+    if (focus == Focus::Stalls)
+        for (const Move move : stallMoves())
+            m_moves.insert(m_moves.end(), m_dice.oneOf<std::size_t>({1, 3, 6}), move);
     if (!m_usesDisks)
         return;
     m_losesState = m_dice.chance(focus == Focus::Hazards ? 0.7 : m_isSafe ? 0.15 : 0.5);

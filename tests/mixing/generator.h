@@ -15,6 +15,7 @@ namespace flotilla::mixing {
 enum class Focus {
     None,
     Disks,  ///< slow and failing disks; with Focus::None a seed has no such move
+    Stalls, ///< pauses, blocking saves, held messages and delays that outlast the timeouts
     Hazards ///< disabled rules, disks that lose state, and external clients that ask again
 };
 
@@ -100,6 +101,15 @@ private:
     void failPower();
     void failDuringSave();
     void damageFile();
+
+    // generator_stalls.cpp
+    [[nodiscard]] static std::vector<Move> stallMoves();
+    void outlastTimeouts();
+    void beginWait();
+    void pauseLong();
+    void blockBySave();
+    void holdMessages();
+    void slowDown();
 
     // generator_hazards.cpp
     [[nodiscard]] static std::vector<Move> hazardMoves();

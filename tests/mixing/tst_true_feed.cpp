@@ -131,8 +131,8 @@ const Claims<const Now &> &claims()
          [](const Found &m, const Now &n) {
              return (n.status.role == Role::Leader) == m.hasCaptured(1);
          }},
-        {"steps down: (?:it is not a voter any more|no majority has answered in time)|learns from "
-         "\\S+ that it has lost its vote.*",
+        {"steps down: (?:it is not a voter any more|it has received no answers from a majority "
+         "in time)|learns from \\S+ that it has lost its vote.*",
          [](const Found &, const Now &n) { return n.status.role == Role::Follower; }},
         {"gives up the change of members: .*|is handing its leadership over.*|begins again to send "
          ".*|learns that \\S+ has stored a part of its snapshot",

@@ -17,7 +17,7 @@ using namespace flotilla::mixing;
 namespace {
 
 /// The faults of a run, beyond crashes, pauses and cuts in both directions.
-enum class Extra { None, OneWayCuts, Members, Both };
+enum class Extra { None, OneWayCuts, Members, Both, Delays };
 
 /// Writes a run with random faults, repairs and changes of members, one move at a time.
 class OutageWriter {
@@ -49,7 +49,10 @@ public:
     }
 
 private:
-    [[nodiscard]] bool changesMembers() const { return m_extra >= Extra::Members; }
+    [[nodiscard]] bool changesMembers() const
+    {
+        return m_extra == Extra::Members || m_extra == Extra::Both;
+    }
     [[nodiscard]] std::size_t below(std::size_t limit) { return hashOf(m_seed, m_draws++) % limit; }
     [[nodiscard]] std::string nameOf(std::size_t place) const
     {
@@ -79,6 +82,10 @@ private:
 
     [[nodiscard]] std::string action()
     {
+        constexpr std::array kDelays{"net delay=200ms", "net delay=5ms..15ms", "net delay=35ms",
+                                     "disk delay=400ms", "disk delay=20ms blocking=on"};
+        if (m_extra == Extra::Delays && below(5) == 0)
+            return kDelays.at(below(kDelays.size()));
         const std::size_t choice = below(changesMembers() ? 26 : 18);
         if (choice < 4)
             return "crash " + server();
@@ -112,12 +119,12 @@ private:
 };
 
 /// Returns true if `caption` says that a majority can work, false if it says that there is none, and
-/// nothing if it says neither.
-std::optional<bool> claimIn(const std::string &caption)
+/// nothing if it says neither. With long delays, a side that is a majority need not be able to work.
+std::optional<bool> claimIn(const std::string &caption, bool hasDelays)
 {
     const auto has = [&](const char *words) { return caption.find(words) != std::string::npos; };
     if (has("A majority can go on") || has("A majority can work again")
-        || has("are still a majority") || has("Only the side of"))
+        || (!hasDelays && (has("are still a majority") || has("Only the side of"))))
         return true;
     if (has("there is no majority") || has("can get answers from a majority")
         || has("outdated logs reach") || has("waits for a majority") || has("No candidate can win"))
@@ -185,11 +192,12 @@ private Q_SLOTS:
         std::array<int, 2> claims{}; // Those of no majority, and those of a majority.
         int refuted = 0;
         for (std::uint64_t seed = 1; claims.front() + claims.back() < wanted; ++seed) {
-            OutageWriter outage(seed, static_cast<Extra>(seed % 4));
+            const auto extra = static_cast<Extra>(seed % 5);
+            OutageWriter outage(seed, extra);
             const PureEngine &engine = outage.writer().engine();
             for (int move = 0; move < kMoves; ++move) {
                 const std::string caption = outage.move() ? currentCaption(engine) : std::string();
-                const std::optional<bool> claim = claimIn(caption);
+                const std::optional<bool> claim = claimIn(caption, extra == Extra::Delays);
                 if (!claim)
                     continue;
                 ++claims.at(*claim ? 1 : 0);

@@ -11,6 +11,7 @@
 #include <QTest>
 
 #include <algorithm>
+#include <array>
 #include <set>
 
 using namespace flotilla;
@@ -27,10 +28,16 @@ std::string jsonOf(const Timeline &timeline)
     return lines;
 }
 
-/// Every third run has slow and failing disks. Returns false if a file cannot be written.
+/// A third of the runs has slow and failing disks, and a third has stalls.
+Focus focusOf(std::uint64_t seed)
+{
+    return std::array{Focus::Disks, Focus::None, Focus::Stalls}.at(seed % 3);
+}
+
+/// Returns false if a file cannot be written.
 bool writeRun(std::uint64_t seed, const QDir &folder)
 {
-    Generator generator(seed, seed % 3 == 0 ? Focus::Disks : Focus::None);
+    Generator generator(seed, focusOf(seed));
     ScenarioWriter writer;
     generator.writeSetUp(writer);
     writer.start();
@@ -102,6 +109,7 @@ private Q_SLOTS:
         const std::uint64_t last = range.last().toULongLong();
         qint64 judged = 0;
         qint64 unjudged = 0;
+        qint64 sentences = 0;
         QByteArray faults;
         for (std::uint64_t first = range.first().toULongLong(); first <= last; first += kBatch) {
             const QTemporaryDir temporary;
@@ -117,14 +125,17 @@ private Q_SLOTS:
             const QByteArrayList counts = referee.readAllStandardOutput().simplified().split(' ');
             judged += counts.value(0).toLongLong();
             unjudged += counts.value(1).toLongLong();
+            sentences += counts.value(2).toLongLong();
         }
         qInfo("%lld facts were judged; %lld followed a forgery or two entries of one name", judged,
               unjudged);
+        qInfo("%lld sentences that blame someone were judged", sentences);
         for (const QByteArray &fault : faults.split('\n'))
             if (!fault.isEmpty())
                 qWarning("%s", fault.constData());
         QVERIFY(faults.isEmpty());
         QVERIFY(judged > 4 * unjudged);
+        QVERIFY(sentences > judged / 1000);
     }
 
     void stepAndStepBackHaveTheSameEnds()
@@ -140,7 +151,7 @@ private Q_SLOTS:
             static_cast<std::uint64_t>(std::max(50, qEnvironmentVariableIntValue("FLOTILLA_RUNS")));
         int withinSteps = 0;
         for (std::uint64_t seed = 1; seed <= runs; ++seed) {
-            Generator generator(seed, seed % 3 == 0 ? Focus::Disks : Focus::None);
+            Generator generator(seed, focusOf(seed));
             ScenarioWriter writer;
             generator.writeSetUp(writer);
             writer.start();
@@ -189,7 +200,7 @@ private Q_SLOTS:
     void aBranchContinuesTheSameStory()
     {
         for (std::uint64_t seed = 1; seed <= 40; ++seed) {
-            Generator generator(seed, seed % 3 == 0 ? Focus::Disks : Focus::None);
+            Generator generator(seed, focusOf(seed));
             ScenarioWriter writer;
             generator.writeSetUp(writer);
             writer.start();

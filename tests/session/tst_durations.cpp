@@ -344,6 +344,13 @@ private Q_SLOTS:
         QVERIFY(reason("timers align\ncrash S1\nrun until leader").contains(u"were split"));
         QVERIFY(reason("crash S1\ncrash S2\nrun 1s")
                     .contains(u"S3 could not get answers from a majority"));
+        // S2 lost its requests while it was cut off, which was before the wait.
+        const QString deposed =
+            reason("isolate S2\ncall C1 put x 1\nrun 1s\nheal\nrun until leaders 0\n"
+                   "timeout S2\nrun until leader");
+        QVERIFY2(deposed.contains(u"S1 stepped down for the higher term of S2")
+                     && !deposed.contains(u"lost"),
+                 qPrintable(deposed));
         const QByteArray call = "call C1 put x 1 at=S2\nrun until client C1 done";
         QVERIFY(reason(call, Names::clientId(0)).contains(u"first asked S2"));
         QVERIFY(reason("crash S2\n" + call, Names::clientId(0)).contains(u"no reply from S2"));

@@ -15,6 +15,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from blame import Blame
 from traced_cluster import Ambiguous, Json
 from truths import Truth, Witness
 
@@ -24,6 +25,7 @@ class Verdict:
     faults: list[str] = field(default_factory=list)
     judged: int = 0
     unjudged: int = 0  # facts after the trace has become ambiguous
+    sentences: int = 0  # those that blame someone, and were judged
 
 
 def lines_of(text: str) -> list[Json]:
@@ -47,21 +49,26 @@ def judge(trace: list[Json], story: list[Json], starts_cut: bool = False, timeou
     """A trace does not say whether its cluster starts with all links cut, nor each server's first timeout."""
     truths: list[Truth] = []
     allowed: list[Truth] = []
+    verdict = Verdict()
     end = 0.0
     try:
         witness = Witness(trace[0], starts_cut)
         witness.cluster.timeouts.update(zip(witness.cluster.states, timeouts, strict=False))
         truths, allowed = witness.truths, witness.allowed
+        blame = Blame(witness.cluster, story)
+        verdict.faults = blame.faults
         for line in trace[1:]:
             end = line["t"]
+            blame.take(line)
             witness.take(line)
+            blame.follow_hold_ups()
+            verdict.sentences = blame.judged
         end = math.inf
     except Ambiguous:
         pass
     open_truths = defaultdict(list)
     for truth in truths + allowed:
         open_truths[truth.kind, truth.time, truth.who].append(truth)
-    verdict = Verdict()
     for step in story:
         if not step["title"] or step["t"] not in (fact["t"] for fact in step["facts"]):
             verdict.faults.append(f"the step at {step['t']} has no title, or another end")
@@ -91,7 +98,7 @@ def main(folder: Path) -> int:
         verdicts.append(judge(lines_of(trace), lines_of(story.read_text("utf-8")), starts_cut, timeouts))
         for fault in verdicts[-1].faults[:2]:
             print(f"{story.stem}: {fault}", file=sys.stderr)
-    print(sum(one.judged for one in verdicts), sum(one.unjudged for one in verdicts))
+    print(*(sum(getattr(one, count) for one in verdicts) for count in ("judged", "unjudged", "sentences")))
     return 1 if any(one.faults for one in verdicts) else 0
 
 

@@ -37,6 +37,7 @@ class Cluster:
         self.first_timeout: int = header["electionTimeout"][0]
         self.timeouts: dict[str, int] = {}  # the shortest ones, where they differ from that
         self.cut: set[tuple[str, str]] = set()
+        self.holds_messages = False
         self.loses_all = False
         self.dead_links: set[tuple[str, str]] = set()  # they lose every message
         self.first_rules = set(header.get("rulesOff", []))
@@ -147,6 +148,8 @@ class Cluster:
     def follow_action(self, text: str) -> None:
         verb, *words = text.split()
         servers = [word for word in words if word in self.states]
+        if verb == "net" and not servers:
+            self.holds_messages = words[0] == "manual"
         if verb == "link" and words[-1] == "oneway":
             (self.cut.discard if words[2] == "up" else self.cut.add)((words[0], words[1]))
         elif verb == "link":

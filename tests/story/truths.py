@@ -67,7 +67,6 @@ class Witness:
         self.given: dict[int, dict[str, set[str]]] = defaultdict(lambda: defaultdict(set))
         self.refused: dict[tuple[str, int], dict[str, str]] = defaultdict(dict)
         self.lost: dict[tuple[str, int], set[str]] = defaultdict(set)
-        self.holds_messages = False
         self.before_action: dict[str, Json] = {}  # the states when the last one began
         self.heard: dict[str, tuple[str, int]] = {}  # which leader, and when
         self.entries_lost: dict[str, list[tuple[int, int]]] = defaultdict(list)  # last index, and id
@@ -162,8 +161,6 @@ class Witness:
         before = set(cluster.cut)
         self.before_action = dict(cluster.states)
         cluster.follow_action(text)
-        if mode := re.match(r"net (manual|auto)\b", text):
-            self.holds_messages = mode[1] == "manual"
         self.settled_at = self.line["t"] if text.startswith("settle") else -1
         self.may_have_changed = True
         self.note("action", None, text=text)
@@ -477,7 +474,7 @@ class Witness:
             self.allow("stall", node, cause="led", leader=self.leader, candidates={node})
         elif self.rounds > 2 and not self.leader:
             self.allow("stall", node, cause="noWinner")
-            if self.holds_messages:
+            if self.cluster.holds_messages:
                 self.allow("stall", node, cause="held")
             if self.cluster.may_lack_majority():
                 running = self.cluster.running()
@@ -730,6 +727,8 @@ class Witness:
         if self.last["ev"] == "invoke":
             self.truths[-1].keys.update(keys)
         else:
+            if self.may_have_changed:  # a client's timer has no line that would begin its turn
+                self.follow_leader()
             named, before = self.last.get("msg", {}).get("leader"), self.asked[client]
             causes = ["noAnswer"] if self.leader else ["noLeader", *(SHORTAGES if cluster.may_lack_majority() else ())]
             self.allow("stall", client, cause=lambda fact: fact["cause"] in causes, contacts=cluster.running())

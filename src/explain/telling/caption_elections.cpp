@@ -6,6 +6,30 @@
 
 namespace flotilla {
 
+namespace {
+
+/// Returns why a leader has given up waiting for answers. `blame` is the sentence about the others,
+/// which is used only if nothing else may have kept the answers from the leader.
+std::string reasonForNoAnswer(const fact::HoldUp &holdUp, std::string blame)
+{
+    using Kind = fact::HoldUp::Kind;
+    switch (holdUp.kind) {
+    case Kind::Pause:
+        return phrase("News", "It was paused for %1, and handled no answers.")
+            .arg(durationWords(holdUp.length));
+    case Kind::Save:
+        return phrase("News", "Its save blocked it for %1, so it handled no answers.")
+            .arg(durationWords(holdUp.length));
+    case Kind::Unclear:
+        return {};
+    case Kind::None:
+        break;
+    }
+    return blame;
+}
+
+} // namespace
+
 /// Returns a sentence on why the candidate's previous election failed. Returns "" if there is no
 /// reason to give, or if the step has several candidates.
 std::string CaptionWriter::electionDefeatWords() const
@@ -29,11 +53,14 @@ std::string CaptionWriter::electionDefeatWords() const
         return words(phrase("News", "In term %1, %2 did not vote for it."));
     case Reason::VotesDropped:
         if (!defeat->downVoters.empty())
-            return (defeat->downVoters.size() == 1 ? phrase("News", "In term %1, %2 was down.")
-                                                   : phrase("News", "In term %1, %2 were down."))
+            return (defeat->downVoters.size() == 1
+                        ? phrase("News", "Its request of term %1 was lost while %2 was down.")
+                        : phrase("News", "Its requests of term %1 were lost while %2 were down."))
                 .arg(numeral(defeat->term), names(defeat->downVoters));
         return words(phrase("News", "In term %1, requests or votes were lost."));
     case Reason::VotesLate:
+        if (defeat->wasHeldUp)
+            break;
         return words(defeat->areMessagesHeld
                          ? phrase("News", "Term %1 failed while messages were held.")
                          : phrase("News", "In term %1, too few votes came in time."));
@@ -77,6 +104,9 @@ std::string CaptionWriter::reasonOf(const fact::StartedElection &candidacy) cons
         return defeat;
     const Duration timeSinceLeaderContact =
         std::get<fact::StartedElection>(m_titleFacts.front()->body).timeSinceLeaderContact;
+    if (timeSinceLeaderContact > Duration{} && candidacy.blockedLeader.isServer())
+        return phrase("News", "No heartbeat came for %1. %2 is blocked by its save.")
+            .arg(durationWords(timeSinceLeaderContact), name(candidacy.blockedLeader));
     if (timeSinceLeaderContact > Duration{} && candidacy.leader.isServer())
         return phrase("News", "No heartbeat came for %1, although %2 runs.")
             .arg(durationWords(timeSinceLeaderContact), name(candidacy.leader));
@@ -297,7 +327,8 @@ std::string CaptionWriter::reasonOf(const fact::Yielded &yielded) const
         return phrase("News", "%1 has won term %2.")
             .arg(name(yielded.sender), numeral(yielded.term));
     case Cause::NoQuorum:
-        return phrase("News", "No majority has answered it in time.");
+        return reasonForNoAnswer(yielded.holdUp,
+                                 phrase("News", "No majority has answered it in time."));
     case Cause::Removed:
         return phrase("News", "Its removal is committed.");
     case Cause::Unknown:
@@ -387,12 +418,12 @@ News CaptionWriter::captionFor(const fact::StartedTransfer &handover) const
 
 News CaptionWriter::captionFor(const fact::AbortedChangeOrTransfer &givenUp) const
 {
-    if (givenUp.isTransfer)
-        return {
-            phrase("News", "%1 has given up the transfer.").arg(actorName()),
-            phrase("News", "%1 did not take over in time.").arg(name(givenUp.unresponsiveServer))};
-    return {phrase("News", "%1 gives up the change of members.").arg(actorName()),
-            phrase("News", "%1 did not answer in time.").arg(name(givenUp.unresponsiveServer))};
+    const Phrase title = givenUp.isTransfer ? phrase("News", "%1 has given up the transfer.")
+                                            : phrase("News", "%1 gives up the change of members.");
+    const Phrase blame = givenUp.isTransfer ? phrase("News", "%1 did not take over in time.")
+                                            : phrase("News", "%1 did not answer in time.");
+    return {title.arg(actorName()),
+            reasonForNoAnswer(givenUp.holdUp, blame.arg(name(givenUp.unresponsiveServer)))};
 }
 
 } // namespace flotilla

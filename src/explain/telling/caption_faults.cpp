@@ -32,6 +32,13 @@ NodeSet isolatedServerOf(const fact::NetworkChange &network)
                                                                                   : NodeSet();
 }
 
+bool lacksMajority(const fact::FailedRetries &failedRetries)
+{
+    using Cause = fact::FailedRetries::Cause;
+    return failedRetries.cause == Cause::TooFewRunning || failedRetries.cause == Cause::NoMajority
+           || failedRetries.cause == Cause::LogsOutdated;
+}
+
 } // namespace
 
 /// Returns a sentence on the state that the servers of this step have lost, or "" if the step has
@@ -258,15 +265,13 @@ std::string CaptionWriter::noLeaderWords(const fact::FailedRetries &failedRetrie
 std::string CaptionWriter::titleOf(const fact::FailedRetries &failedRetries) const
 {
     using Cause = fact::FailedRetries::Cause;
-    const bool lacksMajority = failedRetries.cause == Cause::TooFewRunning
-                               || failedRetries.cause == Cause::NoMajority
-                               || failedRetries.cause == Cause::LogsOutdated;
     if (m_titleFacts.back()->who.isClient()) {
         const std::string command = commandNoun(failedRetries.command.asCommand());
-        return lacksMajority ? phrase("News", "%1 waits for a majority.").arg(command)
-                             : phrase("News", "%1 keeps sending %2.").arg(actorName(), command);
+        return lacksMajority(failedRetries)
+                   ? phrase("News", "%1 waits for a majority.").arg(command)
+                   : phrase("News", "%1 keeps sending %2.").arg(actorName(), command);
     }
-    if (lacksMajority)
+    if (lacksMajority(failedRetries))
         return phrase("News", "No candidate can win.");
     if (failedRetries.cause != Cause::CutOff && failedRetries.cause != Cause::LeaderExists)
         return phrase("News", "No candidate has won yet.");
@@ -333,10 +338,13 @@ std::string CaptionWriter::reasonOf(const fact::FailedRetries &failedRetries) co
 
 News CaptionWriter::captionFor(const fact::FailedRetries &failedRetries) const
 {
-    const std::string count =
-        m_step.failedTries < 2
-            ? std::string()
-            : phrase("News", "%1 more tries followed.").arg(numeral(m_step.failedTries));
+    // The title of a command that waits for a majority does not name the client that tries.
+    const Phrase tries = m_titleFacts.back()->who.isClient() && lacksMajority(failedRetries)
+                             ? phrase("News", "%2 tried %1 more times.")
+                             : phrase("News", "%1 more tries followed.");
+    const std::string count = m_step.failedTries < 2
+                                  ? std::string()
+                                  : tries.arg(numeral(m_step.failedTries), actorName());
     return {titleOf(failedRetries), followedBy(reasonOf(failedRetries), count)};
 }
 

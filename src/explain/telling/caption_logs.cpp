@@ -19,9 +19,12 @@ std::string CaptionWriter::reasonOf(const fact::Appended &appended) const
     using Type = fact::EntrySummary::Type;
     if (!m_hasBuiltInServers)
         return {};
+    const Phrase tooFew =
+        appended.quorum.newVoters.empty()
+            ? phrase("News", "Only %1 can store that, which is no majority.")
+            : phrase("News", "%1 can store that. Old and new voters each need a majority.");
     if (!appended.quorum.isMetBy(appended.receivers))
-        return followedBy(phrase("News", "Only %1 can store that, which is no majority.")
-                              .arg(serverCountWords(appended.quorum, appended.receivers)),
+        return followedBy(tooFew.arg(serverCountWords(appended.quorum, appended.receivers)),
                           appended.learners.empty() ? std::string()
                                                     : phrase("News", "Learners do not count."));
     if (!appended.quorum.isMetBy(appended.reachableServers))

@@ -111,8 +111,8 @@ void WhyTeller::follows(At at, NodeId server, std::size_t leadsTo)
         add(since, server,
             (isRemoved ? phrase("Why", "%1 led term %2 and stepped down: the configuration that "
                                        "takes its vote was committed")
-                       : phrase("Why", "%1 led term %2 and stepped down: no majority had answered "
-                                       "it for as long as the longest election timeout"))
+                       : phrase("Why", "%1 led term %2 and stepped down: it had received no "
+                                       "answers from a majority for the longest election timeout"))
                 .arg(who, numeral(term)),
             isRemoved ? "§6" : "", leadsTo);
         return;

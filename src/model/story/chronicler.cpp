@@ -62,6 +62,11 @@ Chronicler::Chronicler(Scene scene, Instant now, Index committed)
 Chronicler::Chronicler(Scene scene, const Timeline &before, std::uint64_t moment)
     : m_scene(std::move(scene)), m_builder(before.story(), moment, before.moment(moment).at)
 {
+    // A save that has ended in this instant may still explain the next events.
+    const ClusterView earlier =
+        before.at(before.lastUpTo(Instant{before.moment(moment).at.micros - 1}));
+    for (const ServerView &one : earlier.servers)
+        trackBlockingSave(one);
     copyStateFromScene();
     if (const auto action = before.previous(moment + 1, Mark::Act))
         m_lastActionAt = before.moment(*action).at;
@@ -76,6 +81,7 @@ void Chronicler::copyStateFromScene()
     m_beforeAction.assign(m_scene.links, m_scene.options, m_scene.servers);
     for (const ServerView &one : m_scene.servers) {
         m_statuses.at(one.id.value) = one.status;
+        trackBlockingSave(one);
         if (one.leader && one.status.role == Role::Follower)
             m_leaderContacts.at(one.id.value) = {*one.leader, one.timer.set};
     }
@@ -129,7 +135,8 @@ void Chronicler::addBreach(NodeId id, const fact::RuleBreach &breach)
 /// For other causes, two limits keep summary steps rare. Retries that already have a summary step
 /// must wait for kMostUncaptionedRounds uncaptioned tries since the last step began. And only a
 /// client's summary step may directly follow another one, because a waiting client matters more
-/// than elections.
+/// than elections. The exception is the first summary step of cut-off candidates, whose terms would
+/// otherwise rise without a word.
 void Chronicler::addFailedRetry(NodeId who, fact::FailedRetries failedRetries, bool hasSummaryStep)
 {
     constexpr std::uint32_t kMostUncaptionedRounds = 8;
@@ -137,8 +144,10 @@ void Chronicler::addFailedRetry(NodeId who, fact::FailedRetries failedRetries, b
     const bool isNewCause = memory().elections.isNewCause(failedRetries.cause);
     const bool continues =
         !isNewCause && StoryFact{0, m_now, who, {}, failedRetries}.groupKey() == lastStep.groupKey;
-    const bool mayFollow =
-        lastStep.rounds == 0 || (who.isClient() && !(hasSummaryStep && lastStep.isClientStep));
+    const bool isFirstCutOff =
+        failedRetries.cause == fact::FailedRetries::Cause::CutOff && !hasSummaryStep;
+    const bool mayFollow = lastStep.rounds == 0 || (isFirstCutOff && lastStep.isClientStep)
+                           || (who.isClient() && !(hasSummaryStep && lastStep.isClientStep));
     const bool isDue =
         mayFollow && (!hasSummaryStep || lastStep.uncaptionedRetryCount >= kMostUncaptionedRounds);
     failedRetries.rounds = continues ? lastStep.rounds + 1 : 1;
@@ -199,6 +208,7 @@ void Chronicler::handleServerEvent(const Event &event)
     }
     if (change.received == nullptr && diskEventIn(event.body) != nullptr) {
         m_turn.mayChangeLeader = true; // A slow save may block or unblock a server.
+        trackBlockingSave(change.server);
         return;
     }
     checkTransferTimeout(change);
@@ -221,7 +231,7 @@ void Chronicler::handleServerEvent(const Event &event)
         if (isEarly)
             addBreach(id, {.rule = Rule::SnapshotApplied, .index = last});
     } else if (const auto *givenUp = std::get_if<what::GiveUpChange>(&event.body)) {
-        add(id, fact::AbortedChangeOrTransfer{givenUp->silent});
+        add(id, abortedWaitOf(id, givenUp->silent, memory().votersRequestedAt, false));
     } else if (std::holds_alternative<what::Ledger>(event.body)) {
         markAsInLedger(m_turnFacts);
     }

@@ -238,6 +238,20 @@ private:
     [[nodiscard]] bool reachesMajority(NodeId id) const;
     [[nodiscard]] bool hasMajorityPendingWork() const;
 
+    // chronicler_hold_ups.cpp
+    void trackBlockingSave(const ServerView &blocked);
+    /// True if the server `id` may have been paused or blocked by a save at some time after
+    /// `since`.
+    [[nodiscard]] bool mayHaveBeenHeldUp(NodeId id, Instant since) const;
+    /// Returns what has held up `leader`, which gives up after waiting for answers from `since` on.
+    /// `canBeAnswered` is true if the servers that it waits for run and have working links to it.
+    [[nodiscard]] fact::HoldUp holdUpOf(NodeId leader, Instant since, bool canBeAnswered) const;
+    [[nodiscard]] fact::AbortedChangeOrTransfer abortedWaitOf(NodeId leader, NodeId awaited,
+                                                              Instant since, bool isTransfer) const;
+    /// True if the delays of all links and saves among the running servers are well within their
+    /// election timeouts. False while messages are held.
+    [[nodiscard]] bool isTimely() const;
+
     // chronicler_logs.cpp
     void handleLeaderEvent(const ServerEventContext &change);
     void recordAppend(const ServerEventContext &change, Index at);
@@ -293,6 +307,9 @@ private:
     /// Each server's status as last noted, for comparison with the status in its next event.
     std::array<Status, kMaxServers> m_statuses;
     std::array<LeaderContact, kMaxServers> m_leaderContacts;
+    /// The last save that has blocked each server. A branch restores it only if the save has not
+    /// ended before the current time, so older ones must not be used.
+    std::array<std::optional<SaveInProgress>, kMaxServers> m_blockingSaves;
     std::array<TrackedClient, kMaxClients> m_clients;
     RunSettings m_beforeAction; ///< The settings before this turn's action.
     std::optional<Log> m_logBeforeDeletion;

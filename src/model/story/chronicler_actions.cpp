@@ -171,6 +171,9 @@ void Chronicler::finishActionFacts()
             effect = {};
         acted->textWithoutUnchangedOptions = std::move(effect.shorterText);
         acted->keepsSettings = effect.changesNothing;
+        acted->mayReleaseMessages =
+            isCurrentActionOneOf<act::Disk>()
+            || (m_beforeAction.links.isManual() && !m_scene.links.isManual());
     }
     for (StoryFact &one : m_turnFacts)
         if (const auto *acted = one.as<fact::GenericAction>(); acted && !isWorthAStep(*acted))

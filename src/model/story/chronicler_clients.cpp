@@ -122,10 +122,11 @@ void Chronicler::recordClientRetry(NodeId client, fact::SentCommand sent,
                                             .reachableServers = runningAmong(m_scene.servers),
                                             .quorum = latestQuorum()};
     failedRetries.command = sent.command;
-    // The caption for TooFewRunning advises a restart, which would not help a paused server. So
-    // give another cause if a server is paused.
+    // The caption for TooFewRunning advises a restart, which would not help a paused server or
+    // one with a damaged file. So give another cause if there is such a server.
+    const auto cannotRestart = [](const ServerView &one) { return one.paused || one.isDamaged(); };
     if (failedRetries.cause == Cause::TooFewRunning
-        && std::ranges::any_of(m_scene.servers, &ServerView::paused))
+        && std::ranges::any_of(m_scene.servers, cannotRestart))
         failedRetries.cause = Cause::NoMajority;
     if (failedRetries.cause == Cause::NoLeader)
         fillInUnansweredLeader(failedRetries);

@@ -132,7 +132,7 @@ void Chronicler::checkTransferTimeout(const ServerEventContext &change)
         && change.received && change.before.role == Role::Leader
         && change.after.role == Role::Leader && !findInTurn<fact::AbortedChangeOrTransfer>()
         && !findInTurn<fact::StartedTransfer>())
-        add(transfer.leader, fact::AbortedChangeOrTransfer{transfer.to, true});
+        add(transfer.leader, abortedWaitOf(transfer.leader, transfer.to, transfer.since, true));
 }
 
 fact::StartedElection::Cause Chronicler::causeOfCandidacy() const
@@ -172,9 +172,14 @@ fact::StartedElection Chronicler::candidacyOf(const ServerEventContext &change) 
         || contact.at <= memory().of(id).electionTimerDisturbedAt
         || isRuleOff(id, Rule::HeartbeatReset))
         return candidacy;
+    if (const auto &save = m_blockingSaves.at(id.value); save && save->end == m_now)
+        return candidacy; // Heartbeats may have come while its own save has blocked it.
     candidacy.timeSinceLeaderContact = m_now - contact.at;
-    if (server(contact.leader).leads() && canAct(server(contact.leader), m_scene.options))
-        candidacy.leader = contact.leader;
+    const ServerView &leader = server(contact.leader);
+    if (leader.leads() && isRunning(leader) && !canAct(leader, m_scene.options))
+        candidacy.blockedLeader = leader.id;
+    else if (leader.leads() && !mayHaveBeenHeldUp(leader.id, contact.at))
+        candidacy.leader = leader.id;
     return candidacy;
 }
 
@@ -278,7 +283,9 @@ fact::FailedRetries Chronicler::whyLastRoundFailed(const ServerEventContext &cha
         return splitVoteRetriesOf(failed);
     // Do not blame voters that were down. Usually they have restarted since, before the rounds that
     // are summarised here began.
-    if (!lastNetworkDefeat.downVoters.empty())
+    if (!lastNetworkDefeat.downVoters.empty() || lastNetworkDefeat.wasHeldUp)
+        return {Cause::NoWinner};
+    if (lastNetworkDefeat.term <= memory().highestForgottenTerm) // Its votes may have been split.
         return {Cause::NoWinner};
     const bool isLate = lastNetworkDefeat.reason == fact::NotElected::Reason::VotesLate;
     return {.cause = isLate ? Cause::VotesLate : Cause::VotesDropped,
@@ -371,6 +378,8 @@ fact::NotElected Chronicler::withMissingVotes(fact::NotElected defeat,
     if (defeat.reason == Reason::VotesDropped && (dropped.empty() || isDownDecisive))
         defeat.downVoters = down;
     defeat.areMessagesHeld = defeat.reason == Reason::VotesLate && m_scene.links.isManual();
+    defeat.wasHeldUp = defeat.reason == Reason::VotesLate && !defeat.areMessagesHeld
+                       && mayHaveBeenHeldUp(id, memory().of(id).lastCandidacyAt);
     defeat.isLogBehind = defeat.reason == Reason::SplitVote && wouldLoseByLogAnyway(id, termVotes);
     return defeat;
 }
@@ -508,6 +517,10 @@ void Chronicler::recordStepDown(const ServerEventContext &change)
         yielded.cause = Cause::Leader;
     else if (const auto *reply = change.message<RequestVoteReply>(); reply && reply->removed)
         yielded.cause = Cause::Removed;
+    if (const NodeId id = change.server.id; yielded.cause == Cause::NoQuorum)
+        yielded.holdUp =
+            holdUpOf(id, Instant{m_now.micros - optionsOf(id).electionTimeoutMax.micros},
+                     reachesMajority(id));
     // Call the sender a non-member only if the leader knows of all commits. A leader that has
     // missed some may not know that the sender was added to the cluster.
     yielded.isCausedByNonMember =

@@ -259,7 +259,7 @@ void Chronicler::recordMajorityOutlook()
         // say yet that it is missing, or links were healed and that was not enough.
         isWorthReporting = isWorthReporting || !memory().lacksMajority
                            || (network != nullptr && network->healedLinkCount > 0);
-    } else if (future == Prospect::CanCommit) {
+    } else if (future == Prospect::CanCommit && isTimely()) {
         outlook.state = State::Restored;
         isWorthReporting = memory().lacksMajority && showsOutages(traits())
                            && (health == nullptr || health->isRunningAfterwards());

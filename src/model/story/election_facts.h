@@ -21,7 +21,7 @@ struct StartedElection {
     Cause cause = {};
     /// For Cause::Transfer, the leader that hands over to the candidate. If
     /// `timeSinceLeaderContact` is known, the candidate's last leader, provided that it still leads
-    /// and can act. Otherwise NodeId{}.
+    /// and was not held up in that time. Otherwise NodeId{}.
     NodeId leader = {};
     /// The time since a leader's message, or a vote granted after it, last restarted the
     /// candidate's election timer. 0 if that is unknown, or if `cause` is not Cause::Timer.
@@ -34,6 +34,9 @@ struct StartedElection {
     Quorum quorum = {};
     /// The candidate and the running servers that its requests reach, even if they cannot reply.
     NodeSet receivers = {};
+    /// If `timeSinceLeaderContact` is known: the candidate's last leader, provided that it still
+    /// leads and is stalled by its save. Otherwise NodeId{}.
+    NodeId blockedLeader = {};
 
     static void fields(auto &it, auto &&visit)
     {
@@ -46,6 +49,7 @@ struct StartedElection {
         visit("contacts", it.reachableServers);
         Quorum::fields(it.quorum, visit);
         visit("_receivers", it.receivers);
+        visit("_blockedLeader", it.blockedLeader);
     }
 };
 
@@ -87,6 +91,9 @@ struct NotElected {
     /// For Reason::SplitVote: true if the defeat is also blamed on the candidate's log (see
     /// Chronicler::wouldLoseByLogAnyway()).
     bool isLogBehind = false;
+    /// For Reason::VotesLate: true if the votes may have come in time, and waited while the
+    /// candidate was paused or blocked by a save.
+    bool wasHeldUp = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -98,6 +105,7 @@ struct NotElected {
         visit("_down", it.downVoters);
         visit("_held", it.areMessagesHeld);
         visit("_behind", it.isLogBehind);
+        visit("_heldUp", it.wasHeldUp);
     }
 };
 
@@ -241,6 +249,7 @@ struct Yielded {
     /// True if a leader is known to step down because of a RequestVote from a removed server that
     /// is still up. Set only for the built-in servers.
     bool isCausedByNonMember = false;
+    HoldUp holdUp = {}; ///< Set only for Cause::NoQuorum.
 
     static void fields(auto &it, auto &&visit)
     {
@@ -250,6 +259,7 @@ struct Yielded {
         visit("cause", it.cause);
         visit("sender", it.sender);
         visit("outsider", it.isCausedByNonMember);
+        HoldUp::fields(it.holdUp, visit);
     }
 };
 
@@ -284,11 +294,13 @@ struct AbortedChangeOrTransfer {
 
     NodeId unresponsiveServer = {};
     bool isTransfer = false;
+    HoldUp holdUp = {};
 
     static void fields(auto &it, auto &&visit)
     {
         visit("silent", it.unresponsiveServer);
         visit("transfer", it.isTransfer);
+        HoldUp::fields(it.holdUp, visit);
     }
 };
 

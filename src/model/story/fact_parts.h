@@ -32,6 +32,23 @@ struct Quorum {
     }
 };
 
+/// Says what, apart from the other servers, may have kept a server from handling their answers.
+struct HoldUp {
+    /// With Unclear, the run does not show that the others are to blame. With Pause and Save,
+    /// the server's deadline has passed while it was paused, or blocked by its save.
+    enum class Kind { None, Unclear, Pause, Save };
+    friend constexpr auto namesOf(Kind) { return std::array{"none", "unclear", "pause", "save"}; }
+
+    Kind kind = {};
+    Duration length = {}; ///< The length of the pause or the save; 0 for the other kinds.
+
+    static void fields(auto &it, auto &&visit)
+    {
+        visit("_holdUp", it.kind);
+        visit("_heldFor", it.length);
+    }
+};
+
 /// A command or value in a fact. The fact holds a shortened copy and shares the full text, so that
 /// facts stay small.
 struct Excerpt {

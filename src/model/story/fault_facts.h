@@ -47,6 +47,8 @@ struct GenericAction {
     bool isSenderDown = false;
     /// The voters that a reconfiguration or a learner's promotion asks for; otherwise empty.
     NodeSet requestedVoters = {};
+    /// True if the action changes a disk, or ends the holding of messages.
+    bool mayReleaseMessages = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -60,6 +62,7 @@ struct GenericAction {
         visit("_keepsSettings", it.keepsSettings);
         visit("_senderDown", it.isSenderDown);
         visit("_voters", it.requestedVoters);
+        visit("_releases", it.mayReleaseMessages);
     }
 };
 

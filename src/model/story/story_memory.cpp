@@ -122,7 +122,9 @@ TermVotes &StoryMemory::findOrAddVotes(Term term)
                               > 0,
                           termVotes.voters().size() > 1, termVotes.term);
     };
-    return *std::ranges::min_element(votesByTerm, {}, worth) = TermVotes{term};
+    TermVotes &least = *std::ranges::min_element(votesByTerm, {}, worth);
+    highestForgottenTerm = std::max(highestForgottenTerm, least.term);
+    return least = TermVotes{term};
 }
 
 bool StoryMemory::hasStatedRuleFor(const StoryFact &fact) const
@@ -203,6 +205,7 @@ void StoryMemory::rememberCandidacy(const StoryFact &fact, const fact::StartedEl
     if (candidacy.isPreVote)
         return;
     servers.at(fact.who.value).lastCandidacyTerm = candidacy.term;
+    servers.at(fact.who.value).lastCandidacyAt = fact.at;
     findOrAddVotes(candidacy.term).candidates.at(fact.who.value).granted.insert(fact.who);
 }
 
@@ -241,7 +244,7 @@ void StoryMemory::rememberElectionFact(const StoryFact &fact)
         elections = {};
         retries.endCounts(RetryCount::Kind::LeaderlessRounds);
     } else if (const auto *handover = fact.as<fact::StartedTransfer>()) {
-        transfer = {who, handover->to, fact.at + handover->timeout};
+        transfer = {who, handover->to, fact.at, fact.at + handover->timeout};
     } else if (const auto *givenUp = fact.as<fact::AbortedChangeOrTransfer>();
                givenUp && givenUp->isTransfer) {
         transfer = {};
@@ -315,6 +318,10 @@ void StoryMemory::rememberHealth(const StoryFact &fact, const fact::Health &heal
     if (!health.isRunningAfterwards() || health.change == Change::Resume)
         server.lastFaultOrWinMoment = fact.moment;
     server.electionTimerDisturbedAt = fact.at;
+    if (health.change == Change::Pause)
+        server.lastPausedAt = fact.at;
+    else if (health.change == Change::Resume)
+        server.lastResumedAt = fact.at;
     if (health.change == Change::Damage)
         server.isDamaged = true;
     else if (health.isRunningAfterwards())
@@ -333,8 +340,12 @@ void StoryMemory::rememberAction(const StoryFact &fact, const fact::GenericActio
             server.electionTimerDisturbedAt = fact.at;
     if (acted.kind == Kind::Timers)
         transfer = {};
-    if (!acted.requestedVoters.empty())
+    if (!acted.requestedVoters.empty()) {
         requestedVoters = acted.requestedVoters;
+        votersRequestedAt = fact.at;
+    }
+    if (acted.mayReleaseMessages)
+        lastReleaseAt = fact.at;
     if (fact.isCaptioned())
         resetElectionRounds();
 }

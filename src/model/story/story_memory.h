@@ -6,6 +6,7 @@
 #include <array>
 #include <bitset>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 namespace flotilla {
@@ -102,16 +103,20 @@ struct StoryMemory {
         /// The StoryFact::groupKey() of the server's last fact::RuleBreach.
         std::uint64_t lastBreachKey = 0;
         Term lastCandidacyTerm;
+        Instant lastCandidacyAt;
         Term lastCandidacyOrPreVoteTerm; ///< The term of the server's last candidacy or pre-vote.
         /// The moment at which the server last failed, paused, resumed or won an election.
         std::uint64_t lastFaultOrWinMoment = 0;
         /// When a fault, a restart or an action may last have changed the server's election timer.
         Instant electionTimerDisturbedAt;
+        Instant lastPausedAt;
+        std::optional<Instant> lastResumedAt; ///< Empty if the server has never resumed.
         bool isDamaged = false;
     };
     struct Transfer {
         NodeId leader;
         NodeId to;
+        Instant since;
         Instant until = Instant::never();
     };
     struct LastStep {
@@ -143,11 +148,16 @@ struct StoryMemory {
     bool lacksMajority = false;
     /// The votes of recent terms; the number of terms is limited.
     std::vector<TermVotes> votesByTerm;
+    Term highestForgottenTerm; ///< The records of terms up to this one may lack votes.
     std::array<Server, kMaxServers> servers = {};
     Transfer transfer;
     /// The voters of a requested membership change. Cleared when the leader appends their
     /// configuration or gives up, and when a new leader is elected.
     NodeSet requestedVoters;
+    Instant votersRequestedAt;
+    /// When an action last changed a disk or ended the holding of messages; empty if none has.
+    /// Messages may have waited until then.
+    std::optional<Instant> lastReleaseAt;
 
     ElectionRounds elections;
     /// The servers that have had a captioned candidacy while they could not reach a majority. A

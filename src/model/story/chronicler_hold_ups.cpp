@@ -1,0 +1,70 @@
+#include "model/story/chronicler.h"
+#include "model/working_leader.h"
+
+namespace flotilla {
+
+void Chronicler::trackBlockingSave(const ServerView &blocked)
+{
+    if (blocked.isBlocked())
+        m_blockingSaves.at(blocked.id.value) = blocked.disk->save;
+}
+
+bool Chronicler::mayHaveBeenHeldUp(NodeId id, Instant since) const
+{
+    const ServerView &one = server(id);
+    const std::optional<SaveInProgress> &save = m_blockingSaves.at(id.value);
+    return one.paused || memory().of(id).lastResumedAt > since
+           || (one.disk && one.disk->options.blocking) || (save && save->end == m_now)
+           || memory().lastReleaseAt > since;
+}
+
+fact::HoldUp Chronicler::holdUpOf(NodeId leader, Instant since, bool canBeAnswered) const
+{
+    using Kind = fact::HoldUp::Kind;
+    const StoryMemory::Server &known = memory().of(leader);
+    const std::optional<SaveInProgress> &save = m_blockingSaves.at(leader.value);
+    // A leader that gives up in the instant in which it can act again has missed its deadline
+    // while it could not.
+    fact::HoldUp ended;
+    if (known.lastResumedAt == m_now)
+        ended = {Kind::Pause, m_now - known.lastPausedAt};
+    else if (save && save->end == m_now)
+        ended = {Kind::Save, save->end - save->begin};
+    if (canBeAnswered && isStall(ended.length, optionsOf(leader)))
+        return ended;
+    // A jump of the leader's clock also ends the wait before the answers can come.
+    const bool isUnclear = mayHaveBeenHeldUp(leader, since) || m_scene.links.isManual()
+                           || known.electionTimerDisturbedAt > since;
+    return {isUnclear ? Kind::Unclear : Kind::None};
+}
+
+fact::AbortedChangeOrTransfer Chronicler::abortedWaitOf(NodeId leader, NodeId awaited,
+                                                        Instant since, bool isTransfer) const
+{
+    fact::HoldUp holdUp = holdUpOf(leader, since, reachableFrom(leader).contains(awaited));
+    // A successor in a later term may have taken over without the leader's knowledge.
+    if (holdUp.kind == fact::HoldUp::Kind::None && isTransfer
+        && server(awaited).status.currentTerm > server(leader).status.currentTerm)
+        holdUp.kind = fact::HoldUp::Kind::Unclear;
+    return {awaited, isTransfer, holdUp};
+}
+
+bool Chronicler::isTimely() const
+{
+    const NodeSet running = runningAmong(m_scene.servers);
+    const auto isSlow = [&](NodeId candidate) {
+        // A vote takes a request, the voter's save and a reply. The candidate saves meanwhile.
+        const auto votesLate = [&](NodeId voter) {
+            const DiskRef &disk = server(voter).disk;
+            Duration time = disk ? disk->options.delayMax : Duration{};
+            if (voter != candidate)
+                time = time + m_scene.links.traits(candidate, voter).delayMax
+                       + m_scene.links.traits(voter, candidate).delayMax;
+            return time * 2 > optionsOf(candidate).electionTimeoutMin;
+        };
+        return !reachableFrom(candidate).where(votesLate).empty();
+    };
+    return !m_scene.links.isManual() && running.where(isSlow).empty();
+}
+
+} // namespace flotilla
