@@ -566,6 +566,14 @@
         <translation>条目 %3 凭 %1 上的副本得以提交。以后的每个领导者都需要其中一台的选票，这里是 %2。它们都不会投票给缺少该条目的日志。</translation>
     </message>
     <message>
+        <source>%6 committed entry %3 by counting the copies of entry %4, of its own term %5, on %1. Every later leader needs the vote of one of them, here of %2. None of them votes for a log that lacks entry %4.</source>
+        <translation>%6 统计了自己任期 %5 的条目 %4 在 %1 上的副本，从而一并提交了条目 %3。以后的每个领导者都需要其中一台的选票，这里是 %2。它们都不会投票给缺少条目 %4 的日志。</translation>
+    </message>
+    <message>
+        <source>Entry %1 is of the older term %2, so its copies alone commit nothing (Figure 8).</source>
+        <translation>条目 %1 属于旧任期 %2，仅凭它自己的副本不能提交（图 8）。</translation>
+    </message>
+    <message>
         <source>%1 votes</source>
         <translation>得票 %1</translation>
     </message>

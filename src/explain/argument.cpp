@@ -39,9 +39,16 @@ Argument::Group groupWithTally(const Majority &majority, const Phrase &label)
             label.arg(talliesWords(talliesOf(majority.members, majority.servers)))};
 }
 
-Argument::Group commitTallyGroup(const Majority &copies)
+/// Returns the group of a commit. Its label names the entry whose copies were counted, unless that
+/// is `implied`, the entry that the user has in mind anyway.
+Argument::Group commitTallyGroup(const Majority &copies, Index implied)
 {
-    return groupWithTally(copies, phrase("Argument", "%1: committed"));
+    if (copies.countedEntry == implied)
+        return groupWithTally(copies, phrase("Argument", "%1: committed"));
+    return {copies.servers, copies.term,
+            phrase("Argument", "%1: entry %2 committed")
+                .arg(talliesWords(talliesOf(copies.members, copies.servers)),
+                     numeral(copies.countedEntry))};
 }
 
 Argument::Group voteTallyGroup(const Majority &votes)
@@ -76,18 +83,16 @@ bool logReachesIndex(const ClusterView &view, NodeId server, Index at)
 }
 
 /// Returns the group for a commit that has just happened. The label says so if the commit was
-/// decided by a no-op. Otherwise it gives the entry's index if the leader's log has later entries.
+/// decided by a no-op. Otherwise it gives the entry's index if the leader's log has later entries,
+/// or if the commit may include entries of an older term.
 Argument::Group recentCommitGroup(const Majority &copies, const fact::Committed &commit,
                                   const ServerView &leader)
 {
     if (commit.countsNoop)
         return groupWithTally(copies, phrase("Argument", "%1: no-op committed"));
-    if (leader.log.lastIndex() <= commit.index)
-        return commitTallyGroup(copies);
-    return {
-        copies.servers, copies.term,
-        phrase("Argument", "%1: entry %2 committed")
-            .arg(talliesWords(talliesOf(copies.members, copies.servers)), numeral(commit.index))};
+    const bool isPlain = leader.log.lastIndex() <= commit.index
+                         && leader.log.termAt(commit.from) == commit.countedEntryTerm;
+    return commitTallyGroup(copies, isPlain ? commit.index : Index{});
 }
 
 /// Returns at most one group: the majority of the latest election or commit, if it is known and
@@ -224,6 +229,32 @@ void addCellsOfHolders(Argument &argument, const ClusterView &view, NodeSet hold
     });
 }
 
+/// Says which copies have committed the entry `at`, and why every later leader has that entry.
+/// `common` are the holders of those copies that belong to the later majority too.
+std::string safetyWords(const ClusterView &view, const Names &names, const Majority &copies,
+                        NodeSet common, Index at)
+{
+    const std::string holders = listWords(copies.servers, names);
+    if (copies.countedEntry == at)
+        return phrase("Argument",
+                      "The copies on %1 committed entry %3. Every later leader needs the vote of "
+                      "one of them, here of %2. None of them votes for a log that lacks it.")
+            .arg(holders, listWords(common, names), numeral(at));
+    const Log &committed = view.history.committed;
+    const bool isOlder = committed.has(at) && committed.termAt(at) < copies.term;
+    return followedBy(
+        phrase("Argument",
+               "%6 committed entry %3 by counting the copies of entry %4, of its own term %5, on "
+               "%1. Every later leader needs the vote of one of them, here of %2. None of them "
+               "votes for a log that lacks entry %4.")
+            .arg(holders, listWords(common, names), numeral(at), numeral(copies.countedEntry),
+                 numeral(copies.term), names.of(copies.leader)),
+        isOlder ? phrase("Argument", "Entry %1 is of the older term %2, so its copies alone "
+                                     "commit nothing (Figure 8).")
+                      .arg(numeral(at), numeral(committed.termAt(at)))
+                : std::string());
+}
+
 void addTwoLeadersEvidence(Argument &argument, const Timeline &timeline, std::uint64_t moment,
                            const ClusterView &view, Term term)
 {
@@ -337,7 +368,7 @@ Argument argumentOfEntry(const Timeline &timeline, std::uint64_t moment, NodeId 
         return argument;
     if (owner == nullptr || isCommitted(view, *owner, at)) {
         if (const auto copies = commitMajorityOf(timeline, moment, at))
-            argument.groups = {withTermInLabel(commitTallyGroup(*copies))};
+            argument.groups = {withTermInLabel(commitTallyGroup(*copies, at))};
         return argument;
     }
     NodeSet holders;
@@ -359,7 +390,8 @@ Argument argumentOfSafety(const Timeline &timeline, std::uint64_t moment, Index 
     const auto copies = commitMajorityOf(timeline, moment, at);
     if (!copies || copies->members != Configuration{view.members.voters} || view.members.isJoint()
         || !isMajorityOf(view.members, copies->servers)
-        || !brokenIn(timeline.options(moment)).empty() || savesToCache(view)
+        || !brokenIn(timeline.options(moment)).empty()
+        || !brokenIn(timeline.options(copies->moment)).empty() || savesToCache(view)
         || timeline.previous(moment + 1, Mark::Violation))
         return {};
     const ServerView *leader = view.leader();
@@ -370,8 +402,8 @@ Argument argumentOfSafety(const Timeline &timeline, std::uint64_t moment, Index 
     const bool isPast = votes && votes->members == copies->members;
     Argument argument;
     argument.groups = {
-        withTermInLabel(
-            {copies->servers, copies->term, phrase("Argument", "had entry %1").arg(numeral(at))}),
+        withTermInLabel({copies->servers, copies->term,
+                         phrase("Argument", "had entry %1").arg(numeral(copies->countedEntry))}),
         isPast ? withTermInLabel(electionVotersGroup(timeline, *votes))
                : Argument::Group{
                    leastOverlappingMajority(view.members.voters, copies->servers, copies->leader),
@@ -382,13 +414,8 @@ Argument argumentOfSafety(const Timeline &timeline, std::uint64_t moment, Index 
     argument.stressed.forEach([&](NodeId id) {
         argument.notes.push_back({id, phrase("Argument", "in both"), true});
     });
-    addCellsOfHolders(argument, view, argument.stressed, at);
-    argument.sentence =
-        phrase("Argument",
-               "The copies on %1 committed entry %3. Every later leader needs the vote of one of "
-               "them, here of %2. None of them votes for a log that lacks it.")
-            .arg(listWords(copies->servers, timeline.names()),
-                 listWords(argument.stressed, timeline.names()), numeral(at));
+    addCellsOfHolders(argument, view, argument.stressed, copies->countedEntry);
+    argument.sentence = safetyWords(view, timeline.names(), *copies, argument.stressed, at);
     return argument;
 }
 

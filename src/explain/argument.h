@@ -76,12 +76,14 @@ struct Argument {
 [[nodiscard]] Argument argumentOfEntry(const Timeline &timeline, std::uint64_t moment,
                                        NodeId server, Index at);
 /// Returns annotations that show why the committed entry at index `at` is safe: the majority that
-/// stored it, the majority of a later election (real or hypothetical), and the servers in both.
+/// committed it, the majority of a later election (real or hypothetical), and the servers in both.
+/// Label, frames and sentence name the entry whose copies the leader counted. That may be a later
+/// one, and always is for an entry of an older term (§5.4.2).
 ///
 /// They are empty unless this reasoning applies. It requires that:
 /// - the entry is known to have been committed by a real majority;
 /// - the voters are those of the commit, without joint consensus;
-/// - all Raft rules are on, and no server saves only to its cache;
+/// - all Raft rules are on, and were at the commit, and no server saves only to its cache;
 /// - the timeline has no violation up to `moment`.
 [[nodiscard]] Argument argumentOfSafety(const Timeline &timeline, std::uint64_t moment, Index at);
 /// Returns annotations that highlight the votes, majorities, entries or endpoints involved in

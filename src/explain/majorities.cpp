@@ -15,7 +15,11 @@ std::optional<Majority> majorityOfDecision(const StoryFact &decision)
     };
     if (const auto *elected = decision.as<fact::Elected>())
         return of(*elected);
-    return decision.as<fact::Committed>() ? of(*decision.as<fact::Committed>()) : std::nullopt;
+    const auto *commit = decision.as<fact::Committed>();
+    auto copies = commit != nullptr ? of(*commit) : std::nullopt;
+    if (copies)
+        copies->countedEntry = commit->index;
+    return copies;
 }
 
 std::optional<Majority> electionMajorityOf(const Timeline &timeline, std::uint64_t moment,

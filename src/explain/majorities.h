@@ -18,6 +18,9 @@ struct Majority {
     NodeId leader;            ///< The leader that counted the replies.
     Term term;                ///< The term of `leader`.
     std::uint64_t moment = 0; ///< The moment of the election or commit.
+    /// For a commit, the entry whose copies were counted. It commits all earlier entries too, whose
+    /// own copies decide nothing if they are of an older term (§5.4.2). 0 for an election.
+    Index countedEntry = {};
 };
 
 /// Returns the majority behind `decision`. Returns nothing if the fact is neither an election nor a

@@ -1,12 +1,16 @@
+#include "explain/argument.h"
 #include "explain/why/why.h"
 #include "gui/claims.h"
 #include "gui/every_state.h"
 #include "mixing/every_run.h"
+#include "model/check/broken_rules.h"
 #include "model/past.h"
+#include "model/story/run_story.h"
 
 #include <QTest>
 
 #include <algorithm>
+#include <map>
 
 using namespace flotilla;
 using namespace flotilla::mixing;
@@ -479,6 +483,64 @@ std::vector<WhySubject> questions(const ClusterView &view)
     return all;
 }
 
+/// True if all rules are on from the start of `run` to its end, and no message is made up.
+bool keepsAllRules(const PlayedRun &run, const Timeline &timeline)
+{
+    bool isKept = run.isSafe && brokenIn(timeline.options(timeline.first())).empty();
+    timeline.forEachMarked(timeline.first(), timeline.end(), Mark::Act, [&](const Moment &moment) {
+        isKept = isKept && brokenIn(timeline.options(moment.number)).empty();
+    });
+    return isKept;
+}
+
+/// A text that says which entry's copies have committed something.
+struct Credit {
+    QString text;
+    Index entry;
+    Term leaderTerm; ///< The term of the committing leader, according to the text or its colour.
+};
+
+/// Returns the credits in the words and the drawing that explain the committed entry `at`. A text
+/// that names no entry is about `at`.
+std::vector<Credit> creditsFor(const Timeline &timeline, std::uint64_t moment, NodeId server,
+                               Index at)
+{
+    static const QRegularExpression counted(QStringLiteral("^(?:.*?copies of |.*?)entry (\\d+)"));
+    static const QRegularExpression counting(
+        QStringLiteral("^\\S+ committed entry .*? current term (\\d+)"));
+    std::vector<Credit> credits;
+    const auto add = [&](const std::string &words, Term term) {
+        const QString text = QString::fromStdString(words);
+        const Found named = counted.match(text);
+        credits.push_back({text, named.hasMatch() ? Index{named.captured(1).toUInt()} : at, term});
+    };
+    for (const Argument &argument :
+         {argumentOfSafety(timeline, moment, at), argumentOfEntry(timeline, moment, {}, at)}) {
+        if (argument.groups.empty())
+            continue;
+        const Argument::Group &copies = argument.groups.front();
+        add(copies.label, copies.term);
+        if (!argument.sentence.empty())
+            add(argument.sentence, copies.term);
+        for (const Argument::Cell &cell : argument.cells)
+            credits.push_back({QStringLiteral("a frame"), cell.index, copies.term});
+    }
+    // The stage shows only the last commit of a moment, and a sole voter may make several at once.
+    const ClusterView view = timeline.at(moment);
+    const auto commit = timeline.story().firstCommitFactOf(at);
+    const bool isShown =
+        commit && !timeline.moment(moment).marks.contains(Mark::Act)
+        && commit->as<fact::Committed>()->index == view.server(server)->status.commitIndex;
+    for (const Argument::Group &group : argumentOfState(view, &timeline).groups)
+        if (isShown && group.label.ends_with("committed")
+            && !group.label.ends_with("no-op committed"))
+            add(group.label, group.term);
+    for (const WhyStep &step : explain(timeline, moment, why::FirstCommit{server, at}).steps)
+        if (const Found said = counting.match(QString::fromStdString(step.text)); said.hasMatch())
+            add(step.text, Term{said.captured(1).toUInt()});
+    return credits;
+}
+
 } // namespace
 
 /// Every step of an answer to "Why?" is true of the servers at its own time.
@@ -535,6 +597,53 @@ private Q_SLOTS:
                     }
             return QString();
         });
+    }
+
+    /// "Raft never commits log entries from previous terms by counting replicas" (§5.4.2).
+    void onlyCopiesOfTheLeadersTermCommit()
+    {
+        int checked = 0;
+        int older = 0;
+        forEveryRun(100, [&](const PlayedRun &run) {
+            const Timeline timeline = run.engine.timeline();
+            if (!keepsAllRules(run, timeline))
+                return QString();
+            QString lie;
+            std::map<Index, Term> terms; // of the committed entries
+            Index known = highestCommitOf(timeline.at(timeline.first()).servers);
+            const auto check = [&](const Moment &moment, const ServerView &server, Index at) {
+                // In an action, a server may commit and then move on to another term.
+                const bool isAction = moment.marks.contains(Mark::Act);
+                for (const Credit &credit : creditsFor(timeline, moment.number, server.id, at)) {
+                    if (!terms.contains(credit.entry))
+                        continue; // A snapshot has replaced it at once.
+                    ++checked;
+                    older += terms.contains(at) && terms[at] < credit.leaderTerm ? 1 : 0;
+                    if (credit.entry < at || terms[credit.entry] != credit.leaderTerm
+                        || (!isAction && credit.leaderTerm != server.status.currentTerm))
+                        lie = QStringLiteral("entry %1 at %2 µs: %3")
+                                  .arg(at.value)
+                                  .arg(moment.at.micros)
+                                  .arg(credit.text);
+                }
+            };
+            const auto checkNewCommits = [&](const Moment &moment, const ClusterView &view) {
+                for (const ServerView &server : view.servers) {
+                    const Index from = known.next();
+                    known = std::max(known, server.status.commitIndex);
+                    for (Index at = from; at <= known; at = at.next())
+                        if (server.log.termAt(at) != Term{})
+                            terms[at] = server.log.termAt(at);
+                    for (Index at = from; at <= known; at = at.next())
+                        check(moment, server, at);
+                }
+                return lie.isEmpty();
+            };
+            timeline.forEachView(timeline.first(), timeline.end(), checkNewCommits);
+            return lie;
+        });
+        qInfo("%d credits, %d of them for entries of older terms", checked, older);
+        QVERIFY(older > 100);
     }
 };
 
