@@ -6510,6 +6510,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>条目 %1 属于较早的任期。</translation>
     </message>
     <message>
+        <source>That includes %1: entry %2, of the older term %3.</source>
+        <translation>其中包括 %1：旧任期 %3 的条目 %2。</translation>
+    </message>
+    <message>
         <source>It commits that entry, and all before it.</source>
         <translation>它提交该条目及之前的所有条目。</translation>
     </message>
@@ -13664,8 +13668,8 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>提交条目 %1，它已存于 %2</translation>
     </message>
     <message>
-        <source>commits entries %1 to %2, stored on %3</source>
-        <translation>提交条目 %1 到 %2，它们已存于 %3</translation>
+        <source>commits entries %1 to %2; entry %2 is on %3</source>
+        <translation>提交条目 %1 到 %2；条目 %2 已存于 %3</translation>
     </message>
     <message>
         <source>applies entry %1</source>

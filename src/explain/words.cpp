@@ -462,7 +462,8 @@ Words::Line Words::say(const what::Commit &commit)
     if (commit.from.next() == last)
         return Said{FeedKind::Commit,
                     phrase("Words", "commits entry %1, stored on %2").arg(numeral(last), holders)};
-    return Said{FeedKind::Commit, phrase("Words", "commits entries %1 to %2, stored on %3")
+    // Only the copies of the last entry count: the others may be of an older term (§5.4.2).
+    return Said{FeedKind::Commit, phrase("Words", "commits entries %1 to %2; entry %2 is on %3")
                                       .arg(numeral(commit.from.next()), numeral(last), holders)};
 }
 

@@ -208,7 +208,7 @@ private Q_SLOTS:
         QCOMPARE(QString::fromStdString(commit->text), u"commits entry 7, stored on S1, S3, S4");
         QVERIFY(commit->kind == FeedKind::Commit);
         QCOMPARE(t.tell(kS1, what::Commit{Index{4}}),
-                 u"S1 commits entries 5 to 7, stored on S1, S3, S4");
+                 u"S1 commits entries 5 to 7; entry 7 is on S1, S3, S4");
         QCOMPARE(t.tell(kS1, what::Ledger{Index{7}, {}}), u"S1 writes entry 7 to leader_logs.db");
         QCOMPARE(t.tell(kS1, what::Apply{Index{7}, {Term{4}, makeCommand("x")}}),
                  u"S1 applies entry 7: \"x\"");

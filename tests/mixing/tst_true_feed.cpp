@@ -196,7 +196,7 @@ const Claims<const Now &> &claims()
          [](const Found &m, const Now &n) {
              return n.status.lastLogIndex >= index(m.captured(1)) && n.status.role == Role::Leader;
          }},
-        {"commits " ENTRIES ", stored on (.*)",
+        {"commits " ENTRIES "(?(2); entry \\2 is|, stored) on (.*)",
          [](const Found &m, const Now &n) {
              return n.status.commitIndex == lastOf(m, 1)
                     && areStoredOn(m.captured(3), lastOf(m, 1), n);

@@ -196,8 +196,15 @@ public:
                 phrase("News", "Entry %1 is of the leader's own term.").arg(index),
                 phrase("News", "Raft never commits an older term's entry by counting its copies.")),
             termValues(it.countedEntryTerm, it.term), "§5.4.2");
-        addConsequence(phrase("News", "It commits that entry, and all before it."),
-                       "commitIndex " + index, "§5.3");
+        const std::string older =
+            it.entry.term != Term{} && it.entry.term < it.term
+                ? phrase("News", "That includes %1: entry %2, of the older term %3.")
+                      .arg(nounOf(it.entry, m_names), numeral(it.entry.index),
+                           numeral(it.entry.term))
+                : std::string();
+        addConsequence(
+            followedBy(phrase("News", "It commits that entry, and all before it."), older),
+            "commitIndex " + index, "§5.3");
         addNote(phrase("News", "Followers learn of a commit only by a later AppendEntries."));
         if (it.assumptionsHold)
             addNote(phrase("News",
