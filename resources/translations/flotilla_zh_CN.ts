@@ -13302,8 +13302,12 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>条目 %1 在 %2 台服务器上；需要 %3</translation>
     </message>
     <message>
-        <source>Entry %1 is on a majority (%2 servers), but no leader has committed it yet</source>
-        <translation>条目 %1 在多数派上（%2 台服务器），但还没有领导者提交它</translation>
+        <source>Entry %1 is on a majority (%2 servers)</source>
+        <translation>条目 %1 在多数派上（%2 台服务器）</translation>
+    </message>
+    <message>
+        <source>%1 has not received a confirmation of this entry from %2. A leader counts only confirmed copies</source>
+        <translation>%1 还没有收到 %2 对该条目的确认。领导者只计入已确认的副本</translation>
     </message>
     <message>
         <source>%1 still acts as leader of term %2, but %3 leads the newer term %4</source>

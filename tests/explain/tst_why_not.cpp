@@ -98,6 +98,7 @@ private Q_SLOTS:
     void saysWhoIsMissing();
     void saysThatAllMessagesAreLost();
     void saysThatCountingIsNotEnough();
+    void saysWhichConfirmationsAreMissing();
     void saysWhatCanNeverBe();
 };
 
@@ -269,6 +270,30 @@ void TestWhyNot::saysThatCountingIsNotEnough()
     QVERIFY(comesAbout(engine, told.remedies, [](const ClusterView &view) {
         return view.servers[0].status.commitIndex >= Index{1};
     }));
+}
+
+/// An entry of the leader's own term on a majority.
+void TestWhyNot::saysWhichConfirmationsAreMissing()
+{
+    Recorded engine(clusterOf(3));
+    perform(engine, act::Timeout{S1});
+    runFor(engine, Duration::millis(100));
+    perform(engine, act::Crash{S3});
+    perform(engine, act::Propose{S1, "x"});
+    const auto ask = [&] {
+        return whyNot(engine.view(), engine.names(), why::Uncommitted{S1, Index{2}});
+    };
+    QVERIFY(!says(ask(), "confirmation"));
+    while (!engine.server(S2).log.has(Index{2}))
+        mustWork(engine.step());
+    QVERIFY(says(ask(), "Entry 2 is on a majority (2 of 3 servers)"));
+    QVERIFY(says(ask(), "S1 has not received a confirmation of this entry from S2."));
+
+    // The confirmation arrives, and waits in the leader's queue.
+    perform(engine, act::Pause{S1});
+    runFor(engine, Duration::millis(50));
+    QVERIFY(says(ask(), "S1 is paused"));
+    QVERIFY(!says(ask(), "confirmation"));
 }
 
 void TestWhyNot::saysWhatCanNeverBe()

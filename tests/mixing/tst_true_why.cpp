@@ -1,5 +1,6 @@
 #include "explain/argument.h"
 #include "explain/why/why.h"
+#include "explain/why/why_not.h"
 #include "gui/claims.h"
 #include "gui/every_state.h"
 #include "mixing/every_run.h"
@@ -541,6 +542,21 @@ std::vector<Credit> creditsFor(const Timeline &timeline, std::uint64_t moment, N
     return credits;
 }
 
+/// True if a message has reached `leader` by `moment` in which `peer` confirms the entry `at`.
+bool hasConfirmationArrived(const Timeline &timeline, std::uint64_t moment,
+                            const ServerView &leader, NodeId peer, Index at)
+{
+    bool hasArrived = false;
+    timeline.forEachPassage(timeline.first(), moment + 1, [&](const Passage &one) {
+        const auto *reply = std::get_if<AppendEntriesReply>(&one.message->body);
+        if (reply && reply->success && reply->matchIndex >= at && one.message->from == peer
+            && one.message->to == leader.id && one.message->term == leader.status.currentTerm)
+            hasArrived = hasArrived || one.fate == Fate::Arrived
+                         || (one.fate == Fate::UnderWay && one.due < timeline.moment(moment).at);
+    });
+    return hasArrived;
+}
+
 } // namespace
 
 /// Every step of an answer to "Why?" is true of the servers at its own time.
@@ -644,6 +660,43 @@ private Q_SLOTS:
         });
         qInfo("%d credits, %d of them for entries of older terms", checked, older);
         QVERIFY(older > 100);
+    }
+
+    /// A confirmation that waits in the queue of a paused or blocked leader has arrived.
+    void missingConfirmationsHaveNotArrived()
+    {
+        static const QRegularExpression missing(
+            QStringLiteral("^\\S+ has not received a confirmation of this entry from (.*?)\\. "));
+        int checked = 0;
+        forEveryRun(100, [&](const PlayedRun &run) {
+            const Timeline timeline = run.engine.timeline();
+            QString lie;
+            const auto check = [&](const Moment &moment, const ClusterView &view) {
+                const ServerView *leader = view.leader();
+                if (!leader || leader->status.commitIndex >= leader->log.lastIndex())
+                    return true;
+                const Index at = leader->log.lastIndex();
+                const auto &options = timeline.options(moment.number);
+                const why::Uncommitted entry{leader->id, at};
+                for (const Missing &line : whyNot(view, timeline.names(), entry, options).missing) {
+                    const Found said = missing.match(QString::fromStdString(line.text));
+                    Facts{view, options}.named(said.captured(1)).forEach([&](NodeId peer) {
+                        ++checked;
+                        if (view.server(peer)->log.hashAt(at) != leader->log.hashAt(at)
+                            || hasConfirmationArrived(timeline, moment.number, *leader, peer, at))
+                            lie = QStringLiteral("%1 µs: %2")
+                                      .arg(moment.at.micros)
+                                      .arg(said.captured());
+                    });
+                }
+                return lie.isEmpty();
+            };
+            if (keepsAllRules(run, timeline))
+                timeline.forEachView(timeline.first(), timeline.end(), check);
+            return lie;
+        });
+        qInfo("%d missing confirmations", checked);
+        QVERIFY(checked > 100);
     }
 };
 

@@ -2,12 +2,15 @@
 
 #include "core/key_value.h"
 #include "explain/disk_facts.h"
+#include "explain/majorities.h"
 #include "explain/message_words.h"
 #include "explain/tally.h"
 #include "explain/way_there.h"
 #include "model/committed.h"
 #include "model/text/phrases.h"
 #include "model/working_leader.h"
+
+#include <algorithm>
 
 namespace flotilla {
 
@@ -65,6 +68,8 @@ private:
     void sayObstacles(NodeId around);
     void sayLink(NodeId one, NodeId other);
     void sayRefusals(const ServerView &candidate);
+    /// Names the `holders` of the entry `at` whose confirmations `leader` lacks for a majority.
+    void sayMissingConfirmations(const ServerView &leader, NodeSet holders, Index at);
     void sayManual()
     {
         if (m_view.links.isManual())
@@ -156,6 +161,24 @@ void Asking::sayRefusals(const ServerView &candidate)
     }
 }
 
+void Asking::sayMissingConfirmations(const ServerView &leader, NodeSet holders, Index at)
+{
+    // The confirmations may have arrived, and wait in the leader's own queue.
+    const auto isQueued = [&](const MessageView &one) {
+        return one.message->to == leader.id && one.arrives && one.waitsAt(m_view.now);
+    };
+    if (!isRunning(leader) || leader.isBlocked() || std::ranges::any_of(m_view.inFlight, isQueued))
+        return;
+    const Configuration members = membersFor(m_view, leader);
+    const NodeSet confirmed = confirmedHoldersOf(leader, at);
+    if (isMajorityOf(members, holders) && !isMajorityOf(members, confirmed))
+        say(phrase("WhyNot", "%1 has not received a confirmation of this entry from %2. A leader "
+                             "counts only confirmed copies")
+                .arg(name(leader.id),
+                     listWords((holders & members.allVoters()) - confirmed, m_names)),
+            "§5.3");
+}
+
 void Asking::offer(const std::optional<WayThere> &way)
 {
     m_told.isHopeless = !way;
@@ -205,10 +228,8 @@ WhyNot Asking::ask(const why::Uncommitted &entry)
             "§6");
     const std::vector<Tally> copies = talliesOf(
         m_view.members.isJoint() ? m_view.members : Configuration{m_view.voters}, holders);
-    say((!m_view.isMajority(holders)
-             ? phrase("WhyNot", "Entry %1 is on %2 servers; it needs %3")
-             : phrase("WhyNot", "Entry %1 is on a majority (%2 servers), but no leader has "
-                                "committed it yet"))
+    say((!m_view.isMajority(holders) ? phrase("WhyNot", "Entry %1 is on %2 servers; it needs %3")
+                                     : phrase("WhyNot", "Entry %1 is on a majority (%2 servers)"))
             .arg(numeral(entry.index), talliesWords(copies), neededWords(copies)),
         "§5.3");
     const ServerView *leader = m_view.leader();
@@ -226,6 +247,8 @@ WhyNot Asking::ask(const why::Uncommitted &entry)
                              "with the first committed entry of term %3")
                 .arg(numeral(term), name(leader->id), numeral(leader->status.currentTerm)),
             "§5.4.2");
+    else
+        sayMissingConfirmations(*leader, holders, entry.index);
     sayManual();
     sayObstacles(around);
     if (!leader || !has(*leader))
