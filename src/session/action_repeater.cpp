@@ -3,6 +3,7 @@
 #include "core/key_value.h"
 #include "explain/action_words.h"
 #include "model/text/phrases.h"
+#include "session/action_kinds.h"
 #include "session/backend/engine_backend.h"
 #include "session/branch_diff.h"
 #include "session/click_actions.h"
@@ -14,40 +15,6 @@
 namespace flotilla {
 
 namespace {
-
-/// True if `action` injects a server's message, or selects messages in flight by id or with a
-/// maximum count. Such an action cannot be repeated as it was recorded, because another branch has
-/// other messages.
-bool targetsSingleMessages(const Action &action)
-{
-    // An injected message from a client, such as an external client's command, can be repeated.
-    if (const auto *inject = std::get_if<act::Inject>(&action))
-        return !inject->message.from.isClient();
-    return std::visit(
-        [](const auto &one) {
-            if constexpr (requires { one.match; })
-                return !one.match.ids.empty() || one.match.max.has_value();
-            else
-                return false;
-        },
-        static_cast<const AnyAct &>(action));
-}
-
-/// Returns the command that an external client sends with an action, or nullptr.
-const Command *externalCommandOf(const Action &action)
-{
-    const auto *inject = std::get_if<act::Inject>(&action);
-    const auto *request = inject != nullptr && inject->message.from.isClient()
-                              ? std::get_if<ClientRequest>(&inject->message.body)
-                              : nullptr;
-    return request != nullptr ? request->command.get() : nullptr;
-}
-
-bool alignsAllTimers(const Action &action)
-{
-    const auto *timers = std::get_if<act::Timers>(&action);
-    return timers != nullptr && timers->align && timers->servers.empty();
-}
 
 /// Tries to translate the client ids in `action` from the parent branch to the live branch. The ids
 /// can differ if one branch has added a client. Returns nothing if the result would not name the
