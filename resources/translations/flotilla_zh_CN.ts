@@ -771,6 +771,30 @@
         <translation>比较 %1 至 %2 秒</translation>
     </message>
     <message>
+        <source>Not compared:</source>
+        <translation>未比较：</translation>
+    </message>
+    <message>
+        <source>%1, with “%2”</source>
+        <translation>%1，含“%2”</translation>
+    </message>
+    <message>
+        <source>%1:</source>
+        <translation>%1：</translation>
+    </message>
+    <message>
+        <source>“%1” hits the leader only in the parent</source>
+        <translation>“%1”只在父分支中作用于领导者</translation>
+    </message>
+    <message>
+        <source>“%1” hits the leader only here</source>
+        <translation>“%1”只在此分支中作用于领导者</translation>
+    </message>
+    <message>
+        <source>“%1” is missing here</source>
+        <translation>此分支缺少“%1”</translation>
+    </message>
+    <message>
         <source>over %1</source>
         <translation>超过 %1</translation>
     </message>
@@ -15674,6 +15698,10 @@ Double-click: continue this branch</source>
     <message>
         <source>Double-click a branch to continue it.</source>
         <translation>双击一个分支即可继续运行它。</translation>
+    </message>
+    <message>
+        <source>These are single runs, so a difference can be luck.</source>
+        <translation>这些都是单次运行，差异可能只是运气。</translation>
     </message>
 </context>
 <context>

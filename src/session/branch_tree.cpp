@@ -10,8 +10,13 @@ namespace flotilla {
 namespace {
 
 /// What it had come to.
-void tellEnd(BranchFacts &branch, const Timeline &timeline)
+void tellEnd(BranchFacts &branch, const BackendCheckpoint &end)
 {
+    const Timeline &timeline = end.timeline;
+    if (end.engine) {
+        const EngineState &state = end.engine->state;
+        branch.actions = std::make_shared<const Recording>(state.recording);
+    }
     const ClusterView view = timeline.at(timeline.end() - 1);
     branch.timeline = timeline;
     branch.end = timeline.frontier();
@@ -34,7 +39,7 @@ BranchTree::BranchTree(Branches facts, std::map<int, SessionCheckpoint> left) : 
     for (BranchFacts &branch : facts.all) {
         m_lastId = std::max(m_lastId, branch.id);
         if (branch.id != facts.current)
-            tellEnd(branch, m_left.at(branch.id).backend->timeline);
+            tellEnd(branch, *m_left.at(branch.id).backend);
     }
     m_facts = std::make_shared<const Branches>(std::move(facts));
 }
@@ -43,7 +48,7 @@ void BranchTree::leave(Branches &facts, SessionCheckpoint state)
 {
     for (BranchFacts &branch : facts.all)
         if (branch.id == facts.current)
-            tellEnd(branch, state.backend->timeline);
+            tellEnd(branch, *state.backend);
     m_left[facts.current] = std::move(state);
 }
 

@@ -1,11 +1,10 @@
 #include "gui/panels/branch_figures.h"
 
+#include "explain/action_words.h"
 #include "gui/base/words.h"
-#include "model/durations.h"
+#include "session/branch_comparison.h"
 
 #include <QCoreApplication>
-
-#include <algorithm>
 
 namespace flotilla {
 
@@ -19,23 +18,63 @@ public:
     {
         if (parent != nullptr && branch.end == branch.parting)
             return {};
-        const bool compares = parent != nullptr && parent->end > branch.parting;
-        const Instant to = compares ? std::min(branch.end, parent->end) : branch.end;
-        const OutageStatistics own = outagesBetween(branch.timeline, branch.parting, to);
-        QStringList lines{tr("No leader: %1").arg(lengthWords(own.timeWithoutLeader)),
-                          tr("Longest wait: %1").arg(waitWords(own))};
-        if (parent == nullptr)
-            return lines;
-        if (!compares)
-            return QStringList{tr("The parent ends before this branch")} + lines;
-        const OutageStatistics other = outagesBetween(parent->timeline, branch.parting, to);
+        if (parent == nullptr || !branch.actions || !parent->actions)
+            return wholeBranchLines(branch);
+        if (parent->end <= branch.parting)
+            return QStringList{tr("The parent ends before this branch")} + wholeBranchLines(branch);
+        const BranchComparison compared = compareBranches(branch, *parent);
+        if (compared.cut && compared.to == branch.parting)
+            return QStringList{tr("Not compared:"), cutWords(*compared.cut)}
+                   + wholeBranchLines(branch);
+        QStringList lines = figureLines(compared.own);
         const QString both = tr("%1 (parent: %2)");
-        return {tr("Compared from %1 to %2 s").arg(clockWords(branch.parting), clockWords(to)),
-                both.arg(lines.first(), lengthWords(other.timeWithoutLeader)),
-                both.arg(lines.last(), waitWords(other))};
+        if (compared.parent) {
+            QString length = lengthWords(compared.parent->timeWithoutLeader);
+            if (!compared.omittedAction.empty())
+                length = tr("%1, with “%2”").arg(length, lineWords(compared.omittedAction));
+            lines.first() = both.arg(lines.first(), length);
+            if (compared.hasParentsCommands)
+                lines.last() = both.arg(lines.last(), waitWords(*compared.parent));
+        }
+        const QString range =
+            tr("Compared from %1 to %2 s").arg(clockWords(branch.parting), clockWords(compared.to));
+        if (!compared.cut)
+            return QStringList{range} + lines;
+        return QStringList{tr("%1:").arg(range), cutWords(*compared.cut)} + lines;
     }
 
 private:
+    static QStringList wholeBranchLines(const BranchFacts &branch)
+    {
+        return figureLines(outagesBetween(branch.timeline, branch.parting, branch.end));
+    }
+
+    static QStringList figureLines(const OutageStatistics &figures)
+    {
+        return {tr("No leader: %1").arg(lengthWords(figures.timeWithoutLeader)),
+                tr("Longest wait: %1").arg(waitWords(figures))};
+    }
+
+    static QString cutWords(const BranchComparison::Cut &cut)
+    {
+        using enum BranchComparison::Cut::Reason;
+        const QString action = lineWords(cut.action);
+        switch (cut.reason) {
+        case LeaderOnlyInParent:
+            return tr("“%1” hits the leader only in the parent").arg(action);
+        case LeaderOnlyInBranch:
+            return tr("“%1” hits the leader only here").arg(action);
+        case Missing:
+            break;
+        }
+        return tr("“%1” is missing here").arg(action);
+    }
+
+    static QString lineWords(const std::string &line)
+    {
+        return QString::fromStdString(briefActionWords(line));
+    }
+
     static QString lengthWords(Duration length)
     {
         return QString::fromStdString(durationWords(length));

@@ -10,9 +10,10 @@ namespace flotilla {
 /// wait of a client was. Both are about the time after `branch` left its parent, but a wait may
 /// have begun earlier. `parent` is the parent branch, and may be null.
 ///
-/// If the parent branch continues after `branch` has left it, the lines compare the two branches.
-/// The first line then names the time range that both branches cover. There are no lines until
-/// time has passed in `branch` since it left its parent.
+/// If the parent branch continues after `branch` has left it, and both have their actions, the
+/// lines show the result of compareBranches(). The first line then names the compared time range.
+/// If an action has ended that range, the sentence continues with the reason in a second line.
+/// There are no lines until time has passed in `branch` since it left its parent.
 [[nodiscard]] QStringList branchFigureLines(const BranchFacts &branch, const BranchFacts *parent);
 
 } // namespace flotilla

@@ -16,6 +16,7 @@ BranchFacts livedNow(BranchFacts facts, const Snapshot &live)
 {
     const ClusterView &view = *live.view;
     facts.timeline = live.timeline;
+    facts.actions = live.actions;
     facts.end = view.now;
     facts.leader.clear();
     facts.term = highestTermOf(view.servers);

@@ -16,18 +16,26 @@ namespace {
 constexpr int kWideRow = 60;
 /// Below this height, in font sizes, the figures of all branches would hide too many rows.
 constexpr int kLowPanel = 38;
+/// A row has room for so many lines below the state of its branch.
+constexpr qsizetype kMostFigureLines = 3;
 
 /// Returns the title of a branch, its state, and its figures. A wide row has the figures in one line.
 /// In a panel that is low and narrow, only the current branch has room for them.
+/// If the figures say why their range ends, they take the line of the state, so no row gets taller.
 Row describeBranch(const QModelIndex &index, bool isWide, bool isLow)
 {
     using enum RowPart::Ink;
     Row row{{{index.data().toString(), Plain, index.data(BranchesModel::IsCurrentRole).toBool()}},
             {{index.data(BranchesModel::WordsRole).toString(), Quiet}}};
-    const QStringList figures = index.data(BranchesModel::FiguresRole).toStringList();
+    QStringList figures = index.data(BranchesModel::FiguresRole).toStringList();
     if (figures.isEmpty()
         || (isLow && !isWide && !index.data(BranchesModel::IsCurrentRole).toBool()))
         return row;
+    if (figures.size() > kMostFigureLines) {
+        row.secondLine.front().text = figures.takeFirst();
+        if (isWide)
+            row.secondLine.front().text += u' ' + figures.takeFirst();
+    }
     for (const QString &line : isWide ? QStringList{figures.join(QStringLiteral(" · "))} : figures)
         row.further.push_back({line, Quiet});
     return row;
@@ -119,10 +127,6 @@ void BranchesPanel::showSnapshot(const Snapshot &snapshot)
     m_tree->expandAll();
     const QModelIndex same = m_model->indexOf(before);
     m_tree->setCurrentIndex(same.isValid() ? same : m_model->indexOf(m_branches->current));
-    m_hint->setText(m_branches->all.size() == 1 ? tr(
-                        "To start a branch, go back in the timeline and act there, for example "
-                        "crash a server. The original run stays as a branch of its own.")
-                                                : tr("Double-click a branch to continue it."));
     fitIndentation();
     arrangeFoot();
     updateCommands();
@@ -174,9 +178,19 @@ void BranchesPanel::arrangeFoot()
     if (!isRow)
         m_buttons->setDirection(QBoxLayout::TopToBottom);
     m_foot->setDirection(isRow ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_hint->setText(hintText(isFlat));
     m_hint->setWordWrap(!isRow);
     m_hint->setHidden(isRow && m_hint->sizeHint().width() > spare);
     m_whatIf->setVisible(isFlat ? isRow : m_isWhatIf);
+}
+
+QString BranchesPanel::hintText(bool isBrief) const
+{
+    if (!m_branches || m_branches->all.size() == 1)
+        return tr("To start a branch, go back in the timeline and act there, for example "
+                  "crash a server. The original run stays as a branch of its own.");
+    const QString caution = tr("These are single runs, so a difference can be luck.");
+    return isBrief ? caution : caution + u' ' + tr("Double-click a branch to continue it.");
 }
 
 void BranchesPanel::setTheme(const Theme &theme)

@@ -33,6 +33,7 @@ private:
     void arrangeFoot();
     void showCurrentBranch();
     void updateCommands();
+    [[nodiscard]] QString hintText(bool isBrief) const;
     [[nodiscard]] int markedId() const;
 
     BranchesModel *m_model;

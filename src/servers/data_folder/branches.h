@@ -29,6 +29,8 @@ struct BranchFacts {
     int own = 0;
     /// The branch as it was left; empty if it has never been left. Not stored.
     Timeline timeline = {};
+    /// The actions of the branch as it was left; null if its back end records none. Not stored.
+    std::shared_ptr<const Recording> actions = {};
 };
 
 /// All ways that a run has gone.
