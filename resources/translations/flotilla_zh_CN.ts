@@ -18624,6 +18624,10 @@ Double-click: continue this branch</source>
         <translation>没有“%1”</translation>
     </message>
     <message>
+        <source>branch from %1</source>
+        <translation>从 %1 开始的分支</translation>
+    </message>
+    <message>
         <source>Client sessions (§8): last applied command</source>
         <translation>客户端会话（§8）：最后应用的命令</translation>
     </message>

@@ -1,6 +1,7 @@
 #include "session/branch_tree.h"
 
 #include "core/invariant.h"
+#include "session/overwriting.h"
 
 #include <algorithm>
 #include <utility>
@@ -16,6 +17,7 @@ void tellEnd(BranchFacts &branch, const BackendCheckpoint &end)
     if (end.engine) {
         const EngineState &state = end.engine->state;
         branch.actions = std::make_shared<const Recording>(state.recording);
+        branch.causeReplacement = causeReplacementOf(branch, state.recording, state.names);
     }
     const ClusterView view = timeline.at(timeline.end() - 1);
     branch.timeline = timeline;

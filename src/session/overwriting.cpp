@@ -1,5 +1,7 @@
 #include "session/overwriting.h"
 
+#include "session/action_kinds.h"
+
 #include <algorithm>
 
 namespace flotilla {
@@ -73,12 +75,55 @@ bool overwritesOnLinks(const Action &later, const Action &change)
            && setDifferentValues(link->change, own->change);
 }
 
+bool changesSetting(const Action &action)
+{
+    using std::holds_alternative;
+    return !causesFault(action)
+           && (holds_alternative<act::Set>(action) || holds_alternative<act::Disk>(action)
+               || holds_alternative<act::Net>(action) || holds_alternative<act::NetLink>(action));
+}
+
 } // namespace
 
 bool overwritesSetting(const Action &later, const Action &change)
 {
     return overwritesOnServers<act::Set>(later, change)
            || overwritesOnServers<act::Disk>(later, change) || overwritesOnLinks(later, change);
+}
+
+std::optional<QString> causeReplacementOf(const BranchFacts &branch, const Recording &actions,
+                                          const Names &names)
+{
+    if (branch.parent == 0 || branch.isUndo)
+        return std::nullopt;
+    const auto lineOf = [&](std::size_t index) {
+        return QString::fromStdString(actionText(actions[index].action, names));
+    };
+    std::vector<std::size_t> settings; // The cause, and the later settings of the same instant.
+    for (std::size_t i = firstPlaceAt(branch.parting, actions).actions;
+         i < actions.size() && actions[i].at == branch.parting; ++i)
+        if (changesSetting(actions[i].action) && (!settings.empty() || lineOf(i) == branch.cause))
+            settings.push_back(i);
+    const auto isInForce = [&](std::size_t index) {
+        for (std::size_t later = index + 1; later < actions.size(); ++later)
+            if (overwritesSetting(actions[later].action, actions[index].action))
+                return false;
+        return true;
+    };
+    if (settings.empty() || isInForce(settings.front()))
+        return std::nullopt;
+    // A setting that overwrites an earlier one may only take it back, so any other is preferred.
+    QString replacement;
+    for (const std::size_t index : settings) {
+        if (!isInForce(index))
+            continue;
+        replacement = lineOf(index);
+        if (std::ranges::none_of(settings, [&](std::size_t other) {
+                return overwritesSetting(actions[index].action, actions[other].action);
+            }))
+            break;
+    }
+    return replacement;
 }
 
 } // namespace flotilla

@@ -1,5 +1,7 @@
 #include "session/run_history.h"
 
+#include "session/overwriting.h"
+
 #include <algorithm>
 #include <iterator>
 
@@ -270,6 +272,12 @@ std::optional<BranchArrival> RunHistory::takeBranchArrival()
 
 void RunHistory::addToSnapshot(const Backend &backend, Snapshot &now)
 {
+    if (const Engine *engine = backend.engine()) {
+        BranchFacts here = currentBranch();
+        here.causeReplacement = causeReplacementOf(here, engine->recording(), engine->names());
+        if (here.causeReplacement != currentBranch().causeReplacement)
+            m_branches.change(here);
+    }
     if (parentEndCheckpoint())
         addParentDiffToSnapshot(*backend.engine(), now);
     if (canUndo())

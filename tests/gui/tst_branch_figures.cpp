@@ -94,6 +94,24 @@ private Q_SLOTS:
         QVERIFY(figures().endsWith(u", with “crash S3”)\nLongest wait: none"));
     }
 
+    void theNameDropsASettingThatIsTakenBack()
+    {
+        branch(kOneCrash, 800, switching(&OptionsChange::checkQuorum, true));
+        m_user->act(switching(&OptionsChange::checkQuorum, false));
+        m_user->act(switching(&OptionsChange::preVote, true));
+        QTRY_COMPARE(title(), u"turn on pre-vote");
+        m_user->playFor(Duration::millis(100));
+        m_user->act(switching(&OptionsChange::checkQuorum, true));
+        m_user->act(switching(&OptionsChange::preVote, false));
+        QTRY_COMPARE(title(), u"branch from 0.800 s");
+        m_user->command(CommandId::UndoAct);
+        QTRY_COMPARE(title(), u"turn on pre-vote");
+        Q_EMIT m_user->link().goToBranchRequested(1);
+        QTRY_VERIFY(row(1).data(BranchesModel::IsCurrentRole).toBool());
+        reopen();
+        QTRY_COMPARE(title(), u"turn on pre-vote");
+    }
+
 private:
     /// Plays `scenario` to its end, goes back to `millis`, and starts a branch with `change`.
     void branch(const QByteArray &scenario, int millis, const Action &change)
@@ -121,6 +139,7 @@ private:
     {
         return qobject_cast<BranchesModel *>(tree()->model())->indexOf(id);
     }
+    [[nodiscard]] QString title() const { return row(2).data().toString(); }
     [[nodiscard]] QString figures() const
     {
         return row(2).data(BranchesModel::FiguresRole).toStringList().join(u'\n');

@@ -198,6 +198,34 @@ private Q_SLOTS:
         const Branches &all = *run.last.branches;
         QCOMPARE(summaryOf(compareBranches(*all.find(2), *all.find(1))), u"5000");
     }
+
+    void aNameStatesOnlyASettingThatIsInForce_data()
+    {
+        QTest::addColumn<QString>("lines");
+        QTest::addColumn<QString>("replacement");
+        QTest::newRow("kept") << "set checkQuorum=on\nset preVote=on"
+                              << "-";
+        QTest::newRow("adjusted") << "set heartbeat=40ms\nset heartbeat=30ms\nset heartbeat=20ms"
+                                  << "set heartbeat=20ms";
+        QTest::newRow("taken back first")
+            << "set checkQuorum=on\nset checkQuorum=off\nset preVote=on"
+            << "set preVote=on";
+        QTest::newRow("taken back last")
+            << "set checkQuorum=on\nset preVote=on\nset checkQuorum=off"
+            << "set preVote=on";
+        QTest::newRow("a fault that has ended") << "net manual\nnet auto"
+                                                << "-";
+    }
+    void aNameStatesOnlyASettingThatIsInForce()
+    {
+        QFETCH(QString, lines);
+        QFETCH(QString, replacement);
+        ComparedRun run("at 1s\n");
+        run.branchWith(lines.toUtf8());
+        run.session.goToBranch(1);
+        QCOMPARE(run.last.branches->find(2)->causeReplacement.value_or(QStringLiteral("-")),
+                 replacement);
+    }
 };
 
 QTEST_GUILESS_MAIN(TestBranchComparison)

@@ -299,7 +299,9 @@ QString branchTitle(const BranchFacts &branch)
         return branch.name;
     if (branch.parent == 0)
         return Phrases::tr("original run");
-    const QString cause = actionWords(branch.cause);
+    if (branch.causeReplacement && branch.causeReplacement->isEmpty())
+        return Phrases::tr("branch from %1").arg(clockText(branch.parting));
+    const QString cause = actionWords(branch.causeReplacement.value_or(branch.cause));
     return branch.isUndo ? Phrases::tr("without “%1”").arg(cause) : cause;
 }
 

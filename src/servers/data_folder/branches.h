@@ -8,6 +8,7 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <vector>
 
 namespace flotilla {
@@ -31,6 +32,9 @@ struct BranchFacts {
     Timeline timeline = {};
     /// The actions of the branch as it was left; null if its back end records none. Not stored.
     std::shared_ptr<const Recording> actions = {};
+    /// Has a value if `cause` is a setting that the branch no longer has. The value is the setting
+    /// that names the branch instead, in the scenario language, or "" if there is none. Not stored.
+    std::optional<QString> causeReplacement = {};
 };
 
 /// All ways that a run has gone.
