@@ -7438,6 +7438,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>%1 赢得了任期 %2。</translation>
     </message>
     <message>
+        <source>It has handled too few answers in time.</source>
+        <translation>它及时处理的回复太少。</translation>
+    </message>
+    <message>
         <source>No majority has answered it in time.</source>
         <translation>多数派没有及时回复它。</translation>
     </message>

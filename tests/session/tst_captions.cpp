@@ -169,7 +169,7 @@ private Q_SLOTS:
     {
         // These choose no sentence. They decide which later facts are told, or how others count.
         const QStringList silent{
-            QStringLiteral("action._releases"), QStringLiteral("answer._long"),
+             QStringLiteral("answer._long"),
             QStringLiteral("answer.more"),      QStringLiteral("append.routine"),
             QStringLiteral("commit._long"),     QStringLiteral("commit.more"),
             QStringLiteral("send.routine"),     QStringLiteral("voteLost._voterDown")};

@@ -36,6 +36,7 @@ class Blame:
         self.ops: dict[str, int] = {}
         self.leaders: dict[str, str] = {}  # whose entries or heartbeats each server last received
         self.elected: dict[str, int] = {}  # the last term that each server has won
+        self.save_begins: dict[str, int] = {}
         self.damaged: set[str] = set()
         self.votes: dict[tuple[str, int], set[str]] = defaultdict(set)  # received, by candidate and term
         self.dropped: dict[int, list[tuple[Json, str]]] = defaultdict(list)  # requests and votes with the reason
@@ -91,6 +92,8 @@ class Blame:
 
     def follow_servers(self, line: Json, node: str) -> None:
         event = line["ev"]
+        if save := line.get("disk", {}).get("save"):
+            self.save_begins[node] = save["begin"]
         if event == "becomeLeader":
             self.elected[node] = line["st"]["currentTerm"]
         elif event == "damage":
@@ -204,12 +207,15 @@ class Blame:
 
         def was_silent(found: re.Match[str]) -> bool:
             has_come = self.time_held_up(server, self.now - 1) > 0 and any(self.waiting_for(server, "AppendEntries"))
-            is_blocked = leader in cluster.stalled and leader in cluster.running() and cluster.leads(leader)
-            names_save = "is blocked by its save" in found.string
+            # The share of the silence for which the leader's current save has blocked it.
+            is_blocked = cluster.blocked_for.get(leader) and leader in cluster.running() and cluster.leads(leader)
+            share = (self.now - self.save_begins[leader]) / micros_in(found[1]) if is_blocked else 0
+            share = share if cluster.carries(leader, server) else 0
+            fits_save = share > 0.45 if "is blocked by its save" in found.string else share < 0.55
             runs = "although" not in found.string or not 3 * self.time_held_up(
                 leader, self.now - int(micros_in(found[1])) + 1000
             ) > self.timeout_of(leader)
-            return not has_come and runs and (self.now in self.shared_steps or names_save == is_blocked)
+            return not has_come and runs and (self.now in self.shared_steps or fits_save)
 
         checks: dict[str, Check] = {
             r"In term (\d+), too few votes came in time": lambda found: int(found[1]) in self.late_terms,

@@ -9,8 +9,10 @@ namespace flotilla {
 namespace {
 
 /// Returns why a leader has given up waiting for answers. `blame` is the sentence about the others,
-/// which is used only if nothing else may have kept the answers from the leader.
-std::string reasonForNoAnswer(const fact::HoldUp &holdUp, std::string blame)
+/// which is used only if nothing else may have kept the answers from the leader. `neutral` blames
+/// nobody, and may be empty.
+std::string reasonForNoAnswer(const fact::HoldUp &holdUp, std::string blame,
+                              std::string neutral = {})
 {
     using Kind = fact::HoldUp::Kind;
     switch (holdUp.kind) {
@@ -21,7 +23,7 @@ std::string reasonForNoAnswer(const fact::HoldUp &holdUp, std::string blame)
         return phrase("News", "Its save blocked it for %1, so it handled no answers.")
             .arg(durationWords(holdUp.length));
     case Kind::Unclear:
-        return {};
+        return neutral;
     case Kind::None:
         break;
     }
@@ -328,7 +330,8 @@ std::string CaptionWriter::reasonOf(const fact::Yielded &yielded) const
             .arg(name(yielded.sender), numeral(yielded.term));
     case Cause::NoQuorum:
         return reasonForNoAnswer(yielded.holdUp,
-                                 phrase("News", "No majority has answered it in time."));
+                                 phrase("News", "No majority has answered it in time."),
+                                 phrase("News", "It has handled too few answers in time."));
     case Cause::Removed:
         return phrase("News", "Its removal is committed.");
     case Cause::Unknown:

@@ -176,10 +176,14 @@ fact::StartedElection Chronicler::candidacyOf(const ServerEventContext &change) 
         return candidacy; // Heartbeats may have come while its own save has blocked it.
     candidacy.timeSinceLeaderContact = m_now - contact.at;
     const ServerView &leader = server(contact.leader);
-    if (leader.leads() && isRunning(leader) && !canAct(leader, m_scene.options))
-        candidacy.blockedLeader = leader.id;
-    else if (leader.leads() && !mayHaveBeenHeldUp(leader.id, contact.at))
+    if (!leader.leads())
+        return candidacy;
+    if (!mayHaveBeenHeldUp(leader.id, contact.at))
         candidacy.leader = leader.id;
+    else if (isRunning(leader) && leader.isBlocked()
+             && (m_now - leader.disk->save->begin) * 2 >= candidacy.timeSinceLeaderContact
+             && carriesMessages(m_scene.links, leader.id, id))
+        candidacy.blockedLeader = leader.id;
     return candidacy;
 }
 

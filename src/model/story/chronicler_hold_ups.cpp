@@ -15,7 +15,7 @@ bool Chronicler::mayHaveBeenHeldUp(NodeId id, Instant since) const
     const std::optional<SaveInProgress> &save = m_blockingSaves.at(id.value);
     return one.paused || memory().of(id).lastResumedAt > since
            || (one.disk && one.disk->options.blocking) || (save && save->end == m_now)
-           || memory().lastReleaseAt > since;
+           || memory().of(id).lastReleasedAt > since;
 }
 
 fact::HoldUp Chronicler::holdUpOf(NodeId leader, Instant since, bool canBeAnswered) const

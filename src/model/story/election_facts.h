@@ -35,7 +35,8 @@ struct StartedElection {
     /// The candidate and the running servers that its requests reach, even if they cannot reply.
     NodeSet receivers = {};
     /// If `timeSinceLeaderContact` is known: the candidate's last leader, provided that it still
-    /// leads and is stalled by its save. Otherwise NodeId{}.
+    /// leads and has a working link to the candidate, but has been blocked by its save for at least
+    /// half of that time. Otherwise NodeId{}.
     NodeId blockedLeader = {};
 
     static void fields(auto &it, auto &&visit)

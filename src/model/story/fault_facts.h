@@ -47,8 +47,9 @@ struct GenericAction {
     bool isSenderDown = false;
     /// The voters that a reconfiguration or a learner's promotion asks for; otherwise empty.
     NodeSet requestedVoters = {};
-    /// True if the action changes a disk, or ends the holding of messages.
-    bool mayReleaseMessages = false;
+    /// The servers whose messages may have waited until this action. It has ended the blocking of
+    /// their disks, or the holding of all messages.
+    NodeSet releasedServers = {};
 
     static void fields(auto &it, auto &&visit)
     {
@@ -62,7 +63,7 @@ struct GenericAction {
         visit("_keepsSettings", it.keepsSettings);
         visit("_senderDown", it.isSenderDown);
         visit("_voters", it.requestedVoters);
-        visit("_releases", it.mayReleaseMessages);
+        visit("_released", it.releasedServers);
     }
 };
 

@@ -344,8 +344,7 @@ void StoryMemory::rememberAction(const StoryFact &fact, const fact::GenericActio
         requestedVoters = acted.requestedVoters;
         votersRequestedAt = fact.at;
     }
-    if (acted.mayReleaseMessages)
-        lastReleaseAt = fact.at;
+    acted.releasedServers.forEach([&](NodeId id) { servers.at(id.value).lastReleasedAt = fact.at; });
     if (fact.isCaptioned())
         resetElectionRounds();
 }

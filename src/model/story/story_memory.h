@@ -111,6 +111,8 @@ struct StoryMemory {
         Instant electionTimerDisturbedAt;
         Instant lastPausedAt;
         std::optional<Instant> lastResumedAt; ///< Empty if the server has never resumed.
+        /// When the server was last in fact::GenericAction::releasedServers; empty if never.
+        std::optional<Instant> lastReleasedAt;
         bool isDamaged = false;
     };
     struct Transfer {
@@ -155,9 +157,6 @@ struct StoryMemory {
     /// configuration or gives up, and when a new leader is elected.
     NodeSet requestedVoters;
     Instant votersRequestedAt;
-    /// When an action last changed a disk or ended the holding of messages; empty if none has.
-    /// Messages may have waited until then.
-    std::optional<Instant> lastReleaseAt;
 
     ElectionRounds elections;
     /// The servers that have had a captioned candidacy while they could not reach a majority. A
