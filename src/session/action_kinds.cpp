@@ -56,4 +56,10 @@ bool causesFault(const Action &action)
                action);
 }
 
+bool isRepair(const Action &action)
+{
+    const auto *link = std::get_if<act::SetLink>(&action);
+    return link != nullptr ? link->up : isActionAmong<act::Restart, act::Resume, act::Heal>(action);
+}
+
 } // namespace flotilla

@@ -21,4 +21,7 @@ namespace flotilla {
 /// faults, but stalling the disk of a server and holding all messages are.
 [[nodiscard]] bool causesFault(const Action &action);
 
+/// True if `action` restarts or resumes servers, or heals links.
+[[nodiscard]] bool isRepair(const Action &action);
+
 } // namespace flotilla

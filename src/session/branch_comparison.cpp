@@ -112,9 +112,12 @@ bool isAimedAt(const Action &action, NodeId server)
 }
 
 /// True if `one` is aimed at a server that was the working leader at its time. Several reigns can
-/// touch that instant, for example if a leader is elected and crashed at once.
+/// touch that instant, for example if a leader is elected and crashed at once. A repair does not
+/// count: whether its server still leads is a result of the change under test.
 bool concernsLeader(const ComparedAction &one, const Timeline &timeline)
 {
+    if (isRepair(*one.action))
+        return false;
     const auto &reigns = timeline.story().reigns();
     const std::size_t earlier =
         reigns.countWhile([&](const Reign &reign) { return reign.from < one.at; });
@@ -148,6 +151,14 @@ bool isOpeningFault(const ComparedAction &one, const BranchFacts &branch)
     // A split vote can be named after the delivery that prepares it.
     return one.at == branch.parting && causesFault(*one.action)
            && (one.key == branch.cause.toStdString() || alignsAllTimers(*one.action));
+}
+
+/// True if no leader works just before `time`, nor just after it.
+bool isWithinOutage(const Timeline &timeline, Instant time)
+{
+    return outagesBetween(timeline, Instant{time.micros - 1}, Instant{time.micros + 1})
+               .timeWithoutLeader
+           == Duration{2};
 }
 
 /// Returns a comparison without figures.
@@ -202,6 +213,8 @@ BranchComparison compareBranches(const BranchFacts &branch, const BranchFacts &p
     const OutageStatistics theirs = outagesBetween(parent.timeline, branch.parting, result.to);
     if (!result.cut || result.own.timeWithoutLeader + theirs.timeWithoutLeader > Duration{})
         result.parent = theirs;
+    result.cutsOwnOutage = result.cut && isWithinOutage(branch.timeline, result.to);
+    result.cutsParentsOutage = result.cut && isWithinOutage(parent.timeline, result.to);
     result.hasParentsCommands = sendsAllCommandsOf(*parent.actions, *branch.actions, result.to);
     return result;
 }

@@ -65,6 +65,8 @@ QString summaryOf(const BranchComparison &compared)
                      + QString::fromStdString(compared.cut->action);
     if (!compared.omittedAction.empty())
         parts << QStringLiteral("omits ") + QString::fromStdString(compared.omittedAction);
+    if (compared.cutsOwnOutage && compared.cutsParentsOutage)
+        parts << QStringLiteral("within outages");
     if (!compared.parent)
         parts << QStringLiteral("no figures");
     if (!compared.hasParentsCommands)
@@ -97,6 +99,12 @@ private Q_SLOTS:
         QTest::newRow("an outage before the cut")
             << "at 1s\ncrash S3\nat 3s\nrestart S3" << setting << "at 1s\ncrash S3"
             << "3000, missing: restart S3";
+        QTest::newRow("a cut within an outage")
+            << "at 1s\ncrash S3\nat 1050ms\ncrash S2" << setting << "at 1s\ncrash S3"
+            << "1050, missing: crash S2, within outages";
+        const char *stall = "at 1s\npause S3\nat 1500ms\nresume S3";
+        QTest::newRow("a leader that only the branch keeps through its pause")
+            << stall << "set electionTimeout=1s..2s" << stall << "5000";
         QTest::newRow("the parent's leader") << "at 1s\npause S3" << transfer << "at 1s\npause S3"
                                              << "1000, parent's leader: pause S3";
         QTest::newRow("the branch's leader") << "at 1s\npause S1" << transfer << "at 1s\npause S1"

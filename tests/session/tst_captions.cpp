@@ -169,10 +169,10 @@ private Q_SLOTS:
     {
         // These choose no sentence. They decide which later facts are told, or how others count.
         const QStringList silent{
-             QStringLiteral("answer._long"),
-            QStringLiteral("answer.more"),      QStringLiteral("append.routine"),
-            QStringLiteral("commit._long"),     QStringLiteral("commit.more"),
-            QStringLiteral("send.routine"),     QStringLiteral("voteLost._voterDown")};
+            QStringLiteral("answer._long"),       QStringLiteral("answer.more"),
+            QStringLiteral("append.routine"),     QStringLiteral("commit._long"),
+            QStringLiteral("commit.more"),        QStringLiteral("send.routine"),
+            QStringLiteral("voteLost._voterDown")};
         std::set<std::string> keys;
         const Texts right = textsOf(m_stories, [&](StoryStep &step) {
             forEachSwitch(step, [&](const std::string &key, bool &) { keys.insert(key); });

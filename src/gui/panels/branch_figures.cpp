@@ -26,10 +26,11 @@ public:
         if (compared.cut && compared.to == branch.parting)
             return QStringList{tr("Not compared:"), cutWords(*compared.cut)}
                    + wholeBranchLines(branch);
-        QStringList lines = figureLines(compared.own);
+        QStringList lines = figureLines(compared.own, compared.cutsOwnOutage);
         const QString both = tr("%1 (parent: %2)");
         if (compared.parent) {
-            QString length = lengthWords(compared.parent->timeWithoutLeader);
+            QString length =
+                lengthWords(compared.parent->timeWithoutLeader, compared.cutsParentsOutage);
             if (!compared.omittedAction.empty())
                 length = tr("%1, with “%2”").arg(length, lineWords(compared.omittedAction));
             lines.first() = both.arg(lines.first(), length);
@@ -46,12 +47,12 @@ public:
 private:
     static QStringList wholeBranchLines(const BranchFacts &branch)
     {
-        return figureLines(outagesBetween(branch.timeline, branch.parting, branch.end));
+        return figureLines(outagesBetween(branch.timeline, branch.parting, branch.end), false);
     }
 
-    static QStringList figureLines(const OutageStatistics &figures)
+    static QStringList figureLines(const OutageStatistics &figures, bool isOutageCut)
     {
-        return {tr("No leader: %1").arg(lengthWords(figures.timeWithoutLeader)),
+        return {tr("No leader: %1").arg(lengthWords(figures.timeWithoutLeader, isOutageCut)),
                 tr("Longest wait: %1").arg(waitWords(figures))};
     }
 
@@ -75,17 +76,17 @@ private:
         return QString::fromStdString(briefActionWords(line));
     }
 
-    static QString lengthWords(Duration length)
+    static QString lengthWords(Duration length, bool goesOn)
     {
-        return QString::fromStdString(durationWords(length));
+        const QString words = QString::fromStdString(durationWords(length));
+        return goesOn ? tr("over %1").arg(words) : words;
     }
 
     static QString waitWords(const OutageStatistics &figures)
     {
         if (!figures.longestClientWait)
             return tr("none");
-        const QString length = lengthWords(*figures.longestClientWait);
-        return figures.isLongestWaitOngoing ? tr("over %1").arg(length) : length;
+        return lengthWords(*figures.longestClientWait, figures.isLongestWaitOngoing);
     }
 };
 

@@ -344,7 +344,8 @@ void StoryMemory::rememberAction(const StoryFact &fact, const fact::GenericActio
         requestedVoters = acted.requestedVoters;
         votersRequestedAt = fact.at;
     }
-    acted.releasedServers.forEach([&](NodeId id) { servers.at(id.value).lastReleasedAt = fact.at; });
+    acted.releasedServers.forEach(
+        [&](NodeId id) { servers.at(id.value).lastReleasedAt = fact.at; });
     if (fact.isCaptioned())
         resetElectionRounds();
 }
