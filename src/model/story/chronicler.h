@@ -240,6 +240,10 @@ private:
 
     // chronicler_hold_ups.cpp
     void trackBlockingSave(const ServerView &blocked);
+    [[nodiscard]] std::optional<Instant> lastResumeOf(NodeId id) const;
+    /// True if this turn's action has ended the holding of messages, or the blocking of the disk of
+    /// the server `id`.
+    [[nodiscard]] bool isReleasedByAction(NodeId id) const;
     /// True if the server `id` may have been paused or blocked by a save at some time after
     /// `since`.
     [[nodiscard]] bool mayHaveBeenHeldUp(NodeId id, Instant since) const;

@@ -171,14 +171,8 @@ void Chronicler::finishActionFacts()
             effect = {};
         acted->textWithoutUnchangedOptions = std::move(effect.shorterText);
         acted->keepsSettings = effect.changesNothing;
-        const bool endsHolding = m_beforeAction.links.isManual() && !m_scene.links.isManual();
-        acted->releasedServers = allServers().where([&](NodeId id) {
-            const DiskRef &disk = server(id).disk;
-            return endsHolding
-                   || (id.value < m_beforeAction.disks.size()
-                       && m_beforeAction.disks[id.value].blocking
-                       && !(disk && disk->options.blocking));
-        });
+        acted->releasedServers =
+            allServers().where([this](NodeId id) { return isReleasedByAction(id); });
     }
     for (StoryFact &one : m_turnFacts)
         if (const auto *acted = one.as<fact::GenericAction>(); acted && !isWorthAStep(*acted))

@@ -1,6 +1,8 @@
 #include "model/story/chronicler.h"
 #include "model/working_leader.h"
 
+#include <algorithm>
+
 namespace flotilla {
 
 void Chronicler::trackBlockingSave(const ServerView &blocked)
@@ -9,13 +11,32 @@ void Chronicler::trackBlockingSave(const ServerView &blocked)
         m_blockingSaves.at(blocked.id.value) = blocked.disk->save;
 }
 
+std::optional<Instant> Chronicler::lastResumeOf(NodeId id) const
+{
+    // When a trace is read, the turn of an action includes the later events of the same instant.
+    const bool resumesNow = std::ranges::any_of(m_turnFacts, [id](const StoryFact &one) {
+        const auto *health = one.as<fact::Health>();
+        return one.who == id && health != nullptr && health->change == fact::Health::Change::Resume;
+    });
+    return resumesNow ? m_now : memory().of(id).lastResumedAt;
+}
+
+bool Chronicler::isReleasedByAction(NodeId id) const
+{
+    const DiskRef &disk = server(id).disk;
+    const bool wasBlocking =
+        id.value < m_beforeAction.disks.size() && m_beforeAction.disks[id.value].blocking;
+    return (m_beforeAction.links.isManual() && !m_scene.links.isManual())
+           || (wasBlocking && !(disk && disk->options.blocking));
+}
+
 bool Chronicler::mayHaveBeenHeldUp(NodeId id, Instant since) const
 {
     const ServerView &one = server(id);
     const std::optional<SaveInProgress> &save = m_blockingSaves.at(id.value);
-    return one.paused || memory().of(id).lastResumedAt > since
-           || (one.disk && one.disk->options.blocking) || (save && save->end == m_now)
-           || memory().of(id).lastReleasedAt > since;
+    return one.paused || lastResumeOf(id) > since || (one.disk && one.disk->options.blocking)
+           || (save && save->end == m_now) || memory().of(id).lastReleasedAt > since
+           || isReleasedByAction(id);
 }
 
 fact::HoldUp Chronicler::holdUpOf(NodeId leader, Instant since, bool canBeAnswered) const
@@ -26,7 +47,7 @@ fact::HoldUp Chronicler::holdUpOf(NodeId leader, Instant since, bool canBeAnswer
     // A leader that gives up in the instant in which it can act again has missed its deadline
     // while it could not.
     fact::HoldUp ended;
-    if (known.lastResumedAt == m_now)
+    if (lastResumeOf(leader) == m_now)
         ended = {Kind::Pause, m_now - known.lastPausedAt};
     else if (save && save->end == m_now)
         ended = {Kind::Save, save->end - save->begin};
@@ -34,7 +55,8 @@ fact::HoldUp Chronicler::holdUpOf(NodeId leader, Instant since, bool canBeAnswer
         return ended;
     // A jump of the leader's clock also ends the wait before the answers can come.
     const bool isUnclear = mayHaveBeenHeldUp(leader, since) || m_scene.links.isManual()
-                           || known.electionTimerDisturbedAt > since;
+                           || known.electionTimerDisturbedAt > since
+                           || isCurrentActionOneOf<act::Advance, act::Settle>();
     return {isUnclear ? Kind::Unclear : Kind::None};
 }
 
