@@ -114,6 +114,8 @@ function(flotilla_test_program target folder source)
     set_target_properties(${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_CURRENT_BINARY_DIR}/${folder}")
     if(target STREQUAL "tst_violation_story") # it reads scenario files
         set(libraries flotilla_app flotilla_texts)
+    elseif(target STREQUAL "tst_repeat_actions") # it plays the window's default cluster
+        set(libraries ${window_libraries})
     elseif(folder IN_LIST engine_folders)
         set(libraries flotilla_engine)
     elseif(folder IN_LIST run_folders OR folder STREQUAL "formats")

@@ -1,4 +1,5 @@
 #include "formats/scenario/parser.h"
+#include "gui/files/run_book.h"
 #include "session/player/faults.h"
 #include "session/watched.h"
 #include "sim/pure_engine.h"

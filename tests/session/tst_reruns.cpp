@@ -1,3 +1,4 @@
+#include "core/invariant.h"
 #include "explain/luck.h"
 #include "formats/scenario/parser.h"
 #include "sim/pure_engine.h"
