@@ -23,11 +23,15 @@ std::optional<Instant> Chronicler::lastResumeOf(NodeId id) const
 
 bool Chronicler::isReleasedByAction(NodeId id) const
 {
-    const DiskRef &disk = server(id).disk;
+    if (m_beforeAction.links.isManual() && !m_scene.links.isManual())
+        return true;
+    // Read the action, because the scene may show its effect on some disks only in a later turn.
+    const auto *disk = m_turn.isAction ? std::get_if<act::Disk>(m_lastAction.get()) : nullptr;
+    if (disk == nullptr || !(disk->servers.empty() || NodeSet::of(disk->servers).contains(id)))
+        return false;
     const bool wasBlocking =
         id.value < m_beforeAction.disks.size() && m_beforeAction.disks[id.value].blocking;
-    return (m_beforeAction.links.isManual() && !m_scene.links.isManual())
-           || (wasBlocking && !(disk && disk->options.blocking));
+    return wasBlocking || !disk->change.blocking.value_or(true);
 }
 
 bool Chronicler::mayHaveBeenHeldUp(NodeId id, Instant since) const
