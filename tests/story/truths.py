@@ -675,13 +675,12 @@ class Witness:
             first, old = old, old.before
         if first:
             new, was_committed = cluster.entry(state, first.index), id(first) in self.committed_entries
-            sender, value = cluster.states[leader], first.value
+            states, value = [*cluster.states.values(), state], first.value
 
             def is_copy(fact: Json) -> bool:
-                copy = cluster.entry(sender, fact["safeCopy"])
-                return not fact["safeCopy"] or bool(
-                    copy and copy.value == value and copy.index <= sender["commitIndex"]
-                )
+                at = fact["safeCopy"]
+                copies = (cluster.entry(one, at) for one in states if at <= one["commitIndex"])
+                return not at or any(copy and copy.value == value for copy in copies)
 
             self.note(
                 "delete",

@@ -286,9 +286,12 @@ std::string CaptionWriter::reasonOf(const fact::DeletedEntries &deleted) const
     if (!deleted.leader.isServer() || deleted.newTerm == Term{}
         || deleted.newTerm == deleted.entry.term)
         return {};
-    return (deleted.wasUncommitted
-                ? phrase("News", "That was never committed, and %1 has term %2 there.")
-                : phrase("News", "%1 has an entry of term %2 there."))
+    const Phrase uncommitted =
+        deleted.from == deleted.to
+            ? phrase("News", "That entry was never committed. %1 has one of term %2.")
+            : phrase("News", "Those were never committed. %1 has an entry of term %2.");
+    return (deleted.wasUncommitted ? uncommitted
+                                   : phrase("News", "%1 has an entry of term %2 there."))
         .arg(name(deleted.leader), numeral(deleted.newTerm));
 }
 

@@ -252,11 +252,11 @@ Index Chronicler::recordDeletion(const ServerEventContext &change)
         .entry = fact::EntrySummary::of(old, from),
         .newTerm = log.termAt(from),
         .wasUncommitted = from > memory().committed || (assumptionsHold() && !m_turn.isForged)};
-    if (deleted.leader.isServer()) {
-        const ServerView &leader = server(deleted.leader);
-        deleted.committedCopyIndex =
-            indexOfSameCommand(leader, from, leader.status.commitIndex, old.at(from));
-    }
+    // The sender may be an outdated leader, so another server can know of later commits.
+    for (const ServerView &other : m_scene.servers)
+        if (deleted.leader.isServer() && deleted.committedCopyIndex == Index{})
+            deleted.committedCopyIndex =
+                indexOfSameCommand(other, from, other.status.commitIndex, old.at(from));
     add(change.server.id, std::move(deleted));
     return from;
 }

@@ -304,8 +304,8 @@ struct DeletedEntries {
     Term newTerm = {};
     /// True if the deleted entries are known to have been uncommitted.
     bool wasUncommitted = false;
-    /// The index at which `leader` has committed the same client command as `entry`; 0 if no such
-    /// copy was found.
+    /// The index at which a server knows the same client command as `entry` to be committed; 0 if
+    /// no such copy was found.
     Index committedCopyIndex = {};
 
     static void fields(auto &it, auto &&visit)
