@@ -435,7 +435,9 @@ private:
         if (leader.changesMembers)
             return phrase("Headline", "A change of members is under way.");
         const NodeSet members = membersFor(m_view, leader).members();
-        const NodeSet away = members - reachableFrom(leader);
+        const NodeSet able =
+            serversWhere([this](const ServerView &other) { return canAct(other, m_options); });
+        const NodeSet away = members - (reachableFrom(leader) & able);
         if (away.size() == 1)
             return phrase("Headline", "It gets no replies from %1, but the others are enough.")
                 .arg(firstServerOf(away).name);

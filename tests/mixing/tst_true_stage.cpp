@@ -281,7 +281,8 @@ const Claims<On> &headlineClaims()
          [](const Found &, On s) { return s.it.changesMembers; }},
         {"It gets no replies from (?:(\\d+) servers|(\\S+)), but the others are enough\\.",
          [](const Found &m, On s) {
-             const NodeSet away = s.it.members.members() - s.reached();
+             const NodeSet stalled = s.where([&](const ServerView &one) { return stalls(s, one); });
+             const NodeSet away = s.it.members.members() - (s.reached() - stalled);
              return m.hasCaptured(2) ? away == s.named(m.captured(2))
                                      : away.size() == m.captured(1).toUInt();
          }},
