@@ -1,5 +1,6 @@
 #include "core/key_value.h"
 
+#include "core/heap_size.h"
 #include "core/types.h"
 
 #include <algorithm>
@@ -189,6 +190,14 @@ const KeyValueStore::Values &KeyValueStore::all() const
 {
     static const Values none;
     return m_values ? *m_values : none;
+}
+
+std::size_t KeyValueStore::bytes() const
+{
+    std::size_t bytes = heap::nodesOf(all());
+    for (const auto &[key, value] : all())
+        bytes += heap::charactersOf(key);
+    return bytes;
 }
 
 KeyValueStore::Values &KeyValueStore::own()

@@ -50,6 +50,9 @@ public:
     [[nodiscard]] SharedText value(const std::string &key) const;
     /// Returns all keys with their values. They stay at their addresses as long as this store is not changed.
     [[nodiscard]] const Values &all() const;
+    /// Returns an estimate of the memory that a copy takes once either store has changed. The bytes
+    /// of the values are not counted, because they stay shared.
+    [[nodiscard]] std::size_t bytes() const;
 
 private:
     /// Of this store alone.

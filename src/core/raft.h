@@ -104,6 +104,7 @@ public:
     [[nodiscard]] Instant noVoteBefore() const { return m_noVoteBefore; }
     [[nodiscard]] const Status &status() const { return m_status; }
     [[nodiscard]] const Log &log() const { return m_log; }
+    [[nodiscard]] const StateMachine &stateMachine() const { return m_machine; }
     [[nodiscard]] const RaftOptions &options() const { return m_options; }
     [[nodiscard]] PersistentState persistent() const;
     /// The leader that this server would name to a client.

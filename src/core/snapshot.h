@@ -28,6 +28,11 @@ public:
     /// the program.
     [[nodiscard]] std::size_t digest() const;
     [[nodiscard]] const StateMachine &state() const { return m_state; }
+    /// Returns an estimate of the memory that this object holds, without the bytes of the values.
+    [[nodiscard]] std::size_t bytes() const
+    {
+        return m_state.values.bytes() + m_keyValuePositions.size() * sizeof(KeyValuePosition);
+    }
 
 private:
     struct KeyValuePosition {

@@ -8,6 +8,17 @@
 
 namespace flotilla {
 
+std::size_t Endpoints::bytes() const
+{
+    std::size_t bytes = m_all.size() * sizeof(std::optional<Endpoint>);
+    for (const std::optional<Endpoint> &endpoint : m_all)
+        if (const Raft *raft = endpoint ? endpoint->raft() : nullptr) {
+            const SnapshotPtr &snapshot = raft->log().snapshot();
+            bytes += raft->stateMachine().values.bytes() + (snapshot ? snapshot->data.bytes() : 0);
+        }
+    return bytes;
+}
+
 void Checkpoints::add(CheckpointPtr checkpoint)
 {
     FLOTILLA_INVARIANT(m_all.empty() || m_all.back()->state.place() <= checkpoint->state.place(),

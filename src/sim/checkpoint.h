@@ -20,7 +20,9 @@ class Endpoints {
 public:
     /// Empty if the endpoint is down or does not exist.
     [[nodiscard]] std::optional<Endpoint> &operator[](std::size_t id) { return m_all[id]; }
-    [[nodiscard]] std::size_t bytes() const { return m_all.size() * sizeof(std::optional<Endpoint>); }
+    /// Returns an estimate of the memory that a copy takes once the run has continued. That includes
+    /// the servers' key-value stores and snapshots, but not the entries of their logs.
+    [[nodiscard]] std::size_t bytes() const;
 
 private:
     std::vector<std::optional<Endpoint>> m_all = std::vector<std::optional<Endpoint>>(kEndpoints);

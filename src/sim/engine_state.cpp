@@ -70,6 +70,7 @@ std::size_t EngineState::bytes() const
     // For each link: its last arrival in the schedule, and its counter.
     constexpr std::size_t kBytesOfLinks = kEndpoints * kEndpoints * (sizeof(Instant) + sizeof(LinkSequence));
     return sizeof *this + kBytesOfLinks + entries * kBytesAnEntry
+           + safety.bytes() + linearizability.bytes()
            + ownBytes(recording, sizeof(RecordedAction))
            + ownBytes(ledger, sizeof(LedgerRow)) + schedule.inFlightCount() * sizeof(Flight) * 2;
 }

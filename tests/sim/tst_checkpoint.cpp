@@ -5,6 +5,10 @@
 
 #include <QTest>
 
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
+
 using namespace flotilla;
 using namespace flotilla::test;
 
@@ -170,6 +174,32 @@ private Q_SLOTS:
         QVERIFY(!replayed);
         QVERIFY(replayed.error().message.find("another version") != std::string::npos);
     }
+
+#if defined(__GLIBC__) && !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)
+    /// Each checkpoint has its own copy of every key, in each server and in the checkers.
+    void countsTheMemoryOfKeys()
+    {
+        RunSetup setup = clusterOf(5);
+        setup.clients.push_back(usualClient("C1"));
+        PureEngine engine(setup);
+        mustWork(engine.start());
+        Checkpoints checkpoints;
+        for (int key = 0; key < 3000; ++key) {
+            const std::string call = "put accounts/customer-" + std::to_string(key) + " 1";
+            mustWork(engine.act(act::Submit{Names::clientId(0), call, {}}));
+            runFor(engine, Duration::millis(60));
+            if (checkpoints.isDue(engine.turns()))
+                checkpoints.add(std::make_shared<const EngineCheckpoint>(engine.checkpoint()));
+        }
+        const auto heapBytes = [] { return mallinfo2().uordblks + mallinfo2().hblkhd; };
+        const std::size_t counted = checkpoints.bytes();
+        const std::size_t before = heapBytes();
+        checkpoints = {};
+        const std::size_t freed = before - heapBytes();
+        QVERIFY2(freed < counted * 5 / 4 && counted < freed * 5 / 4,
+                 qPrintable(QStringLiteral("%1 counted, %2 freed").arg(counted).arg(freed)));
+    }
+#endif
 
     /// However long the run: so many checkpoints, and the next one before a place is never far.
     void staysSmall()

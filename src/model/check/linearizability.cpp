@@ -3,6 +3,7 @@
 #include "core/state_machine.h"
 
 #include "core/client_status.h"
+#include "core/heap_size.h"
 #include "model/text/plain_text.h"
 
 #include <algorithm>
@@ -64,6 +65,14 @@ std::optional<std::string> KeyHistory::value() const
     if (m_states.size() != 1 || !m_states.begin()->second.empty())
         return std::nullopt;
     return std::string(m_states.begin()->first.view());
+}
+
+std::size_t KeyHistory::bytes() const
+{
+    std::size_t bytes = heap::nodesOf(m_open) + heap::nodesOf(m_states);
+    for (const State &state : m_states)
+        bytes += heap::nodesOf(state.second);
+    return bytes;
 }
 
 void KeyHistory::begin(std::uint32_t operation, const KeyOperation &what)
@@ -175,6 +184,20 @@ void Linearizability::begin(const std::vector<ServerView> &servers)
             if (!m_first.contains(key))
                 m_first[key].insert(store.value(key));
     }
+}
+
+std::size_t Linearizability::bytes() const
+{
+    std::size_t bytes = heap::nodesOf(m_first) + heap::nodesOf(m_keys);
+    for (const auto &[name, values] : m_first)
+        bytes += heap::charactersOf(name) + heap::nodesOf(values);
+    for (const auto &[name, key] : m_keys) {
+        bytes += heap::charactersOf(name) + key.history.bytes() + key.before.bytes()
+                 + heap::kAllocationBytes + key.kept.size() * sizeof(Kept);
+        for (const Kept &kept : key.kept)
+            bytes += kept.what.answer ? heap::charactersOf(*kept.what.answer) : 0;
+    }
+    return bytes;
 }
 
 Linearizability::Key &Linearizability::keyNamed(const std::string &name)

@@ -47,6 +47,8 @@ public:
     /// False from an answer that allows more than kMostStates, until one shows the key's value again.
     /// Meanwhile end() accepts every answer.
     [[nodiscard]] bool isChecked() const { return !m_gaveUp; }
+    /// Returns an estimate of the heap memory that a copy takes.
+    [[nodiscard]] std::size_t bytes() const;
 
     static constexpr std::size_t kMostStates = 20'000;
 
@@ -80,6 +82,8 @@ public:
                                                     Instant at,
                                                     const std::vector<std::string> &clients);
     [[nodiscard]] const CheckGaps &gaps() const { return m_gaps; }
+    /// Returns an estimate of the heap memory that a copy takes.
+    [[nodiscard]] std::size_t bytes() const;
 
 private:
     struct Kept {

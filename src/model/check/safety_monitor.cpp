@@ -1,5 +1,6 @@
 #include "model/check/safety_monitor.h"
 
+#include "core/heap_size.h"
 #include <algorithm>
 #include <iterator>
 #include <utility>
@@ -556,6 +557,16 @@ void SafetyMonitor::wiped(const ServerView &server)
     m_wiped.emplace_back(server.id, server.log);
     m_seen[server.id.value] = {};
     m_votes[server.id.value].clear();
+}
+
+std::size_t SafetyMonitor::bytes() const
+{
+    std::size_t bytes = m_machine.values.bytes() + heap::nodesOf(m_snapshots)
+                        + heap::nodesOf(m_leaders) + heap::nodesOf(m_committedByTerm)
+                        + heap::nodesOf(m_highestByTerm);
+    for (const auto &votes : m_votes)
+        bytes += heap::nodesOf(votes);
+    return bytes;
 }
 
 void SafetyMonitor::letGoUpTo(Index last)

@@ -39,6 +39,9 @@ public:
     /// The servers have changed while nobody observed them. Each has to be observed with its whole log next.
     void resume(const std::vector<ServerView> &servers);
     [[nodiscard]] const CheckGaps &gaps() const { return m_gaps; }
+    /// Returns an estimate of the heap memory that a copy takes for keys, terms and snapshots. The
+    /// hashes of the entries are not included.
+    [[nodiscard]] std::size_t bytes() const;
 
     /// Nothing that is told from now on is about entries up to there.
     void letGoUpTo(Index last);
