@@ -608,6 +608,43 @@ private Q_SLOTS:
             QVERIFY(QString::fromStdString(found.error().message).contains(column));
     }
 
+    void marksTellNamesApartUnlessTheyAreAccents_data()
+    {
+        QTest::addColumn<QString>("listed");
+        QTest::addColumn<QString>("typed");
+        QTest::addColumn<QString>("result");
+        const auto add = [](const char *name, const char *listed, const char *typed,
+                            const char *result) {
+            QTest::newRow(name) << QString::fromUtf8(listed) << QString::fromUtf8(typed)
+                                << QString::fromUtf8(result);
+        };
+        add("Devanagari", "राम यादव", "मीरा यादव", "unlisted, noted");
+        add("Devanagari, one sign", "कमल सिंह", "कमला सिंह", "unlisted, noted");
+        add("Devanagari, other order", "मीरा यादव", "यादव मीरा", "ok");
+        add("Tamil", "மாலா", "மாலை", "unlisted, noted");
+        add("Thai", "นิด ใจดี", "นัด ใจดี", "unlisted, noted");
+        add("kana", "かとう ゆい", "がとう ゆい", "unlisted, noted");
+        add("half-width kana", "ゴトウ ユイ", "ﾕｲ ｺﾞﾄｳ", "ok");
+        add("Latin", "José Núñez", "nunez jose", "ok, noted");
+        add("Latin, other order", "José Núñez", "Núñez, José", "ok");
+        add("Greek", "Νίκος Παππάς", "ΝΙΚΟΣ ΠΑΠΠΑΣ", "ok, noted");
+        add("Cyrillic", "Пётр Семёнов", "Петр Семенов", "ok, noted");
+        add("Arabic", "مُحَمَّد علي", "محمد علي", "ok, noted");
+        add("Hebrew", "דָּוִד לוי", "דוד לוי", "ok, noted");
+    }
+    void marksTellNamesApartUnlessTheyAreAccents()
+    {
+        QFETCH(const QString, listed);
+        QFETCH(const QString, typed);
+        const QTemporaryDir folder;
+        save(folder, QStringLiteral("a"), smallFile(typed.toUtf8().constData(), 3));
+        const auto roster = Roster::read({}, listed.toUtf8() + "\nBo Li");
+        QVERIFY(roster);
+        const GradedFile file = gradeHandIns(small(), folder.path(), {}, &*roster)->front();
+        QTEST(gradingStateId(file.state) + QLatin1StringView(file.note.isEmpty() ? "" : ", noted"),
+              "result");
+    }
+
     void givesNoPointsToAGuessedStudent()
     {
         // Returns each file's status, with the roster's place of its student.

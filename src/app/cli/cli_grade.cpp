@@ -115,7 +115,7 @@ bool reportGrades(const practice::Assignment &assignment,
             ++missing;
             say(stderr, "missing: " + file.handIn.student.toStdString());
         } else if (!file.note.isEmpty()) {
-            needsAttention = true;
+            needsAttention = needsAttention || file.state != practice::GradedFile::State::Graded;
             complain(QStringLiteral("%1: %2: %3")
                          .arg(file.file, gradingStateId(file.state), file.note)
                          .toStdString());

@@ -216,6 +216,9 @@ void matchToRoster(const Roster &roster, GradedFile &file)
         file.note =
             QStringLiteral("%1 has sent it, but it has the name of %2")
                 .arg(roster.students()[*file.rosterIndex].name, roster.students()[*named].name);
+    } else if (roster.differsInAccents(file.handIn.student, *file.rosterIndex)) {
+        file.note = QStringLiteral("its name %1 is taken for %2, which differs in its accents")
+                        .arg(file.handIn.student, roster.students()[*file.rosterIndex].name);
     }
 }
 

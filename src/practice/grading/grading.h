@@ -33,7 +33,9 @@ struct GradedFile {
     /// with that file's name. Empty for State::Missing.
     QString file;
     State state = State::Graded;
-    QString note = {};                ///< Explains `state`; empty for Graded and Missing.
+    /// Explains `state`; empty for Missing. For Graded, it is empty unless the name was matched
+    /// without its accents.
+    QString note = {};
     HandIn handIn = {};               ///< Empty or incomplete if no hand-in could be read.
     std::vector<TaskMark> marks = {}; ///< One mark per task; empty if ungraded or a Duplicate.
     /// The student's index in the roster; empty without a roster or a match.

@@ -32,10 +32,10 @@ Error rosterError(const QString &fileName, const QString &why)
     return {QStringLiteral("%1: %2").arg(fileName, why).toStdString(), Fault::BadInput};
 }
 
-/// Returns a lookup key that ignores word order, case and accents: the sorted words of `name`.
-QString sortedNameKey(const QString &name)
+/// Returns a lookup key that ignores word order and case: the sorted words of `name`.
+QString sortedNameKey(const QString &name, Accents accents = Accents::Ignore)
 {
-    QStringList words = normalizedWords(name);
+    QStringList words = normalizedWords(name, accents);
     words.sort();
     // These keys share a hash table with the keys from normalizedStudentName(), which contain no
     // spaces. The leading space keeps the two kinds apart.
@@ -205,6 +205,13 @@ std::optional<std::size_t> Roster::findStudent(const QString &typed) const
     const QString key = normalizedStudentName(typed);
     return uniqueStudent(m_studentsByNameOrId,
                          m_studentsByNameOrId.contains(key) ? key : sortedNameKey(typed));
+}
+
+bool Roster::differsInAccents(const QString &typed, std::size_t student) const
+{
+    const QString &name = m_students[student].name;
+    return sortedNameKey(typed) == sortedNameKey(name)
+           && sortedNameKey(typed, Accents::Keep) != sortedNameKey(name, Accents::Keep);
 }
 
 Roster::Uploader Roster::uploaderOf(const QString &path, std::optional<std::size_t> typed) const

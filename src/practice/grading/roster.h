@@ -62,6 +62,9 @@ public:
     /// address is `typed`. Returns std::nullopt if no student matches, or if several match equally
     /// well.
     [[nodiscard]] std::optional<std::size_t> findStudent(const QString &typed) const;
+    /// True if `typed` is the name of the student with the index `student` only when accents are
+    /// ignored.
+    [[nodiscard]] bool differsInAccents(const QString &typed, std::size_t student) const;
     /// Determines the uploader from the `path` that a course platform has given a file. The
     /// platform is taken to be Canvas for a Canvas roster, and Moodle otherwise. `typed` is the
     /// index of the student named inside the file. That student gets the points if the path

@@ -3,6 +3,8 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <array>
+#include <string>
 #include <utility>
 
 namespace flotilla::practice {
@@ -234,12 +236,28 @@ qsizetype RosterTable::column(const QString &title) const
     return found == heading.end() ? -1 : found - heading.begin();
 }
 
-QStringList normalizedWords(const QString &text)
+QStringList normalizedWords(const QString &text, Accents accents)
 {
-    static const QRegularExpression gap(QStringLiteral("[^\\p{L}\\p{N}]+"));
-    QString plain = text.normalized(QString::NormalizationForm_KD).toCaseFolded();
-    plain.removeIf([](QChar c) { return c.category() == QChar::Mark_NonSpacing; });
-    return plain.split(gap, Qt::SkipEmptyParts);
+    static const QRegularExpression gap(QStringLiteral("[^\\p{L}\\p{M}\\p{N}]+"));
+    // Han characters are in this list for their variation selectors, which only choose a glyph.
+    constexpr std::array kScriptsWithOptionalMarks{
+        QChar::Script_Latin,  QChar::Script_Greek, QChar::Script_Cyrillic, QChar::Script_Arabic,
+        QChar::Script_Hebrew, QChar::Script_Han,   QChar::Script_Common};
+    std::u32string kept;
+    bool dropsMarks = true;
+    for (const char32_t character :
+         text.normalized(QString::NormalizationForm_KD).toCaseFolded().toStdU32String()) {
+        const bool isMark = QChar::isMark(character);
+        if (!isMark)
+            dropsMarks = !QChar::isLetter(character)
+                         || (accents == Accents::Ignore
+                             && std::ranges::count(kScriptsWithOptionalMarks,
+                                                   QChar::script(character))
+                                    > 0);
+        if (!isMark || !dropsMarks)
+            kept += character;
+    }
+    return QString::fromStdU32String(kept).split(gap, Qt::SkipEmptyParts);
 }
 
 } // namespace flotilla::practice

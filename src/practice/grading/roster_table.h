@@ -31,7 +31,12 @@ struct RosterTable {
     [[nodiscard]] qsizetype column(const QString &title) const;
 };
 
-/// Returns the words of a name or a title in lower case, without accents.
-[[nodiscard]] QStringList normalizedWords(const QString &text);
+/// Whether to ignore the marks that people often leave out when they type a name: those of Latin,
+/// Greek, Cyrillic, Arabic and Hebrew letters. The marks of other scripts always count, because
+/// they tell words apart, as the vowel signs of Devanagari do.
+enum class Accents { Ignore, Keep };
+
+/// Returns the words of a name or a title in lower case.
+[[nodiscard]] QStringList normalizedWords(const QString &text, Accents accents = Accents::Ignore);
 
 } // namespace flotilla::practice
