@@ -29,7 +29,8 @@ private Q_SLOTS:
         row("promote S2", "f:3:1: ", "Write: learner promote S2");
         row("crsh S1", "f:3:1: ", "Did you mean \"crash\"?");
         row("crash S9", "f:3:7: ", "the server \"S9\" is unknown");
-        row("crash S1 S2", "f:3:10: ", "is unexpected after");
+        row("crash S1 S2", "f:3:10: ", "takes one server: give \"S2\" a line of its own");
+        row("crash S1 now", "f:3:10: ", "is unexpected after");
         row("preset S1 log=1 1 2", "f:3:17: ", "need commas: write log=1,1,2");
         row("goal S1 log=1 2 term=2", "f:3:15: ", "need commas: write log=1,2");
         row("moves timeout=S1 S2 vote", "f:3:18: ", "need commas: write timeout=S1,S2");

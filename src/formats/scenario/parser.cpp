@@ -233,6 +233,15 @@ bool Parser::expectEnd()
                                         .arg(told(here().raw), told(m_words.front().raw)));
 }
 
+bool Parser::expectNoSecondServer()
+{
+    const auto next = atEnd() ? std::nullopt : names().find(here().raw.toStdString());
+    return !next || !next->isServer()
+           || refuse(here().column,
+                     QStringLiteral("%1 takes one server: give %2 a line of its own")
+                         .arg(told(m_words.front().raw), told(here().raw)));
+}
+
 Parser::Reading Parser::ended(Body statement)
 {
     return expectEnd() ? Reading(std::move(statement)) : std::nullopt;

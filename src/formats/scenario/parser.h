@@ -280,8 +280,10 @@ private:
     Reading onOneServer()
     {
         const auto id = takeServer();
-        return id ? lastOfLine(What{*id}) : std::nullopt;
+        return id && expectNoSecondServer() ? lastOfLine(What{*id}) : std::nullopt;
     }
+    /// Returns false, with a complaint, if the next word names another server.
+    bool expectNoSecondServer();
     std::vector<Option> matchOptions(Match &match, bool withMax);
     std::optional<std::string> matchValue(const Word &word, FieldKind kind);
     /// Returns false, with a complaint, if there is no such type of message.
