@@ -1,6 +1,7 @@
 #include "etcd/cluster_watch.h"
 
 #include "etcd/watch_failure.h"
+#include "formats/input/input_file.h"
 #include "model/text/phrases.h"
 
 #include <QFile>
@@ -32,7 +33,7 @@ Error badPemFileError(const QString &name, const std::string &why)
 
 Result<QByteArray> readPem(const QString &name)
 {
-    QFile file(name);
+    InputFile file(name);
     if (!file.open(QIODevice::ReadOnly))
         return badPemFileError(name, file.errorString().toStdString());
     return file.read(kMostWatchedBytes);

@@ -56,6 +56,9 @@ Result<situation::ParsedSituation> readAssignedLogs(const QString &block, LogPar
         plain && edition != LogParserEdition::ReadsValuesInComments)
         return situation::ParsedSituation{*plain};
     auto reading = situation::readSituation(text);
+    // A teacher may mean logs that cannot exist, and the hand-ins depend on how the logs are read.
+    if (reading && reading->isReadAsIndexes)
+        reading->situation = reading->alternative->situation;
     // Reject the logs if the parser had to alter them. Otherwise students would be graded on the
     // parser's guess at what the teacher meant.
     if (reading && !reading->firstAlterationMessage.isEmpty())

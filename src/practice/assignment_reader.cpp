@@ -1,5 +1,6 @@
 #include "core/hash.h"
 #include "formats/input/file_kind.h"
+#include "formats/input/input_file.h"
 #include "formats/input/text_input.h"
 #include "formats/scenario/lexer_tidy.h"
 #include "formats/scenario/nearest.h"
@@ -428,7 +429,7 @@ Result<Assignment> Assignment::read(const QString &fileName, const QByteArray &b
 
 Result<Assignment> Assignment::load(const QString &fileName)
 {
-    QFile file(fileName);
+    InputFile file(fileName);
     if (!file.open(QIODevice::ReadOnly))
         return assignmentError(fileName,
                                AssignmentReader::tr("the assignment cannot be read (%1); "

@@ -3,6 +3,7 @@
 #include "sim/situation/start_check.h"
 
 #include <QDirIterator>
+#include <QTemporaryFile>
 #include <QTest>
 
 using namespace flotilla;
@@ -27,6 +28,34 @@ private:
     }
 
 private Q_SLOTS:
+    void refusesAnsiOnlyWhereItChangesTheTable_data()
+    {
+        QTest::addColumn<QByteArray>("bytes");
+        QTest::addColumn<QString>("expected");
+        const auto add = [](const char *name, const char *bytes, const char *expected) {
+            QTest::newRow(name) << QByteArray(bytes) << QString::fromUtf8(expected);
+        };
+        add("names", "Z\xfcrich: 1 1 3\nM\xfcnchen: 1 1\nGen\xe8ve: 1", "Save it as UTF-8");
+        add("one name", "Bern: 1 1\r\nBasel: 1\r\nGen\xe8ve: 1\r\n", "Save it as UTF-8");
+        add("Cyrillic", "\xcc\xee\xf1\xea\xe2\xe0: 1 1\n\xd3\xf4\xe0: 1", "Save it as UTF-8");
+        add("a command", "S1: 1:caf\xe9\nS2: 1:caf\xe9", "Save it as UTF-8");
+        add("a comment", "# \xdc" "bung 3\nS1: 1 1 2\nS2: 1", "S1: 1 1 2;S2: 1");
+        add("a remark", "S1: 1 1 2 // f\xfchrt\nS2: 1", "S1: 1 1 2;S2: 1");
+        add("prose", "S1: 1 1 2\nS2: 1\nWer wird gew\xe4hlt?", "S1: 1 1 2;S2: 1");
+        add("UTF-8", "Z\xc3\xbcrich: 1 1\nBern: 1", "Zürich: 1 1;Bern: 1");
+    }
+    void refusesAnsiOnlyWhereItChangesTheTable()
+    {
+        QFETCH(const QByteArray, bytes);
+        QFETCH(const QString, expected);
+        QTemporaryFile file;
+        QVERIFY(file.open() && file.write(bytes) == bytes.size() && file.flush());
+        QVERIFY(isTableFile(file.fileName()));
+        const auto text = loadText(file.fileName());
+        const QString read = text ? readBack(*text) : QString::fromStdString(text.error().message);
+        QVERIFY2(read.contains(expected), qPrintable(read));
+    }
+
     void reads_data()
     {
         QTest::addColumn<QString>("text");
@@ -38,6 +67,9 @@ private Q_SLOTS:
         addRow("remarks on the last entry",
                "S1: [1][1][2] (last term: 2, last index: 3)\nS2: [1][3] (last index 2, term 3)",
                usual);
+        addRow("indexes beyond the term", "S1: [1][2][3] (term 2)\nS2: [1] (term 2)",
+               "S1: ? ? ? term=2;S2: ? term=2");
+        addRow("terms beyond the term", "S1: 1 2 3 term=2\nS2: 1", "S1: 1 2 3 term=2;S2: 1");
         addRow("no colons", "S1 1 1 2\r\nS2 1 3\r\n", usual);
         addRow("numbered", "1: 1 1 2\n2: 1 3", usual);
         addRow("brackets", "Server 1: [1][1][2]\nServer 2: [1][3][ ]", usual);

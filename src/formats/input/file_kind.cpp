@@ -1,5 +1,6 @@
 #include "formats/input/file_kind.h"
 
+#include "formats/input/input_file.h"
 #include "formats/input/text_input.h"
 
 #include <QCoreApplication>
@@ -120,6 +121,8 @@ KnownFile kindOf(QByteArrayView firstBytes)
 
 KnownFile kindOfFile(const QString &fileName)
 {
+    if (belongsToDatabase(fileName))
+        return kindOf(kBinarySignatures.front().magicBytes);
     QFile file(fileName);
     return kindOf(file.open(QIODevice::ReadOnly) ? file.read(kSniffedBytes) : QByteArray());
 }

@@ -25,7 +25,8 @@ inline constexpr qint64 kSniffedBytes = 4096;
 /// Text may be in any encoding that TextInput reads.
 [[nodiscard]] KnownFile kindOf(QByteArrayView firstBytes);
 
-/// Detects the type of the file `fileName`. An unreadable file counts as FileType::Empty.
+/// Detects the type of the file `fileName`. An unreadable file counts as FileType::Empty. A file
+/// that belongsToDatabase() is not opened.
 [[nodiscard]] KnownFile kindOfFile(const QString &fileName);
 
 /// Returns the error message for a file that was opened as a scenario but has another type. Returns

@@ -1,4 +1,5 @@
 #include "formats/input/file_kind.h"
+#include "formats/input/input_file.h"
 #include "formats/input/text_input.h"
 #include "formats/scenario/parser.h"
 
@@ -149,7 +150,7 @@ Result<Script> parseScript(const QString &fileName, const QByteArray &bytes,
 
 Result<Script> loadScript(const QString &fileName)
 {
-    QFile file(fileName);
+    InputFile file(fileName);
     const bool isOpen = file.open(QIODevice::ReadOnly);
     QByteArray bytes = isOpen ? file.read(kMaxScenarioBytes + 1) : QByteArray();
     const bool isRecord = bytes.contains(QByteArrayView(kRecordHeading));
@@ -164,6 +165,8 @@ Result<Script> loadScript(const QString &fileName)
             Fault::BadInput};
     if (const QString why = whyNotFile(fileName); !why.isEmpty())
         return Error{why.toStdString(), Fault::BadInput};
+    if (!isOpen && belongsToDatabase(fileName))
+        return Error{whyNotScenario(fileName, kindOfFile(fileName)).toStdString(), Fault::BadInput};
     if (!isOpen || file.error() != QFileDevice::NoError)
         return Error{
             QStringLiteral(

@@ -1,4 +1,3 @@
-#include "formats/input/text_input.h"
 #include "formats/situation/plain_table.h"
 #include "formats/situation/situation_text.h"
 #include "formats/situation/table_finder.h"
@@ -6,11 +5,8 @@
 #include "sim/situation/verdicts.h"
 
 #include <QCoreApplication>
-#include <QDir>
-#include <QFile>
 
 #include <algorithm>
-#include <cstdio>
 #include <functional>
 #include <utility>
 
@@ -67,6 +63,14 @@ Situation withTermsAsIndexes(Situation logs)
     return logs;
 }
 
+/// True if a log has an entry of a later term than its server's, which Raft never allows.
+bool hasEntryAboveOwnTerm(const Situation &logs)
+{
+    return std::ranges::any_of(logs.rows, [](const Row &row) {
+        return row.term && row.termAt(row.length()) > *row.term;
+    });
+}
+
 /// True if the terms decrease in more than half of the logs. This suggests a misreading, because an
 /// exercise about impossible logs rarely has so many faults.
 bool termsDecreaseInMostLogs(const Situation &logs)
@@ -113,21 +117,6 @@ public:
     }
 
     static Error badInputError(const QString &why) { return {why.toStdString(), Fault::BadInput}; }
-    static Error tooLongError()
-    {
-        return badInputError(
-            tr("The text has more than %1 characters, %2 lines, or %3 characters in a "
-               "line. Keep only the table of logs.")
-                .arg(kMostTableTextLength)
-                .arg(kMostTableLines)
-                .arg(kLongestTableLine));
-    }
-    static Error unreadableFileError(const QString &file, const QString &why)
-    {
-        return badInputError(tr("%1 cannot be read: %2. Name a text file with a table of logs.")
-                                 .arg(QDir::toNativeSeparators(file), why));
-    }
-    static QString notTextReason() { return tr("it is not text"); }
 
 private:
     static constexpr qsizetype kMostLinesNamed = 8;
@@ -148,7 +137,19 @@ private:
         });
     }
 
-    void addDoubtsAboutNumbers(ParsedSituation &reading, const QList<ClassifiedWord> &words) const
+    static void readNumbersAsIndexes(ParsedSituation &reading, QList<ClassifiedWord> &words)
+    {
+        reading.doubts << tr("The numbers only count up, and exceed a server's term. They are read "
+                             "as indexes.");
+        reading.alternative = {reading.situation, {}, {}};
+        reading.situation = withTermsAsIndexes(reading.situation);
+        reading.isReadAsIndexes = true;
+        for (ClassifiedWord &word : words)
+            if (word.role == ClassifiedWord::Role::Term)
+                word = {word.at, word.size, ClassifiedWord::Role::Index};
+    }
+
+    void addDoubtsAboutNumbers(ParsedSituation &reading, QList<ClassifiedWord> &words) const
     {
         const Situation &logs = reading.situation;
         const bool isPlain = readStrictLogTable(m_text).has_value();
@@ -158,6 +159,8 @@ private:
                                        reading.alternative->alternativeNotation);
         if (logs.longestLogLength() > (isPlain ? 2U : 1U) && termsLookLikeIndexes(logs)
             && !identifiesTerms(words)) {
+            if (!isPlain && !reading.alternative && hasEntryAboveOwnTerm(logs))
+                return readNumbersAsIndexes(reading, words);
             reading.doubts << tr(
                 "The numbers only count up, so they may be indexes. They are read as terms.");
             if (!reading.alternative)
@@ -249,11 +252,21 @@ void ParsedSituation::addAlterationMessage(const QString &text, bool isDoubt)
         firstAlterationMessage = text;
 }
 
+Error tableTooLongError()
+{
+    return SituationReader::badInputError(
+        SituationReader::tr("The text has more than %1 characters, %2 lines, or %3 characters in a "
+                            "line. Keep only the table of logs.")
+            .arg(kMostTableTextLength)
+            .arg(kMostTableLines)
+            .arg(kLongestTableLine));
+}
+
 Result<ParsedSituation> readSituation(const QString &text, QList<ClassifiedWord> *words)
 {
     QList<ClassifiedWord> unwanted;
     if (isTooLong(text))
-        return SituationReader::tooLongError();
+        return tableTooLongError();
     return SituationReader(text).read(words != nullptr ? *words : unwanted);
 }
 
@@ -290,22 +303,6 @@ bool isSurelyLogTable(const QString &text)
     };
     return std::ranges::count_if(table.rows, isLong) * 3 >= table.rows.size()
            || std::ranges::count_if(table.rows, isServers) > 1;
-}
-
-Result<QString> loadText(const QString &fileName)
-{
-    constexpr qsizetype kMostBytes = 4 * kMostTableTextLength;
-    QFile file(fileName);
-    if (!(fileName == u"-" ? file.open(stdin, QIODevice::ReadOnly)
-                           : file.open(QIODevice::ReadOnly)))
-        return SituationReader::unreadableFileError(fileName, file.errorString());
-    const QByteArray bytes = file.read(kMostBytes + 1);
-    if (bytes.size() > kMostBytes)
-        return SituationReader::tooLongError();
-    const auto text = utf8Of(bytes);
-    if (!text || text->contains('\0'))
-        return SituationReader::unreadableFileError(fileName, SituationReader::notTextReason());
-    return QString::fromUtf8(*text);
 }
 
 } // namespace flotilla::situation

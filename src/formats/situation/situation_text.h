@@ -33,6 +33,8 @@ struct ParsedSituation {
     /// says that the parser skipped a line with digits, or added, dropped or renumbered entries.
     QString firstAlterationMessage = {};
     std::optional<Alternative> alternative = {};
+    /// True if the logs' numbers were taken for indexes. `alternative` then has them as terms.
+    bool isReadAsIndexes = false;
 
     /// Adds `text` to `doubts` if `isDoubt` is true, otherwise to `notes`. A duplicate is skipped.
     /// The text of the first call is also stored in `firstAlterationMessage`.
@@ -58,9 +60,15 @@ struct ClassifiedWord {
 /// True if `text` looks like a table of logs and is unlikely to be a list of client commands. This
 /// is stricter than isTable().
 [[nodiscard]] bool isSurelyLogTable(const QString &text);
+/// Returns the error for a text that is too large for a table of logs.
+[[nodiscard]] Error tableTooLongError();
+
 /// Reads and decodes the text file `fileName`, or standard input for "-". Fails if the input is
-/// unreadable, binary, or too large for a table of logs.
+/// unreadable, binary, or too large for a table of logs. Also fails if bytes that are not UTF-8
+/// change the table; in comments and prose, such bytes are harmless.
 [[nodiscard]] Result<QString> loadText(const QString &fileName);
+/// True if the file `fileName` looks like a table of logs. loadText() may still reject its encoding.
+[[nodiscard]] bool isTableFile(const QString &fileName);
 
 // textOf() formats a situation as plain text, and markdownOf() as a Markdown table. readSituation()
 // can parse both formats.

@@ -1,5 +1,6 @@
 #include "gui/practice/progress_commands.h"
 
+#include "formats/input/input_file.h"
 #include "gui/input/commands.h"
 #include "practice/kept_work.h"
 #include "practice/progress.h"
@@ -108,7 +109,7 @@ void ProgressCommands::exportProgressTo(const QString &file)
 void ProgressCommands::importProgressFrom(const QString &file)
 {
     const QString name = QDir::toNativeSeparators(file);
-    QFile source(file);
+    InputFile source(file);
     if (!source.open(QIODevice::ReadOnly))
         return Q_EMIT noticeRequested(MessageBar::Tone::Problem,
                                       tr("%1 cannot be read: %2").arg(name, source.errorString()));

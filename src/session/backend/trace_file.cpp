@@ -1,6 +1,7 @@
 #include "session/backend/trace_file.h"
 
 #include "formats/input/file_kind.h"
+#include "formats/input/input_file.h"
 #include "formats/input/text_input.h"
 #include "formats/trace/trace_reader.h"
 #include "model/text/trace_lines.h"
@@ -114,7 +115,7 @@ private:
                 Fault::BadInput};
     }
 
-    QFile m_file;
+    InputFile m_file;
     QByteArray m_whole;
     QBuffer m_buffer;
     QIODevice *m_source = &m_file;
@@ -146,7 +147,7 @@ bool isTraceFile(const QString &fileName)
 {
     if (QFileInfo(fileName).isDir()) // of recordings
         return true;
-    QFile file(fileName);
+    InputFile file(fileName);
     const QByteArray begin =
         file.open(QIODevice::ReadOnly) ? file.read(kSniffedBytes) : QByteArray();
     const KnownFile known = kindOf(begin);
@@ -159,7 +160,7 @@ bool isRecordingFile(const QString &fileName)
 {
     static const QRegularExpression header(
         QStringLiteral("\\A\\s*\\{[^\\n]*\"schema\"\\s*:\\s*\"flotilla-raft/"));
-    QFile file(fileName);
+    InputFile file(fileName);
     return file.open(QIODevice::ReadOnly) && !file.isSequential()
            && header.match(QString::fromUtf8(TextInput().decode(file.read(kSniffedBytes)))).hasMatch();
 }
