@@ -1,10 +1,15 @@
+#include "formats/files/held_files.h"
 #include "formats/scenario/parser.h"
+#include "gui/files/saved_run_file.h"
 #include "gui/story_teller.h"
 #include "gui/time/tape_view.h"
+#include "practice/assignment.h"
 #include "servers/random_run.h"
 #include "session/player/runner.h"
 #include "sim/pure_engine.h"
 
+#include <QClipboard>
+#include <QLabel>
 #include <QLineEdit>
 #include <QRandomGenerator>
 #include <QStandardPaths>
@@ -143,6 +148,45 @@ private Q_SLOTS:
         }
         QCOMPARE(m_user->window().opener().title(), u"My talk");
     }
+
+    void theNoticeOfALongFileNameFitsAndCopiesAsItIs()
+    {
+        const QString name =
+            QStringLiteral("distributed_systems_lecture_07_leader_election_demo.flotilla");
+        m_user->save(name);
+        const auto *bar = m_user->window().findChild<MessageBar *>(QStringLiteral("messageBar"));
+        QTRY_COMPARE(bar->visibleRegion().boundingRect(), bar->rect());
+        auto *label = bar->findChild<QLabel *>();
+        QVERIFY(label->minimumSizeHint().width() <= label->width());
+        QVERIFY(label->heightForWidth(label->width()) <= label->height());
+        label->setSelection(0, static_cast<int>(label->text().size()));
+        QApplication::clipboard()->setText(label->selectedText());
+        QVERIFY(QApplication::clipboard()->text().endsWith(name));
+    }
+
+#ifdef Q_OS_LINUX
+    void choosingALiveDatabaseLeavesItsLocks()
+    {
+        m_user->playFor(Duration::millis(500));
+        const QString database = m_user->live().dataFolder + QStringLiteral("/node-S2.db");
+        QVERIFY(QFile::link(database, m_user->path(QStringLiteral("link.flotilla"))));
+        const auto ownLocks = [] {
+            return bytesOfFile(QStringLiteral("/proc/locks"))
+                .count(' ' + QByteArray::number(QCoreApplication::applicationPid()) + ' ');
+        };
+        const auto locks = ownLocks();
+        QVERIFY(locks > 0);
+        for (const QString &file :
+             {database, database + QStringLiteral("-shm"),
+              m_user->path(QStringLiteral("link.flotilla"))}) {
+            Q_EMIT m_user->window().opener().fileNamed(file);
+            QVERIFY2(notice().contains(u"an SQLite database"), qPrintable(notice()));
+            QVERIFY(!practice::Assignment::load(file));
+            QVERIFY(!(SavedRunFile{QStringLiteral("cluster 3\n"), {}}.save(file, true)));
+            QCOMPARE(ownLocks(), locks);
+        }
+    }
+#endif
 
     void aRunAtItsEndOffersItsFirstBookmarkUntilTimeMoves()
     {

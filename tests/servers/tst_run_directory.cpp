@@ -232,15 +232,16 @@ private Q_SLOTS:
 
     void keepsTitleBookmarksAndProgress()
     {
-        directory().setTitle(QStringLiteral("too early"));
+        directory().setTitle(QStringLiteral("too early"), false);
         QVERIFY(!directory().lastPlayed().isValid());
         directory().create(clusterOf(3, 1));
-        directory().setTitle(QStringLiteral("a title"));
+        directory().setTitle(QStringLiteral("a title"), true);
         directory().setBookmarks({{Instant{1}, QStringLiteral("a")}, {Instant{2}, {}}});
         directory().setBookmarks({{Instant{3}, QStringLiteral("b")}});
         directory().setProgress(Instant{60'000'000});
         const PastRun run = *directory().describe();
         QCOMPARE(run.title, QStringLiteral("a title"));
+        QVERIFY(run.hasOwnTitle);
         QCOMPARE(run.bookmarks.size(), std::size_t(1));
         QCOMPARE(run.bookmarks.front().at, Instant{3});
         QCOMPARE(run.bookmarks.front().caption, QStringLiteral("b"));

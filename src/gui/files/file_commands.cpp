@@ -378,14 +378,14 @@ void FileCommands::saveTrace(const QString &name, const RunRecord &run)
 
 void FileCommands::save(const QString &name, const QString &scenario)
 {
-    const SavedRunFile content{scenario, m_opener->titleOfFile(),
+    const SavedRunFile content{scenario, m_opener->hasOwnTitle() ? m_opener->title() : QString(),
                                m_session->live().playedLines.get()};
     const auto copy = content.save(name, m_chooser->hasDisk());
     if (!copy)
         return tellFailure(copy.error());
     if (!copy->isEmpty())
         m_unsavedParts.prepend(
-            tr("The earlier file had lines that Save run does not write. It is kept as %1.")
+            tr("The earlier file had text that the new one lacks. It is kept as %1.")
                 .arg(QFileInfo(*copy).fileName())
             + u'\n');
     endSaving(name);

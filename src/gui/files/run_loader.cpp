@@ -60,8 +60,6 @@ QString lastTitleLineText(const Script &script)
 LoadedRun asSavedRun(LoadedRun run)
 {
     run.source.run = PrePlayedScenario{std::make_shared<const Script>(*run.source.script())};
-    if (!run.titleOfFile.isEmpty())
-        run.title = run.titleOfFile;
     return run;
 }
 
@@ -76,8 +74,9 @@ Result<LoadedRun> loadParsedScript(const Script &script, const QString &title,
         run.puzzle = *std::move(puzzle);
         return run;
     }
-    run.title = title;
-    run.titleOfFile = lastTitleLineText(script);
+    const QString ownTitle = lastTitleLineText(script);
+    run.hasOwnTitle = !ownTitle.isEmpty();
+    run.title = run.hasOwnTitle ? lessonText(ownTitle) : title;
     if (script.hasPresets)
         run.whyUnreachable = situation::whyUnreachable(script.setup);
     const bool isBuiltIn = run.source.engine == kBuiltInEngine;
@@ -149,6 +148,7 @@ LoadedRun loadWhole(const LoadedRun &live)
 {
     LoadedRun run{RunSource::of(*live.source.script()), live.setup, LoadedRun::Storage::NewFolder,
                   live.title};
+    run.hasOwnTitle = live.hasOwnTitle;
     run.plan.mode = OpeningPlan::Mode::PrePlayedShowEnd;
     return asSavedRun(std::move(run));
 }
@@ -168,9 +168,10 @@ Result<LoadedRun> loadScenario(const QString &file, std::size_t firstPage)
                                         "from, or read it with an SQLite tool.")
                               .arg(QDir::toNativeSeparators(file)));
     if (!script) {
+        if (file.endsWith(u".flotilla") || !situation::isTableFile(file))
+            return script.error();
         const auto text = situation::loadText(file);
-        const bool isTable = !file.endsWith(u".flotilla") && text && situation::isTable(*text);
-        return isTable ? loadLinkTarget(LinkedLogTable{*text}) : script.error();
+        return text ? loadLinkTarget(LinkedLogTable{*text}) : text.error();
     }
     const QFileInfo info(file);
     return loadParsedScript(*script,
@@ -268,6 +269,7 @@ LoadedRun loadPast(const PastRun &past)
     const RunDirectory directory(past.root);
     LoadedRun run = loadServerFiles(past);
     run.title = pastRunTitle(past);
+    run.hasOwnTitle = past.hasOwnTitle;
     run.view = directory.view();
     // Restore at least a quarter of the normal speed. A slower run would look stuck.
     if (run.view.speed)

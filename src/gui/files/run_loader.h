@@ -55,9 +55,8 @@ struct LoadedRun {
     /// reason.
     std::optional<std::string> whyUnreachable = {};
     StoredView view = {};
-    /// The text of the scenario's last non-empty `title` line. It is "" without such a line, and
-    /// for a stored run, a found run or a practice demonstration.
-    QString titleOfFile = {};
+    /// True if `title` comes from a `title` line. Otherwise it is a substitute, such as a file name.
+    bool hasOwnTitle = false;
 };
 
 [[nodiscard]] LoadedRun loadSetup(const RunSetup &setup);

@@ -367,7 +367,7 @@ bool RunOpener::showOpened(const Snapshot &opened)
     if (m_superseded) {
         const RunDirectory skipped(m_superseded->source.journalFolder);
         skipped.create(m_superseded->setup);
-        skipped.setTitle(m_superseded->title);
+        skipped.setTitle(m_superseded->title, m_superseded->hasOwnTitle);
     }
     if (requestWaiting())
         return false;
@@ -485,7 +485,7 @@ void RunOpener::tellUnnoted(const std::optional<Error> &failure)
 void RunOpener::name(const QString &title)
 {
     m_run.title = title;
-    tellUnnoted(directory().setTitle(title));
+    tellUnnoted(directory().setTitle(title, m_run.hasOwnTitle));
     Q_EMIT titled(title);
 }
 

@@ -92,8 +92,10 @@ public:
     }
     /// Returns "" if the run has no name.
     [[nodiscard]] const QString &title() const { return m_run.title; }
-    /// Returns the text of the `title` line in the opened file; "" without one.
-    [[nodiscard]] const QString &titleOfFile() const { return m_run.titleOfFile; }
+    /// True if title() comes from a `title` line, and is no substitute such as a file name.
+    [[nodiscard]] bool hasOwnTitle() const { return m_run.hasOwnTitle; }
+    /// Returns the folder of the run that is open or being opened; "" if the run is not stored.
+    [[nodiscard]] const QString &folder() const { return m_run.source.journalFolder; }
     /// Returns the setup of the run that was requested last; it has no servers before the first one.
     [[nodiscard]] const RunSetup &setup() const { return m_run.setup; }
     [[nodiscard]] const std::vector<RunBookmark> &bookmarks() const { return m_run.bookmarks; }

@@ -1,9 +1,14 @@
 #include "gui/files/saved_run_file.h"
 
 #include "formats/files/held_files.h"
+#include "formats/input/input_file.h"
+#include "formats/scenario/lexer.h"
 #include "formats/scenario/parser.h"
 #include "formats/scenario/recording.h"
 #include "session/backend/backend_report.h"
+
+#include <QRegularExpression>
+#include <QSet>
 
 #include <algorithm>
 
@@ -34,10 +39,54 @@ bool hasFailedAtOpening(const Statement &statement, const ScriptPlayOutcome *pla
            });
 }
 
-/// True if the file `name` shows signs of edits that would be lost by overwriting it with `saved`.
-/// Examples are comments, a different title, a line that failed when the file was opened, and
-/// content that is not a saved run. The file's actions are not compared with those in `saved`.
-bool hasUserEdits(const QString &name, const SavedRunFile &saved)
+/// Returns the quoted values in `line`, such as the commands in a preset's log.
+QStringList quotedValuesIn(const QString &line)
+{
+    QStringList texts;
+    const auto split = splitLine(line);
+    if (const auto *words = std::get_if<std::vector<Word>>(&split))
+        for (const Word &word : *words)
+            for (const Value &value : word.values)
+                if (value.quoted)
+                    texts << value.text;
+    return texts;
+}
+
+/// Returns the texts that a user has written in `script`: its title, captions and commands, and the
+/// names of servers and clients other than the usual ones, such as S1 and C1.
+QSet<QString> userTextsOf(const Script &script)
+{
+    static const QRegularExpression usualName(QStringLiteral("^[SC]\\d+$"));
+    QSet<QString> texts;
+    const auto addName = [&](const std::string &name) {
+        if (const QString text = QString::fromStdString(name); !text.contains(usualName))
+            texts << text;
+    };
+    const Names names = script.setup.names();
+    std::ranges::for_each(names.servers, addName);
+    std::ranges::for_each(names.clients, addName);
+    for (const Statement &statement : script.statements) {
+        const auto *done = statement.as<line::Do>();
+        const Action *action = done != nullptr ? &done->action : nullptr;
+        // A key-value call, such as `call C1 put x 1`, needs no quotes.
+        if (const auto *submit = std::get_if<act::Submit>(action))
+            texts << QString::fromStdString(submit->text);
+        else if (const auto *server = std::get_if<act::CreateServer>(action))
+            addName(server->name);
+        else if (const auto *client = std::get_if<act::AddClient>(action))
+            addName(client->name);
+        else
+            for (const QString &text : quotedValuesIn(statement.text))
+                texts << text;
+    }
+    texts.remove(QString());
+    return texts;
+}
+
+/// True if overwriting the file `name` with `saved` would lose something that the user has written.
+/// That is a text of userTextsOf(), a comment, a line that failed when the file was opened, or
+/// content that is not a saved run. Actions without a text, such as a crash, do not count.
+bool wouldLoseUserText(const QString &name, const SavedRunFile &saved)
 {
     if (const QFileInfo file(name); !file.isFile() || file.size() == 0)
         return false;
@@ -45,11 +94,14 @@ bool hasUserEdits(const QString &name, const SavedRunFile &saved)
     if (!script || !script->hasRecordHeading || script->hasOwnComments
         || !script->engine.name.isEmpty())
         return true;
-    return std::ranges::any_of(script->statements, [&](const Statement &statement) {
-        if (const auto *title = statement.as<line::Title>())
-            return title->text != saved.title;
-        return !isLineOfRecord(statement) || hasFailedAtOpening(statement, saved.playedLines);
-    });
+    const auto isNotWritten = [&](const Statement &statement) {
+        return !(isLineOfRecord(statement) || statement.is<line::Title>())
+               || hasFailedAtOpening(statement, saved.playedLines);
+    };
+    if (std::ranges::any_of(script->statements, isNotWritten))
+        return true;
+    const auto next = parseScript(name, bytesToSave(saved), kRecordLimits);
+    return !next || !userTextsOf(*next).contains(userTextsOf(*script));
 }
 
 /// Copies a file such as `talk.flotilla` to `talk.earlier-N.flotilla`, with the first unused N.
@@ -85,8 +137,11 @@ Result<QString> makeBackupCopy(const QString &name)
 
 Result<QString> SavedRunFile::save(const QString &name, bool backsUpEditedFile) const
 {
+    if (belongsToDatabase(name))
+        return fileError(SavedRunWords::tr("%1 belongs to a database. Choose another name.")
+                             .arg(QDir::toNativeSeparators(name)));
     Result<QString> copy =
-        backsUpEditedFile && hasUserEdits(name, *this) ? makeBackupCopy(name) : QString();
+        backsUpEditedFile && wouldLoseUserText(name, *this) ? makeBackupCopy(name) : QString();
     if (!copy)
         return copy;
     if (const auto saved = saveFile(name, bytesToSave(*this)); !saved) {

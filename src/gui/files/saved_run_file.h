@@ -16,8 +16,8 @@ struct SavedRunFile {
     /// unless the run was opened as a PrePlayedScenario.
     const ScriptPlayOutcome *playedLines = nullptr;
 
-    /// Writes the file `name` atomically. If `backsUpEditedFile` is set and the existing file shows
-    /// signs of editing, such as the user's comments, first copies that file to a new name in the
+    /// Writes the file `name` atomically. If `backsUpEditedFile` is set and the existing file has a
+    /// text of the user's that the new one lacks, first copies that file to a new name in the
     /// same folder. Returns the path of the copy, or "" if no copy was made. On failure, the
     /// existing file is unchanged, and the error is a complete message for the user.
     [[nodiscard]] Result<QString> save(const QString &name, bool backsUpEditedFile) const;

@@ -2,11 +2,14 @@
 
 #include "gui/widgets/speech.h"
 
+#include <QClipboard>
 #include <QGridLayout>
+#include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QStyle>
+#include <QTextBoundaryFinder>
 #include <QToolButton>
 
 #include <utility>
@@ -17,6 +20,29 @@ namespace {
 
 constexpr int kNoticeMillis = 4000;
 constexpr int kMillisPerCharacter = 60;
+constexpr QChar kZeroWidthSpace(0x200b);
+
+/// Returns `text` with a zero-width space between the characters of each long word, such as a file
+/// name. A QLabel wraps only between words, and would otherwise be wider than its place.
+QString withBreakableWords(const QString &text)
+{
+    constexpr qsizetype kLongWord = 20;
+    QTextBoundaryFinder words(QTextBoundaryFinder::Line, text);
+    QTextBoundaryFinder characters(QTextBoundaryFinder::Grapheme, text);
+    QString result;
+    for (qsizetype done = 0; words.toNextBoundary() > 0;) {
+        const qsizetype end = words.position();
+        const bool isLong = end - done >= kLongWord;
+        characters.setPosition(done);
+        while (isLong && characters.toNextBoundary() > 0 && characters.position() < end - 1) {
+            result += text.sliced(done, characters.position() - done) + kZeroWidthSpace;
+            done = characters.position();
+        }
+        result += text.sliced(done, end - done);
+        done = end;
+    }
+    return result;
+}
 
 } // namespace
 
@@ -42,6 +68,15 @@ MessageBar::MessageBar(QWidget *parent)
     m_buttons->addWidget(m_button);
     connect(m_button, &QPushButton::clicked, this, &MessageBar::act);
     connect(dismiss, &QToolButton::clicked, this, &QWidget::hide);
+    // A path that is copied from the notice must not contain the invisible spaces.
+    QClipboard *clipboard = QGuiApplication::clipboard();
+    connect(clipboard, &QClipboard::changed, this, [this, clipboard](QClipboard::Mode mode) {
+        if (!m_text->selectedText().contains(kZeroWidthSpace))
+            return;
+        if (QString copied = clipboard->text(mode);
+            copied.contains(kZeroWidthSpace) && m_text->text().contains(copied))
+            clipboard->setText(copied.remove(kZeroWidthSpace), mode);
+    });
     connect(&m_reading, &QTimer::timeout, this, [this] {
         if (underMouse() || isAncestorOf(window()->focusWidget()))
             return;
@@ -54,7 +89,7 @@ MessageBar::MessageBar(QWidget *parent)
 void MessageBar::tell(Tone tone, const QString &text, const QString &actionText,
                       std::function<void()> action)
 {
-    if (isHidden() || text != m_text->text())
+    if (isHidden() || text != m_plainText)
         announce(this, spokenTogether({text, actionText}));
     m_tone = tone;
     m_isOver = {};
@@ -112,7 +147,8 @@ void MessageBar::resizeEvent(QResizeEvent *event)
 
 void MessageBar::reword(const QString &text)
 {
-    m_text->setText(text);
+    m_plainText = text;
+    m_text->setText(withBreakableWords(text));
     m_text->setAccessibleName(text);
 }
 
@@ -138,7 +174,7 @@ void MessageBar::withdrawOffer()
 
 QString MessageBar::text() const
 {
-    return m_text->text();
+    return m_plainText;
 }
 
 void MessageBar::act()

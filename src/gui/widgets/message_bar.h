@@ -47,6 +47,7 @@ private:
     void act();
 
     QLabel *m_text;
+    QString m_plainText; ///< The text of the label, without the marks that let long words wrap.
     QPushButton *m_button;
     QToolButton *m_second = nullptr; ///< made when it is first needed
     QAction *m_command = nullptr;    ///< of that

@@ -43,6 +43,7 @@ constexpr std::array kDatabaseSuffixes{"", "-wal", "-shm", "-mark", "-journal"};
 namespace run_ini {
 constexpr QLatin1StringView kSetup("setup");
 constexpr QLatin1StringView kTitle("title");
+constexpr QLatin1StringView kHasOwnTitle("hasOwnTitle");
 constexpr QLatin1StringView kBranchFolderKey("branch");
 } // namespace run_ini
 
@@ -312,7 +313,8 @@ std::optional<PastRun> RunDirectory::describe() const
                              Instant{hasCommitted ? 1 : 0}}),
                    ini.value(run_ini::kTitle).toString(),
                    played,
-                   bookmarks()};
+                   bookmarks(),
+                   ini.value(run_ini::kHasOwnTitle).toBool()};
 }
 
 QString RunDirectory::runIniFile() const
@@ -345,12 +347,14 @@ std::optional<Error> RunDirectory::create(const RunSetup &setup) const
                    [&](QSettings &ini) { ini.setValue(run_ini::kSetup, setUpLinesOf(setup)); });
 }
 
-std::optional<Error> RunDirectory::setTitle(const QString &title) const
+std::optional<Error> RunDirectory::setTitle(const QString &title, bool isOwn) const
 {
     if (!lastPlayed().isValid())
         return std::nullopt;
-    return editIni(filePath(stored_name::kRunIni),
-                   [&](QSettings &ini) { ini.setValue(run_ini::kTitle, title); });
+    return editIni(filePath(stored_name::kRunIni), [&](QSettings &ini) {
+        ini.setValue(run_ini::kTitle, title);
+        ini.setValue(run_ini::kHasOwnTitle, isOwn);
+    });
 }
 
 std::optional<MemberList> RunDirectory::memberList() const

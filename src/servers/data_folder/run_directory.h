@@ -48,6 +48,8 @@ struct PastRun {
     /// never opened.
     QDateTime lastPlayed;
     std::vector<RunBookmark> bookmarks;
+    /// True if `title` comes from a `title` line. Otherwise it is a substitute, such as a file name.
+    bool hasOwnTitle = false;
 };
 
 /// The view settings that the window restores when it reopens a run.
@@ -107,7 +109,7 @@ public:
     /// setBookmarks() and setProgress() do nothing until run.ini exists. All four functions return
     /// an error if run.ini cannot be written.
     std::optional<Error> create(const RunSetup &setup) const;
-    std::optional<Error> setTitle(const QString &title) const;
+    std::optional<Error> setTitle(const QString &title, bool isOwn) const;
     std::optional<Error> setBookmarks(const std::vector<RunBookmark> &bookmarks) const;
     /// Stores the virtual time `end` that the run has reached, and the view settings, in run.ini.
     std::optional<Error> setProgress(Instant end, const StoredView &view = {}) const;
