@@ -129,6 +129,7 @@ function(flotilla_test_program target folder source)
         set(libraries ${window_libraries})
     endif()
     target_link_libraries(${target} PRIVATE flotilla_test_settings ${libraries})
+    set_target_properties(${target} PROPERTIES UNITY_BUILD OFF) # g++ would take the included test for a header
 endfunction()
 
 # These try again what other tests try once: with many seeds, on the second engine, or at random.

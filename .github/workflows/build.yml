@@ -30,6 +30,15 @@ jobs:
       - run: cmake --build build/dev
       - run: tests/build/ctest.sh --preset dev
 
+  thread-sanitizer:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 150
+    steps:
+      - uses: actions/checkout@v6
+      - uses: mamba-org/setup-micromamba@v3 # for tests/build/conda.sh
+      - run: sudo sysctl vm.mmap_rnd_bits=28 # with more random bits, the sanitizer can fail to start
+      - run: tests/soak.sh tsan
+
   macos-tests:
     runs-on: macos-15
     timeout-minutes: 90
@@ -189,7 +198,7 @@ jobs:
 
   publish:
     if: github.ref_type == 'tag'
-    needs: [linux-tests, dev, macos-tests, windows-tests, visual-studio, linux-start, macos-start, windows-start]
+    needs: [linux-tests, dev, thread-sanitizer, macos-tests, windows-tests, visual-studio, linux-start, macos-start, windows-start]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions: { contents: write }
