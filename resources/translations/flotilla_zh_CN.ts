@@ -1898,6 +1898,10 @@
         <source>a student&apos;s hand-in</source>
         <translation>学生提交的答卷</translation>
     </message>
+    <message>
+        <source>it belongs to an SQLite database</source>
+        <translation>它属于一个 SQLite 数据库</translation>
+    </message>
 </context>
 <context>
     <name>Files</name>
@@ -6766,10 +6770,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>另一份副本已作为条目 %1 提交。</translation>
     </message>
     <message>
-        <source>That was never committed, and %1 has term %2 there.</source>
-        <translation>它从未提交，而 %1 在该处的任期是 %2。</translation>
-    </message>
-    <message>
         <source>%1 has an entry of term %2 there.</source>
         <translation>%1 在该处有任期 %2 的条目。</translation>
     </message>
@@ -7836,6 +7836,14 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>%1 can store that. Old and new voters each need a majority.</source>
         <translation>%1 能存储它。新旧投票者各自都需要多数派。</translation>
+    </message>
+    <message>
+        <source>That entry was never committed. %1 has one of term %2.</source>
+        <translation>该条目从未提交。%1 在该处有任期 %2 的条目。</translation>
+    </message>
+    <message>
+        <source>Those were never committed. %1 has an entry of term %2.</source>
+        <translation>这些条目从未提交。%1 在该处有任期 %2 的条目。</translation>
     </message>
 </context>
 <context>
@@ -11167,6 +11175,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>%1 cannot be written: %2. Choose another place.</source>
         <translation>无法写入 %1：%2。请另选一个位置。</translation>
     </message>
+    <message>
+        <source>%1 belongs to a database. Choose another name.</source>
+        <translation>%1 属于一个数据库。请另选一个名称。</translation>
+    </message>
 </context>
 <context>
     <name>Search</name>
@@ -11768,14 +11780,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>未作为服务器读取：第 %1 行。</translation>
     </message>
     <message>
-        <source>%1 cannot be read: %2. Name a text file with a table of logs.</source>
-        <translation>无法读取 %1：%2。请指定一个含有日志表的文本文件。</translation>
-    </message>
-    <message>
-        <source>it is not text</source>
-        <translation>它不是文本</translation>
-    </message>
-    <message>
         <source>Remarks are not read: line %1.</source>
         <translation>未读取的备注：第 %1 行。</translation>
     </message>
@@ -11802,6 +11806,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>The numbers fall in most logs, so they may not all be terms.</source>
         <translation>多数日志中的数字有下降，它们可能不全是任期。</translation>
+    </message>
+    <message>
+        <source>The numbers only count up, and exceed a server&apos;s term. They are read as indexes.</source>
+        <translation>这些数字只是递增，并且超过了某台服务器的任期，因此按索引读取。</translation>
     </message>
 </context>
 <context>
@@ -11994,6 +12002,21 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>Its own log is newer.</source>
         <translation>它自己的日志更新。</translation>
+    </message>
+</context>
+<context>
+    <name>TableFileWords</name>
+    <message>
+        <source>%1 cannot be read: %2. Name a text file with a table of logs.</source>
+        <translation>无法读取 %1：%2。请指定一个含有日志表的文本文件。</translation>
+    </message>
+    <message>
+        <source>it is not text</source>
+        <translation>它不是文本</translation>
+    </message>
+    <message>
+        <source>%1 is not in UTF-8, but probably in Windows&apos; ANSI encoding, so some of its servers cannot be read. Save it as UTF-8.</source>
+        <translation>%1 不是 UTF-8 编码，可能是 Windows 的 ANSI 编码，因此其中一些服务器无法读取。请将它另存为 UTF-8。</translation>
     </message>
 </context>
 <context>
@@ -15335,6 +15358,18 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
         <source>About this page, its sources and the desktop program</source>
         <translation>关于此网页、其源代码和桌面程序</translation>
     </message>
+    <message>
+        <source>Log</source>
+        <translation>问题日志</translation>
+    </message>
+    <message>
+        <source>log: %1</source>
+        <translation>问题日志：%1</translation>
+    </message>
+    <message>
+        <source>&amp;Copy versions and log</source>
+        <translation>复制版本信息和问题日志(&amp;C)</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::Acts</name>
@@ -16966,8 +17001,8 @@ Double-click: continue this branch</source>
         <translation>跟踪文件不含书签。</translation>
     </message>
     <message>
-        <source>The earlier file had lines that Save run does not write. It is kept as %1.</source>
-        <translation>原文件含有“保存运行”不会写入的行，已保留为 %1。</translation>
+        <source>The earlier file had text that the new one lacks. It is kept as %1.</source>
+        <translation>原文件含有新文件中没有的文字，已保留为 %1。</translation>
     </message>
 </context>
 <context>
@@ -17732,6 +17767,22 @@ Double-click: continue this branch</source>
     <message>
         <source>Back</source>
         <translation>返回</translation>
+    </message>
+    <message>
+        <source>Last time, Flotilla ended because of an error of its own.</source>
+        <translation>上次 Flotilla 因自身的错误而退出。</translation>
+    </message>
+    <message>
+        <source>The log is %1</source>
+        <translation>问题日志是 %1</translation>
+    </message>
+    <message>
+        <source>The run is in %1</source>
+        <translation>那次运行位于 %1</translation>
+    </message>
+    <message>
+        <source>Show the log</source>
+        <translation>显示问题日志</translation>
     </message>
 </context>
 <context>

@@ -8,6 +8,7 @@
 #include "formats/situation/situation_text.h"
 #include "gui/base/keyboard.h"
 #include "gui/base/language.h"
+#include "gui/base/problem_log.h"
 #include "gui/files/run_move.h"
 #include "gui/main_window.h"
 #include "practice/progress.h"
@@ -173,10 +174,12 @@ void tellBadScenario(const QString &file)
     if (file.isEmpty() || isLink(file) || QFileInfo(file).isDir() || isTraceFile(file)
         || QFileInfo(file).fileName() == RunDirectory::ledgerName())
         return;
-    if (const auto text = situation::loadText(file); text && situation::isTable(*text))
-        return;
-    if (const auto script = loadScript(file); !script)
+    if (situation::isTableFile(file)) {
+        if (const auto text = situation::loadText(file); !text)
+            say(stderr, text.error().message);
+    } else if (const auto script = loadScript(file); !script) {
         say(stderr, script.error().message);
+    }
 }
 
 /// Moves the runs that an earlier version has left in the roaming profile. Only Windows has one; on other
@@ -251,6 +254,7 @@ void refuseOptionsInLink(int argc, char **argv)
 /// install the program again.
 void tellOfStart(QtMsgType type, const QMessageLogContext &context, const QString &text)
 {
+    problem_log::addMessage(type, text);
     if (type != QtFatalMsg)
         return say(stderr, qFormatLogMessage(type, context, text).toStdString());
     say(stderr, "flotilla: Qt cannot open the display; flotilla-cli does without one");
@@ -275,13 +279,16 @@ int main(int argc, char **argv)
             stderr);
         return 4;
     }
+    // QSettings keeps nothing without both.
+    QApplication::setOrganizationName(QStringLiteral("Flotilla"));
+    QApplication::setApplicationName(QStringLiteral("Flotilla"));
+#ifndef Q_OS_WASM // a browser has its console
+    problem_log::start(problem_log::usualFolder());
+#endif
     QApplication::setStyle(QStringLiteral("Fusion"));
     const QtMessageHandler usualHandler = qInstallMessageHandler(tellOfStart);
     QApplication app(argc, argv);
     qInstallMessageHandler(usualHandler);
-    // QSettings keeps nothing without both.
-    QApplication::setOrganizationName(QStringLiteral("Flotilla"));
-    QApplication::setApplicationName(QStringLiteral("Flotilla"));
     QApplication::setApplicationVersion(QStringLiteral(FLOTILLA_VERSION));
     QApplication::setWindowIcon(QIcon(QStringLiteral(":/flotilla/icons/flotilla.svg")));
     QApplication::setDesktopFileName(QStringLiteral("flotilla"));

@@ -76,6 +76,7 @@ MainWindow::MainWindow(RunBook book, Begin begin, QWidget *parent)
     m_ui->centre->addNotice(branchBar);
     connect(m_ui->centre, &WindowFrame::sideMoved,
             new BranchGuide(m_session, m_commands, m_bookmarks, branchBar), &BranchGuide::setCramped);
+    connectProblemLog();
     new EtcdCommands(m_session, m_commands, m_selection, m_opener, this);
     new HelpCommands(m_commands, m_opener, this);
     offerPanelOptions(m_side, m_commands, m_selection);

@@ -75,6 +75,8 @@ private:
     void makeFiles();
     void makeLook();
     void makePractice();
+    /// Tells the log which run is open, and tells the user if an earlier start has failed.
+    void connectProblemLog();
     void focusStage();
     /// Shows another run or branch, or none.
     void switchTo(const Snapshot &live, bool isOtherRun);

@@ -1,3 +1,4 @@
+#include "gui/base/problem_log.h"
 #include "gui/input/key_router.h"
 #include "gui/main_window.h"
 
@@ -43,6 +44,7 @@
 #include "ui_main_window.h"
 
 #include <QBoxLayout>
+#include <QDir>
 
 namespace flotilla {
 
@@ -271,6 +273,25 @@ void MainWindow::makeLook()
         setWindowState(full ? windowState() | Qt::WindowFullScreen
                             : windowState() & ~Qt::WindowFullScreen);
     });
+}
+
+void MainWindow::connectProblemLog()
+{
+    connect(m_opener, &RunOpener::titled, this,
+            [this] { problem_log::setRunFolder(m_opener->folder()); });
+    const auto failure = problem_log::takeFailure();
+    if (!failure)
+        return;
+    QStringList lines{tr("Last time, Flotilla ended because of an error of its own."),
+                      tr("The log is %1").arg(QDir::toNativeSeparators(problem_log::fileName()))};
+    if (!failure->runFolder.isEmpty())
+        lines << tr("The run is in %1").arg(QDir::toNativeSeparators(failure->runFolder));
+    // It has its own bar, because opening a run replaces the text of the usual one.
+    auto *bar = new MessageBar(this);
+    bar->setObjectName(QStringLiteral("failureBar"));
+    m_ui->centre->addNotice(bar);
+    bar->tell(MessageBar::Tone::Problem, lines.join(u'\n'), tr("Show the log"),
+              [this] { on(CommandId::About).trigger(); });
 }
 
 void MainWindow::makePractice()

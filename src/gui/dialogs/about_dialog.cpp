@@ -1,5 +1,6 @@
 #include "gui/dialogs/about_dialog.h"
 
+#include "gui/base/problem_log.h"
 #include "gui/files/run_book.h"
 #include "gui/widgets/set_up.h"
 #include "session/backend/run_source.h"
@@ -10,6 +11,7 @@
 #include <QDir>
 #include <QIcon>
 #include <QLabel>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSqlDatabase>
 #include <QSqlQuery>
@@ -51,11 +53,25 @@ QString compiler()
 #endif
 }
 
+/// Returns a field that shows the end of `log`.
+QPlainTextEdit *newLogView(const QString &log, QWidget *parent)
+{
+    constexpr int kRows = 7;
+    auto *view = new QPlainTextEdit(log, parent);
+    view->setObjectName(QStringLiteral("problemLog"));
+    view->setAccessibleName(AboutDialog::tr("Log"));
+    view->setReadOnly(true);
+    view->setTabChangesFocus(true);
+    view->setMaximumHeight(kRows * parent->fontMetrics().lineSpacing());
+    view->moveCursor(QTextCursor::End);
+    return view;
+}
+
 } // namespace
 
 QString versionsText()
 {
-    return QStringList{
+    QStringList lines{
         QStringLiteral("Flotilla %1").arg(QLatin1StringView(FLOTILLA_VERSION)),
         QStringLiteral("Qt %1 (%2)").arg(QLatin1StringView(qVersion()), QSysInfo::buildAbi()),
         QStringLiteral("SQLite %1 (QSQLITE)").arg(sqliteVersion()),
@@ -65,8 +81,10 @@ QString versionsText()
         QStringLiteral("%1: %2").arg(
             QCoreApplication::translate("flotilla::AboutDialog", "data folder"),
             QDir::toNativeSeparators(RunBook::usualRoot())),
-    }
-        .join(u'\n');
+    };
+    if (const QString log = problem_log::fileName(); !log.isEmpty())
+        lines << AboutDialog::tr("log: %1").arg(QDir::toNativeSeparators(log));
+    return lines.join(u'\n');
 }
 
 AboutDialog::AboutDialog(QWidget *parent) : QDialog(parent)
@@ -91,9 +109,13 @@ AboutDialog::AboutDialog(QWidget *parent) : QDialog(parent)
     versions->setTextFormat(Qt::PlainText);
     versions->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
-    QPushButton *copy = buttons->addButton(tr("&Copy the versions"), QDialogButtonBox::ActionRole);
+    const QString log = problem_log::text().trimmed();
+    QPushButton *copy =
+        buttons->addButton(log.isEmpty() ? tr("&Copy the versions") : tr("&Copy versions and log"),
+                           QDialogButtonBox::ActionRole);
     connect(copy, &QPushButton::clicked, this, [copy] {
-        QApplication::clipboard()->setText(versionsText());
+        QApplication::clipboard()->setText(
+            (versionsText() + QStringLiteral("\n\n") + problem_log::text()).trimmed());
         copy->setText(tr("Copied"));
     });
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
@@ -110,6 +132,8 @@ AboutDialog::AboutDialog(QWidget *parent) : QDialog(parent)
     column->addWidget(words);
     column->addWidget(more);
     column->addWidget(versions);
+    if (!log.isEmpty())
+        column->addWidget(newLogView(log, this));
     column->addWidget(buttons);
 }
 
