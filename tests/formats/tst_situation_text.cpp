@@ -28,6 +28,14 @@ private:
     }
 
 private Q_SLOTS:
+    void doubtsAFirstRowThatMayBeAHeading()
+    {
+        const auto reading =
+            readSituation(QStringLiteral("Knoten,1,2,3\nZürich,1,1,2\nBern,1,3,\nGenf,1,,"));
+        QVERIFY(reading && reading->alternative && !reading->doubts.isEmpty());
+        QCOMPARE(reading->alternative->situation.rows.size(), 3U);
+    }
+
     void refusesAnsiOnlyWhereItChangesTheTable_data()
     {
         QTest::addColumn<QByteArray>("bytes");
@@ -70,6 +78,7 @@ private Q_SLOTS:
         addRow("indexes beyond the term", "S1: [1][2][3] (term 2)\nS2: [1] (term 2)",
                "S1: ? ? ? term=2;S2: ? term=2");
         addRow("terms beyond the term", "S1: 1 2 3 term=2\nS2: 1", "S1: 1 2 3 term=2;S2: 1");
+        addRow("names with marks", "Bern: 1 1\nनिधि: 1 2\nसीता: 1", "Bern: 1 1;निधि: 1 2;सीता: 1");
         addRow("no colons", "S1 1 1 2\r\nS2 1 3\r\n", usual);
         addRow("numbered", "1: 1 1 2\n2: 1 3", usual);
         addRow("brackets", "Server 1: [1][1][2]\nServer 2: [1][3][ ]", usual);

@@ -150,7 +150,7 @@ private:
         static const auto bare = caselessPattern(
             uR"(^[\s|]*+((?:server|node|peer|replica)\s+\d+\b|(?<=\f) \d+(?= {2}|\s*[\[|])|)"
             uR"((?:(?!(?:empty|none|nil|null)\b|\[?t\d+[\s,\[\]]+t\d|(?<=\S )t\d+\b))"
-            uR"((?:(?<word>[\p{L}\\][\w'\\-]*)|[(\[]\s*(?&word)\s*[)\]]|[(\[]\f+[)\]])[\s,]*+)+))"
+            uR"((?:(?<word>[\p{L}\\][\w\p{M}'\\-]*)|[(\[]\s*(?&word)\s*[)\]]|[(\[]\f+[)\]])[\s,]*+)+))"
             uR"([).]?(?:(?<=\s)[-–—]\s(?=[\d\[]))?)"_s);
         QRegularExpressionMatch match = beforeColon.match(m_rest.text);
         const QString withNext = m_rest.text.left(match.capturedEnd() + 1);
@@ -310,7 +310,8 @@ bool isServerStateWord(const QString &word)
 QString serverNameOf(const QString &words)
 {
     static const auto filler = caselessPattern(
-        uR"(['’]s\b|\b(?:logs?|entries|terms?|of|has|holds|e\.g)\b|[^\w\s-]|(?<!\w)-)"_s);
+        uR"(['’]s\b|\b(?:logs?|entries|terms?|of|has|holds|e\.g)\b)"
+        uR"(|[^\w\s\p{M}-]\p{M}*|(?<![\p{L}\p{M}])\p{M}+|(?<![\w\p{M}])-)"_s);
     static const auto kind = caselessPattern(uR"(\b(?:server|node|peer|replica) (?=\w))"_s);
     static const auto number = caselessPattern(uR"(^\d+$)"_s);
     const QString name = unescaped(words).replace(filler, u" "_s).simplified().remove(kind);

@@ -115,12 +115,16 @@ private:
             row.firstIndex = firstNumberOf(first);
             isShared = isShared || firstNumberOf(row, 2) == firstNumberOf(first, 2);
         }
-        const bool hasTitle = !first.name.isEmpty() && !isTypicalServerName(first.name)
-                              && std::ranges::all_of(rows, isTypicalServerName, &TableLine::name);
-        const bool isLikely = hasTitle ? !first.hasColon && first.source.text.contains(cells)
-                                       : first.items.size() > 3 && !isShared;
-        if ((hasTitle || !first.hasNameOrRole()) && first.values.isEmpty() && first.items.size() > 2
-            && rows.size() > 1)
+        const bool hasOddName = !first.name.isEmpty() && !isTypicalServerName(first.name);
+        const bool hasCells = !first.hasColon && first.source.text.contains(cells);
+        const bool hasTitle =
+            hasOddName && std::ranges::all_of(rows, isTypicalServerName, &TableLine::name);
+        // Above servers with names of their own, "Knoten,1,2,3" can be a heading or a server.
+        const bool mayHaveTitle = hasTitle || (hasOddName && hasCells);
+        const bool isLikely =
+            mayHaveTitle ? hasTitle && hasCells : first.items.size() > 3 && !isShared;
+        if ((mayHaveTitle || !first.hasNameOrRole()) && first.values.isEmpty()
+            && first.items.size() > 2 && rows.size() > 1)
             tryEntryGroupings({rows, tr("the first line has the indexes"),
                                isLikely ? kCostLikelier : kCostLessLikely},
                               true);
