@@ -145,17 +145,26 @@ OutageStatistics outagesBetween(const Timeline &timeline, Instant from, Instant 
     for (std::size_t place = 0; place < reigns.size(); ++place) {
         const Instant begin = std::max(from, reigns[place].from);
         const Instant end = place + 1 < reigns.size() ? std::min(to, reigns[place + 1].from) : to;
-        if (!reigns[place].isLed() && begin < end)
+        if (!reigns[place].isLed() && begin < end) {
             figures.timeWithoutLeader = figures.timeWithoutLeader + (end - begin);
+            figures.isOutageOngoing = place + 1 == reigns.size() || reigns[place + 1].from > to
+                                      || (end == to && !reigns[place + 1].isLed());
+        }
     }
+    Duration longestOpenWait;
     const auto take = [&](const AnsweredClientWait &wait) {
         if (wait.from >= to)
             return;
         const Duration length = std::min(wait.to, to) - wait.from;
+        if (wait.to > to)
+            longestOpenWait = std::max(longestOpenWait, length);
         if (length > figures.longestClientWait.value_or(Duration{})) {
             figures.longestClientWait = length;
             figures.isLongestWaitOngoing = wait.to > to;
         }
+        figures.mayWaitGetLonger =
+            !figures.isLongestWaitOngoing && longestOpenWait > Duration{}
+            && (figures.isOutageOngoing || longestOpenWait * 2 >= figures.longestClientWait);
     };
     const auto &waits = story.answeredWaits();
     const auto endsBefore = [from](const AnsweredClientWait &wait) { return wait.to <= from; };

@@ -56,6 +56,11 @@ struct OutageStatistics {
     std::optional<Duration> longestClientWait;
     bool isLongestWaitOngoing =
         false; ///< True if the longest wait had not ended by the end of the range.
+    /// True if the range ends in the middle of a time without a working leader.
+    bool isOutageOngoing = false;
+    /// True if a shorter wait is open at the end of the range, and may well become the longest:
+    /// no leader works, or it has half that length already.
+    bool mayWaitGetLonger = false;
 
     bool operator==(const OutageStatistics &) const = default;
 };

@@ -153,14 +153,6 @@ bool isOpeningFault(const ComparedAction &one, const BranchFacts &branch)
            && (one.key == branch.cause.toStdString() || alignsAllTimers(*one.action));
 }
 
-/// True if no leader works just before `time`, nor just after it.
-bool isWithinOutage(const Timeline &timeline, Instant time)
-{
-    return outagesBetween(timeline, Instant{time.micros - 1}, Instant{time.micros + 1})
-               .timeWithoutLeader
-           == Duration{2};
-}
-
 /// Returns a comparison without figures.
 BranchComparison comparedRangeOf(const BranchFacts &branch, const BranchFacts &parent)
 {
@@ -213,8 +205,6 @@ BranchComparison compareBranches(const BranchFacts &branch, const BranchFacts &p
     const OutageStatistics theirs = outagesBetween(parent.timeline, branch.parting, result.to);
     if (!result.cut || result.own.timeWithoutLeader + theirs.timeWithoutLeader > Duration{})
         result.parent = theirs;
-    result.cutsOwnOutage = result.cut && isWithinOutage(branch.timeline, result.to);
-    result.cutsParentsOutage = result.cut && isWithinOutage(parent.timeline, result.to);
     result.hasParentsCommands = sendsAllCommandsOf(*parent.actions, *branch.actions, result.to);
     return result;
 }

@@ -35,9 +35,6 @@ struct BranchComparison {
     /// False if the branch lacks a command that the parent sent before `to`. The clients' waits are
     /// not comparable then.
     bool hasParentsCommands = false;
-    /// True if `cut` ends the range in the middle of a time without a leader in the branch.
-    bool cutsOwnOutage = false;
-    bool cutsParentsOutage = false; ///< True if `cut` does so in the parent.
 };
 
 /// Compares `branch` with its `parent`. Both need their `actions` and their `timeline`.

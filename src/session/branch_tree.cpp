@@ -1,6 +1,7 @@
 #include "session/branch_tree.h"
 
 #include "core/invariant.h"
+#include "model/working_leader.h"
 #include "session/overwriting.h"
 
 #include <algorithm>
@@ -22,15 +23,22 @@ void tellEnd(BranchFacts &branch, const BackendCheckpoint &end)
     const ClusterView view = timeline.at(timeline.end() - 1);
     branch.timeline = timeline;
     branch.end = timeline.frontier();
-    branch.leader.clear();
-    branch.term = std::max(branch.term, highestTermOf(view.servers));
     branch.committed = std::max(branch.committed, highestCommitOf(view.servers));
+    describeLeader(branch, view);
+}
+
+} // namespace
+
+void describeLeader(BranchFacts &branch, const ClusterView &view)
+{
+    // A server that is cut off can have a higher term than the leader that works.
+    const ServerView *working = connectedLeaderAmong(view.servers, view.links);
+    branch.term = working != nullptr ? working->status.currentTerm : highestTermOf(view.servers);
+    branch.leader.clear();
     for (const ServerView &server : view.servers)
         if (server.leads() && server.status.currentTerm == branch.term)
             branch.leader = QString::fromStdString(server.name);
 }
-
-} // namespace
 
 BranchTree::BranchTree() : m_facts(std::make_shared<const Branches>(Branches{1, {BranchFacts{}}}))
 {

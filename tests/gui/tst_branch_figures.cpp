@@ -78,6 +78,26 @@ private Q_SLOTS:
         QTRY_COMPARE(figures(), expected);
     }
 
+    void figuresThatTheEndOfTheRangeCutsAreNotFinal()
+    {
+        OptionsChange slow;
+        slow.electionTimeout = {Duration::seconds(1), Duration::seconds(2)};
+        branch("cluster 5 seed=12\nclient C1 retry=all\nat 1s\nisolate S5\nat 1500ms\npause S3\n"
+               "call C1 put order 17\nat 2500ms\nresume S3\nat 3s\nheal\ncall C1 put paid 17\n"
+               "at 3900ms\n",
+               636, act::Set{{}, slow});
+        m_user->command(CommandId::RepeatActions);
+        QTRY_VERIFY2(figures().contains(u"No leader: over 1."), qPrintable(figures()));
+        QVERIFY2(figures().contains(u"Longest wait: at least 1.0"), qPrintable(figures()));
+    }
+
+    void theRowNamesAWorkingLeaderOfAnOlderTerm()
+    {
+        branch(kOneCrash, 800, act::Isolate{Names::serverId(0)});
+        m_user->playFor(Duration::seconds(2));
+        QTRY_VERIFY(row(2).data(BranchesModel::WordsRole).toString().endsWith(u"S3 leads term 1"));
+    }
+
     void aCureShows()
     {
         branch(kTwoOutages, 2200, switching(&OptionsChange::preVote, true));

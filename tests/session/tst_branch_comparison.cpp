@@ -65,7 +65,8 @@ QString summaryOf(const BranchComparison &compared)
                      + QString::fromStdString(compared.cut->action);
     if (!compared.omittedAction.empty())
         parts << QStringLiteral("omits ") + QString::fromStdString(compared.omittedAction);
-    if (compared.cutsOwnOutage && compared.cutsParentsOutage)
+    if (compared.cut && compared.own.isOutageOngoing && compared.parent
+        && compared.parent->isOutageOngoing)
         parts << QStringLiteral("within outages");
     if (!compared.parent)
         parts << QStringLiteral("no figures");

@@ -26,11 +26,10 @@ public:
         if (compared.cut && compared.to == branch.parting)
             return QStringList{tr("Not compared:"), cutWords(*compared.cut)}
                    + wholeBranchLines(branch);
-        QStringList lines = figureLines(compared.own, compared.cutsOwnOutage);
+        QStringList lines = figureLines(compared.own);
         const QString both = tr("%1 (parent: %2)");
         if (compared.parent) {
-            QString length =
-                lengthWords(compared.parent->timeWithoutLeader, compared.cutsParentsOutage);
+            QString length = outageWords(*compared.parent);
             if (!compared.omittedAction.empty())
                 length = tr("%1, with “%2”").arg(length, lineWords(compared.omittedAction));
             lines.first() = both.arg(lines.first(), length);
@@ -47,12 +46,12 @@ public:
 private:
     static QStringList wholeBranchLines(const BranchFacts &branch)
     {
-        return figureLines(outagesBetween(branch.timeline, branch.parting, branch.end), false);
+        return figureLines(outagesBetween(branch.timeline, branch.parting, branch.end));
     }
 
-    static QStringList figureLines(const OutageStatistics &figures, bool isOutageCut)
+    static QStringList figureLines(const OutageStatistics &figures)
     {
-        return {tr("No leader: %1").arg(lengthWords(figures.timeWithoutLeader, isOutageCut)),
+        return {tr("No leader: %1").arg(outageWords(figures)),
                 tr("Longest wait: %1").arg(waitWords(figures))};
     }
 
@@ -82,11 +81,17 @@ private:
         return goesOn ? tr("over %1").arg(words) : words;
     }
 
+    static QString outageWords(const OutageStatistics &figures)
+    {
+        return lengthWords(figures.timeWithoutLeader, figures.isOutageOngoing);
+    }
+
     static QString waitWords(const OutageStatistics &figures)
     {
         if (!figures.longestClientWait)
             return tr("none");
-        return lengthWords(*figures.longestClientWait, figures.isLongestWaitOngoing);
+        const QString words = lengthWords(*figures.longestClientWait, figures.isLongestWaitOngoing);
+        return figures.mayWaitGetLonger ? tr("at least %1").arg(words) : words;
     }
 };
 

@@ -3,6 +3,7 @@
 #include "gui/base/words.h"
 #include "gui/panels/branch_figures.h"
 #include "gui/widgets/plain_tip.h"
+#include "session/branch_tree.h"
 
 #include <QLocale>
 #include <QScopedValueRollback>
@@ -18,12 +19,8 @@ BranchFacts livedNow(BranchFacts facts, const Snapshot &live)
     facts.timeline = live.timeline;
     facts.actions = live.actions;
     facts.end = view.now;
-    facts.leader.clear();
-    facts.term = highestTermOf(view.servers);
     facts.committed = highestCommitOf(view.servers);
-    for (const ServerView &server : view.servers)
-        if (server.leads() && server.status.currentTerm == facts.term)
-            facts.leader = QString::fromStdString(server.name);
+    describeLeader(facts, view);
     return facts;
 }
 
