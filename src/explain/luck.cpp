@@ -3,6 +3,7 @@
 #include "explain/message_words.h"
 #include "model/story/run_story.h"
 #include "model/text/phrases.h"
+#include "model/working_leader.h"
 
 #include <functional>
 #include <optional>
@@ -81,6 +82,19 @@ std::string depositionReason(const Timeline &timeline, const Wait &wait)
     return reason;
 }
 
+/// Returns the running servers that cannot exchange messages with the leader whose election ends
+/// `wait`. Their elections have not delayed that leader.
+NodeSet bystandersOf(const Timeline &timeline, const Wait &wait)
+{
+    if (!wait.end)
+        return {};
+    const ClusterView view = timeline.at(*wait.end);
+    const ServerView *leader = connectedLeaderAmong(view.servers, view.links);
+    return leader != nullptr ? runningAmong(view.servers)
+                                   - reachableServersOf(leader->id, view.servers, view.links)
+                             : NodeSet();
+}
+
 /// Explains a wait for a leader by the elections that have begun during it.
 std::string leaderWaitReason(const Timeline &timeline, const Wait &wait)
 {
@@ -90,9 +104,13 @@ std::string leaderWaitReason(const Timeline &timeline, const Wait &wait)
     std::optional<Instant> begun;
     std::string firstDefeat;
     std::string winner;
+    const NodeSet bystanders = bystandersOf(timeline, wait);
+    bool hasBystanderStood = false;
     forEachFactDuring(timeline, wait, [&](const StoryFact &one) {
-        if (const auto *stood = one.as<fact::StartedElection>();
-            stood != nullptr && !stood->isPreVote) {
+        const auto *stood = one.as<fact::StartedElection>();
+        if (stood != nullptr && bystanders.contains(one.who)) {
+            hasBystanderStood = true;
+        } else if (stood != nullptr && !stood->isPreVote) {
             terms.insert(stood->term);
             begun = begun.value_or(one.at);
             candidacies.emplace(one.who, stood->term);
@@ -108,7 +126,10 @@ std::string leaderWaitReason(const Timeline &timeline, const Wait &wait)
         }
     });
     if (terms.size() == 1 && begun && !winner.empty())
-        return phrase("Luck", "In your run, the first election began after %1, and %2 won it.")
+        return (hasBystanderStood
+                    ? phrase("Luck", "In your run, the election that %2 won began after %1.")
+                    : phrase("Luck",
+                             "In your run, the first election began after %1, and %2 won it."))
             .arg(durationWords(*begun - wait.from), winner);
     if (splitTerms.size() > 1 && 2 * splitTerms.size() >= terms.size())
         return phrase("Luck", "In your run, the votes were split in %1 terms.")

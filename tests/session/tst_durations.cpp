@@ -72,9 +72,9 @@ private Q_SLOTS:
         const Timeline timeline = run->timeline();
         const OutageStatistics calm{};
         QCOMPARE(outagesBetween(timeline, at(100), at(500)), calm);
-        const OutageStatistics within{Duration::millis(300), Duration::millis(400), true};
+        const OutageStatistics within{Duration::millis(300), Duration::millis(400), true, true};
         QCOMPARE(outagesBetween(timeline, at(1200), at(1500)), within);
-        const OutageStatistics atTheEnd{Duration::millis(200), Duration::millis(200), true};
+        const OutageStatistics atTheEnd{Duration::millis(200), Duration::millis(200), true, true};
         QCOMPARE(outagesBetween(timeline, at(3900), at(4200)), atTheEnd);
 
         const auto wait = waitForAnswer(timeline, timeline.lastUpTo(at(1500)), Names::clientId(0));
@@ -344,6 +344,13 @@ private Q_SLOTS:
         QVERIFY(reason("timers align\ncrash S1\nrun until leader").contains(u"were split"));
         QVERIFY(reason("crash S1\ncrash S2\nrun 1s")
                     .contains(u"S3 could not get answers from a majority"));
+        // S5's elections reach nobody, and do not delay the others.
+        const Timeline aside = played("cluster 5\ntimeout S1\nat 310ms\nisolate S5\ncrash S1\n"
+                                      "timeout S5\nrun 10ms\ntimeout S5\nrun 10ms\ntimeout S2\n"
+                                      "run until leader")
+                                   ->timeline();
+        QCOMPARE(waitLengthExplanationWords(aside, *waitForLeader(aside, aside.end() - 1)),
+                 "In your run, the election that S2 won began after 20 ms.");
         // S2 lost its requests while it was cut off, which was before the wait.
         const QString deposed =
             reason("isolate S2\ncall C1 put x 1\nrun 1s\nheal\nrun until leaders 0\n"
