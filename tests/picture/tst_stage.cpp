@@ -154,6 +154,16 @@ private Q_SLOTS:
         QCOMPARE(text(), QStringLiteral("get y → no value"));
     }
 
+    void aClientThatWasTurnedAwayWaitsForNobody()
+    {
+        StageRun run;
+        const NodeId client = Names::clientId(0);
+        run.act(act::Submit{client, "get x", Names::serverId(1)});
+        const ClientReply reply{1, Outcome::Redirect, {}, {}};
+        run.act(act::Inject{*makeMessage(Names::serverId(1), client, {}, reply)});
+        QCOMPARE(clientStatusText(run.view(), run.view().clients.front()), u"get x refused by S2");
+    }
+
     void aClientWhoseRequestHasFailedIsNotIdle()
     {
         StageRun run;

@@ -271,12 +271,12 @@ QString outcomeWords(const ClusterView &view, const ClientView &client)
         words = Phrases::tr("committed at %1").arg(status.lastIndex->value);
     else if (!status.open)
         words = Phrases::tr("answered by %1").arg(nameOf(view, status.server));
-    else if (status.unknown)
-        words = Phrases::tr("no reply, asks %1").arg(nameOf(view, status.server));
     else if (status.redirectedFrom == status.server)
         words = Phrases::tr("%1 knows no leader").arg(nameOf(view, status.server));
     else if (status.redirectedFrom)
         words = Phrases::tr("redirected to %1").arg(nameOf(view, status.server));
+    else if (status.unknown)
+        words = Phrases::tr("no reply, asks %1").arg(nameOf(view, status.server));
     else
         words = Phrases::tr("sent to %1").arg(nameOf(view, status.server));
     if (status.waiting > 0)

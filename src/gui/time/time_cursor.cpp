@@ -101,7 +101,8 @@ Snapshot TimeCursor::asSeen(const Snapshot &present) const
         seen.glidesTo = m_glideEnd->first;
     seen.headsFor = m_headsFor;
     seen.view = m_past->view;
-    seen.upNext = comingOf(*m_past->view, m_timeline.names(), kMostComing);
+    seen.upNext = comingOf(*m_past->view, m_timeline.names(), kMostComing,
+                           m_timeline.options(m_past->moment.number));
     const bool some = !seen.upNext.empty() && seen.upNext.front().waits == Coming::Waits::No;
     seen.nextEvent = some ? seen.upNext.front().words : QString();
     seen.ledgerRows = m_past->moment.ledgerRows;

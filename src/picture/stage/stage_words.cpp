@@ -190,6 +190,8 @@ QString clientStatusText(const ClusterView &view, const ClientView &client)
         const ServerView *server = view.server(status.server);
         const QString name = server != nullptr ? QString::fromStdString(server->name) : QString();
         const QString command = wholeCommandText(client.command);
+        if (status.redirectedFrom == status.server)
+            return Text::tr("%1 refused by %2").arg(command, name);
         return (status.unknown ? Text::tr("%1 again to %2") : Text::tr("%1 waits for %2"))
             .arg(command, name);
     }

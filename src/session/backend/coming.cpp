@@ -77,7 +77,7 @@ Coming clientTimer(const Names &names, NodeId id, const ClientView *client, Inst
     return {at, id, 0, nullptr, words.arg(who), Coming::Waits::No, {}};
 }
 
-Coming timer(const Names &names, NodeId endpoint, Role role, Instant at)
+Coming timer(const Names &names, NodeId endpoint, Role role, Instant at, ServerOptions options)
 {
     const QString who = QString::fromStdString(names.of(endpoint));
     Coming coming{at, endpoint, 0, nullptr, {}, Coming::Waits::No, {}};
@@ -86,7 +86,10 @@ Coming timer(const Names &names, NodeId endpoint, Role role, Instant at)
         coming.now = act::Heartbeat{endpoint};
     } else {
         coming.words =
-            ComingText::tr("The election timer of %1 expires: it starts an election").arg(who);
+            (optionsIn(options, endpoint).preVote
+                 ? ComingText::tr("The election timer of %1 expires: it asks whether it could win")
+                 : ComingText::tr("The election timer of %1 expires: it starts an election"))
+                .arg(who);
         coming.now = act::Timeout{endpoint};
     }
     return coming;
@@ -159,7 +162,7 @@ std::vector<Coming> comingOf(const Engine &engine, const ClusterView &view, std:
         else if (auto ofDisk = comingOfDisk(engine.server(who), at))
             all.push_back(*std::move(ofDisk));
         else
-            all.push_back(timer(names, who, engine.server(who).status.role, at));
+            all.push_back(timer(names, who, engine.server(who).status.role, at, engine.options()));
     }
     if (engine.usesDisks())
         insertBlocked(all, engine, view.inFlight, most);
@@ -167,12 +170,13 @@ std::vector<Coming> comingOf(const Engine &engine, const ClusterView &view, std:
     return all;
 }
 
-std::vector<Coming> comingOf(const ClusterView &view, const Names &names, std::size_t most)
+std::vector<Coming> comingOf(const ClusterView &view, const Names &names, std::size_t most,
+                             ServerOptions options)
 {
     std::vector<Coming> all;
     for (const ServerView &server : view.servers)
         if (server.up && !server.paused && !server.timer.due.isNever())
-            all.push_back(timer(names, server.id, server.status.role, server.timer.due));
+            all.push_back(timer(names, server.id, server.status.role, server.timer.due, options));
     for (const MessageView &flying : view.inFlight) {
         const NodeId to = flying.message->to;
         if (flying.arrives && !flying.doomed && !(to.isServer() && view.servers[to.value].paused))

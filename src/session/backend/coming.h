@@ -5,6 +5,7 @@
 #include "core/message.h"
 #include "model/action.h"
 #include "model/view.h"
+#include "model/working_leader.h"
 
 #include <QString>
 
@@ -40,6 +41,6 @@ struct Coming {
 /// What was to come at an instant that has passed. Of clients, whose timers no view has, only what
 /// they are sent.
 [[nodiscard]] std::vector<Coming> comingOf(const ClusterView &view, const Names &names,
-                                           std::size_t most);
+                                           std::size_t most, ServerOptions options = {});
 
 } // namespace flotilla
