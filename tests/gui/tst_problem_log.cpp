@@ -77,7 +77,7 @@ private Q_SLOTS:
             QVERIFY(user.pressButton(QStringLiteral("Show the log")));
             const auto *about = user.window().findChild<AboutDialog *>();
             QVERIFY(about != nullptr);
-            QVERIFY(about->findChild<QPlainTextEdit *>()->toPlainText().startsWith(log.trimmed()));
+            QVERIFY(about->findChild<QPlainTextEdit *>()->toPlainText().contains(log.trimmed()));
             for (QPushButton *button : about->findChildren<QPushButton *>())
                 if (button->text().contains(u"Copy"))
                     button->click();

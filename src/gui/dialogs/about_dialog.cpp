@@ -13,6 +13,7 @@
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScreen>
 #include <QSqlDatabase>
 #include <QSqlQuery>
 #include <QStringList>
@@ -53,16 +54,28 @@ QString compiler()
 #endif
 }
 
-/// Returns a field that shows the end of `log`.
-QPlainTextEdit *newLogView(const QString &log, QWidget *parent)
+/// Returns the versions, and below them the log if it has any lines.
+QString reportText()
 {
-    constexpr int kRows = 7;
-    auto *view = new QPlainTextEdit(log, parent);
+    const QString log = problem_log::text().trimmed();
+    if (log.isEmpty())
+        return versionsText();
+    return QStringList{versionsText(),
+                       AboutDialog::tr("log: %1").arg(
+                           QDir::toNativeSeparators(problem_log::fileName())),
+                       {},
+                       log}
+        .join(u'\n');
+}
+
+/// Returns a field that scrolls, and shows the end of reportText().
+QPlainTextEdit *newReportView(QWidget *parent)
+{
+    auto *view = new QPlainTextEdit(reportText(), parent);
     view->setObjectName(QStringLiteral("problemLog"));
-    view->setAccessibleName(AboutDialog::tr("Log"));
+    view->setAccessibleName(AboutDialog::tr("Versions and log"));
     view->setReadOnly(true);
     view->setTabChangesFocus(true);
-    view->setMaximumHeight(kRows * parent->fontMetrics().lineSpacing());
     view->moveCursor(QTextCursor::End);
     return view;
 }
@@ -71,7 +84,7 @@ QPlainTextEdit *newLogView(const QString &log, QWidget *parent)
 
 QString versionsText()
 {
-    QStringList lines{
+    return QStringList{
         QStringLiteral("Flotilla %1").arg(QLatin1StringView(FLOTILLA_VERSION)),
         QStringLiteral("Qt %1 (%2)").arg(QLatin1StringView(qVersion()), QSysInfo::buildAbi()),
         QStringLiteral("SQLite %1 (QSQLITE)").arg(sqliteVersion()),
@@ -81,10 +94,8 @@ QString versionsText()
         QStringLiteral("%1: %2").arg(
             QCoreApplication::translate("flotilla::AboutDialog", "data folder"),
             QDir::toNativeSeparators(RunBook::usualRoot())),
-    };
-    if (const QString log = problem_log::fileName(); !log.isEmpty())
-        lines << AboutDialog::tr("log: %1").arg(QDir::toNativeSeparators(log));
-    return lines.join(u'\n');
+    }
+        .join(u'\n');
 }
 
 AboutDialog::AboutDialog(QWidget *parent) : QDialog(parent)
@@ -109,13 +120,12 @@ AboutDialog::AboutDialog(QWidget *parent) : QDialog(parent)
     versions->setTextFormat(Qt::PlainText);
     versions->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
-    const QString log = problem_log::text().trimmed();
+    const bool hasLog = !problem_log::text().isEmpty();
     QPushButton *copy =
-        buttons->addButton(log.isEmpty() ? tr("&Copy the versions") : tr("&Copy versions and log"),
+        buttons->addButton(hasLog ? tr("&Copy versions and log") : tr("&Copy the versions"),
                            QDialogButtonBox::ActionRole);
     connect(copy, &QPushButton::clicked, this, [copy] {
-        QApplication::clipboard()->setText(
-            (versionsText() + QStringLiteral("\n\n") + problem_log::text()).trimmed());
+        QApplication::clipboard()->setText(reportText());
         copy->setText(tr("Copied"));
     });
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
@@ -132,8 +142,11 @@ AboutDialog::AboutDialog(QWidget *parent) : QDialog(parent)
     column->addWidget(words);
     column->addWidget(more);
     column->addWidget(versions);
-    if (!log.isEmpty())
-        column->addWidget(newLogView(log, this));
+    if (hasLog) {
+        versions->hide();
+        column->addWidget(newReportView(this), 1);
+        resize(QSize(em * 48, em * 32).boundedTo(screen()->availableSize() * 0.8));
+    }
     column->addWidget(buttons);
 }
 

@@ -8,6 +8,7 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QStyle>
 #include <QTextBoundaryFinder>
 #include <QToolButton>
@@ -22,24 +23,32 @@ constexpr int kNoticeMillis = 4000;
 constexpr int kMillisPerCharacter = 60;
 constexpr QChar kZeroWidthSpace(0x200b);
 
-/// Returns `text` with a zero-width space between the characters of each long word, such as a file
-/// name. A QLabel wraps only between words, and would otherwise be wider than its place.
+QString withBreaksBetweenCharacters(const QString &word)
+{
+    QTextBoundaryFinder characters(QTextBoundaryFinder::Grapheme, word);
+    QStringList parts;
+    for (qsizetype done = 0; characters.toNextBoundary() > 0; done = characters.position())
+        parts << word.sliced(done, characters.position() - done);
+    return parts.join(kZeroWidthSpace);
+}
+
+/// Returns `text` with zero-width spaces in each long word, such as a path. A QLabel wraps only
+/// between words, and would otherwise be wider than its place. A word breaks after its separators,
+/// and a part that is still too long breaks anywhere.
 QString withBreakableWords(const QString &text)
 {
     constexpr qsizetype kLongWord = 20;
+    static const QRegularExpression afterSeparator(QStringLiteral(R"((?<=[/\\_ ])|(?=\.\pL))"));
     QTextBoundaryFinder words(QTextBoundaryFinder::Line, text);
-    QTextBoundaryFinder characters(QTextBoundaryFinder::Grapheme, text);
     QString result;
-    for (qsizetype done = 0; words.toNextBoundary() > 0;) {
-        const qsizetype end = words.position();
-        const bool isLong = end - done >= kLongWord;
-        characters.setPosition(done);
-        while (isLong && characters.toNextBoundary() > 0 && characters.position() < end - 1) {
-            result += text.sliced(done, characters.position() - done) + kZeroWidthSpace;
-            done = characters.position();
-        }
-        result += text.sliced(done, end - done);
-        done = end;
+    for (qsizetype done = 0; words.toNextBoundary() > 0; done = words.position()) {
+        const QString word = text.sliced(done, words.position() - done);
+        QStringList parts = word.size() < kLongWord ? QStringList{word}
+                                                    : word.split(afterSeparator, Qt::SkipEmptyParts);
+        for (QString &part : parts)
+            if (part.size() >= kLongWord)
+                part = withBreaksBetweenCharacters(part);
+        result += parts.join(kZeroWidthSpace);
     }
     return result;
 }
