@@ -241,7 +241,7 @@ private Q_SLOTS:
         directory().setProgress(Instant{60'000'000});
         const PastRun run = *directory().describe();
         QCOMPARE(run.title, QStringLiteral("a title"));
-        QVERIFY(run.hasOwnTitle);
+        QVERIFY(run.hasOwnTitle == true);
         QCOMPARE(run.bookmarks.size(), std::size_t(1));
         QCOMPARE(run.bookmarks.front().at, Instant{3});
         QCOMPARE(run.bookmarks.front().caption, QStringLiteral("b"));

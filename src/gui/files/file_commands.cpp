@@ -384,10 +384,9 @@ void FileCommands::save(const QString &name, const QString &scenario)
     if (!copy)
         return tellFailure(copy.error());
     if (!copy->isEmpty())
-        m_unsavedParts.prepend(
-            tr("The earlier file had text that the new one lacks. It is kept as %1.")
-                .arg(QFileInfo(*copy).fileName())
-            + u'\n');
+        m_unsavedParts += u'\n'
+                          + tr("The earlier file had text that the new one lacks. It is kept as %1.")
+                                .arg(QFileInfo(*copy).fileName());
     endSaving(name);
 }
 

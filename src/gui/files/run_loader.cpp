@@ -19,6 +19,7 @@
 #include <QDir>
 #include <QFileInfo>
 #include <QLocale>
+#include <QRegularExpression>
 #include <QSettings>
 
 #include <algorithm>
@@ -43,6 +44,16 @@ QString pastRunTitle(const PastRun &past)
                ? RunLoader::tr("Run of %1")
                      .arg(QLocale().toString(past.lastPlayed, QLocale::ShortFormat))
                : QFileInfo(past.root).fileName();
+}
+
+/// True if `title` has the form of a name that the window gives to a run without a title.
+bool looksLikeSubstitute(const QString &title)
+{
+    static const QRegularExpression fileName(QStringLiteral("\\.[A-Za-z]+$"));
+    const QString dated = RunLoader::tr("Run of %1");
+    return title.isEmpty() || title.contains(fileName) || title == RunLoader::tr("Run from a link")
+           || (title.startsWith(dated.section(QStringLiteral("%1"), 0, 0))
+               && title.endsWith(dated.section(QStringLiteral("%1"), 1)));
 }
 
 /// Returns the text of the last non-empty `title` line, or "" if there is no such line.
@@ -269,7 +280,7 @@ LoadedRun loadPast(const PastRun &past)
     const RunDirectory directory(past.root);
     LoadedRun run = loadServerFiles(past);
     run.title = pastRunTitle(past);
-    run.hasOwnTitle = past.hasOwnTitle;
+    run.hasOwnTitle = past.hasOwnTitle.value_or(!looksLikeSubstitute(past.title));
     run.view = directory.view();
     // Restore at least a quarter of the normal speed. A slower run would look stuck.
     if (run.view.speed)

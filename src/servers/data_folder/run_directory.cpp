@@ -314,7 +314,9 @@ std::optional<PastRun> RunDirectory::describe() const
                    ini.value(run_ini::kTitle).toString(),
                    played,
                    bookmarks(),
-                   ini.value(run_ini::kHasOwnTitle).toBool()};
+                   ini.contains(run_ini::kHasOwnTitle)
+                       ? std::optional(ini.value(run_ini::kHasOwnTitle).toBool())
+                       : std::nullopt};
 }
 
 QString RunDirectory::runIniFile() const

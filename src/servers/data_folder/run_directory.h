@@ -49,7 +49,8 @@ struct PastRun {
     QDateTime lastPlayed;
     std::vector<RunBookmark> bookmarks;
     /// True if `title` comes from a `title` line. Otherwise it is a substitute, such as a file name.
-    bool hasOwnTitle = false;
+    /// Empty if run.ini does not say so, as in folders of version 0.11.0 and earlier.
+    std::optional<bool> hasOwnTitle = {};
 };
 
 /// The view settings that the window restores when it reopens a run.
