@@ -55,12 +55,15 @@ struct ServeChoices {
     QCommandLineOption json =
         cliOption("json", "Answer in JSON at a terminal too, without a prompt, and continue after "
                           "the end of the input.");
+    QCommandLineOption words =
+        cliOption("words", "Answer in words in a pipe too, with the story between the answers, and "
+                           "without a prompt.");
     QCommandLineOption noWait = cliOption(
         "no-wait", "Carry out each line at once, for a script that moves time itself with \"run\".");
 
     [[nodiscard]] QList<QCommandLineOption> all() const
     {
-        return {nodes, port, speed, data, resume, seed, trace, story, json, noWait};
+        return {nodes, port, speed, data, resume, seed, trace, story, json, words, noWait};
     }
 };
 
@@ -72,7 +75,7 @@ struct WantedService {
     ClusterOptions cluster;
     std::optional<StoredSetup> stored; ///< of the resumed run, unless --nodes is given
     QString traceFile;
-    bool isForPerson = false;
+    ServeMode mode = ServeMode::Json;
     bool tellsStory = false;
     bool waits = true;
 };
@@ -97,6 +100,8 @@ Result<WantedService> readService(const CliVerb &serve, const ServeChoices &choi
     if (const QStringList more = serve.files(); !more.isEmpty())
         return serve.wrong(QStringLiteral("unexpected argument \"%1\": serve takes options only")
                                .arg(more.front()));
+    if (serve.isSet(choices.json) && serve.isSet(choices.words))
+        return serve.wrong(QStringLiteral("use only one of --json and --words"));
 
     WantedService wanted;
     bool ok = false;
@@ -133,8 +138,11 @@ Result<WantedService> readService(const CliVerb &serve, const ServeChoices &choi
     wanted.cluster.guessesServers = wanted.cluster.resume && !directory.memberList()
                                     && (!wanted.stored || wanted.stored->isGuess);
     wanted.cluster.oracle = false;
-    wanted.isForPerson = isAtTerminal() && !serve.isSet(choices.json);
-    wanted.tellsStory = wanted.isForPerson || serve.isSet(choices.story);
+    if (serve.isSet(choices.words))
+        wanted.mode = ServeMode::Words;
+    else if (isAtTerminal() && !serve.isSet(choices.json))
+        wanted.mode = ServeMode::Interactive;
+    wanted.tellsStory = wanted.mode != ServeMode::Json || serve.isSet(choices.story);
     wanted.waits = !serve.isSet(choices.noWait);
     wanted.traceFile = *trace;
     if (wanted.traceFile == u"-")
@@ -187,7 +195,7 @@ Result<int> runService(const WantedService &wanted)
 {
     if (const auto free = tryPorts(wanted); !free)
         return free.error();
-    ServeStreams output(wanted.isForPerson, wanted.tellsStory);
+    ServeStreams output(wanted.mode, wanted.tellsStory);
     CliSession cli([&output](std::string_view why) { output.tellProblem(why); });
     Session &session = cli.session();
     if (const auto added =
@@ -217,7 +225,7 @@ Result<int> runService(const WantedService &wanted)
     for (const ServerView &server : report.view->servers)
         output.tell({server.name + " takes clients at 127.0.0.1:"
                      + std::to_string(report.clientPort + server.id.value)});
-    if (wanted.isForPerson)
+    if (output.isForPerson())
         output.tell(serveGreeting(report.ledgerFile, !wanted.cluster.dataFolder.isEmpty()));
 
     // The cluster runs the event loop while it works, so the loop may end only between two requests.
@@ -289,7 +297,7 @@ int runServe(const QStringList &arguments)
                        "It reads send TEXT, commits, status, help, and scenario commands such as "
                        "\"crash leader\" from standard input.\n"
                        "At a terminal, it tells what happens. Elsewhere, it answers each line "
-                       "with a line of JSON.\n"
+                       "with a line of JSON, unless you add --words.\n"
                        "send and quit wait for answers, \"crash leader\" for an election, and piped "
                        "status and commits for both.\n"
                        "It ends at \"quit\" or \"end\", or when it is interrupted (Ctrl+C).\n"

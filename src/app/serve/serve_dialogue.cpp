@@ -207,7 +207,7 @@ void ServeDialogue::printSendAnswer(NodeId client, const std::string &why)
     };
     const bool hasStory = !m_session.backend()->timeline().isEmpty();
     const std::string &value = sender.lastAnswer.value;
-    if (hasAnswer && m_streams.isForPerson() && isGetCommand(sender.lastAnswer.command)
+    if (hasAnswer && m_streams.answersInWords() && isGetCommand(sender.lastAnswer.command)
         && (!hasStory
             || shortenedText(plainText(value), SentenceRoom::kTerminal) != plainText(value)))
         lines.push_back("The whole value is " + wholeValue(value));
@@ -291,10 +291,10 @@ void ServeDialogue::quit()
 
 void ServeDialogue::printAnswer(const std::string &json, bool isResultVisible)
 {
-    // Print the story's finished steps before this answer. In interactive mode, add the open step
+    // Print the story's finished steps before this answer. Among sentences, add the open step
     // if another line follows at once, or if the user would not see the result otherwise.
     m_streams.tellStory(*m_session.backend(),
-                        m_streams.isForPerson() && (m_hasNextLineArrived || !isResultVisible));
+                        m_streams.answersInWords() && (m_hasNextLineArrived || !isResultVisible));
     m_streams.printAnswer(json, isResultVisible);
     if (m_drive.hasRefused())
         m_advice.noteFailedLine(m_lineNumber);

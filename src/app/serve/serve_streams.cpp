@@ -5,11 +5,11 @@
 
 namespace flotilla {
 
-ServeStreams::ServeStreams(bool isForPerson, bool printsStory)
+ServeStreams::ServeStreams(ServeMode mode, bool printsStory) : m_mode(mode)
 {
-    if (isForPerson || printsStory)
+    if (isForPerson() || (printsStory && !answersInWords()))
         m_stderrPrinter.emplace(stderr);
-    if (isForPerson)
+    if (isForPerson())
         m_editor = LineEditor::open(m_interactiveStdoutPrinter.emplace(stdout));
     if (!m_editor)
         m_inputWithoutEditor = makeInputWithoutEditor();
@@ -28,6 +28,8 @@ void ServeStreams::tell(const PrintedLines &lines)
             m_editor->print(line);
         else if (m_interactiveStdoutPrinter)
             m_interactiveStdoutPrinter->print(line);
+        else if (answersInWords())
+            say(stdout, line);
         else
             std::puts(line.c_str());
     std::fflush(stdout);
@@ -35,8 +37,7 @@ void ServeStreams::tell(const PrintedLines &lines)
 
 void ServeStreams::printAnswer(const std::string &json, bool isResultVisible)
 {
-    const PrintedLines lines =
-        m_interactiveStdoutPrinter ? humanReadableAnswer(json) : PrintedLines{json};
+    const PrintedLines lines = answersInWords() ? humanReadableAnswer(json) : PrintedLines{json};
     tell(lines.empty() && !isResultVisible ? PrintedLines{"ok"} : lines);
 }
 
@@ -45,7 +46,7 @@ void ServeStreams::tellProblem(std::string_view why)
     const std::string line = "flotilla-cli: " + std::string(why);
     // In interactive mode, use standard output if standard error goes to a terminal too, so that
     // the lines stay in order.
-    if (m_interactiveStdoutPrinter && isTerminal(stderr))
+    if (m_mode == ServeMode::Words || (isForPerson() && isTerminal(stderr)))
         tell({line});
     else if (m_stderrPrinter)
         m_stderrPrinter->print(line);
@@ -55,7 +56,7 @@ void ServeStreams::tellProblem(std::string_view why)
 
 void ServeStreams::tellStory(Backend &backend, bool includesOpenStep)
 {
-    if (m_interactiveStdoutPrinter)
+    if (answersInWords())
         tell(m_story.newLines(backend, includesOpenStep));
     else if (m_stderrPrinter)
         for (const std::string &line : m_story.newLines(backend, includesOpenStep))

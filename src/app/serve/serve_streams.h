@@ -7,24 +7,30 @@
 
 namespace flotilla {
 
-/// Manages the standard streams of `flotilla-cli serve`. In interactive mode (`isForPerson`), the
-/// output is in sentences, with a prompt if a line editor is available. Otherwise the answers are
-/// in JSON, for a program to read.
+/// How `flotilla-cli serve` talks.
+enum class ServeMode {
+    Json,  ///< Answers in JSON, for a program to read.
+    Words, ///< Prints answers, story and problems as sentences on standard output, without a prompt.
+    /// Prints sentences in the background, with a prompt if a line editor is available.
+    Interactive,
+};
+
+/// Manages the standard streams of `flotilla-cli serve`.
 class ServeStreams {
 public:
-    /// Opens the streams. In interactive mode (`isForPerson`), the run's story is printed on
-    /// standard output. Otherwise it is printed on standard error, and only if `printsStory` is
-    /// true.
-    ServeStreams(bool isForPerson, bool printsStory);
+    /// Opens the streams. In ServeMode::Json, the run's story is printed on standard error, and only
+    /// if `printsStory` is true. In the other modes it is printed on standard output.
+    ServeStreams(ServeMode mode, bool printsStory);
 
-    [[nodiscard]] bool isForPerson() const { return m_interactiveStdoutPrinter.has_value(); }
+    [[nodiscard]] bool isForPerson() const { return m_mode == ServeMode::Interactive; }
+    [[nodiscard]] bool answersInWords() const { return m_mode != ServeMode::Json; }
     [[nodiscard]] InputSource &input() { return m_editor ? *m_editor : *m_inputWithoutEditor; }
     /// Stops reading input, and restores the terminal's modes.
     void closeInput();
 
     /// Prints `lines` on standard output. In interactive mode, they are written in the background.
     void tell(const PrintedLines &lines);
-    /// Prints a JSON answer from Drive. In interactive mode, humanReadableAnswer() converts it
+    /// Prints a JSON answer from Drive. If answersInWords(), humanReadableAnswer() converts it
     /// first. If that gives no lines, "ok" is printed, unless `isResultVisible` says that the user
     /// sees the result anyway.
     void printAnswer(const std::string &json, bool isResultVisible);
@@ -34,7 +40,8 @@ public:
     void tellStory(Backend &backend, bool includesOpenStep);
 
 private:
-    /// Writes to standard error; empty unless the story is printed.
+    ServeMode m_mode;
+    /// Writes to standard error; empty unless the mode is interactive or the story goes there.
     std::optional<BackgroundPrinter> m_stderrPrinter;
     /// Writes to standard output; empty unless the mode is interactive.
     std::optional<BackgroundPrinter> m_interactiveStdoutPrinter;
