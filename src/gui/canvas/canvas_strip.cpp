@@ -96,6 +96,16 @@ QStringList actWords(const ClusterView &view, const Hit &what, bool byKeyboard)
     return acts;
 }
 
+QStringList hintsForNothingPointedAt(bool namesNextEvent, bool showsEntries)
+{
+    const QString crash = Strip::tr("Click a server to crash it");
+    if (namesNextEvent)
+        return {withKeys(Strip::tr("{Step} or Shift+click on Step plays only this event")), crash};
+    if (!showsEntries)
+        return {crash};
+    return {crash, Strip::tr("Click an entry to ask about it"), Strip::tr("Right-click for more")};
+}
+
 void markHit(PaintOptions &options, const Hit &what, bool isFocus)
 {
     if (const auto *endpoint = std::get_if<NodeId>(&what))

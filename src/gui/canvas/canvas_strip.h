@@ -15,6 +15,9 @@ namespace flotilla {
 [[nodiscard]] QString pressWords(const ClusterView &view, const Hit &what);
 /// How to do that, and how to get at the rest: "Enter: crash S3", "Menu: more"; the first matter most.
 [[nodiscard]] QStringList actWords(const ClusterView &view, const Hit &what, bool byKeyboard);
+/// Returns the hints below the stage while nothing is pointed at, the most important one first.
+/// `namesNextEvent` is true if the line above them announces the next event.
+[[nodiscard]] QStringList hintsForNothingPointedAt(bool namesNextEvent, bool showsEntries);
 
 /// Marks this thing as pointed at, or as focused by the keyboard.
 void markHit(PaintOptions &options, const Hit &what, bool isFocus);

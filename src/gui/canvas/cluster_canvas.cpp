@@ -464,6 +464,7 @@ PaintOptions ClusterCanvas::paintOptions() const
             options.lit.push_back(*server);
         options.hidesCommits = m_task->hidesCommits;
         options.hidesReach = m_task->hidesReach;
+        options.hidesRoles = true;
         options.timeouts = m_task->timeouts;
     }
     for (const auto *button : findChildren<QToolButton *>(Qt::FindDirectChildrenOnly))
@@ -541,7 +542,8 @@ StageFoot::Words ClusterCanvas::footWords() const
     if (text.isEmpty())
         text = m_hint;
     const bool matters = !text.isEmpty();
-    if (!matters && hasBegun && !m_nextWords.isEmpty())
+    const bool namesNextEvent = !matters && hasBegun && !m_nextWords.isEmpty();
+    if (namesNextEvent)
         text = tr("Next event: %1").arg(m_nextWords);
     QStringList acts;
     if (m_press && m_press->drags && !(m_press->what == Hit()))
@@ -560,9 +562,8 @@ StageFoot::Words ClusterCanvas::footWords() const
         acts = QStringList{isNavigated() ? tr("Arrow keys select") : tr("Left and Right step")};
     else if (!told.isEmpty() && !m_menu && (isByKeyboard() || !(m_selection->pointed() == Hit())))
         acts = actWords(*m_view, m_selection->current(), isByKeyboard());
-    else if (text.isEmpty() && hasBegun && !m_options.isPresented && m_stage.hasLogs)
-        acts = QStringList{tr("Click a server to crash it"), tr("Click an entry to ask about it"),
-                           tr("Right-click for more")};
+    else if (!matters && !m_options.isPresented)
+        acts = hintsForNothingPointedAt(namesNextEvent, hasBegun && m_stage.hasLogs);
     if (m_warnsOfBranch && !m_diagram && !std::holds_alternative<EntryHit>(m_selection->pointed()))
         acts.insert(told.isEmpty() || acts.isEmpty() ? 0 : 1, tr("Acting here starts a branch"));
     return {text, matters, acts};

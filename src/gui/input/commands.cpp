@@ -36,11 +36,14 @@ const CommandSpec *specOf(const QAction *action)
 }
 
 /// A window that is narrow needs the key beside the words in a tooltip too.
-QString tipWithKeys(const QAction *action)
+QString tipWithKeys(CommandId command, const QAction *action)
 {
     const QString keys = keyText(action->shortcut());
-    return keys.isEmpty() ? action->statusTip()
-                          : QStringLiteral("%1 (%2)").arg(action->statusTip(), keys);
+    QString tip = keys.isEmpty() ? action->statusTip()
+                                 : QStringLiteral("%1 (%2)").arg(action->statusTip(), keys);
+    if (command == CommandId::NextStep)
+        tip += u'\n' + withKeys(Commands::tr("{Step} or Shift+click plays only one event"));
+    return tip;
 }
 
 /// True for the commands that change, play, save or export the run.
@@ -68,7 +71,7 @@ Commands::Commands(QWidget *window) : QObject(window), m_keys(new KeyRouter(wind
         action->setCheckable(spec.checkable);
         action->setAutoRepeat(false);
         action->setShortcuts(KeyBindings::usual(spec.command));
-        action->setToolTip(tipWithKeys(action));
+        action->setToolTip(tipWithKeys(spec.command, action));
         window->addAction(action);
         m_actions.push_back(action);
         if (needsRun(spec)) { // a group disables it, whatever its own part sets meanwhile
@@ -248,10 +251,9 @@ void Commands::restoreShortcuts()
     for (const CommandSpec &spec : commandTable()) {
         QAction *action = (*this)[spec.command];
         const QList<QKeySequence> keys = bindings.of(spec.command);
-        if (keys == action->shortcuts())
-            continue;
-        action->setShortcuts(keys);
-        action->setToolTip(tipWithKeys(action));
+        if (keys != action->shortcuts())
+            action->setShortcuts(keys);
+        action->setToolTip(tipWithKeys(spec.command, action));
     }
 }
 

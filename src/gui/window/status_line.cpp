@@ -62,7 +62,7 @@ public:
     void renewName()
     {
         setText(m_words);
-        setReaderName(this, m_words);
+        setReaderName(this, m_words.isEmpty() ? StatusLine::tr("What is checked") : m_words);
     }
 
 protected:
@@ -221,7 +221,7 @@ QString StatusLine::checkWords(const Snapshot &snapshot)
     if (!report.equal)
         return tr("Differs from the reference simulation: %1").arg(report.firstDifference);
     if (report.turnsCompared == 0) // with events, a branch or a stored run continues
-        return snapshot.turns > 0 ? tr("New events will be checked") : tr("No events checked yet");
+        return snapshot.turns > 0 ? tr("New events will be checked") : QString();
     return report.turnsCompared == 1
                ? tr("1 event checked")
                : tr("%1 events checked")
@@ -257,7 +257,7 @@ void StatusLine::showCheck(const Snapshot &snapshot)
     if (m_check->text().size() != lengthBefore)
         fit();
     if (!m_check->hasFocus() || (isChecked && !report.equal)) // or each count would be spoken
-        setReaderName(m_check, m_check->text());
+        setReaderName(m_check, m_check->text().isEmpty() ? tr("What is checked") : m_check->text());
 }
 
 void StatusLine::showViolation(const std::vector<Violation> &violations)

@@ -59,12 +59,12 @@ FeedPanel::FeedPanel(SessionLink *link, Selection *selection, Commands *commands
     list->setModel(m_filter);
     list->setItemDelegate(m_delegate);
     list->viewport()->installEventFilter(this);
-    auto *empty = new EmptyNote(list, tr("No events yet."));
+    auto *empty = new EmptyNote(list, {});
     connect(m_model, &QAbstractItemModel::rowsInserted, empty,
             [empty] { empty->setText(tr("No event matches this filter.")); });
     connect(m_model, &QAbstractItemModel::modelReset, empty, [this, empty] {
         if (m_model->rowCount() == 0)
-            empty->setText(tr("No events yet."));
+            empty->clear();
     });
     connect(this->commands()[CommandId::Everything], &QAction::toggled, m_model,
             &FeedModel::setShowsEverything);
@@ -97,9 +97,9 @@ void FeedPanel::setUpStory()
     m_storyView->viewport()->installEventFilter(this);
     auto *empty = new EmptyNote(m_storyView, {});
     const auto explainEmpty = [this, empty] {
-        empty->setText(m_story->told() == 0     ? tr("No events yet.")
-                       : m_story->isSearching() ? QString()
-                                                : tr("No step has this text."));
+        empty->setText(m_story->told() == 0 || m_story->isSearching()
+                           ? QString()
+                           : tr("No step has this text."));
     };
     explainEmpty();
     connect(m_story, &StoryModel::changed, empty, explainEmpty);
