@@ -41,6 +41,7 @@ struct PaintOptions {
     /// For a question: all entries look alike, and leader_logs.db and the values are left out.
     bool hidesCommits = false;
     bool hidesReach = false; ///< likewise: who can reach a majority
+    bool hidesRoles = false; ///< For an exercise: the words "follower" and "leader" are left out.
     bool hidesOutcome = false; ///< for a prediction: the signs that tell what will happen
     QStringList timeouts;    ///< by server: those that a question gives, such as "150 ms"
     std::vector<QRectF> buttons; ///< that lie on the picture; its texts keep clear of them

@@ -20,6 +20,8 @@ QString legendWords(LegendItem item, bool isShort, const QString &leader)
         return Text::tr("committed");
     case LegendItem::Uncommitted:
         return Text::tr("not committed");
+    case LegendItem::EntryTerm:
+        return isShort ? Text::tr("term") : Text::tr("digit and colour: term");
     case LegendItem::OnDisk:
         return Text::tr("on disk");
     case LegendItem::InCache:
@@ -63,6 +65,10 @@ void drawLegendSign(const Drawing &drawing, LegendItem item, QPointF at)
     case LegendItem::Committed:
     case LegendItem::Uncommitted:
         return drawEntryShape(drawing, cell, Term{}, item == LegendItem::Committed);
+    case LegendItem::EntryTerm:
+        drawEntryShape(drawing, cell, Term{1}, true);
+        return drawing.lettering.draw(at, QStringLiteral("1"), {em * 0.8, true},
+                                      drawing.theme.termInk(Term{1}));
     case LegendItem::OnDisk:
         return drawPlaceMark(drawing, bar, EntryPlace::Disk, 0);
     case LegendItem::InCache:

@@ -10,6 +10,7 @@ namespace flotilla {
 enum class LegendItem {
     Committed,
     Uncommitted,
+    EntryTerm,
     OnDisk,
     InCache,
     Saving,

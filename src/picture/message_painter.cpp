@@ -386,8 +386,8 @@ private:
     void drawBody(const ClientRequest &)
     {
         const QSizeF size = capsuleSize();
-        const Ink look{m_doomed ? m_theme.alarm : m_theme.ink, faded(m_theme.ink), m_theme.paper,
-                       m_doomed ? 1.6 : 0, 0};
+        const Ink look{m_doomed ? m_theme.alarm : m_theme.ink, faded(m_theme.ink),
+                       inkOnFaded(m_theme.paper), m_doomed ? 1.6 : 0, 0};
         capsule(size, look);
         if (!m_figure.isBare)
             writeText(look.ink);
@@ -443,15 +443,22 @@ private:
             drawCross(m_painter, at, m_half * size, ink);
     }
 
+    [[nodiscard]] bool isFaded() const { return m_doomed && !m_theme.spellsOut; }
     [[nodiscard]] QColor faded(const QColor &colour) const
     {
-        return m_doomed && !m_theme.spellsOut ? mixed(colour, m_theme.paper, 0.35) : colour;
+        return isFaded() ? mixed(colour, m_theme.paper, 0.35) : colour;
+    }
+    /// Returns the colour for signs on a faded() fill, which is close to the paper's colour. `usual`
+    /// is their colour on the full fill.
+    [[nodiscard]] QColor inkOnFaded(const QColor &usual) const
+    {
+        return isFaded() ? m_theme.ink : usual;
     }
 
     [[nodiscard]] Ink filled() const
     {
         return {m_doomed ? m_theme.alarm : m_theme.ink, faded(m_theme.termColour(m_message.term)),
-                faded(m_theme.termInk(m_message.term)), m_doomed ? 1.6 : 1.1, 0.9};
+                inkOnFaded(m_theme.termInk(m_message.term)), m_doomed ? 1.6 : 1.1, 0.9};
     }
 
     [[nodiscard]] Ink hollow() const

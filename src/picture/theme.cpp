@@ -11,6 +11,7 @@ namespace flotilla {
 namespace {
 
 constexpr qreal kLineContrast = 3;     ///< of a line that means something (WCAG 1.4.11)
+constexpr qreal kTextContrast = 4.5;   ///< of text (WCAG 1.4.3)
 constexpr qreal kFaintArea = 1.9;      ///< an area of less fades into its paper
 constexpr qreal kEnhancedContrast = 7; ///< of text (WCAG AAA, 1.4.6)
 constexpr qreal kPrintTint = 0.5;      ///< of a term's colour in a printed area
@@ -215,6 +216,11 @@ QColor Theme::termColour(Term term) const
 QColor Theme::termTint(Term term) const
 {
     return mixed(termColour(term), panel, isDark ? 0.3 : 0.26);
+}
+
+QColor Theme::quietOnTint(Term term) const
+{
+    return strengthened(quiet, ink, termTint(term), kTextContrast);
 }
 
 QColor Theme::termInk(Term term) const

@@ -46,6 +46,8 @@ struct Theme {
     [[nodiscard]] QColor termColour(Term term) const;
     /// Returns a pale termColour, on which ink reads.
     [[nodiscard]] QColor termTint(Term term) const;
+    /// Returns `quiet`, taken towards `ink` as far as a text on termTint() needs it.
+    [[nodiscard]] QColor quietOnTint(Term term) const;
     /// Reads on termColour.
     [[nodiscard]] QColor termInk(Term term) const;
     /// The same hue, strong enough for a line on the paper.

@@ -13,6 +13,9 @@ struct Ink {
     QPainterPath shape;
     QRectF box;
     QString text;
+    QColor colour = {}; ///< The colour of the letters, or of the shape's fill.
+    QColor ground = {}; ///< For a text, the colour that was drawn below its middle.
+    qreal fontSize = 0; ///< For a text, in pixels.
 };
 
 /// Lists the texts and opaque shapes of a drawing, from the lowest to the uppermost.
@@ -28,6 +31,9 @@ public:
 
     void drawPath(const QPainterPath &path) override
     {
+        if (painter()->brush().style() == Qt::SolidPattern)
+            m_fills.push_back({painter()->transform().map(path), {}, {},
+                               withOpacity(painter()->brush().color())});
         if (painter()->brush().isOpaque())
             add(path, {});
     }
@@ -43,8 +49,15 @@ public:
     {
         QPainterPath path;
         path.addRect(QFontMetricsF(item.font()).tightBoundingRect(item.text()).translated(at));
-        if (!item.text().trimmed().isEmpty())
-            add(path, item.text());
+        if (item.text().trimmed().isEmpty())
+            return;
+        add(path, item.text());
+        Ink &text = inks.back();
+        for (const Ink &fill : m_fills)
+            if (fill.shape.contains(text.box.center()))
+                text.ground = over(fill.colour, text.ground);
+        text.colour = over(withOpacity(painter()->pen().color()), text.ground);
+        text.fontSize = item.font().pixelSize();
     }
 
     std::vector<Ink> inks;
@@ -55,6 +68,23 @@ private:
         const QPainterPath shape = painter()->transform().map(path);
         inks.push_back({shape, shape.boundingRect(), text});
     }
+    [[nodiscard]] QColor withOpacity(QColor colour) const
+    {
+        colour.setAlphaF(colour.alphaF() * static_cast<float>(painter()->opacity()));
+        return colour;
+    }
+    /// Returns the opaque colour that results when `top` is drawn on `ground`.
+    [[nodiscard]] static QColor over(const QColor &top, const QColor &ground)
+    {
+        const auto blend = [share = top.alphaF()](float upper, float lower) {
+            return upper * share + lower * (1 - share);
+        };
+        return QColor::fromRgbF(blend(top.redF(), ground.redF()),
+                                blend(top.greenF(), ground.greenF()),
+                                blend(top.blueF(), ground.blueF()));
+    }
+
+    std::vector<Ink> m_fills; ///< All filled shapes, including translucent ones.
 };
 
 class InkSheet : public QPaintDevice {

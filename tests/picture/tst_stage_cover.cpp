@@ -1,3 +1,4 @@
+#include "explain/headline.h"
 #include "picture/geometry.h"
 #include "picture/golden.h"
 #include "picture/ink_sheet.h"
@@ -8,6 +9,7 @@
 #include <QTest>
 
 #include <random>
+#include <set>
 
 using namespace flotilla;
 
@@ -91,9 +93,8 @@ struct DrawnStage {
 };
 
 DrawnStage drawnStageOf(const ClusterView &view, const StageContent &content = {},
-                        QSizeF size = {980, 640})
+                        QSizeF size = {980, 640}, const Theme &theme = Theme::light(pinnedFont()))
 {
-    const Theme theme = Theme::light(pinnedFont());
     const StageLayout layout = stageLayoutOf(view, QRectF({}, size), theme);
     InkSheet sheet;
     QPainter painter(&sheet);
@@ -134,6 +135,82 @@ class TestStageCover : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    /// WCAG 2.1, 1.4.3 asks for a contrast ratio of at least 4.5:1.
+    void everyTextStandsOutFromItsGround()
+    {
+        QMap<QString, QString> faint; // By pair of colours, the first such text.
+        std::set<std::uint64_t> termColours;
+        for (std::uint32_t seed = 1; seed <= 3; ++seed) {
+            StageRun run(2 * seed + 1, 1);
+            std::mt19937 random(seed);
+            for (int step = 0; step < 80; ++step) {
+                actAtRandom(run, random, step);
+                const ClusterView view = run.view();
+                termColours.insert(highestTermOf(view.servers).value % 8);
+                StageContent content;
+                content.headline = headlineOf(view, {}, {}, nullptr, Instant::never());
+                content.marks.argument = content.headline.argument;
+                content.marks.real.ports.assign(view.servers.size(), 41001);
+                if (step % 3 == 0)
+                    content.marks.hovered = view.servers.front().id;
+                for (const Theme &theme : {Theme::light(pinnedFont()), Theme::dark(pinnedFont())})
+                    for (const Ink &ink : drawnStageOf(view, content, {980, 640}, theme).inks)
+                        if (!ink.text.isEmpty() && contrast(ink.colour, ink.ground) < 4.5)
+                            faint.insert(ink.colour.name() + u'/' + ink.ground.name(),
+                                         QStringLiteral("%1 %2").arg(ink.text).arg(
+                                             contrast(ink.colour, ink.ground)));
+            }
+        }
+        QCOMPARE(termColours.size(), 8U);
+        for (auto one = faint.begin(); one != faint.end(); ++one)
+            qWarning() << one.key() << one.value();
+        QVERIFY(faint.isEmpty());
+    }
+
+    void rolesAreNamedWhereTheyCanBeRead()
+    {
+        const auto roles = [](std::size_t servers, const StageContent &content = {}) {
+            QStringList words;
+            for (const Ink &ink : drawnStageOf(StageRun(servers).view(), content).inks)
+                if (ink.text == u"follower" || ink.text == u"leader")
+                    words << (ink.fontSize >= 11 ? ink.text : QStringLiteral("tiny"));
+            words.sort();
+            return words.join(u' ');
+        };
+        QCOMPARE(roles(3), u"follower follower leader");
+        QCOMPARE(roles(5), u"follower follower follower follower leader");
+        QCOMPARE(roles(15), QString());
+        StageContent exercise;
+        exercise.marks.hidesRoles = true;
+        QCOMPARE(roles(5, exercise), QString());
+    }
+
+    void theLabelsOfAPartitionCoverNoMessage()
+    {
+        for (const std::size_t servers : {3U, 5U, 7U})
+            for (std::size_t first = 0; first < servers; ++first) {
+                StageRun run(servers, 1);
+                std::vector<std::vector<NodeId>> sides(2);
+                for (std::size_t i = 0; i < servers; ++i)
+                    sides[i < servers / 2 ? 0 : 1].push_back(Names::serverId((first + i) % servers));
+                run.act(act::Partition{sides});
+                const ClusterView view = run.view();
+                const DrawnStage stage = drawnStageOf(view);
+                int labels = 0;
+                for (const Ink &ink : stage.inks) {
+                    if (!ink.text.contains(u"majority"))
+                        continue;
+                    ++labels;
+                    for (const ServerPlace &one : stage.circle.servers)
+                        for (const ServerPlace &other : stage.circle.servers)
+                            QVERIFY2(!passes({one.centre, other.centre}, ink.box,
+                                             stage.circle.message.across),
+                                     qPrintable(ink.text + u' ' + one.name + other.name));
+                }
+                QCOMPARE(labels, 2);
+            }
+    }
+
     void overlappingMessagesAreNoBlankSlabs()
     {
         StageRun run(5, 3);

@@ -18,6 +18,8 @@ namespace {
 
 constexpr qreal kLeastRadiusForWords = 29; ///< In pixels.
 constexpr qreal kLeastRadiusForNotes = 36;
+/// The least font size of the words "follower" and "leader", in pixels.
+constexpr qreal kLeastRoleFontSize = 11;
 
 /// The font sizes inside a server's disc, in disc radii.
 struct DiscFontSizes {
@@ -130,6 +132,10 @@ public:
         for (const Argument::Note &note : drawing.options.argument.notes)
             if (note.server == server.id && isNoteInsideDisc(drawing, note))
                 m_statusWord = QString::fromStdString(note.text);
+        const PaintOptions &options = drawing.options;
+        if (m_hasWords && m_statusWord.isEmpty() && server.up && !options.hidesRoles
+            && !options.hidesCommits)
+            m_roleWord = m_leads ? Text::tr("leader") : roleWord(drawing.view, server);
     }
 
     void draw()
@@ -184,20 +190,24 @@ private:
                 + 8 * int{m_place.isOutside} + 16 * int{m_server.isDamaged()}
                 + 32 * int{m_server.traits.showsTerm} + 64 * int{m_drawing.layout.isEnlarged},
             status.role, m_term.value, status.votesGranted.bits(), electorate().bits(),
-            qHashMulti(0, m_place.name, m_statusWord, namesIn(m_drawing.layout.servers)));
+            qHashMulti(0, m_place.name, m_statusWord, m_roleWord,
+                       namesIn(m_drawing.layout.servers)));
     }
 
     void drawFigure()
     {
         drawShape();
         const QColor ink = m_leads ? m_theme.termInk(m_term) : m_theme.ink;
-        const QColor quiet = m_leads || hasChanged() ? ink : m_theme.quiet;
+        const QColor quiet = m_leads || hasChanged() ? ink : m_theme.quietOnTint(m_term);
         const bool seeks = m_server.up && seeksVotes(m_server.status.role);
         const DiscFontSizes sizes = discFontSizesOf(m_hasWords, m_drawing.layout.isEnlarged);
         const qreal small = std::max(8.0, m_radius * sizes.small);
         const qreal lift = seeks ? 0.13 : 0;
+        // The crown has the place of the other servers' word, so "leader" is below the term.
+        const qreal roleY = m_leads ? sizes.line + 0.28 : -sizes.line;
+        const std::optional<Lettering::Type> roleType = roleFontAt(roleY, small * 0.92);
         qreal nameY = m_hasWords ? -0.13 : -0.24;
-        if (m_hasWords && (m_leads || !m_statusWord.isEmpty()))
+        if (m_hasWords && (m_leads || !m_statusWord.isEmpty() || roleType))
             nameY = -0.01;
         writeName(nameY - lift, {std::max(9.0, m_radius * sizes.name), true},
                   m_server.up ? ink : m_theme.quiet);
@@ -214,6 +224,8 @@ private:
             drawCross(m_painter, at(0.42), m_radius * 0.22, m_theme.alarm);
         if (m_hasWords && !m_statusWord.isEmpty())
             write(-sizes.line - lift / 2, m_statusWord, {small * 0.92}, quiet);
+        if (roleType)
+            m_drawing.lettering.draw(at(roleY), m_roleWord, *roleType, quiet);
         if (m_leads && m_hasWords)
             drawCrown(m_painter, at(-0.1 - sizes.line), m_radius * 0.26, ink);
         else if (m_leads)
@@ -252,6 +264,17 @@ private:
     [[nodiscard]] static qreal leastFontSizeOf(Lettering::Type type)
     {
         return std::max(7.0, type.pixels * 0.6);
+    }
+
+    /// Returns the largest font up to `pixels` in which the role's word fits `offsetY` radii below
+    /// the centre. Returns nothing if there is no such word, or if it would be too small.
+    [[nodiscard]] std::optional<Lettering::Type> roleFontAt(qreal offsetY, qreal pixels) const
+    {
+        for (Lettering::Type type{std::round(pixels)};
+             !m_roleWord.isEmpty() && type.pixels >= kLeastRoleFontSize; type.pixels -= 1)
+            if (m_drawing.lettering.width(m_roleWord, type) <= textWidthAt(offsetY, type))
+                return type;
+        return std::nullopt;
     }
 
     /// Draws the server's name, `offsetY` radii below the centre. `offsetY` changes with the
@@ -356,6 +379,7 @@ private:
     qreal m_radius;
     Term m_term;
     QString m_statusWord;
+    QString m_roleWord; ///< "follower" or "leader"; empty if the role is not to be written.
     bool m_leads;
     bool m_hasWords;
 };

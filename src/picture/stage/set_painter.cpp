@@ -227,27 +227,28 @@ private:
         });
     }
 
+    /// True if a message between two servers can pass below `box`. A link that is cut counts too,
+    /// because its undeliverable messages are drawn on it.
+    [[nodiscard]] bool coversLink(const QRectF &box) const
+    {
+        const std::vector<ServerPlace> &servers = m_layout.servers;
+        for (auto from = servers.begin(); from != servers.end(); ++from)
+            for (auto to = servers.begin(); to != from; ++to)
+                if (passes({from->centre, to->centre}, box, m_layout.message.across * 1.5))
+                    return true;
+        return false;
+    }
+
     [[nodiscard]] qreal costOf(const DrawnSet &set, const QRectF &box, QPointF anchor) const
     {
         const qreal radius = m_layout.discRadius;
         if (!m_room.fits(box))
             return kNoRoomCost;
         qreal cost = radius * 6 * static_cast<qreal>(wallsCrossed(box, anchor));
-        // If there are partition walls, avoid the links between the set's servers, where messages
-        // would cross the label. Without walls, messages may pass anywhere, so skip this check.
-        bool isOnLink = false;
-        set.group.servers.forEach([&](NodeId from) {
-            set.group.servers.forEach([&](NodeId to) {
-                isOnLink = isOnLink
-                           || (!m_walls.empty() && from < to
-                               && passes({m_layout.centreOf(from), m_layout.centreOf(to)}, box,
-                                         m_layout.message.across * 1.5));
-            });
-        });
         // Charge for links only once, however many the label covers. Covering links must stay
         // cheaper than lying on the wrong side of a wall.
-        if (isOnLink)
-            cost += radius * 3;
+        if (coversLink(box))
+            cost += radius * 5;
         for (const DrawnSet &other : m_sets)
             if (&other != &set && other.shape.contains(box.center()))
                 cost += radius * 2.5;
