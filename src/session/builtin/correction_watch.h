@@ -17,7 +17,7 @@ struct ReplayDeviation {
 
 /// Watches the replay of a run that was recorded with an earlier revision of Flotilla's Raft. It
 /// looks for the first sign that a later correction to Raft may change the run. The corrections are
-/// described in resources/docs/upgrading.md; not all of them are detected.
+/// listed in the README of this folder; not all of them are detected.
 class CorrectionWatch final : public TraceSink {
     Q_DECLARE_TR_FUNCTIONS(CorrectionWatch)
 
