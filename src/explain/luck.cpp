@@ -36,6 +36,8 @@ std::string lostElectionReason(const std::string &who, const fact::NotElected &d
 {
     using enum fact::NotElected::Reason;
     const std::string term = numeral(defeat.term);
+    if (defeat.isLogBehind && defeat.reason == VotesDropped)
+        return {};
     switch (defeat.isLogBehind ? LogBehind : defeat.reason) {
     case SplitVote:
         return phrase("Luck", "In your run, the votes of term %1 were split.").arg(term);
@@ -103,6 +105,8 @@ std::string leaderWaitReason(const Timeline &timeline, const Wait &wait)
     std::set<Term> splitTerms;
     std::optional<Instant> begun;
     std::string firstDefeat;
+    std::optional<fact::NotElected::Reason> firstReason;
+    std::set<Term> termsLostAlike; // These were lost for the reason of `firstDefeat`.
     std::string winner;
     const NodeSet bystanders = bystandersOf(timeline, wait);
     bool hasBystanderStood = false;
@@ -118,8 +122,12 @@ std::string leaderWaitReason(const Timeline &timeline, const Wait &wait)
                    defeat != nullptr && candidacies.contains({one.who, defeat->term})) {
             if (defeat->reason == fact::NotElected::Reason::SplitVote && !defeat->isLogBehind)
                 splitTerms.insert(defeat->term);
-            if (firstDefeat.empty())
+            if (firstDefeat.empty()) {
                 firstDefeat = lostElectionReason(timeline.names().of(one.who), *defeat);
+                firstReason = defeat->reason;
+            }
+            if (!firstDefeat.empty() && defeat->reason == firstReason)
+                termsLostAlike.insert(defeat->term);
         } else if (const auto *won = one.as<fact::Elected>();
                    won != nullptr && terms.contains(won->term)) {
             winner = timeline.names().of(one.who);
@@ -134,7 +142,8 @@ std::string leaderWaitReason(const Timeline &timeline, const Wait &wait)
     if (splitTerms.size() > 1 && 2 * splitTerms.size() >= terms.size())
         return phrase("Luck", "In your run, the votes were split in %1 terms.")
             .arg(numeral(splitTerms.size()));
-    if (firstDefeat.empty() && terms.size() > 1)
+    // One defeat explains a long wait only if at least half of the failed terms ended like it.
+    if (terms.size() > 1 && 2 * termsLostAlike.size() < terms.size() - 1)
         return phrase("Luck", "In your run, there were elections in %1 terms.")
             .arg(numeral(terms.size()));
     return firstDefeat;

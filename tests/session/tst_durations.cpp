@@ -344,6 +344,14 @@ private Q_SLOTS:
         QVERIFY(reason("timers align\ncrash S1\nrun until leader").contains(u"were split"));
         QVERIFY(reason("crash S1\ncrash S2\nrun 1s")
                     .contains(u"S3 could not get answers from a majority"));
+        // One refusal for an outdated log does not explain a wait of nine terms.
+        const Timeline lossy =
+            played("cluster 5 seed=12\nclient C1 retry=all\nat 1165078us\nnet loss=0.4\n"
+                   "at 1469305us\ncall C1 put order 17\nat 1695321us\npause S3\nat 1885035us\n"
+                   "call C1 put pay 17\nrun until new leader")
+                ->timeline();
+        QVERIFY(waitLengthExplanationWords(lossy, *waitForLeader(lossy, lossy.end() - 1))
+                    .ends_with("there were elections in 9 terms."));
         // S5's elections reach nobody, and do not delay the others.
         const Timeline aside = played("cluster 5\ntimeout S1\nat 310ms\nisolate S5\ncrash S1\n"
                                       "timeout S5\nrun 10ms\ntimeout S5\nrun 10ms\ntimeout S2\n"

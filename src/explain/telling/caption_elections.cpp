@@ -54,6 +54,8 @@ std::string CaptionWriter::electionDefeatWords() const
     case Reason::Refused:
         return words(phrase("News", "In term %1, %2 did not vote for it."));
     case Reason::VotesDropped:
+        if (defeat->isLogBehind)
+            break;
         if (!defeat->downVoters.empty())
             return (defeat->downVoters.size() == 1
                         ? phrase("News", "Its request of term %1 was lost while %2 was down.")

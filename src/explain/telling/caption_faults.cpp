@@ -341,7 +341,7 @@ News CaptionWriter::captionFor(const fact::FailedRetries &failedRetries) const
     // The title of a command that waits for a majority does not name the client that tries.
     const Phrase tries = m_titleFacts.back()->who.isClient() && lacksMajority(failedRetries)
                              ? phrase("News", "%2 tried %1 more times.")
-                             : phrase("News", "%1 more tries followed.");
+                             : phrase("News", "This step covers %1 tries.");
     const std::string count = m_step.failedTries < 2
                                   ? std::string()
                                   : tries.arg(numeral(m_step.failedTries), actorName());

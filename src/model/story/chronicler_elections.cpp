@@ -384,7 +384,12 @@ fact::NotElected Chronicler::withMissingVotes(fact::NotElected defeat,
     defeat.areMessagesHeld = defeat.reason == Reason::VotesLate && m_scene.links.isManual();
     defeat.wasHeldUp = defeat.reason == Reason::VotesLate && !defeat.areMessagesHeld
                        && mayHaveBeenHeldUp(id, memory().of(id).lastCandidacyAt);
-    defeat.isLogBehind = defeat.reason == Reason::SplitVote && wouldLoseByLogAnyway(id, termVotes);
+    const NodeSet notAhead = allServers().where(
+        [&](NodeId voter) { return endOf(server(voter).log) <= endOf(change.server.log); });
+    defeat.isLogBehind =
+        (defeat.reason == Reason::SplitVote && wouldLoseByLogAnyway(id, termVotes))
+        || (defeat.reason == Reason::VotesDropped && defeat.downVoters.empty()
+            && !quorumOf(change.server, change.before).isMetBy(notAhead | own.granted));
     return defeat;
 }
 

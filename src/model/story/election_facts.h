@@ -90,7 +90,8 @@ struct NotElected {
     /// For Reason::VotesLate: true if messages are held for manual delivery.
     bool areMessagesHeld = false;
     /// For Reason::SplitVote: true if the defeat is also blamed on the candidate's log (see
-    /// Chronicler::wouldLoseByLogAnyway()).
+    /// Chronicler::wouldLoseByLogAnyway()). For Reason::VotesDropped: true if the drops may not
+    /// have mattered, because too many voters now have a more up-to-date log.
     bool isLogBehind = false;
     /// For Reason::VotesLate: true if the votes may have come in time, and waited while the
     /// candidate was paused or blocked by a save.
