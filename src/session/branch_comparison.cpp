@@ -1,6 +1,7 @@
 #include "session/branch_comparison.h"
 
 #include "model/story/run_story.h"
+#include "model/working_leader.h"
 #include "session/action_kinds.h"
 #include "session/overwriting.h"
 
@@ -207,6 +208,17 @@ BranchComparison compareBranches(const BranchFacts &branch, const BranchFacts &p
         result.parent = theirs;
     result.hasParentsCommands = sendsAllCommandsOf(*parent.actions, *branch.actions, result.to);
     return result;
+}
+
+void describeLeader(BranchFacts &branch, const ClusterView &view)
+{
+    // A server that is cut off can have a higher term than the leader that works.
+    const ServerView *working = connectedLeaderAmong(view.servers, view.links);
+    branch.term = working != nullptr ? working->status.currentTerm : highestTermOf(view.servers);
+    branch.leader.clear();
+    for (const ServerView &server : view.servers)
+        if (server.leads() && server.status.currentTerm == branch.term)
+            branch.leader = QString::fromStdString(server.name);
 }
 
 } // namespace flotilla

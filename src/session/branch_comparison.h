@@ -47,4 +47,7 @@ struct BranchComparison {
 [[nodiscard]] BranchComparison compareBranches(const BranchFacts &branch,
                                                const BranchFacts &parent);
 
+/// Sets the leader and the term of `branch` from `view`, the state at the branch's end.
+void describeLeader(BranchFacts &branch, const ClusterView &view);
+
 } // namespace flotilla

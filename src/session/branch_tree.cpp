@@ -1,7 +1,7 @@
 #include "session/branch_tree.h"
 
 #include "core/invariant.h"
-#include "model/working_leader.h"
+#include "session/branch_comparison.h"
 #include "session/overwriting.h"
 
 #include <algorithm>
@@ -28,17 +28,6 @@ void tellEnd(BranchFacts &branch, const BackendCheckpoint &end)
 }
 
 } // namespace
-
-void describeLeader(BranchFacts &branch, const ClusterView &view)
-{
-    // A server that is cut off can have a higher term than the leader that works.
-    const ServerView *working = connectedLeaderAmong(view.servers, view.links);
-    branch.term = working != nullptr ? working->status.currentTerm : highestTermOf(view.servers);
-    branch.leader.clear();
-    for (const ServerView &server : view.servers)
-        if (server.leads() && server.status.currentTerm == branch.term)
-            branch.leader = QString::fromStdString(server.name);
-}
 
 BranchTree::BranchTree() : m_facts(std::make_shared<const Branches>(Branches{1, {BranchFacts{}}}))
 {

@@ -7,9 +7,6 @@
 
 namespace flotilla {
 
-/// Sets the leader and the term of `branch` from `view`, the state at the branch's end.
-void describeLeader(BranchFacts &branch, const ClusterView &view);
-
 /// The ways that a run has gone: what is known of each, and for each that is not lived now all that
 /// it can be gone on with.
 class BranchTree {

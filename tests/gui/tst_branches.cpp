@@ -126,7 +126,7 @@ private Q_SLOTS:
             runTo(CommandId::RunToElection);
         QTRY_COMPARE(figures(2),
                      QStringList({QStringLiteral("Compared from 0.000 to %1 s").arg(clockWords(commonEnd)),
-                                  QStringLiteral("No leader: %1 (parent: %2)")
+                                  QStringLiteral("No leader: over %1 (parent: %2)")
                                       .arg(words(commonEnd), words(parentEnd)),
                                   QStringLiteral("Longest wait: none (parent: none)")}));
     }

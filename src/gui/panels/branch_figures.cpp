@@ -61,9 +61,9 @@ private:
         const QString action = lineWords(cut.action);
         switch (cut.reason) {
         case LeaderOnlyInParent:
-            return tr("“%1” hits the leader only in the parent").arg(action);
+            return tr("“%1” hits a working leader only in the parent").arg(action);
         case LeaderOnlyInBranch:
-            return tr("“%1” hits the leader only here").arg(action);
+            return tr("“%1” hits a working leader only here").arg(action);
         case Missing:
             break;
         }

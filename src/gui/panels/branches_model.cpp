@@ -3,7 +3,7 @@
 #include "gui/base/words.h"
 #include "gui/panels/branch_figures.h"
 #include "gui/widgets/plain_tip.h"
-#include "session/branch_tree.h"
+#include "session/branch_comparison.h"
 
 #include <QLocale>
 #include <QScopedValueRollback>
