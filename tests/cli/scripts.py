@@ -38,6 +38,21 @@ def fed(words: list[str], data: bytes, is_slow: bool) -> int:
             program.kill()
 
 
+class Words(InFolder):
+    def test_story_answers_and_problems_come_in_order_in_one_stream(self) -> None:
+        done = call("serve", "--words", lines="send hello\ncrahs S1\ncrash leader\ncommits\nquit\n")
+        self.assertEqual((done.returncode, done.stderr), (0, ""))
+        parts = ["is deleted at the end", '"hello" is committed', "crahs", "the leader, crashes",
+                 "is elected leader of term 2", "(no-op)", "S3      hello", "1 line has failed"]
+        places = [done.stdout.index(part) for part in parts]
+        self.assertEqual(places, sorted(places))
+        self.assertNotRegex(done.stdout, r"(?m)^(\{|.*> )")
+
+    def test_json_keeps_its_name_for_a_no_op_and_excludes_words(self) -> None:
+        self.assertIn("(empty)", str(piped("send hello", "commits")))
+        self.assertEqual(call("serve", "--words", "--json").returncode, 2)
+
+
 class Files(InFolder):
     def test_every_encoding_and_line_end_gives_the_same_rows(self) -> None:
         _, address = self.background("--speed", "20")

@@ -140,7 +140,7 @@ void printCommits(const QString &ledgerFile)
 {
     if (ledgerFile.isEmpty())
         return;
-    const auto table = commitsTable(ledgerFile);
+    const auto table = commitsTable(ledgerFile, "(no-op)");
     if (!table)
         return complain(table.error().message);
     say(stdout, "");

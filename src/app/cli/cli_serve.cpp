@@ -227,6 +227,8 @@ Result<int> runService(const WantedService &wanted)
                      + std::to_string(report.clientPort + server.id.value)});
     if (output.isForPerson())
         output.tell(serveGreeting(report.ledgerFile, !wanted.cluster.dataFolder.isEmpty()));
+    else if (output.answersInWords())
+        output.tell(ledgerPlaceWords(report.ledgerFile, !wanted.cluster.dataFolder.isEmpty()));
 
     // The cluster runs the event loop while it works, so the loop may end only between two requests.
     bool isOver = false;

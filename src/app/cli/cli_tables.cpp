@@ -49,11 +49,11 @@ std::string serverStateCell(const ServerView &server, const ClusterState &state)
            + (unreached.empty() ? "" : ", cut off from " + listWords(unreached, state.names));
 }
 
-std::string commandCell(const Entry &entry)
+std::string commandCell(const Entry &entry, const std::string &noop)
 {
     constexpr std::size_t kMostCharacters = 60;
     if (entry.value().empty() && !entry.fromClient())
-        return "(empty)";
+        return noop;
     return shortenedText(entry.value(), kMostCharacters);
 }
 
@@ -96,7 +96,7 @@ PrintedLines realPartsTable(Backend &backend)
         rows);
 }
 
-Result<PrintedLines> commitsTable(const QString &ledgerFile)
+Result<PrintedLines> commitsTable(const QString &ledgerFile, const std::string &noop)
 {
     constexpr std::size_t kMostRows = 20;
     const auto stored = LedgerFile::read(ledgerFile);
@@ -108,7 +108,7 @@ Result<PrintedLines> commitsTable(const QString &ledgerFile)
     TableCells rows{{"log_index", "term", "leader", "command"}};
     for (const LedgerRow &row : std::span(*stored).last(std::min(kMostRows, stored->size())))
         rows.push_back({std::to_string(row.index.value), std::to_string(row.entry.term.value),
-                        row.leader, commandCell(row.entry)});
+                        row.leader, commandCell(row.entry, noop)});
     const std::string which = stored->size() > kMostRows
                                   ? "The last " + std::to_string(kMostRows) + " committed rows"
                                   : "The committed rows";

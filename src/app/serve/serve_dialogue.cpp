@@ -217,7 +217,7 @@ void ServeDialogue::printSendAnswer(NodeId client, const std::string &why)
 void ServeDialogue::executeShow(const ServeLine::Show &what)
 {
     const auto print = [this, what](const std::string &why) {
-        auto lines = showCommandOutput(what, *m_session.backend());
+        auto lines = showCommandOutput(what, *m_session.backend(), !m_streams.answersInWords());
         if (!lines)
             return printAnswer(m_drive.reply(lines.error().message), false);
         // Say why the wait was given up. Leave out the text of commitObstacleWords(), so that

@@ -43,12 +43,18 @@ PrintedLines fullServeHelp(const Names &names)
 
 } // namespace
 
-PrintedLines serveGreeting(const QString &ledgerFile, bool isFolderKept)
+PrintedLines ledgerPlaceWords(const QString &ledgerFile, bool isFolderKept)
 {
     PrintedLines lines{"Committed messages go to "
                        + QDir::toNativeSeparators(ledgerFile).toStdString()};
     if (!isFolderKept)
         lines.emplace_back("That folder is deleted at the end. To keep one, add --data DIR.");
+    return lines;
+}
+
+PrintedLines serveGreeting(const QString &ledgerFile, bool isFolderKept)
+{
+    PrintedLines lines = ledgerPlaceWords(ledgerFile, isFolderKept);
     lines.emplace_back();
     for (std::string &line : shortServeHelp())
         lines.push_back(std::move(line));
@@ -56,12 +62,13 @@ PrintedLines serveGreeting(const QString &ledgerFile, bool isFolderKept)
     return lines;
 }
 
-Result<PrintedLines> showCommandOutput(ServeLine::Show what, Backend &backend)
+Result<PrintedLines> showCommandOutput(ServeLine::Show what, Backend &backend, bool isForJson)
 {
     if (what == ServeLine::Show::Help)
         return fullServeHelp(backend.state().names);
     if (what == ServeLine::Show::Commits)
-        return commitsTable(ledgerFileOf(backend));
+        return isForJson ? commitsTable(ledgerFileOf(backend))
+                         : commitsTable(ledgerFileOf(backend), "(no-op)");
     PrintedLines lines = statusTable(backend.state());
     if (std::string obstacle = commitObstacleWords(*backend.engine()); !obstacle.empty())
         lines.push_back(std::move(obstacle));

@@ -7,8 +7,11 @@ namespace flotilla {
 
 /// Returns the greeting that `flotilla-cli serve` prints in interactive mode.
 [[nodiscard]] PrintedLines serveGreeting(const QString &ledgerFile, bool isFolderKept);
+/// Returns the first lines of serveGreeting(), which say where the commits go and whether they stay.
+[[nodiscard]] PrintedLines ledgerPlaceWords(const QString &ledgerFile, bool isFolderKept);
 /// Returns the output of the command `status`, `commits` or `help`.
-[[nodiscard]] Result<PrintedLines> showCommandOutput(ServeLine::Show what, Backend &backend);
+[[nodiscard]] Result<PrintedLines> showCommandOutput(ServeLine::Show what, Backend &backend,
+                                                     bool isForJson);
 /// Returns a hint if the cluster needs the user's help to commit, or else "". Help is needed if
 /// messages are delivered only by hand, or if prospectOf() predicts that the cluster cannot commit.
 /// The hint may suggest commands, such as `restart all` or `heal`.
