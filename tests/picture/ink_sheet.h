@@ -32,7 +32,9 @@ public:
     void drawPath(const QPainterPath &path) override
     {
         if (painter()->brush().style() == Qt::SolidPattern)
-            m_fills.push_back({painter()->transform().map(path), {}, {},
+            m_fills.push_back({painter()->transform().map(path),
+                               {},
+                               {},
                                withOpacity(painter()->brush().color())});
         if (painter()->brush().isOpaque())
             add(path, {});

@@ -192,7 +192,8 @@ private Q_SLOTS:
                 StageRun run(servers, 1);
                 std::vector<std::vector<NodeId>> sides(2);
                 for (std::size_t i = 0; i < servers; ++i)
-                    sides[i < servers / 2 ? 0 : 1].push_back(Names::serverId((first + i) % servers));
+                    sides[i < servers / 2 ? 0 : 1].push_back(
+                        Names::serverId((first + i) % servers));
                 run.act(act::Partition{sides});
                 const ClusterView view = run.view();
                 const DrawnStage stage = drawnStageOf(view);

@@ -133,8 +133,10 @@ public:
             if (note.server == server.id && isNoteInsideDisc(drawing, note))
                 m_statusWord = QString::fromStdString(note.text);
         const PaintOptions &options = drawing.options;
-        if (m_hasWords && m_statusWord.isEmpty() && server.up && !options.hidesRoles
-            && !options.hidesCommits)
+        // The ring of a lease takes the room of the word "leader".
+        const bool hasRoom = m_radius >= kLeastRadiusForNotes && m_statusWord.isEmpty()
+                             && !(m_leads && timerOnRing(server));
+        if (hasRoom && server.up && !options.hidesRoles && !options.hidesCommits)
             m_roleWord = m_leads ? Text::tr("leader") : roleWord(drawing.view, server);
     }
 
@@ -266,13 +268,14 @@ private:
         return std::max(7.0, type.pixels * 0.6);
     }
 
-    /// Returns the largest font up to `pixels` in which the role's word fits `offsetY` radii below
-    /// the centre. Returns nothing if there is no such word, or if it would be too small.
+    /// Returns a font close to `pixels` in which the role's word fits `offsetY` radii below the
+    /// centre. Returns nothing if there is no such word, or if it would be too small.
     [[nodiscard]] std::optional<Lettering::Type> roleFontAt(qreal offsetY, qreal pixels) const
     {
-        for (Lettering::Type type{std::round(pixels)};
+        const qreal rings = m_leads ? 0 : 2 * ringWidth();
+        for (Lettering::Type type{std::max(kLeastRoleFontSize, std::round(pixels))};
              !m_roleWord.isEmpty() && type.pixels >= kLeastRoleFontSize; type.pixels -= 1)
-            if (m_drawing.lettering.width(m_roleWord, type) <= textWidthAt(offsetY, type))
+            if (m_drawing.lettering.width(m_roleWord, type) <= textWidthAt(offsetY, type) - rings)
                 return type;
         return std::nullopt;
     }
