@@ -24,10 +24,6 @@
         <translation>预投票</translation>
     </message>
     <message>
-        <source>the leader&apos;s check for a majority</source>
-        <translation>多数派检查</translation>
-    </message>
-    <message>
         <source>pipelining</source>
         <translation>流水线</translation>
     </message>
@@ -423,6 +419,10 @@
         <source>remove %1</source>
         <translation>移除 %1</translation>
     </message>
+    <message>
+        <source>check quorum</source>
+        <translation>多数派检查</translation>
+    </message>
 </context>
 <context>
     <name>AppendReplyCase</name>
@@ -625,10 +625,6 @@
         <translation>这是%1，不是作业。作业是文本文件，开头一行形如：assignment &quot;第 3 周&quot;</translation>
     </message>
     <message>
-        <source>the file is too large for an assignment</source>
-        <translation>文件太大，不是作业</translation>
-    </message>
-    <message>
         <source>the file is not in Unicode; save it as UTF-8</source>
         <translation>文件不是 Unicode 编码；请另存为 UTF-8</translation>
     </message>
@@ -744,6 +740,10 @@
         <source>%1 Students get these logs: %2</source>
         <translation>%1 学生得到的日志是：%2</translation>
     </message>
+    <message>
+        <source>the file is too large for an assignment, which can have at most %1 KiB</source>
+        <translation>文件太大，作业最多只能有 %1 KiB</translation>
+    </message>
 </context>
 <context>
     <name>Backends</name>
@@ -783,14 +783,6 @@
         <translation>%1：</translation>
     </message>
     <message>
-        <source>“%1” hits the leader only in the parent</source>
-        <translation>“%1”只在父分支中作用于领导者</translation>
-    </message>
-    <message>
-        <source>“%1” hits the leader only here</source>
-        <translation>“%1”只在此分支中作用于领导者</translation>
-    </message>
-    <message>
         <source>“%1” is missing here</source>
         <translation>此分支缺少“%1”</translation>
     </message>
@@ -806,17 +798,21 @@
         <source>none</source>
         <translation>无</translation>
     </message>
+    <message>
+        <source>at least %1</source>
+        <translation>至少 %1</translation>
+    </message>
+    <message>
+        <source>“%1” hits a working leader only in the parent</source>
+        <translation>“%1”只在父分支中作用于正常工作的领导者</translation>
+    </message>
+    <message>
+        <source>“%1” hits a working leader only here</source>
+        <translation>“%1”只在此分支中作用于正常工作的领导者</translation>
+    </message>
 </context>
 <context>
     <name>BranchWords</name>
-    <message>
-        <source>1 committed message</source>
-        <translation>1 条已提交的消息</translation>
-    </message>
-    <message>
-        <source>%1 committed messages</source>
-        <translation>%1 条已提交的消息</translation>
-    </message>
     <message>
         <source>%1 and %2</source>
         <translation>%1和 %2</translation>
@@ -969,6 +965,14 @@
         <source>Not committed by the end of this branch: %1.</source>
         <translation>到本分支结束时仍未提交：%1。</translation>
     </message>
+    <message>
+        <source>1 committed command</source>
+        <translation>1 条已提交的命令</translation>
+    </message>
+    <message>
+        <source>%1 committed commands</source>
+        <translation>%1 条已提交的命令</translation>
+    </message>
 </context>
 <context>
     <name>CanBeLostCase</name>
@@ -1098,6 +1102,10 @@
     <message>
         <source>%1 was turned away, and sends its command to the next server</source>
         <translation>%1 被拒绝，将把命令发给下一台服务器</translation>
+    </message>
+    <message>
+        <source>The election timer of %1 expires: it asks whether it could win</source>
+        <translation>%1 的选举计时器到期：它先询问自己能否当选</translation>
     </message>
 </context>
 <context>
@@ -2420,10 +2428,6 @@
         <translation>“%1”（在“%2”菜单中）</translation>
     </message>
     <message>
-        <source>“%1” (Help &gt; Ask or find)</source>
-        <translation>“%1”（帮助 &gt; 提问或查找）</translation>
-    </message>
-    <message>
         <source>Enter</source>
         <translation>回车</translation>
     </message>
@@ -2438,6 +2442,10 @@
     <message>
         <source>“%1” (in its context menu)</source>
         <translation>“%1”（在它的右键菜单中）</translation>
+    </message>
+    <message>
+        <source>“%1” (Help &gt; Ask a question)</source>
+        <translation>“%1”（帮助 &gt; 提问）</translation>
     </message>
 </context>
 <context>
@@ -6146,6 +6154,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>The wait began when %1 stepped down for the higher term of %2.</source>
         <translation>等待始于 %1 因 %2 的任期更高而退位。</translation>
     </message>
+    <message>
+        <source>In your run, the election that %2 won began after %1.</source>
+        <translation>在你的运行中，%2 获胜的那次选举在 %1 后开始。</translation>
+    </message>
 </context>
 <context>
     <name>News</name>
@@ -7766,10 +7778,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>所以它追加%1，并在持久化结束后确认。</translation>
     </message>
     <message>
-        <source>%1 more tries followed.</source>
-        <translation>随后又尝试了 %1 次。</translation>
-    </message>
-    <message>
         <source>Term %1 failed while messages were held.</source>
         <translation>任期 %1 的选举在消息被扣留期间失败。</translation>
     </message>
@@ -7844,6 +7852,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>Those were never committed. %1 has an entry of term %2.</source>
         <translation>这些条目从未提交。%1 在该处有任期 %2 的条目。</translation>
+    </message>
+    <message>
+        <source>This step covers %1 tries.</source>
+        <translation>这一步包含 %1 次尝试。</translation>
     </message>
 </context>
 <context>
@@ -8756,6 +8768,18 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>%1 waited %2 (queue) + %3</source>
         <translation>%1 等待了 %2（排队）+ %3</translation>
+    </message>
+    <message>
+        <source>term</source>
+        <translation>任期</translation>
+    </message>
+    <message>
+        <source>digit and colour: term</source>
+        <translation>数字和颜色：任期</translation>
+    </message>
+    <message>
+        <source>%1 refused by %2</source>
+        <translation>%1 被 %2 拒绝</translation>
     </message>
 </context>
 <context>
@@ -10733,10 +10757,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>任期 0 的条目是日志之前的占位符，已略去。</translation>
     </message>
     <message>
-        <source>“%1” is not a term. Write the terms of the entries, and then term=, votedFor=, commitIndex=, leader or crashed.</source>
-        <translation>“%1”不是任期。请先写各条目的任期，再写 term=、votedFor=、commitIndex=、leader 或 crashed。</translation>
-    </message>
-    <message>
         <source>in “%1” and the other pairs, neither number counts up like an index. Write only the terms.</source>
         <translation>在“%1”和其他数对中，两个数都不像索引那样递增。请只写任期。</translation>
     </message>
@@ -10771,6 +10791,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>“%1” is not a term. If it is part of a command, write the command without spaces, as in 1:put_x_1.</source>
         <translation>“%1”不是任期。如果它是命令的一部分，请把命令写成不含空格的形式，例如 1:put_x_1。</translation>
+    </message>
+    <message>
+        <source>“%1” is not a term. Write the terms of the entries, and then term=, votedFor=, commitIndex=, leader or crashed. Put a remark in round brackets.</source>
+        <translation>“%1”不是任期。请先写各条目的任期，再写 term=、votedFor=、commitIndex=、leader 或 crashed。备注请放在圆括号里。</translation>
     </message>
 </context>
 <context>
@@ -14382,10 +14406,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>重置布局(&amp;R)</translation>
     </message>
     <message>
-        <source>Ask or &amp;find…</source>
-        <translation>提问或查找(&amp;F)…</translation>
-    </message>
-    <message>
         <source>&amp;Keys</source>
         <translation>快捷键(&amp;K)</translation>
     </message>
@@ -15070,10 +15090,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>让所选服务器崩溃并损坏它的磁盘：它的文件会丢失最后一个条目</translation>
     </message>
     <message>
-        <source>Make an entry unreadable</source>
-        <translation>让一个条目无法读取</translation>
-    </message>
-    <message>
         <source>Crash the selected server and damage the selected entry on its disk, or the last one</source>
         <translation>让所选服务器崩溃，并损坏它磁盘上选中的条目或最后一个条目</translation>
     </message>
@@ -15325,6 +15341,14 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>Type a text, and list the steps that contain it</source>
         <translation>输入文本，列出包含它的步骤</translation>
     </message>
+    <message>
+        <source>Crash with an unreadable entry</source>
+        <translation>崩溃并让一个条目无法读取</translation>
+    </message>
+    <message>
+        <source>Ask a &amp;question…</source>
+        <translation>提问(&amp;Q)…</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::AboutDialog</name>
@@ -15359,16 +15383,16 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
         <translation>关于此网页、其源代码和桌面程序</translation>
     </message>
     <message>
-        <source>Log</source>
-        <translation>问题日志</translation>
-    </message>
-    <message>
         <source>log: %1</source>
         <translation>问题日志：%1</translation>
     </message>
     <message>
         <source>&amp;Copy versions and log</source>
         <translation>复制版本信息和问题日志(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Versions and log</source>
+        <translation>版本信息和问题日志</translation>
     </message>
 </context>
 <context>
@@ -15975,14 +15999,6 @@ Double-click: continue this branch</source>
 <context>
     <name>flotilla::ClusterCanvas</name>
     <message>
-        <source>Right-click for more</source>
-        <translation>右键点击查看更多</translation>
-    </message>
-    <message>
-        <source>Click a server to crash it</source>
-        <translation>点击服务器使其崩溃</translation>
-    </message>
-    <message>
         <source>history</source>
         <translation>历史</translation>
     </message>
@@ -15997,10 +16013,6 @@ Double-click: continue this branch</source>
     <message>
         <source>Arrow keys select</source>
         <translation>用方向键选择</translation>
-    </message>
-    <message>
-        <source>Click an entry to ask about it</source>
-        <translation>点击条目查看原因</translation>
     </message>
     <message>
         <source>{key:Return}: %1</source>
@@ -16095,6 +16107,10 @@ Double-click: continue this branch</source>
     <message>
         <source>leave the exercise first</source>
         <translation>请先退出练习</translation>
+    </message>
+    <message>
+        <source>{Step} or {key:Shift+}click plays only one event</source>
+        <translation>{Step} 或 {key:Shift+}点击只播放一个事件</translation>
     </message>
 </context>
 <context>
@@ -16746,10 +16762,6 @@ Double-click: continue this branch</source>
     <message>
         <source>Events, newest first</source>
         <translation>事件，最新的在前</translation>
-    </message>
-    <message>
-        <source>No events yet.</source>
-        <translation>还没有事件。</translation>
     </message>
     <message>
         <source>Show only the rows with this text</source>
@@ -17885,10 +17897,6 @@ Double-click: continue this branch</source>
         <translation>轮到你了：发送一条命令，例如 x=1，或点击 %1 让它崩溃。</translation>
     </message>
     <message>
-        <source>Paused: press Play or Step.</source>
-        <translation>已暂停：请按“播放”或“单步”。</translation>
-    </message>
-    <message>
         <source>Paused.</source>
         <translation>已暂停。</translation>
     </message>
@@ -17903,6 +17911,10 @@ Double-click: continue this branch</source>
     <message>
         <source>All messages are held.</source>
         <translation>所有消息都被扣留。</translation>
+    </message>
+    <message>
+        <source>Time has stopped: press Play or Step.</source>
+        <translation>时间已停止：请按“播放”或“单步”。</translation>
     </message>
 </context>
 <context>
@@ -20684,10 +20696,6 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>%2 秒时，%1：%3</translation>
     </message>
     <message>
-        <source>No events checked yet</source>
-        <translation>尚未核对事件</translation>
-    </message>
-    <message>
         <source>New events will be checked</source>
         <translation>将核对新的事件</translation>
     </message>
@@ -20823,6 +20831,26 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>resume %1</source>
         <translation>恢复 %1</translation>
+    </message>
+    <message>
+        <source>Click a server to crash it</source>
+        <translation>点击服务器使其崩溃</translation>
+    </message>
+    <message>
+        <source>{Step} or {key:Shift+}click on Step plays only this event</source>
+        <translation>{Step} 或 {key:Shift+}点击“单步”只播放这一个事件</translation>
+    </message>
+    <message>
+        <source>Click an entry to ask about it</source>
+        <translation>点击条目查看原因</translation>
+    </message>
+    <message>
+        <source>Right-click for more</source>
+        <translation>右键点击查看更多</translation>
+    </message>
+    <message>
+        <source>{Step} plays a single event</source>
+        <translation>{Step} 播放单个事件</translation>
     </message>
 </context>
 <context>

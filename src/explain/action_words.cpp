@@ -264,7 +264,7 @@ std::string settingNoun(const std::string &name)
         {"maxEntries", phrase("Action", "the most entries per message")},
         {"splitTerms", phrase("Action", "separate messages for the entries of each term")},
         {"preVote", phrase("Action", "pre-vote")},
-        {"checkQuorum", phrase("Action", "the leader's check for a majority")},
+        {"checkQuorum", phrase("Action", "check quorum")},
         {"pipeline", phrase("Action", "pipelining")},
         {"inflight", phrase("Action", "the most unanswered messages")},
         {"compactAfter", phrase("Action", "the entries between two snapshots")},

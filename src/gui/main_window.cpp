@@ -219,6 +219,9 @@ Picture MainWindow::picture() const
     Headline headline = m_stage->narrator().headlineForExport();
     if (shown().playing && shown().news.isStep && headline.title == shown().news.title)
         headline = withNews(std::move(headline), shown().stillNews());
+    if (shown().news.isUndo && headline.title == shown().news.title)
+        headline = headlineOf(*shown().view, shown().options, shown().violations, &shown().timeline,
+                              shown().scriptActsAt);
     return {canvas.view(),           canvas.theme(),      canvas.size(),
             canvas.options().wishes, std::move(headline), {},
             m_diagram->shown()};

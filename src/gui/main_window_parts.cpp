@@ -217,7 +217,8 @@ void MainWindow::makeFiles()
     m_commands->when(CommandId::Quit, this, &QWidget::close);
 
     const auto showTitle = [this] {
-        const QString title = m_ui->pages->currentIndex() == 0 ? m_opener->title() : tr("Practice");
+        QString title = m_ui->pages->currentIndex() == 0 ? m_opener->title() : tr("Practice");
+        title.replace(QStringLiteral("[*]"), QStringLiteral("[*][*]")); // Qt's placeholder
         setWindowTitle(title.isEmpty() ? tr("Flotilla") : tr("%1 – Flotilla").arg(title));
     };
     connect(m_opener, &RunOpener::titled, this, showTitle);

@@ -416,8 +416,10 @@ Result<Assignment> Assignment::read(const QString &fileName, const QByteArray &b
                                            "assignment \"Week 3\"")
                           .arg(known.name));
     if (bytes.size() > kMostAssignmentBytes)
-        return assignmentError(fileName,
-                               AssignmentReader::tr("the file is too large for an assignment"));
+        return assignmentError(
+            fileName, AssignmentReader::tr("the file is too large for an assignment, which can "
+                                           "have at most %1 KiB")
+                          .arg(kMostAssignmentBytes / 1024));
     const std::optional<QByteArray> utf8 = utf8Of(bytes);
     QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
     const QString text = decoder.decode(utf8.value_or(QByteArray()));

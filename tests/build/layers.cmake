@@ -96,7 +96,7 @@ endfunction()
 
 # What of the core is no rule of Raft but what is said of servers, logs and messages. Only that may be
 # seen by the safety monitor and what it builds on: what proves the rules can't be built on them.
-set(core_facts client_status configuration effects entry hash invariant key_value log message options result rules
+set(core_facts client_status configuration effects entry hash heap_size invariant key_value log message options result rules
     shared_text snapshot state_machine status types)
 
 set(root_may_hold CMakeLists.txt CMakePresets.json README.md ARCHITECTURE.md LICENSE CHANGELOG.md

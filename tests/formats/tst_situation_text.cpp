@@ -47,7 +47,10 @@ private Q_SLOTS:
         add("one name", "Bern: 1 1\r\nBasel: 1\r\nGen\xe8ve: 1\r\n", "Save it as UTF-8");
         add("Cyrillic", "\xcc\xee\xf1\xea\xe2\xe0: 1 1\n\xd3\xf4\xe0: 1", "Save it as UTF-8");
         add("a command", "S1: 1:caf\xe9\nS2: 1:caf\xe9", "Save it as UTF-8");
-        add("a comment", "# \xdc" "bung 3\nS1: 1 1 2\nS2: 1", "S1: 1 1 2;S2: 1");
+        add("a comment",
+            "# \xdc"
+            "bung 3\nS1: 1 1 2\nS2: 1",
+            "S1: 1 1 2;S2: 1");
         add("a remark", "S1: 1 1 2 // f\xfchrt\nS2: 1", "S1: 1 1 2;S2: 1");
         add("prose", "S1: 1 1 2\nS2: 1\nWer wird gew\xe4hlt?", "S1: 1 1 2;S2: 1");
         add("UTF-8", "Z\xc3\xbcrich: 1 1\nBern: 1", "Zürich: 1 1;Bern: 1");

@@ -85,6 +85,7 @@ private Q_SLOTS:
     void findsOptionsRulesAndLessons()
     {
         QVERIFY(found(QStringLiteral("one vote per")).contains(u"Break a rule"));
+        QVERIFY(found(QStringLiteral("heartbeat interval")).startsWith(u"Heartbeat interval"));
         QVERIFY(found(QStringLiteral("a first election")).contains(u"Learn"));
         for (const auto &[typed, option] : std::initializer_list<std::pair<const char *, const char16_t *>>{
                  {"no-op", u"Break a rule"}, {"pre-vote", u"Pre-vote, Timing"}}) {
@@ -152,7 +153,7 @@ private Q_SLOTS:
         QVERIFY(answer()->text().contains(u"never in the same term"));
         line()->parent()->findChild<QPushButton *>()->click();
         QVERIFY(!line()->isVisible());
-        QVERIFY(m_window->opener().title().endsWith(u"split-brain"));
+        QVERIFY(m_window->opener().title().contains(u"split brain", Qt::CaseInsensitive));
     }
 
     void offersNoRunForWhatItCannotShow()

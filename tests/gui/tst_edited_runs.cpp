@@ -176,9 +176,8 @@ private Q_SLOTS:
         };
         const auto locks = ownLocks();
         QVERIFY(locks > 0);
-        for (const QString &file :
-             {database, database + QStringLiteral("-shm"),
-              m_user->path(QStringLiteral("link.flotilla"))}) {
+        for (const QString &file : {database, database + QStringLiteral("-shm"),
+                                    m_user->path(QStringLiteral("link.flotilla"))}) {
             Q_EMIT m_user->window().opener().fileNamed(file);
             QVERIFY2(notice().contains(u"an SQLite database"), qPrintable(notice()));
             QVERIFY(!practice::Assignment::load(file));
@@ -270,7 +269,10 @@ private:
         writer.flush();
         return result;
     }
-    [[nodiscard]] QString notice() const { return m_user->notice("messageBar"); }
+    [[nodiscard]] QString notice() const
+    {
+        return m_user->notice("messageBar");
+    }
     /// Types a caption, and returns what the field has taken of it.
     QString enter(const QString &caption)
     {

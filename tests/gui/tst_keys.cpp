@@ -91,7 +91,7 @@ private Q_SLOTS:
                  QStringLiteral("⇧⌘X, “Crash the leader” (in the menu Cluster)"));
         QCOMPARE(withKeys(QStringLiteral("{IsolateServer}, {SpreadTimers}")),
                  QStringLiteral("“Isolate” (in its context menu), “Let the timers expire "
-                                "far apart” (Help > Ask or find)"));
+                                "far apart” (Help > Ask a question)"));
     }
 
     void onlyPlayAndStepHaveACharacterAsTheirKey()
@@ -177,11 +177,11 @@ private Q_SLOTS:
         Manual manual;
         manual.open(QStringLiteral("window"));
         const auto *page = manual.findChild<QTextBrowser *>();
-        QVERIFY(page->toPlainText().contains(u"Ask or find (⌘K)"));
+        QVERIFY(page->toPlainText().contains(u"Ask a question (⌘K)"));
         QVERIFY(!page->toPlainText().contains(u"Ctrl"));
         KeyBindings::change(CommandId::CommandPalette,
                             QKeyCombination(Qt::AltModifier, Qt::Key_Asterisk));
-        QVERIFY(page->toPlainText().contains(u"Ask or find (⌥*)"));
+        QVERIFY(page->toPlainText().contains(u"Ask a question (⌥*)"));
     }
 
     void anOpenLessonFollowsTheUser()

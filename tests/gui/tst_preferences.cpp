@@ -145,7 +145,7 @@ private Q_SLOTS:
         const auto *view = find<QTreeView>("commandsView");
         find<QLineEdit>("filterEdit")->setText(QStringLiteral("ctrl+k"));
         QCOMPARE(view->model()->rowCount(), 1);
-        QCOMPARE(view->model()->index(0, 0).data().toString(), QStringLiteral("Ask or find"));
+        QCOMPARE(view->model()->index(0, 0).data().toString(), QStringLiteral("Ask a question"));
     }
 
     void namesEveryControl()

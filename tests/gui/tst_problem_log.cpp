@@ -152,8 +152,8 @@ private Q_SLOTS:
         user.window().commands()[CommandId::NextStep]->trigger();
         QVERIFY(user.awaits([&] { return user.view().now > Instant{}; }));
         user.window().opener().note();
-        const std::unique_ptr<QThread> thread(QThread::create(
-            [&] { FLOTILLA_INVARIANT(folder.isEmpty(), "the test breaks it"); }));
+        const std::unique_ptr<QThread> thread(
+            QThread::create([&] { FLOTILLA_INVARIANT(folder.isEmpty(), "the test breaks it"); }));
         thread->start();
         thread->wait();
     }

@@ -10,12 +10,12 @@ namespace {
 
 QByteArray recordWith(const QByteArray &lines)
 {
-    return QByteArray(kRecordHeading.data()) + "\ncluster 3\n" + lines;
+    return QByteArray(kRecordHeading.data()) + "\ncluster 3\nclient C1\n" + lines;
 }
 
 SavedRunFile runTitled(const QString &title)
 {
-    return {QString::fromUtf8(recordWith("at 2s\n")), title};
+    return {QString::fromUtf8(recordWith("bookmark \"#1\"\ncall C1 put x 1\nat 2s\n")), title};
 }
 
 } // namespace
@@ -35,6 +35,10 @@ private Q_SLOTS:
         QTest::newRow("record") << recordWith("at 1s\ncrash S1\n\nstep 2\n") << false;
         QTest::newRow("CRLF") << recordWith("at 1s\n").replace("\n", "\r\n") << false;
         QTest::newRow("# in a caption") << recordWith("bookmark \"#1\" # here\n") << false;
+        QTest::newRow("other caption") << recordWith("bookmark \"#2\" # here\n") << true;
+        QTest::newRow("same command") << recordWith("submit C1 \"put x 1\"\n") << false;
+        QTest::newRow("other command") << recordWith("call C1 put x 2\n") << true;
+        QTest::newRow("own name") << recordWith("client Ada\n") << true;
         QTest::newRow("same title") << recordWith("title \"Talk\"\n") << false;
         QTest::newRow("other title") << recordWith("title \"Monday\"\n") << true;
         QTest::newRow("comment") << recordWith("# Ask the class.\n") << true;

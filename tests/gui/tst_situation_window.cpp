@@ -88,8 +88,9 @@ private Q_SLOTS:
         desk.click("confirmButton");
         QVERIFY(edit->accessibleDescription().startsWith(u"These logs can exist"));
         edit->setPlainText(QStringLiteral("a: [1][2][3] (term 1)\nb: [1][2]"));
+        QVERIFY(desk.text("readingNote").contains(u"read as indexes"));
         desk.click("otherButton");
-        QCOMPARE(logsIn(desk), u"a: 1 1 1 term=1;b: ? ?");
+        QCOMPARE(logsIn(desk), u"a: 1 2 3 term=1;b: 1 2");
     }
 
     void aPastedTableStaysAligned()

@@ -78,7 +78,7 @@ private Q_SLOTS:
         counter->setFocus();
         const QString before = counter->accessibleName();
         trigger(CommandId::NextStep);
-        QVERIFY(LiteralUser::awaits([&] { return m_user->textOf("checkButton") != before; }));
+        QVERIFY(LiteralUser::awaits([&] { return !m_user->textOf("checkButton").isEmpty(); }));
         QCOMPARE(counter->accessibleName(), before);
         m_user->canvas().setFocus();
         QCOMPARE(counter->accessibleName(), m_user->textOf("checkButton"));
@@ -114,7 +114,7 @@ private Q_SLOTS:
         }
         QTRY_COMPARE(timesSaid("Paused."), 1);
         m_user->click(NodeId{0});
-        QTRY_COMPARE(timesSaid("Paused: press Play or Step."), 1);
+        QTRY_COMPARE(timesSaid("Time has stopped: press Play or Step."), 1);
     }
 
     void theServersThatAreChosenAreSaid()

@@ -51,7 +51,7 @@ private Q_SLOTS:
         StoryTeller::type(QStringLiteral("set x 5\r"));
         m_user->rest();
         const QString told = QStringLiteral(
-            "2 committed messages and 3 later actions stay behind "
+            "2 committed commands and 3 later actions stay behind "
             "in “original run”. leader_logs.db shows this new branch (let C1 send \"set x 5\").");
         QCOMPARE(m_user->notice(), told);
         QVERIFY(!prompt().contains(u"branch") && !isFading());
@@ -143,7 +143,7 @@ private Q_SLOTS:
         QVERIFY(m_user->choose(QStringLiteral("File > Back to “original run”")));
         m_user->rest();
         QVERIFY(m_user->point() == began && m_user->live().view->now == kEnd);
-        QVERIFY(m_user->notice().contains(u"1 committed message and 1 action stay behind"));
+        QVERIFY(m_user->notice().contains(u"1 committed command and 1 action stay behind"));
         QCOMPARE(m_user->live().branches->all.size(), std::size_t(2));
     }
 

@@ -133,7 +133,7 @@ public:
             err << "Check that flotilla-cli serve is running with this port.";
         if (!m_hasJoined)
             err << " The ports on the window's stage are for servers only. To open ports for "
-                   "clients, search for \"Accept external clients\" in Help > Ask or find.";
+                   "clients, search for \"Accept external clients\" in Help > Ask a question.";
         err << '\n';
         return 4;
     }

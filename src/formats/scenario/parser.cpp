@@ -237,9 +237,8 @@ bool Parser::expectNoSecondServer()
 {
     const auto next = atEnd() ? std::nullopt : names().find(here().raw.toStdString());
     return !next || !next->isServer()
-           || refuse(here().column,
-                     QStringLiteral("%1 takes one server: give %2 a line of its own")
-                         .arg(told(m_words.front().raw), told(here().raw)));
+           || refuse(here().column, QStringLiteral("%1 takes one server: give %2 a line of its own")
+                                        .arg(told(m_words.front().raw), told(here().raw)));
 }
 
 Parser::Reading Parser::ended(Body statement)

@@ -66,9 +66,8 @@ Situation withTermsAsIndexes(Situation logs)
 /// True if a log has an entry of a later term than its server's, which Raft never allows.
 bool hasEntryAboveOwnTerm(const Situation &logs)
 {
-    return std::ranges::any_of(logs.rows, [](const Row &row) {
-        return row.term && row.termAt(row.length()) > *row.term;
-    });
+    return std::ranges::any_of(
+        logs.rows, [](const Row &row) { return row.term && row.termAt(row.length()) > *row.term; });
 }
 
 /// True if the terms decrease in more than half of the logs. This suggests a misreading, because an

@@ -309,9 +309,9 @@ bool isServerStateWord(const QString &word)
 
 QString serverNameOf(const QString &words)
 {
-    static const auto filler = caselessPattern(
-        uR"(['’]s\b|\b(?:logs?|entries|terms?|of|has|holds|e\.g)\b)"
-        uR"(|[^\w\s\p{M}-]\p{M}*|(?<![\p{L}\p{M}])\p{M}+|(?<![\w\p{M}])-)"_s);
+    static const auto filler =
+        caselessPattern(uR"(['’]s\b|\b(?:logs?|entries|terms?|of|has|holds|e\.g)\b)"
+                        uR"(|[^\w\s\p{M}-]\p{M}*|(?<![\p{L}\p{M}])\p{M}+|(?<![\w\p{M}])-)"_s);
     static const auto kind = caselessPattern(uR"(\b(?:server|node|peer|replica) (?=\w))"_s);
     static const auto number = caselessPattern(uR"(^\d+$)"_s);
     const QString name = unescaped(words).replace(filler, u" "_s).simplified().remove(kind);

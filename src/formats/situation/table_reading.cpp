@@ -179,7 +179,8 @@ private:
         if (!isTerm && term.text != u"?")
             return errorAtWord(term,
                                tr("“%1” is not a term. Write the terms of the entries, and then "
-                                  "term=, votedFor=, commitIndex=, leader or crashed."));
+                                  "term=, votedFor=, commitIndex=, leader or crashed. Put a remark "
+                                  "in round brackets."));
         if (!isIndex)
             return missingIndexError(item, term);
         static const auto quoted = caselessPattern(u"^'(.+)'$"_s);

@@ -59,12 +59,11 @@ bool appendLine(const QString &message)
         return false;
     rotateIfFull(log);
     const QDateTime now = QDateTime::currentDateTimeUtc();
-    const QByteArray line =
-        QStringLiteral("%1 %2 [%3] %4\n")
-            .arg(now.toString(Qt::ISODate), QLatin1StringView(FLOTILLA_VERSION),
-                 QString::number(QCoreApplication::applicationPid()),
-                 message.left(kLongestMessage).simplified())
-            .toUtf8();
+    const QByteArray line = QStringLiteral("%1 %2 [%3] %4\n")
+                                .arg(now.toString(Qt::ISODate), QLatin1StringView(FLOTILLA_VERSION),
+                                     QString::number(QCoreApplication::applicationPid()),
+                                     message.left(kLongestMessage).simplified())
+                                .toUtf8();
     // One unbuffered write, so that it precedes an abort, and no other program's line splits it.
     QFile file(log);
     return file.open(QIODevice::Append | QIODevice::Unbuffered)

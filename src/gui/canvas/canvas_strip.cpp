@@ -100,9 +100,9 @@ QStringList hintsForNothingPointedAt(bool namesNextEvent, bool showsEntries)
 {
     const QString crash = Strip::tr("Click a server to crash it");
     if (namesNextEvent)
-        return {withKeys(Strip::tr("{Step} or Shift+click on Step plays only this event")), crash};
+        return {withKeys(Strip::tr("{Step} or {key:Shift+}click on Step plays only this event")), crash};
     if (!showsEntries)
-        return {crash};
+        return {crash, withKeys(Strip::tr("{Step} plays a single event"))};
     return {crash, Strip::tr("Click an entry to ask about it"), Strip::tr("Right-click for more")};
 }
 

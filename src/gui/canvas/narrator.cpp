@@ -57,7 +57,7 @@ bool holdsAllMessages(const Snapshot &snapshot)
 QString paceNoteOf(const Snapshot &snapshot)
 {
     if (!snapshot.playing)
-        return isPausedAfterAction(snapshot) ? Narrator::tr("Paused: press Play or Step.")
+        return isPausedAfterAction(snapshot) ? Narrator::tr("Time has stopped: press Play or Step.")
                                              : QString();
     if (snapshot.isStill())
         return Narrator::tr("Time waits while you choose.");

@@ -60,11 +60,11 @@ QString reportText()
     const QString log = problem_log::text().trimmed();
     if (log.isEmpty())
         return versionsText();
-    return QStringList{versionsText(),
-                       AboutDialog::tr("log: %1").arg(
-                           QDir::toNativeSeparators(problem_log::fileName())),
-                       {},
-                       log}
+    return QStringList{
+        versionsText(),
+        AboutDialog::tr("log: %1").arg(QDir::toNativeSeparators(problem_log::fileName())),
+        {},
+        log}
         .join(u'\n');
 }
 

@@ -140,7 +140,7 @@ constexpr std::array<CommandSpec, kCommands> kCommandSpecs{{
      SAYS("Crash the selected server and damage its disk: all its data is gone")},
     {COMMAND(CutFile), Menu::Selection, 6, "", false, SAYS("Cut off its last entry"),
      SAYS("Crash the selected server and damage its disk: its file loses the last entry")},
-    {COMMAND(DamageEntry), Menu::Selection, 6, "", false, SAYS("Make an entry unreadable"),
+    {COMMAND(DamageEntry), Menu::Selection, 6, "", false, SAYS("Crash with an unreadable entry"),
      SAYS("Crash the selected server and damage the selected entry on its disk, or the last one")},
     {COMMAND(DeliverMessage), Menu::Selection, 2, "", false, SAYS("&Deliver now"),
      SAYS("Deliver the selected message at once")},
@@ -312,7 +312,7 @@ constexpr std::array<CommandSpec, kCommands> kCommandSpecs{{
     {COMMAND(ImportProgress), Menu::Lessons, 4, "", false, SAYS("&Import progress…"),
      SAYS("Add the progress of such a file to yours")},
 
-    {COMMAND(CommandPalette), Menu::Help, 1, "Ctrl+K", false, SAYS("Ask or &find…"),
+    {COMMAND(CommandPalette), Menu::Help, 1, "Ctrl+K", false, SAYS("Ask a &question…"),
      SAYS("Ask a question about Raft, or find a command, a lesson or a section of the manual")},
     {COMMAND(CheatSheet), Menu::Help, 1, "Ctrl+/", false, SAYS("&Keys"),
      SAYS("Show all keys on one sheet")},

@@ -42,7 +42,7 @@ QString tipWithKeys(CommandId command, const QAction *action)
     QString tip = keys.isEmpty() ? action->statusTip()
                                  : QStringLiteral("%1 (%2)").arg(action->statusTip(), keys);
     if (command == CommandId::NextStep)
-        tip += u'\n' + withKeys(Commands::tr("{Step} or Shift+click plays only one event"));
+        tip += u'\n' + withKeys(Commands::tr("{Step} or {key:Shift+}click plays only one event"));
     return tip;
 }
 

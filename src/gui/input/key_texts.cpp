@@ -39,7 +39,7 @@ QString keyTextOrCommandName(const CommandSpec &spec, const KeyBindings &binding
     }
     return (spec.menu == Menu::Selection
                 ? QCoreApplication::translate("KeyCap", "“%1” (in its context menu)")
-                : QCoreApplication::translate("KeyCap", "“%1” (Help > Ask or find)"))
+                : QCoreApplication::translate("KeyCap", "“%1” (Help > Ask a question)"))
         .arg(name);
 }
 
@@ -50,6 +50,8 @@ QString withKeys(const QString &text)
     static const QRegularExpression place(QStringLiteral(R"(\{(key:)?([A-Za-z0-9+]+)\})"));
     return replaceMatches(text, place, [](const QRegularExpressionMatch &match) {
         const QString name = match.captured(2);
+        if (match.capturedLength(1) > 0 && name == u"Shift+")
+            return keyText(QKeySequence(Qt::SHIFT | Qt::Key_A)).chopped(1);
         if (match.capturedLength(1) > 0) {
             const QKeySequence key(name, QKeySequence::PortableText);
             return key[0].key() == Qt::Key_unknown ? match.captured() : keyText(key);

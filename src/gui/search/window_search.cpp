@@ -32,7 +32,8 @@ SearchRow searchRowOfCommand(const ListedCommand &command)
 /// Moves the best answer to the front of `rows`, with two exceptions. The answer stays behind a
 /// section of the manual that ranks higher. It also stays where it is if the first row is a command
 /// that was matched by name. The second exception does not apply if that command shows an option or
-/// a Raft rule in a panel (`isSwitch`) and the answer's title or keywords contain `query`.
+/// a Raft rule in a panel (`isSwitch`) and the answer's title or keywords contain `query`,
+/// unless `query` is the command's whole name of several words. One word is more likely a question.
 void putBestAnswerFirst(QList<SearchRow> &rows, const QString &query)
 {
     const auto best = std::ranges::find_if(
@@ -40,8 +41,11 @@ void putBestAnswerFirst(QList<SearchRow> &rows, const QString &query)
     if (best == rows.end() || best->article.kind != Article::Kind::Answer)
         return;
     const QString questions = best->article.title + best->article.keywords;
+    const QString &name = rows.front().article.title;
+    const bool isExactName =
+        name.contains(u' ') && name.compare(query.trimmed(), Qt::CaseInsensitive) == 0;
     if (!rows.front().isByName
-        || (rows.front().command.isSwitch
+        || (rows.front().command.isSwitch && !isExactName
             && questions.contains(query.trimmed(), Qt::CaseInsensitive)))
         std::rotate(rows.begin(), best, best + 1);
 }

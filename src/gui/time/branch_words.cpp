@@ -32,8 +32,8 @@ QString singularOrPluralWords(std::size_t count, const QString &one, const QStri
 QString leftBehindWords(const LeftBehind &behind, const QString &actions, const BranchFacts &in)
 {
     const QString messages =
-        singularOrPluralWords(behind.messages, BranchWords::tr("1 committed message"),
-                              BranchWords::tr("%1 committed messages"));
+        singularOrPluralWords(behind.messages, BranchWords::tr("1 committed command"),
+                              BranchWords::tr("%1 committed commands"));
     const QString both = messages.isEmpty() || actions.isEmpty()
                              ? messages + actions
                              : BranchWords::tr("%1 and %2").arg(messages, actions);

@@ -43,8 +43,9 @@ QString withBreakableWords(const QString &text)
     QString result;
     for (qsizetype done = 0; words.toNextBoundary() > 0; done = words.position()) {
         const QString word = text.sliced(done, words.position() - done);
-        QStringList parts = word.size() < kLongWord ? QStringList{word}
-                                                    : word.split(afterSeparator, Qt::SkipEmptyParts);
+        QStringList parts = word.size() < kLongWord
+                                ? QStringList{word}
+                                : word.split(afterSeparator, Qt::SkipEmptyParts);
         for (QString &part : parts)
             if (part.size() >= kLongWord)
                 part = withBreaksBetweenCharacters(part);

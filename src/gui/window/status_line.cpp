@@ -234,9 +234,11 @@ void StatusLine::showCheck(const Snapshot &snapshot)
     const bool isTrace = !snapshot.traceFile.isEmpty();
     const bool isChecked = !isTrace && snapshot.can.reference;
     const bool isBroken = !snapshot.violations.empty() || (isChecked && !report.equal);
-    const QColor colour = isBroken    ? m_appearance->theme().alarm
-                          : isChecked ? m_appearance->good()
-                                      : m_appearance->theme().quiet;
+    const QString words = checkWords(snapshot);
+    const QColor colour = isBroken          ? m_appearance->theme().alarm
+                          : words.isEmpty() ? QColor(Qt::transparent) // Nothing is checked yet.
+                          : isChecked       ? m_appearance->good()
+                                            : m_appearance->theme().quiet;
     m_check->setToolTip(
         !snapshot.can.repeats ? tr("Click to see where the files of this run are.")
         : isChecked
@@ -253,7 +255,7 @@ void StatusLine::showCheck(const Snapshot &snapshot)
     const bool counts =
         isChecked && snapshot.engineWords.isEmpty() && report.equal && report.turnsCompared > 1;
     const qsizetype lengthBefore = m_check->text().size();
-    m_check->setWords(checkWords(snapshot), counts && snapshot.playing);
+    m_check->setWords(words, counts && snapshot.playing);
     if (m_check->text().size() != lengthBefore)
         fit();
     if (!m_check->hasFocus() || (isChecked && !report.equal)) // or each count would be spoken

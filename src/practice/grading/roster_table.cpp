@@ -249,11 +249,10 @@ QStringList normalizedWords(const QString &text, Accents accents)
          text.normalized(QString::NormalizationForm_KD).toCaseFolded().toStdU32String()) {
         const bool isMark = QChar::isMark(character);
         if (!isMark)
-            dropsMarks = !QChar::isLetter(character)
-                         || (accents == Accents::Ignore
-                             && std::ranges::count(kScriptsWithOptionalMarks,
-                                                   QChar::script(character))
-                                    > 0);
+            dropsMarks =
+                !QChar::isLetter(character)
+                || (accents == Accents::Ignore
+                    && std::ranges::count(kScriptsWithOptionalMarks, QChar::script(character)) > 0);
         if (!isMark || !dropsMarks)
             kept += character;
     }
