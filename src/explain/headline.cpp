@@ -312,9 +312,10 @@ private:
                 made.isAllCommitted ? firstClientWaitOf(m_view, m_options) : std::nullopt)
             return timerWaitHeadline(wait->title, wait->detail);
         auto [fact, outlook, isAllCommitted] = made;
-        const NodeSet stale = m_leaders & serversWhere([&](const ServerView &other) {
-                                  return other.status.currentTerm < leader.status.currentTerm;
-                              });
+        const NodeSet stale =
+            m_leaders & m_runningServers & serversWhere([&](const ServerView &other) {
+                return other.status.currentTerm < leader.status.currentTerm;
+            });
         if (!stale.empty())
             outlook = phrase("Headline", "%1 still acts as leader of the older term %2.")
                           .arg(firstServerOf(stale).name,

@@ -245,6 +245,7 @@ const Claims<On> &headlineClaims()
         {"(\\S+) still acts as leader of the older term (\\d+)\\.",
          [](const Found &m, On s) {
              return s.is(m.captured(1), Role::Leader, m.captured(2))
+                    && !s.server(m.captured(1)).paused
                     && m.captured(2).toUInt() < s.it.status.currentTerm.value;
          }},
         {"Its snapshot goes beyond its commitIndex\\.",

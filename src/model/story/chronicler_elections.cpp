@@ -286,8 +286,9 @@ fact::FailedRetries Chronicler::whyLastRoundFailed(const ServerEventContext &cha
     if (failed.winners.empty() && allServers().where(couldWin).empty())
         return splitVoteRetriesOf(failed);
     // Do not blame voters that were down. Usually they have restarted since, before the rounds that
-    // are summarised here began.
-    if (!lastNetworkDefeat.downVoters.empty() || lastNetworkDefeat.wasHeldUp)
+    // are summarised here began. Nor blame drops if the candidate could not have won anyway.
+    if (!lastNetworkDefeat.downVoters.empty() || lastNetworkDefeat.wasHeldUp
+        || lastNetworkDefeat.isLogBehind)
         return {Cause::NoWinner};
     if (lastNetworkDefeat.term <= memory().highestForgottenTerm) // Its votes may have been split.
         return {Cause::NoWinner};
