@@ -803,12 +803,12 @@
         <translation>至少 %1</translation>
     </message>
     <message>
-        <source>“%1” hits a working leader only in the parent</source>
-        <translation>“%1”只在父分支中作用于正常工作的领导者</translation>
+        <source>Only in the parent, “%1” hits a working leader</source>
+        <translation>只在父分支中，“%1”作用于正常工作的领导者</translation>
     </message>
     <message>
-        <source>“%1” hits a working leader only here</source>
-        <translation>“%1”只在此分支中作用于正常工作的领导者</translation>
+        <source>Only here, “%1” hits a working leader</source>
+        <translation>只在此分支中，“%1”作用于正常工作的领导者</translation>
     </message>
 </context>
 <context>
@@ -6115,10 +6115,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>在你的运行中，任期 %1 的选票来得太晚。</translation>
     </message>
     <message>
-        <source>In your run, the first election began after %1, and %2 won it.</source>
-        <translation>在你的运行中，第一次选举在 %1 后开始，%2 赢得了这次选举。</translation>
-    </message>
-    <message>
         <source>In your run, the votes were split in %1 terms.</source>
         <translation>在你的运行中，有 %1 个任期发生了选票瓜分。</translation>
     </message>
@@ -7838,10 +7834,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>已有 %1 没有收到心跳。%2 正被持久化阻塞。</translation>
     </message>
     <message>
-        <source>%2 tried %1 more times.</source>
-        <translation>%2 又尝试了 %1 次。</translation>
-    </message>
-    <message>
         <source>%1 can store that. Old and new voters each need a majority.</source>
         <translation>%1 能存储它。新旧投票者各自都需要多数派。</translation>
     </message>
@@ -7856,6 +7848,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>This step covers %1 tries.</source>
         <translation>这一步包含 %1 次尝试。</translation>
+    </message>
+    <message>
+        <source>%2 tried at least %1 times.</source>
+        <translation>%2 至少尝试了 %1 次。</translation>
     </message>
 </context>
 <context>

@@ -109,12 +109,9 @@ std::string leaderWaitReason(const Timeline &timeline, const Wait &wait)
     std::set<Term> termsLostAlike; // These were lost for the reason of `firstDefeat`.
     std::string winner;
     const NodeSet bystanders = bystandersOf(timeline, wait);
-    bool hasBystanderStood = false;
     forEachFactDuring(timeline, wait, [&](const StoryFact &one) {
         const auto *stood = one.as<fact::StartedElection>();
-        if (stood != nullptr && bystanders.contains(one.who)) {
-            hasBystanderStood = true;
-        } else if (stood != nullptr && !stood->isPreVote) {
+        if (stood != nullptr && !stood->isPreVote && !bystanders.contains(one.who)) {
             terms.insert(stood->term);
             begun = begun.value_or(one.at);
             candidacies.emplace(one.who, stood->term);
@@ -134,10 +131,7 @@ std::string leaderWaitReason(const Timeline &timeline, const Wait &wait)
         }
     });
     if (terms.size() == 1 && begun && !winner.empty())
-        return (hasBystanderStood
-                    ? phrase("Luck", "In your run, the election that %2 won began after %1.")
-                    : phrase("Luck",
-                             "In your run, the first election began after %1, and %2 won it."))
+        return phrase("Luck", "In your run, the election that %2 won began after %1.")
             .arg(durationWords(*begun - wait.from), winner);
     if (splitTerms.size() > 1 && 2 * splitTerms.size() >= terms.size())
         return phrase("Luck", "In your run, the votes were split in %1 terms.")

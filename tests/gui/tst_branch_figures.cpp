@@ -65,7 +65,7 @@ private Q_SLOTS:
         m_user->command(CommandId::RepeatActions);
         const QString expected = QStringLiteral(
             "Compared from 2.200 to 15.000 s:\n"
-            "“pause S1” hits a working leader only in the parent\n"
+            "Only in the parent, “pause S1” hits a working leader\n"
             "No leader: 1.66 s (parent: 1.21 s)\nLongest wait: 1.63 s (parent: 1.24 s)");
         QTRY_COMPARE(figures(), expected);
         m_user->window().resize(1366, 1000); // All rows show their figures.

@@ -340,7 +340,7 @@ private Q_SLOTS:
             return QString::fromStdString(waitLengthExplanationWords(all, wait.value_or(Wait{})));
         };
         QCOMPARE(reason("crash S1\nrun 20ms\ntimeout S2\nrun until leader"),
-                 u"In your run, the first election began after 20 ms, and S2 won it.");
+                 u"In your run, the election that S2 won began after 20 ms.");
         QVERIFY(reason("timers align\ncrash S1\nrun until leader").contains(u"were split"));
         QVERIFY(reason("crash S1\ncrash S2\nrun 1s")
                     .contains(u"S3 could not get answers from a majority"));

@@ -338,9 +338,9 @@ std::string CaptionWriter::reasonOf(const fact::FailedRetries &failedRetries) co
 
 News CaptionWriter::captionFor(const fact::FailedRetries &failedRetries) const
 {
-    // The title of a command that waits for a majority does not name the client that tries.
-    const Phrase tries = m_titleFacts.back()->who.isClient() && lacksMajority(failedRetries)
-                             ? phrase("News", "%2 tried %1 more times.")
+    // A client's count leaves out the requests that follow a redirect.
+    const Phrase tries = m_titleFacts.back()->who.isClient()
+                             ? phrase("News", "%2 tried at least %1 times.")
                              : phrase("News", "This step covers %1 tries.");
     const std::string count = m_step.failedTries < 2
                                   ? std::string()

@@ -61,9 +61,9 @@ private:
         const QString action = lineWords(cut.action);
         switch (cut.reason) {
         case LeaderOnlyInParent:
-            return tr("“%1” hits a working leader only in the parent").arg(action);
+            return tr("Only in the parent, “%1” hits a working leader").arg(action);
         case LeaderOnlyInBranch:
-            return tr("“%1” hits a working leader only here").arg(action);
+            return tr("Only here, “%1” hits a working leader").arg(action);
         case Missing:
             break;
         }
