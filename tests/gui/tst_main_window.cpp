@@ -380,8 +380,11 @@ private Q_SLOTS:
             const QImage image = find<QToolButton>("checkButton")->icon().pixmap(32).toImage();
             return image.pixelColor(image.rect().center());
         };
-        QVERIFY(dot().green() > dot().red());
+        QCOMPARE(dot().alpha(), 0); // Nothing is checked yet.
         Snapshot snapshot = threeServers();
+        snapshot.turns = snapshot.determinism.turnsCompared = 2;
+        m_window->showSnapshot(snapshot);
+        QVERIFY(dot().green() > dot().red());
         snapshot.violations = {{"Election Safety", ViolationKind::Other, {"two leaders"}}};
         m_window->showSnapshot(snapshot);
         QVERIFY(dot().red() > dot().green());

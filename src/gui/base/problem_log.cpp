@@ -85,7 +85,8 @@ void handleMessage(QtMsgType type, const QMessageLogContext &context, const QStr
         addFailure(QStringLiteral("fatal: ") + text);
     else
         addMessage(type, text);
-    logState().nextHandler(type, context, text);
+    if (const QtMessageHandler next = logState().nextHandler)
+        next(type, context, text);
 }
 
 } // namespace
