@@ -6154,6 +6154,14 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>In your run, the election that %2 won began after %1.</source>
         <translation>在你的运行中，%2 获胜的那次选举在 %1 后开始。</translation>
     </message>
+    <message>
+        <source>Your own action ended the wait: %1. The other runs repeat it after %2, if they still wait.</source>
+        <translation>是你自己的操作结束了这次等待：%1。其他运行若仍在等待，也会在 %2 后重复该操作。</translation>
+    </message>
+    <message>
+        <source>The other runs repeat your actions, such as this one after %2: %1.</source>
+        <translation>其他运行会重复你的操作，例如 %2 后的这一个：%1。</translation>
+    </message>
 </context>
 <context>
     <name>News</name>
@@ -7852,6 +7860,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>%2 tried at least %1 times.</source>
         <translation>%2 至少尝试了 %1 次。</translation>
+    </message>
+    <message>
+        <source>But the votes of %1 are lost.</source>
+        <translation>但 %1 的选票丢失了。</translation>
     </message>
 </context>
 <context>
@@ -13416,6 +13428,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>Commands that %1 does not have are on their way. Servers that store them first will reject its RequestVote. Let some time pass and ask again</source>
         <translation>%1 没有的命令正在途中。先存下它们的服务器会拒绝它的 RequestVote。请过一会儿再问</translation>
     </message>
+    <message>
+        <source>Neither the command nor a reply is on its way, so %1 waits for its timer</source>
+        <translation>命令和回复都不在途中，所以 %1 在等待自己的计时器</translation>
+    </message>
 </context>
 <context>
     <name>Wording</name>
@@ -16427,16 +16443,16 @@ Double-click: continue this branch</source>
         <translation>表 commits，读取自文件</translation>
     </message>
     <message>
-        <source>Row %1: %2</source>
-        <translation>第 %1 行：%2</translation>
-    </message>
-    <message>
         <source>The branch “%1” has 1 row that this file lacks.</source>
         <translation>分支“%1”有 1 行是此文件所没有的。</translation>
     </message>
     <message>
         <source>The branch “%1” has %2 rows that this file lacks.</source>
         <translation>分支“%1”有 %2 行是此文件所没有的。</translation>
+    </message>
+    <message>
+        <source>Row %1 also has %2</source>
+        <translation>第 %1 行还有 %2</translation>
     </message>
 </context>
 <context>
@@ -16731,6 +16747,10 @@ Double-click: continue this branch</source>
     <message>
         <source>&amp;Pre-vote</source>
         <translation>预投票(&amp;P)</translation>
+    </message>
+    <message>
+        <source> entry</source>
+        <translation> 个条目</translation>
     </message>
 </context>
 <context>

@@ -97,6 +97,7 @@ private Q_SLOTS:
     void namesNoActTooMany();
     void saysWhoIsMissing();
     void saysThatAllMessagesAreLost();
+    void blamesNoServerForADroppedCommand();
     void saysThatCountingIsNotEnough();
     void saysWhichConfirmationsAreMissing();
     void saysWhatCanNeverBe();
@@ -224,6 +225,29 @@ void TestWhyNot::saysWhoIsMissing()
     const WhyNot elected = whyNot(engine.view(), engine.names(), why::Unelected{S5});
     QVERIFY(says(elected, "S5 receives heartbeats from S1, the leader of term 1"));
     QCOMPARE(elected.remedies.back().text, std::string("Let the election timer of S5 expire"));
+}
+
+void TestWhyNot::blamesNoServerForADroppedCommand()
+{
+    for (const NodeId leader : {S1, S2}) {
+        Recorded engine(clusterOf(3, 1));
+        perform(engine, act::Timeout{leader});
+        runFor(engine, Duration::millis(100));
+        perform(engine, act::SetLink{C1, S1, false, false});
+        perform(engine, act::Submit{C1, "Pay invoice 17", S1});
+        runFor(engine, Duration::millis(30));
+        perform(engine, act::SetLink{C1, S1, true, false});
+        const WhyNot told = whyNot(engine.view(), engine.names(), why::Waiting{C1});
+        QVERIFY(says(told, "Neither the command nor a reply is on its way"));
+        QVERIFY(!says(told, "leader"));
+        // From the next attempt on, something is under way until the reply arrives.
+        while (!engine.view().clients[0].status.unknown)
+            runFor(engine, Duration::millis(1));
+        while (engine.view().clients[0].status.open) {
+            QVERIFY(!says(whyNot(engine.view(), engine.names(), why::Waiting{C1}), "Neither"));
+            runFor(engine, Duration::millis(1));
+        }
+    }
 }
 
 void TestWhyNot::saysThatAllMessagesAreLost()

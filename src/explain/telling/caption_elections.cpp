@@ -201,9 +201,15 @@ NodeSet CaptionWriter::votersOf(NodeId candidate, bool haveGranted) const
 
 std::string CaptionWriter::lostVoteWords() const
 {
-    if (const auto *lost = m_step.find<fact::VoteDropped>())
-        return phrase("News", "But the vote of %1 is lost.").arg(name(lost->voter));
-    return {};
+    NodeSet voters;
+    for (const StoryFact &one : m_step.facts)
+        if (const auto *lost = one.as<fact::VoteDropped>(); lost != nullptr && one.isCaptioned())
+            voters.insert(lost->voter);
+    if (voters.empty())
+        return {};
+    return (voters.size() == 1 ? phrase("News", "But the vote of %1 is lost.")
+                               : phrase("News", "But the votes of %1 are lost."))
+        .arg(names(voters));
 }
 
 /// Returns the caption's detail for a step in which `candidate` is the only server that gets votes.

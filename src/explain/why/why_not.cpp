@@ -47,6 +47,34 @@ std::string words(const Action &action, const Names &names)
         action);
 }
 
+/// True if the open command of `client` is neither on its way, nor being answered, nor pending at
+/// the leader. The command or its reply was dropped, or the command was rejected.
+bool waitsOnlyForItsTimer(const ClusterView &view, const ClientView &client)
+{
+    const NodeId asked = client.status.server;
+    const auto isBetween = [&](const MessageView &one) {
+        const Message &message = *one.message;
+        return (message.from == client.id && message.to == asked)
+               || (message.from == asked && message.to == client.id);
+    };
+    const ServerView *server = view.server(asked);
+    if (client.timer.due.isNever() || server == nullptr || (server->disk && server->disk->save)
+        || std::ranges::any_of(view.inFlight, isBetween)
+        || view.buriedOn(client.id, asked) + view.buriedOn(asked, client.id) > 0)
+        return false;
+    if (!server->leads())
+        return true;
+    // A read may be pending without an entry.
+    if (const auto call = callIn(client.command); call && call->kind == Call::Kind::Get)
+        return false;
+    for (Index at = server->status.lastApplied.next(); server->log.has(at); at = at.next())
+        if (const Entry &entry = server->log.at(at); entry.fromClient()
+                                                     && entry.command->client == client.name
+                                                     && entry.command->op == client.status.op)
+            return false;
+    return true;
+}
+
 class Asking {
 public:
     Asking(const ClusterView &view, const Names &names, ServerOptions options)
@@ -70,6 +98,7 @@ private:
     void sayRefusals(const ServerView &candidate);
     /// Names the `holders` of the entry `at` whose confirmations `leader` lacks for a majority.
     void sayMissingConfirmations(const ServerView &leader, NodeSet holders, Index at);
+    void sayWhenLeaderReplies(const ServerView &leader, const ClientView &client);
     void sayManual()
     {
         if (m_view.links.isManual())
@@ -320,6 +349,26 @@ WhyNot Asking::ask(const why::Unelected &asked)
     return m_told;
 }
 
+void Asking::sayWhenLeaderReplies(const ServerView &leader, const ClientView &client)
+{
+    if (leader.id != client.status.server)
+        say(phrase("WhyNot", "%1 is not the leader; %2 is")
+                .arg(name(client.status.server), name(leader.id)),
+            "§8");
+    else if (const auto call = callIn(client.command);
+             call && call->kind == Call::Kind::Get
+             && leader.log.lastIndex() == leader.status.lastApplied)
+        say(phrase("WhyNot", "The leader %1 replies when it has committed an entry of its own term "
+                             "and a majority has answered its heartbeat")
+                .arg(name(leader.id)),
+            "§8");
+    else
+        say(phrase("WhyNot", "The leader %1 replies when the entry is applied, after a majority "
+                             "has stored it")
+                .arg(name(leader.id)),
+            "§5.3");
+}
+
 WhyNot Asking::ask(const why::Waiting &asked)
 {
     const ClientView *client = m_view.client(asked.client);
@@ -337,24 +386,17 @@ WhyNot Asking::ask(const why::Waiting &asked)
                    "%1 sends one command at a time, and keeps %2 more until it has the reply")
                 .arg(who, numeral(client->status.waiting)),
             "§8");
+    const bool isStalled = waitsOnlyForItsTimer(m_view, *client);
+    if (isStalled)
+        say(phrase("WhyNot", "Neither the command nor a reply is on its way, so %1 waits for its "
+                             "timer")
+                .arg(who),
+            "§8");
     const ServerView *leader = m_view.leader();
     if (!leader)
         say(phrase("WhyNot", "There is no leader that could accept its command"), "§5.2");
-    else if (leader->id != server)
-        say(phrase("WhyNot", "%1 is not the leader; %2 is").arg(name(server), name(leader->id)),
-            "§8");
-    else if (const auto call = callIn(client->command);
-             call && call->kind == Call::Kind::Get
-             && leader->log.lastIndex() == leader->status.lastApplied)
-        say(phrase("WhyNot", "The leader %1 replies when it has committed an entry of its own term "
-                             "and a majority has answered its heartbeat")
-                .arg(name(leader->id)),
-            "§8");
-    else
-        say(phrase("WhyNot", "The leader %1 replies when the entry is applied, after a majority "
-                             "has stored it")
-                .arg(name(leader->id)),
-            "§5.3");
+    else if (!isStalled || (leader->id != server && client->status.redirectedFrom == server))
+        sayWhenLeaderReplies(*leader, *client);
     sayManual();
     sayObstacles(leader ? leader->id : server);
     sayLink(asked.client, leader ? leader->id : server);
