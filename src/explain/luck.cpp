@@ -1,5 +1,6 @@
 #include "explain/luck.h"
 
+#include "explain/action_words.h"
 #include "explain/message_words.h"
 #include "model/story/run_story.h"
 #include "model/text/phrases.h"
@@ -174,6 +175,25 @@ std::string waitLengthExplanationWords(const Timeline &timeline, const Wait &wai
     return wait.client.isClient()
                ? clientWaitReason(timeline, wait)
                : followedBy(depositionReason(timeline, wait), leaderWaitReason(timeline, wait));
+}
+
+std::string repeatedActionWords(const Wait &wait, std::span<const RecordedAction> repeated,
+                                const Names &names)
+{
+    const RecordedAction *last = nullptr;
+    for (const RecordedAction &done : repeated)
+        if (done.at > wait.from && !std::holds_alternative<act::Submit>(done.action)
+            && !std::holds_alternative<act::Propose>(done.action))
+            last = &done;
+    if (last == nullptr)
+        return {};
+    const Duration after = last->at - wait.from;
+    return (wait.end && after == wait.length
+                ? phrase("Luck", "Your own action ended the wait: %1. The other runs repeat it "
+                                 "after %2, if they still wait.")
+                : phrase("Luck", "The other runs repeat your actions, such as this one after %2: "
+                                 "%1."))
+        .arg(actionWords(actionText(last->action, names)), durationWords(after));
 }
 
 std::string luckVerdictWords(const Wait &wait, const Distribution &otherRuns, Duration timeLimit)

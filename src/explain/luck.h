@@ -2,7 +2,9 @@
 
 #include "model/distribution.h"
 #include "model/durations.h"
+#include "model/run_place.h"
 
+#include <span>
 #include <string>
 
 namespace flotilla {
@@ -15,5 +17,10 @@ namespace flotilla {
 /// Returns a sentence about what determined the length of `wait`, such as a split vote. Returns ""
 /// if it recognises no reason in the run's story.
 [[nodiscard]] std::string waitLengthExplanationWords(const Timeline &timeline, const Wait &wait);
+/// Returns a sentence that names the last of the user's actions during `wait` that the other runs
+/// repeat, because such an action can bound all their times. Returns "" if `repeated` has only
+/// commands and the actions that began the wait.
+[[nodiscard]] std::string
+repeatedActionWords(const Wait &wait, std::span<const RecordedAction> repeated, const Names &names);
 
 } // namespace flotilla

@@ -128,6 +128,21 @@ private Q_SLOTS:
         QVERIFY(!luck()->histograms().words().contains(u"pre-vote"));
     }
 
+    void namesTheActionThatEndedTheWait()
+    {
+        const Wait crash = lastWait();
+        const NodeId leader = link().live().view->leader()->id;
+        link().act(act::Pause{leader});
+        QTRY_VERIFY(lastWait().cause > crash.cause);
+        runUntil(qPrintable(QStringLiteral("%1us").arg(lastWait().from.micros + 50'000)));
+        link().act(act::Resume{leader});
+        QTRY_VERIFY(lastWait().end);
+        Q_EMIT link().luckRequested(lastWait());
+        awaitRows(1);
+        const QString words = luck()->histograms().words();
+        QVERIFY2(words.contains(u"Your own action ended the wait: resume S"), qPrintable(words));
+    }
+
     void aChangeIsNotJudgedIfAClientHasWaitedForADeposedLeader()
     {
         QVERIFY(m_window->opener().open(loadGeneratedScenario(
