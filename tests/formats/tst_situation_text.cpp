@@ -34,6 +34,9 @@ private Q_SLOTS:
             readSituation(QStringLiteral("Knoten,1,2,3\nZürich,1,1,2\nBern,1,3,\nGenf,1,,"));
         QVERIFY(reading && reading->alternative && !reading->doubts.isEmpty());
         QCOMPARE(reading->alternative->situation.rows.size(), 3U);
+        const auto counting = readSituation(QStringLiteral("Berlin,1,2,3\nParis,1,2\nOslo,1"));
+        QVERIFY(counting && counting->doubts.join(u' ').contains(u"they may be indexes"));
+        QCOMPARE(counting->alternative->situation.rows.size(), 3U);
     }
 
     void refusesAnsiOnlyWhereItChangesTheTable_data()
@@ -155,6 +158,8 @@ private Q_SLOTS:
                usual);
         addRow("servers in columns",
                "| index | S1 | S2 |\n|-|-|-|\n| 1 | 1 | 1 |\n| 2 | 1 | 3 |\n| 3 | 2 | |", usual);
+        addRow("columns with an empty row", "index,S1,S2\n1,1,1\n,,\n2,1,3\n3,2,", usual);
+        addRow("columns with a blank line", "index\tS1\tS2\n1\t1\t1\n\t\t\n2\t1\t3\n3\t2", usual);
         addRow("aligned columns", "    S1  S2\n1   1   1\n2   1   3\n3   2", usual);
         addRow("other columns",
                "| Node | Term | Log | Notes |\n| S1 | 2 | [1, 2] | 3 s late |\n| S2 | 1 | [] | |",

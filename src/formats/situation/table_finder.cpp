@@ -415,8 +415,9 @@ private:
         const Heading &heading = *m_lines[first].heading;
         QList<TableLine> rows = emptyServerRows(heading);
         qsizetype last = first;
-        while (last + 1 < m_lines.size() && (last == first || !m_lines[last + 1].followsBlankLine)
-               && addLineToServerRows(m_lines[last + 1].parsed.source, heading, rows))
+        while (last + 1 < m_lines.size()
+               && addLineToServerRows(m_lines[last + 1].parsed.source, heading,
+                                      last > first && m_lines[last + 1].followsBlankLine, rows))
             ++last;
         for (const TableLine &row : std::as_const(rows))
             if (last > first && !tryAppendToLastRow(row))

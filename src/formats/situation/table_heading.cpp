@@ -317,9 +317,13 @@ QList<TableLine> emptyServerRows(const Heading &heading)
     return rows;
 }
 
-bool addLineToServerRows(const Span &line, const Heading &heading, QList<TableLine> &rows)
+bool addLineToServerRows(const Span &line, const Heading &heading, bool needsNextIndex,
+                         QList<TableLine> &rows)
 {
     QList<Span> cells = cellsOf(line, heading.separator);
+    if (std::ranges::all_of(cells, [](const Span &cell) { return cell.text.isEmpty(); }))
+        return true;
+    const bool hasSeveralCells = cells.size() > 1;
     Span label; // The line's label: a log index, or the name of a value such as votedFor.
     if (heading.separator == u' ' && !cells.isEmpty()
         && cells.front().end() - line.at
@@ -339,6 +343,8 @@ bool addLineToServerRows(const Span &line, const Heading &heading, QList<TableLi
     const RowValueKind value = valueKindNamed(label.text);
     const std::optional<uint> index = indexInCell(label.text);
     const auto length = static_cast<uint>(rows.front().items.size());
+    if (needsNextIndex && (!index || !hasSeveralCells || heading.separator == u' '))
+        return false;
     if (value == RowValueKind::None
         && (label.text.isEmpty()
                 ? splitTableLine(line).hasNameOrRole()

@@ -106,6 +106,7 @@ private:
         static const auto cells = caselessPattern(u"[,;|\\t]"_s);
         const TableLine first = rows.takeFirst();
         bool isShared = false;
+        bool doAllCountUp = true;
         for (qsizetype i = 0; i < first.items.size(); ++i)
             if (firstNumberOf(first, i) != firstNumberOf(first) + i)
                 return;
@@ -114,13 +115,16 @@ private:
                 return;
             row.firstIndex = firstNumberOf(first);
             isShared = isShared || firstNumberOf(row, 2) == firstNumberOf(first, 2);
+            for (qsizetype i = 0; i < row.items.size(); ++i)
+                doAllCountUp = doAllCountUp && firstNumberOf(row, i) == firstNumberOf(first, i);
         }
         const bool hasOddName = !first.name.isEmpty() && !isTypicalServerName(first.name);
         const bool hasCells = !first.hasColon && first.source.text.contains(cells);
         const bool hasTitle =
             hasOddName && std::ranges::all_of(rows, isTypicalServerName, &TableLine::name);
-        // Above servers with names of their own, "Knoten,1,2,3" can be a heading or a server.
-        const bool mayHaveTitle = hasTitle || (hasOddName && hasCells);
+        // Above servers with names of their own, "Knoten,1,2,3" can be a heading or a server. If
+        // all rows count up like it, the likelier doubt is that all numbers are indexes.
+        const bool mayHaveTitle = hasTitle || (hasOddName && hasCells && !doAllCountUp);
         const bool isLikely =
             mayHaveTitle ? hasTitle && hasCells : first.items.size() > 3 && !isShared;
         if ((mayHaveTitle || !first.hasNameOrRole()) && first.values.isEmpty()
