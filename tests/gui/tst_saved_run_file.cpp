@@ -2,6 +2,7 @@
 #include "formats/scenario/parser.h"
 #include "gui/files/saved_run_file.h"
 
+#include <QStandardPaths>
 #include <QTest>
 
 using namespace flotilla;
@@ -26,6 +27,20 @@ class TestSavedRunFile : public QObject {
 
 private Q_SLOTS:
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
+
+    void aFlatpakKeepsTheCopyInItsOwnFolder()
+    {
+        QStandardPaths::setTestModeEnabled(true);
+        QVERIFY(saveFile(path("talk.flotilla"), "Dear diary"));
+        qputenv("FLATPAK_ID", "example.flotilla.Flotilla");
+        const auto copy = runTitled(QString()).save(path("talk.flotilla"), true);
+        qunsetenv("FLATPAK_ID");
+        QVERIFY(copy);
+        QCOMPARE(bytesOfFile(*copy), QByteArray("Dear diary"));
+        QVERIFY(QFile::remove(*copy));
+        QVERIFY(copy->startsWith(
+            QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation)));
+    }
 
     void onlyAFileWithOwnLinesIsCopied_data()
     {

@@ -386,7 +386,9 @@ void FileCommands::save(const QString &name, const QString &scenario)
     if (!copy->isEmpty())
         m_unsavedParts += u'\n'
                           + tr("The earlier file had text that the new one lacks. It is kept as %1.")
-                                .arg(QFileInfo(*copy).fileName());
+                                .arg(QFileInfo(*copy).dir() == QFileInfo(name).dir()
+                                         ? QFileInfo(*copy).fileName()
+                                         : QDir::toNativeSeparators(*copy));
     endSaving(name);
 }
 

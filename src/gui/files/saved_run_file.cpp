@@ -9,6 +9,7 @@
 
 #include <QRegularExpression>
 #include <QSet>
+#include <QStandardPaths>
 
 #include <algorithm>
 
@@ -104,15 +105,26 @@ bool wouldLoseUserText(const QString &name, const SavedRunFile &saved)
     return !next || !userTextsOf(*next).contains(userTextsOf(*script));
 }
 
+/// Returns the path from which the names of the copies of the file `name` are made. It is `name`
+/// itself, except in a Flatpak, whose portal discards new files beside the chosen one.
+QString basePathOfCopies(const QString &name)
+{
+    if (!qEnvironmentVariableIsSet("FLATPAK_ID"))
+        return name;
+    const QDir folder(QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation));
+    (void)folder.mkpath(QStringLiteral(".")); // A failure shows when the copy is created.
+    return folder.filePath(QFileInfo(name).fileName());
+}
+
 /// Copies a file such as `talk.flotilla` to `talk.earlier-N.flotilla`, with the first unused N.
 /// Returns the path of the copy.
 Result<QString> makeBackupCopy(const QString &name)
 {
     const QString suffix = QFileInfo(name).suffix();
     const QString ending = suffix.isEmpty() ? QString() : u'.' + suffix;
+    const QString stem = basePathOfCopies(name).chopped(ending.size());
     for (int number = 1;; ++number) {
-        QFile copy(name.chopped(ending.size()) + QStringLiteral(".earlier-%1").arg(number)
-                   + ending);
+        QFile copy(stem + QStringLiteral(".earlier-%1").arg(number) + ending);
         // Creating the file reserves its name, so that no other program can take it.
         const bool isReserved = copy.open(QIODevice::WriteOnly | QIODevice::NewOnly);
         if (const QFileInfo taken(copy); !isReserved && (taken.exists() || taken.isSymLink()))
@@ -121,7 +133,7 @@ Result<QString> makeBackupCopy(const QString &name)
         copy.close();
         const auto copied = isReserved ? saveCopy(name, copy.fileName()) : fileError(whyNotCreated);
         if (copied) {
-            syncPath(QFileInfo(name).absolutePath());
+            syncPath(QFileInfo(copy).absolutePath());
             return copy.fileName();
         }
         if (isReserved)
