@@ -121,7 +121,9 @@ private Q_SLOTS:
                 && m_user->isReady());
         SessionLink &link = m_user->window().session();
         link.actAll({act::Crash{NodeId{4}}, act::Timeout{NodeId{1}}});
+        QTRY_COMPARE(pace(), u"All messages are held.");
         Q_EMIT link.playRequested();
+        QTRY_VERIFY(m_user->shown().playing);
         QTRY_COMPARE(pace(), u"All messages are held.");
         QVERIFY(m_user->pressButton(QStringLiteral("Release all")));
         Q_EMIT link.speedRequested(1);

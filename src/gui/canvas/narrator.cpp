@@ -56,13 +56,14 @@ bool holdsAllMessages(const Snapshot &snapshot)
 /// are held." Returns "" if no note is needed.
 QString paceNoteOf(const Snapshot &snapshot)
 {
-    if (!snapshot.playing)
-        return isPausedAfterAction(snapshot) ? Narrator::tr("Time has stopped: press Play or Step.")
-                                             : QString();
-    if (snapshot.isStill())
+    if (!snapshot.playing && !isPausedAfterAction(snapshot))
+        return {};
+    if (snapshot.playing && snapshot.isStill())
         return Narrator::tr("Time waits while you choose.");
     if (holdsAllMessages(snapshot))
         return Narrator::tr("All messages are held.");
+    if (!snapshot.playing)
+        return Narrator::tr("Time has stopped: press Play or Step.");
     return snapshot.hurries ? Narrator::tr("Fast forward") : QString();
 }
 

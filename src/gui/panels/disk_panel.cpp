@@ -455,9 +455,9 @@ void DiskPanel::showRest()
     QStringList fields;
     for (int column = 0; column < m_table->columns().size(); ++column)
         if (m_ui->diskView->isColumnHidden(column) && !field(column).isEmpty())
-            fields << m_table->columns()[column] + QChar::Nbsp + field(column);
+            fields << m_table->columns()[column] + QChar::Nbsp + u'=' + QChar::Nbsp + field(column);
     m_ui->restLabel->setText(
-        fields.isEmpty() ? QString() : tr("Row %1: %2").arg(field(0), fields.join(u" · ")));
+        fields.isEmpty() ? QString() : tr("Row %1 also has %2").arg(field(0), fields.join(u", ")));
     m_ui->restLabel->setVisible(!fields.isEmpty()
                                 && (isSpacious || m_ui->diskView->currentIndex().isValid()));
 }

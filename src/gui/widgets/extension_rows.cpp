@@ -9,6 +9,15 @@
 
 namespace flotilla {
 
+namespace {
+
+QString entriesSuffix(int count)
+{
+    return count == 1 ? ExtensionRows::tr(" entry") : ExtensionRows::tr(" entries");
+}
+
+} // namespace
+
 ExtensionRows::ExtensionRows(QFormLayout *form)
     : QObject(form->parentWidget()),
       m_preVoteBox(new QCheckBox(tr("&Pre-vote"), form->parentWidget())),
@@ -38,7 +47,7 @@ ExtensionRows::ExtensionRows(QFormLayout *form)
         tr("After so many applied entries, a server replaces them by a snapshot of its state"));
     m_compactAfterBox->setRange(0, 1'000'000);
     m_compactAfterBox->setSpecialValueText(tr("never"));
-    m_compactAfterBox->setSuffix(tr(" entries"));
+    m_compactAfterBox->setSuffix(entriesSuffix(0));
     m_compactAfterBox->setKeyboardTracking(false);
     form->addRow(tr("Snapshot &after"), m_compactAfterBox);
     connect(m_preVoteBox, &QCheckBox::clicked, this, [this](bool on) {
@@ -49,6 +58,7 @@ ExtensionRows::ExtensionRows(QFormLayout *form)
     connect(m_checkQuorumBox, &QCheckBox::clicked, this, &ExtensionRows::handleCheckQuorumClicked);
     connect(m_readModeBox, &QComboBox::activated, this, &ExtensionRows::handleReadModeChosen);
     connect(m_compactAfterBox, &QSpinBox::valueChanged, this, [this](int entries) {
+        m_compactAfterBox->setSuffix(entriesSuffix(entries));
         OptionsChange change;
         change.compactAfter = static_cast<std::uint32_t>(entries);
         Q_EMIT changed(change);
@@ -65,6 +75,7 @@ void ExtensionRows::show(const RaftOptions &options)
         return; // Do not overwrite the number that the user is typing.
     const QSignalBlocker blocker(m_compactAfterBox);
     m_compactAfterBox->setValue(static_cast<int>(options.compactAfter));
+    m_compactAfterBox->setSuffix(entriesSuffix(m_compactAfterBox->value()));
 }
 
 void ExtensionRows::applyTo(RaftOptions &options) const
