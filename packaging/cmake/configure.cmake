@@ -136,6 +136,10 @@ function(choose_qt variable)
 in CXX. On macOS, install Xcode 14.3 or later, or its command line tools. All messages are in ${build}/probe.log.")
         return()
     endif()
+    if(CMAKE_HOST_WIN32 AND EXISTS "${probe}/probe.exe")
+        message("The trial program ${probe}/probe.exe was built, but does not run. If Windows has blocked it, no \
+other Qt helps: Smart App Control blocks programs that are not signed, and would block Flotilla too.")
+    endif()
     message("No Qt works with ${compiler}. These were tried:${failures}
 All messages are in ${build}/probe.log.
 Name another Qt in CMAKE_PREFIX_PATH, or another compiler in CXX. If a Qt above is not the system's, take it out of \

@@ -48,7 +48,8 @@ find_compiler() {
 is_fit_qt() { # folder of Qt6Config.cmake
     local module
     for module in Network Sql Svg Test Widgets LinguistTools; do
-        [ -d "$1/../Qt6$module" ] || return 1
+        # If the folder is a link, as Homebrew's can be, the modules are beside the link or beside its target.
+        [ -d "${1%/*}/Qt6$module" ] || [ -d "$1/../Qt6$module" ] || return 1
     done
     at_least "$(sed -n 's/^set(PACKAGE_VERSION "\(.*\)")/\1/p' "$1"/Qt6ConfigVersion*.cmake 2>/dev/null)" $qt_least
 }
