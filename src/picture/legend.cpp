@@ -90,16 +90,16 @@ void drawLegendSign(const Drawing &drawing, LegendItem item, QPointF at)
     }
 }
 
-/// Returns the left ends of the items, as far as they fit.
+/// Returns the left ends of the items, as far as they fit. `words` has the text of each item.
 std::vector<QPointF> legendPlaces(const Drawing &drawing, std::span<const LegendItem> items,
-                                  const QRectF &rect, bool isShort, const QString &leader)
+                                  const QStringList &words, const QRectF &rect)
 {
     const qreal em = drawing.layout.readingSize;
     std::vector<QPointF> places;
     QPointF at;
     for (const LegendItem item : items) {
         const qreal width = signWidth(item, em)
-                            + drawing.lettering.width(legendWords(item, isShort, leader), {em * kLegendType});
+                            + drawing.lettering.width(words[std::ssize(places)], {em * kLegendType});
         if (at.x() > 0 && at.x() + width > rect.width()) // it goes into the next line
             at = {0, at.y() + em * kLegendLine};
         if (at.y() + em * kLegendLine > rect.height() + 1 || width > rect.width())
@@ -115,14 +115,21 @@ std::vector<QPointF> legendPlaces(const Drawing &drawing, std::span<const Legend
 void drawLegend(const Drawing &drawing, std::span<const LegendItem> items, const QRectF &rect, const QString &leader)
 {
     const qreal em = drawing.layout.readingSize;
-    std::vector<QPointF> places = legendPlaces(drawing, items, rect, false, leader);
-    const bool isShort = places.size() < items.size();
-    if (isShort)
-        places = legendPlaces(drawing, items, rect, true, leader);
+    QStringList words;
+    for (const LegendItem item : items)
+        words << legendWords(item, false, leader);
+    std::vector<QPointF> places = legendPlaces(drawing, items, words, rect);
+    // Shorten only the term if the others fit, so that they neither change nor move for its sake.
+    if (places.size() < items.size()) {
+        const std::size_t first = items[places.size()] == LegendItem::EntryTerm ? places.size() : 0;
+        for (std::size_t i = first; i < items.size(); ++i)
+            words[static_cast<qsizetype>(i)] = legendWords(items[i], true, leader);
+        places = legendPlaces(drawing, items, words, rect);
+    }
     for (std::size_t i = 0; i < places.size(); ++i) {
         const qreal sign = signWidth(items[i], em);
         drawLegendSign(drawing, items[i], places[i] + QPointF(sign / 2 - em * 0.25, 0));
-        drawing.lettering.draw(places[i] + QPointF(sign, 0), legendWords(items[i], isShort, leader),
+        drawing.lettering.draw(places[i] + QPointF(sign, 0), words[static_cast<qsizetype>(i)],
                                {em * kLegendType}, drawing.theme.quiet, Lettering::Anchor::Left);
     }
 }

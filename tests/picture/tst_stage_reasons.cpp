@@ -209,6 +209,16 @@ private Q_SLOTS:
             moves.push_back(probes.front());
             const SeenStage seen(view);
             QVERIFY(seen.textsIn(seen.layout.table.legend).contains(u"nextIndex"));
+            // The legend shortens the term before the variables lose their plain words.
+            bool isOnlyTermShort = false;
+            for (int width = 800; width < 1400; width += 20) {
+                const SeenStage sized(view, {}, QSize(width, 540));
+                const QStringList legend = sized.textsIn(sized.layout.table.legend);
+                isOnlyTermShort = isOnlyTermShort
+                                  || (legend.contains(u"term")
+                                      && legend.contains(u"last known commit (commitIndex)"));
+            }
+            QVERIFY(isOnlyTermShort);
         }
         QVERIFY(
             (moves == std::vector<LogProbe>{{behind, Index{2}, false}, {behind, Index{1}, true}}));

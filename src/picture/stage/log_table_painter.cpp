@@ -83,17 +83,15 @@ public:
         }
         drawOutlines();
         using enum LegendItem;
-        std::vector signs{Committed, Uncommitted, CommitIndex, EntryTerm};
+        std::vector signs{Committed, Uncommitted, CommitIndex};
         std::ranges::copy(drawLogDecisionMarks(m_drawing, m_table, m_columns),
                           std::back_inserter(signs));
+        signs.push_back(EntryTerm);
         QRectF legend = m_table.legend;
         if (legend.isEmpty())
             return;
         if (std::ranges::any_of(m_view.servers,
                                 [](const ServerView &one) { return bool(one.disk); })) {
-            // One line is left. Its last items are dropped first, and the marks need theirs more.
-            std::erase(signs, EntryTerm);
-            signs.push_back(EntryTerm);
             legend.setHeight(legend.height() / 2);
             drawDiskLegend(m_drawing, legend.translated(0, legend.height()));
         }
