@@ -7846,14 +7846,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>%1 能存储它。新旧投票者各自都需要多数派。</translation>
     </message>
     <message>
-        <source>That entry was never committed. %1 has one of term %2.</source>
-        <translation>该条目从未提交。%1 在该处有任期 %2 的条目。</translation>
-    </message>
-    <message>
-        <source>Those were never committed. %1 has an entry of term %2.</source>
-        <translation>这些条目从未提交。%1 在该处有任期 %2 的条目。</translation>
-    </message>
-    <message>
         <source>This step covers %1 tries.</source>
         <translation>这一步包含 %1 次尝试。</translation>
     </message>
@@ -7864,6 +7856,18 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>But the votes of %1 are lost.</source>
         <translation>但 %1 的选票丢失了。</translation>
+    </message>
+    <message>
+        <source>Its log is behind that of too many voters.</source>
+        <translation>它的日志落后于太多投票者。</translation>
+    </message>
+    <message>
+        <source>That entry was never committed. %1 has one of term %2 there.</source>
+        <translation>该条目从未提交。%1 在该处有任期 %2 的条目。</translation>
+    </message>
+    <message>
+        <source>Those were never committed. %1 has an entry of term %2 there.</source>
+        <translation>这些条目从未提交。%1 在该处有任期 %2 的条目。</translation>
     </message>
 </context>
 <context>
@@ -18997,6 +19001,10 @@ Double-click: continue this branch</source>
     <message>
         <source>; election timer is due</source>
         <translation>；选举计时器已到期</translation>
+    </message>
+    <message>
+        <source>not in the answer</source>
+        <translation>回复中没有</translation>
     </message>
 </context>
 <context>

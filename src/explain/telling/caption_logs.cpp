@@ -288,8 +288,8 @@ std::string CaptionWriter::reasonOf(const fact::DeletedEntries &deleted) const
         return {};
     const Phrase uncommitted =
         deleted.from == deleted.to
-            ? phrase("News", "That entry was never committed. %1 has one of term %2.")
-            : phrase("News", "Those were never committed. %1 has an entry of term %2.");
+            ? phrase("News", "That entry was never committed. %1 has one of term %2 there.")
+            : phrase("News", "Those were never committed. %1 has an entry of term %2 there.");
     return (deleted.wasUncommitted ? uncommitted
                                    : phrase("News", "%1 has an entry of term %2 there."))
         .arg(name(deleted.leader), numeral(deleted.newTerm));

@@ -390,6 +390,7 @@ fact::NotElected Chronicler::withMissingVotes(fact::NotElected defeat,
     defeat.isLogBehind =
         (defeat.reason == Reason::SplitVote && wouldLoseByLogAnyway(id, termVotes))
         || (defeat.reason == Reason::VotesDropped && defeat.downVoters.empty()
+            && !isRuleOff(id, Rule::UpToDate)
             && !quorumOf(change.server, change.before).isMetBy(notAhead | own.granted));
     return defeat;
 }
