@@ -1,6 +1,7 @@
 #include "every_state.h"
 #include "gui/base/words.h"
 #include "gui/canvas/log_words.h"
+#include "gui/panels/why/inspection.h"
 #include "gui/panels/why/why_answer.h"
 
 #include <QRegularExpression>
@@ -55,6 +56,17 @@ private Q_SLOTS:
                     return lie;
             return QString();
         });
+    }
+
+    void theIndexOfAnAnsweredCallIsUnknownRatherThanNone()
+    {
+        Recorded engine(clusterOf(3, 1));
+        perform(engine, act::Submit{C1, "put stock 40", {}});
+        runFor(engine, Duration::seconds(2));
+        const ClusterView view = engine.view();
+        const InspectionLine unknown{QStringLiteral("last committed at index"),
+                                     QStringLiteral("not in the answer")};
+        QCOMPARE(std::ranges::count(inspectionOf(view, view.clients[0]).lines, unknown), 1);
     }
 
     /// An entry's words say "committed" of that very entry.

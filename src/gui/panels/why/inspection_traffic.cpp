@@ -233,9 +233,11 @@ Inspection inspectionOf(const ClusterView &view, const ClientView &client)
     facts.number(Phrases::tr("queued"), status.waiting);
     facts.heading(Phrases::tr("Earlier commands"));
     facts.number(Phrases::tr("acknowledged"), status.answered);
+    // The answer to a key-value call has no index.
     facts.line(Phrases::tr("last committed at index"),
-               status.lastIndex ? QString::number(status.lastIndex->value)
-                                : QString(QChar(0x2013)));
+               status.lastIndex      ? QString::number(status.lastIndex->value)
+               : status.answered > 0 ? Phrases::tr("not in the answer")
+                                     : Phrases::tr("none"));
     facts.heading(Phrases::tr("Server"));
     facts.line(Phrases::tr("sends to"), nameOf(view, status.server));
     facts.line(Phrases::tr("redirected by"),
