@@ -21150,16 +21150,16 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>各服务器的设置不同。这里显示最短和最长的超时。在此更改会应用于所有服务器。</translation>
     </message>
     <message>
-        <source>A change takes effect at once and restarts all election timers.</source>
-        <translation>修改立即生效，并重置所有选举计时器。</translation>
-    </message>
-    <message>
         <source>F&amp;or</source>
         <translation>适用于(&amp;O)</translation>
     </message>
     <message>
         <source>Heart&amp;beat interval</source>
         <translation>心跳间隔(&amp;B)</translation>
+    </message>
+    <message>
+        <source>A change takes effect at once. A new timeout restarts the election timers.</source>
+        <translation>更改立即生效。新的超时时间会重启选举计时器。</translation>
     </message>
 </context>
 <context>

@@ -128,7 +128,7 @@ void TimingPanel::showWords()
     if (m_ui->scopeBox->currentIndex() <= 0 && !std::ranges::all_of(m_options, isLikeFirst))
         notes << tr("The servers have different settings. The fields show the shortest and the "
                     "longest timeout. A change here applies to all servers.");
-    notes << tr("A change takes effect at once and restarts all election timers.");
+    notes << tr("A change takes effect at once. A new timeout restarts the election timers.");
     m_ui->note->setText(notes.join(QLatin1Char(' ')));
 }
 
