@@ -7858,8 +7858,8 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>但 %1 的选票丢失了。</translation>
     </message>
     <message>
-        <source>Its log is behind that of too many voters.</source>
-        <translation>它的日志落后于太多投票者。</translation>
+        <source>But its log is behind that of too many voters.</source>
+        <translation>但它的日志落后于太多投票者。</translation>
     </message>
     <message>
         <source>That entry was never committed. %1 has one of term %2 there.</source>
@@ -21159,7 +21159,7 @@ Here is a short run of three servers that always decide as you did.</source>
     </message>
     <message>
         <source>A change takes effect at once. A new timeout restarts the election timers.</source>
-        <translation>更改立即生效。新的超时时间会重启选举计时器。</translation>
+        <translation>修改立即生效。新的超时时间会重置选举计时器。</translation>
     </message>
 </context>
 <context>

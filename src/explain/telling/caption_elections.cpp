@@ -55,7 +55,7 @@ std::string CaptionWriter::electionDefeatWords() const
         return words(phrase("News", "In term %1, %2 did not vote for it."));
     case Reason::VotesDropped:
         if (defeat->isLogBehind)
-            return phrase("News", "Its log is behind that of too many voters.");
+            return phrase("News", "But its log is behind that of too many voters.");
         if (!defeat->downVoters.empty())
             return (defeat->downVoters.size() == 1
                         ? phrase("News", "Its request of term %1 was lost while %2 was down.")
