@@ -106,6 +106,12 @@ private:
             }
             QStringList effects = m_desk->pressAndNote(key, m_isQueued);
             effects << m_desk->state().changesSince(before);
+            // With a selection, Qt 6.4 deletes the word before it too, and Qt 6.8 does not.
+            if (const QString field = before.focusAndText().section(u' ', 0, 0);
+                key.startsWith(u"Ctrl+Backspace") && before.focusAndText().contains(u'['))
+                for (QString &effect : effects)
+                    if (effect.startsWith(field + QStringLiteral(" “")))
+                        effect = QStringLiteral("edits ") + field;
             if (key != u"Ctrl+Backspace" || !m_repeated.contains(u"press Backspace")
                 || sinceSteps.elapsed() < kMostMillisSinceSteps)
                 return effects.isEmpty() ? QStringLiteral("nothing") : effects.join(u"; ");
