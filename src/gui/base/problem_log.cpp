@@ -14,6 +14,10 @@
 #include <mutex>
 #include <utility>
 
+#ifdef Q_OS_WIN
+#include <qt_windows.h>
+#endif
+
 namespace flotilla::problem_log {
 
 namespace {
@@ -50,6 +54,28 @@ void rotateIfFull(const QString &log)
     }
 }
 
+/// Appends `line` to the file `log` with one unbuffered write, so that it precedes an abort, and no
+/// other program's line splits it. Returns true on success.
+bool appendAtomically(const QString &log, const QByteArray &line)
+{
+#ifdef Q_OS_WIN // QFile only seeks to the end there, and could overwrite another program's line.
+    const std::wstring path = QDir::toNativeSeparators(log).toStdWString();
+    HANDLE file = CreateFileW(path.c_str(), FILE_APPEND_DATA,
+                              FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE, nullptr,
+                              OPEN_ALWAYS, FILE_ATTRIBUTE_NORMAL, nullptr);
+    if (file == INVALID_HANDLE_VALUE)
+        return false;
+    const auto size = static_cast<DWORD>(line.size());
+    DWORD written = 0;
+    const bool isWritten = WriteFile(file, line.constData(), size, &written, nullptr) != 0;
+    CloseHandle(file);
+    return isWritten && written == size;
+#else
+    QFile file(log);
+    return file.open(QIODevice::Append | QIODevice::Unbuffered) && file.write(line) == line.size();
+#endif
+}
+
 /// Appends `message` as one line, and returns true if the system has taken it. The mutex must be
 /// locked.
 bool appendLine(const QString &message)
@@ -64,11 +90,8 @@ bool appendLine(const QString &message)
                                      QString::number(QCoreApplication::applicationPid()),
                                      message.left(kLongestMessage).simplified())
                                 .toUtf8();
-    // One unbuffered write, so that it precedes an abort, and no other program's line splits it.
-    QFile file(log);
-    return file.open(QIODevice::Append | QIODevice::Unbuffered)
-           && file.size() < 2 * kMostBytes // The log may be impossible to rename.
-           && file.write(line) == line.size();
+    // The size has a limit of its own, because the log may be impossible to rename.
+    return QFileInfo(log).size() < 2 * kMostBytes && appendAtomically(log, line);
 }
 
 void addFailure(const QString &message)
