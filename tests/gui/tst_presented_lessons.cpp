@@ -230,6 +230,17 @@ private Q_SLOTS:
         QCOMPARE(shown().speed, kVisiblePace);
     }
 
+    void theSecondClickOfADoubleClickSkipsNoQuestion()
+    {
+        QVERIFY(open(9, 2));
+        QWidget *next = m_user->part("nextButton");
+        QTest::mouseDClick(next, Qt::LeftButton); // For a widget, this is only the second press.
+        QTest::mouseRelease(next, Qt::LeftButton);
+        QCOMPARE(m_user->textOf("nextButton"), u"Skip question");
+        QTest::mouseClick(next, Qt::LeftButton);
+        QTRY_VERIFY(m_user->textOf("nextButton") != u"Skip question");
+    }
+
     void aTaskIsDoneOnlyIfItWasDone()
     {
         QVERIFY(open(9, 2) && m_user->pressButton(QStringLiteral("Skip question")));

@@ -185,6 +185,11 @@ bool LessonPanel::event(QEvent *event)
 
 bool LessonPanel::eventFilter(QObject *watched, QEvent *event)
 {
+    // The second click of a double click on "Skip ahead" must not skip a question that has just
+    // appeared.
+    if (watched == m_ui->nextButton && event->type() == QEvent::MouseButtonDblClick
+        && m_predictions->isWaiting())
+        return true;
     auto *button = qobject_cast<QPushButton *>(watched);
     const auto *key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent *>(event) : nullptr;
     if (button == nullptr || key == nullptr || key->isAutoRepeat()
