@@ -6159,8 +6159,8 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>是你自己的操作结束了这次等待：%1。其他运行若仍在等待，也会在 %2 后重复该操作。</translation>
     </message>
     <message>
-        <source>The other runs repeat your actions, such as this one after %2: %1.</source>
-        <translation>其他运行会重复你的操作，例如 %2 后的这一个：%1。</translation>
+        <source>The other runs repeat your actions, such as this one, %2 into the wait: %1.</source>
+        <translation>其他运行会重复你的操作，例如等待开始 %2 后的这一个：%1。</translation>
     </message>
 </context>
 <context>

@@ -191,8 +191,9 @@ std::string repeatedActionWords(const Wait &wait, std::span<const RecordedAction
     return (wait.end && after == wait.length
                 ? phrase("Luck", "Your own action ended the wait: %1. The other runs repeat it "
                                  "after %2, if they still wait.")
-                : phrase("Luck", "The other runs repeat your actions, such as this one after %2: "
-                                 "%1."))
+                : phrase("Luck",
+                         "The other runs repeat your actions, such as this one, %2 into the "
+                         "wait: %1."))
         .arg(actionWords(actionText(last->action, names)), durationWords(after));
 }
 

@@ -56,6 +56,19 @@ private Q_SLOTS:
         QVERIFY(!afterCrash(false, 305).areComparableToOriginal());
     }
 
+    void noOtherRunHasTheSeedOfTheOriginal()
+    {
+        const Reruns reruns = afterCrash(true, 200);
+        for (std::size_t run = 0; run < 30; ++run) {
+            PureEngine engine(*reruns.startCheckpoint);
+            QVERIFY(engine.start());
+            const std::uint64_t own = engine.currentSeed();
+            QVERIFY(own >= 1 && own <= 30);
+            QVERIFY(reruns.play(engine, reruns.settings, run));
+            QVERIFY(engine.currentSeed() != own);
+        }
+    }
+
     void theVerdictNeedsARareAndClearDifference()
     {
         // The other runs take 1 to 200 ms more than `least`.

@@ -186,7 +186,10 @@ std::optional<Duration> Reruns::play(Engine &engine, const RerunSettings &newSet
     // refuse a recorded action; the rerun then goes on without it.
     for (const Action &change : settings.actionsToChangeTo(newSettings))
         (void)engine.act(change);
-    (void)engine.act(act::Reseed{runNumber + 1});
+    // The original run's own seed would repeat that run, so a far larger seed takes its place.
+    constexpr std::uint64_t kUnusedSeeds = 1'000'000;
+    const std::uint64_t seed = runNumber + 1;
+    (void)engine.act(act::Reseed{seed == engine.currentSeed() ? kUnusedSeeds + seed : seed});
     for (const RecordedAction &timers : activeTimerActions(startCheckpoint->state))
         (void)engine.act(timers.action);
     const std::function act = [&](const RecordedAction &done) { (void)engine.act(done.action); };
