@@ -28,6 +28,15 @@ private:
     }
 
 private Q_SLOTS:
+    /// Only the rows tell the indexes here, so skipping one would move all later entries.
+    void anEmptyRowIsAHoleInATableWithoutIndexes()
+    {
+        const auto reading = readSituation(QStringLiteral("S1,S2,S3\n1,1,1\n,,\n2,2,2"));
+        QVERIFY(reading);
+        QCOMPARE(reading->situation.rows.front().log.size(), 3U);
+        QVERIFY(reading->situation.rows.front().log[1].isHole);
+    }
+
     void doubtsAFirstRowThatMayBeAHeading()
     {
         const auto reading =

@@ -321,7 +321,11 @@ bool addLineToServerRows(const Span &line, const Heading &heading, bool needsNex
                          QList<TableLine> &rows)
 {
     QList<Span> cells = cellsOf(line, heading.separator);
-    if (std::ranges::all_of(cells, [](const Span &cell) { return cell.text.isEmpty(); }))
+    const auto holdsLabels = [](const Heading::Column &column) {
+        return column.kind < ColumnKind::Index;
+    };
+    if (std::ranges::any_of(heading.columns, holdsLabels)
+        && std::ranges::all_of(cells, [](const Span &cell) { return cell.text.isEmpty(); }))
         return true;
     const bool hasSeveralCells = cells.size() > 1;
     Span label; // The line's label: a log index, or the name of a value such as votedFor.
@@ -338,7 +342,7 @@ bool addLineToServerRows(const Span &line, const Heading &heading, bool needsNex
         }
     }
     for (qsizetype i = 0; i < std::min(cells.size(), heading.columns.size()); ++i)
-        if (label.text.isEmpty() && heading.columns[i].kind < ColumnKind::Index)
+        if (label.text.isEmpty() && holdsLabels(heading.columns[i]))
             label = cells[i];
     const RowValueKind value = valueKindNamed(label.text);
     const std::optional<uint> index = indexInCell(label.text);

@@ -39,8 +39,9 @@ struct Heading {
 [[nodiscard]] QList<TableLine> emptyServerRows(const Heading &heading);
 /// Reads one `line` of a table that has a column per server, and appends each server's cell to its
 /// row in `rows`. `rows` comes from emptyServerRows(). Returns false if the line does not continue
-/// the table. A line with only empty cells adds nothing. If `needsNextIndex` is true, as after a
-/// blank line, only a line with the next index and a cell separator continues the table.
+/// the table. A line with only empty cells is skipped if the table has a column of indexes, and is
+/// otherwise a hole in each log. If `needsNextIndex` is true, as after a blank line, only a line
+/// with the next index and a cell separator continues the table.
 [[nodiscard]] bool addLineToServerRows(const Span &line, const Heading &heading,
                                        bool needsNextIndex, QList<TableLine> &rows);
 
