@@ -74,12 +74,25 @@ private Q_SLOTS:
             QVERIFY(renewed.open(QIODevice::WriteOnly));
             QVERIFY(renewed.write(transcriptText(blocks).toUtf8()) > 0);
         }
+        if (QT_VERSION >= QT_VERSION_CHECK(6, 5, 0) && before.focusAndText().contains(u'[')) {
+            eraseTextAfterDeletingAWord(lines);
+            eraseTextAfterDeletingAWord(record.output);
+        }
         QVERIFY2(lines == record.output, qUtf8Printable(file + differences(record.output, lines)));
         QVERIFY(!lines.join(u'\n').contains(kImpossible));
     }
 
 private:
     static constexpr QStringView kImpossible = u"the state cannot be reached again";
+
+    /// Leaves only the field's name in the lines of Ctrl+Backspace. The record is from Qt 6.4, which
+    /// deletes the word before a selection too. Later versions may delete only the selection.
+    static void eraseTextAfterDeletingAWord(QStringList &lines)
+    {
+        for (QString &line : lines)
+            if (line.startsWith(u"Ctrl+Backspace"))
+                line = line.section(u'“', 0, 0);
+    }
 
     [[nodiscard]] bool startWindow()
     {
@@ -106,12 +119,6 @@ private:
             }
             QStringList effects = m_desk->pressAndNote(key, m_isQueued);
             effects << m_desk->state().changesSince(before);
-            // With a selection, Qt 6.4 deletes the word before it too, and Qt 6.8 does not.
-            if (const QString field = before.focusAndText().section(u' ', 0, 0);
-                key.startsWith(u"Ctrl+Backspace") && before.focusAndText().contains(u'['))
-                for (QString &effect : effects)
-                    if (effect.startsWith(field + QStringLiteral(" “")))
-                        effect = QStringLiteral("edits ") + field;
             if (key != u"Ctrl+Backspace" || !m_repeated.contains(u"press Backspace")
                 || sinceSteps.elapsed() < kMostMillisSinceSteps)
                 return effects.isEmpty() ? QStringLiteral("nothing") : effects.join(u"; ");
