@@ -361,9 +361,10 @@ const Claims<About> &claims()
              const auto saysSo = [&](const AppendEntriesReply &it) {
                  return it.success && it.matchIndex.value == m.captured(2).toUInt();
              };
-             // Its disk may have lost the entry while the reply was in flight.
+             // While the reply was in flight, the entry may have been lost by its disk, or in a
+             // crash with Rule::SaveFirst off.
              return t.has(m.captured(1), m.captured(2))
-                    || (t.server(m.captured(1)).disk
+                    || ((t.server(m.captured(1)).disk || t.isBroken)
                         && t.passes<AppendEntriesReply>(m.captured(1), {}, saysSo));
          }},
         {"(\\S+) was rejected by ([^ ,]+)(?: and reduced nextIndex (?:from (\\d+) )?to|, whose "
