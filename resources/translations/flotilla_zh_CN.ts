@@ -8790,7 +8790,7 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>数字和颜色：任期</translation>
     </message>
     <message>
-        <source>%1 refused by %2</source>
+        <source>%2 refused %1</source>
         <translation>%1 被 %2 拒绝</translation>
     </message>
 </context>
@@ -21584,8 +21584,8 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>为什么 %1 不是领导者？</translation>
     </message>
     <message>
-        <source>To make %1 the leader:</source>
-        <translation>要让 %1 成为领导者：</translation>
+        <source>To make %1 the leader, try:</source>
+        <translation>要让 %1 成为领导者，可以试试：</translation>
     </message>
     <message>
         <source>Why is %1 down?</source>
@@ -21608,8 +21608,8 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>为什么 %1 还没有得到回复？</translation>
     </message>
     <message>
-        <source>To get %1 its reply:</source>
-        <translation>要让 %1 得到回复：</translation>
+        <source>To get %1 its reply, try:</source>
+        <translation>要让 %1 得到回复，可以试试：</translation>
     </message>
     <message>
         <source>Why does it send the command to this server?</source>
@@ -21624,8 +21624,8 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>为什么发送这条消息？%1 到 %2：%3</translation>
     </message>
     <message>
-        <source>To commit entry %1:</source>
-        <translation>要提交条目 %1：</translation>
+        <source>To commit entry %1, try:</source>
+        <translation>要提交条目 %1，可以试试：</translation>
     </message>
     <message>
         <source>Why?</source>

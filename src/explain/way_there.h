@@ -25,7 +25,8 @@ struct Obstacles {
 [[nodiscard]] bool willVoteFor(const ClusterView &view, const ServerView &voter,
                                const ServerView &candidate);
 
-/// The fewest acts after which a server leads a majority.
+/// The fewest acts after which a server leads a majority. They are derived from one view, so a
+/// rival whose election runs at the same time can still win.
 struct WayThere {
     NodeId leader;
     std::vector<NodeId> quorum; ///< with the leader

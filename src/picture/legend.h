@@ -23,7 +23,8 @@ enum class LegendItem {
 };
 
 /// Draws the items that fit into the rectangle, line by line. Where room is short, variables
-/// have only their names. EntryTerm must come last. leader: names the one whose matchIndex is shown; may be empty.
+/// have only their names. EntryTerm is shortened first, and must be the last of `items`.
+/// `leader` names the leader whose matchIndex is shown, and may be empty.
 void drawLegend(const Drawing &drawing, std::span<const LegendItem> items, const QRectF &rect, const QString &leader = {});
 
 } // namespace flotilla

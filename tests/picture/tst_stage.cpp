@@ -161,7 +161,7 @@ private Q_SLOTS:
         run.act(act::Submit{client, "get x", Names::serverId(1)});
         const ClientReply reply{1, Outcome::Redirect, {}, {}};
         run.act(act::Inject{*makeMessage(Names::serverId(1), client, {}, reply)});
-        QCOMPARE(clientStatusText(run.view(), run.view().clients.front()), u"get x refused by S2");
+        QCOMPARE(clientStatusText(run.view(), run.view().clients.front()), u"S2 refused get x");
     }
 
     void aClientWhoseRequestHasFailedIsNotIdle()

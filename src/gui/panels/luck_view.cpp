@@ -209,12 +209,12 @@ Histograms::Row LuckView::histogramRowOf(const RerunSeries &series) const
             ? QString::fromStdString(
                 luckVerdictWords(reruns.wait, row.distribution, reruns.timeLimit(series.settings)))
             : tr("Your run is not compared, since its settings or timers were changed.");
-    const QString repeated = QString::fromStdString(
-        repeatedActionWords(reruns.wait, reruns.actions, m_rerunInput.names));
+    QStringList sentences{verdict, m_waitLengthExplanation,
+                          QString::fromStdString(repeatedActionWords(reruns.wait, reruns.actions,
+                                                                     m_rerunInput.names))};
+    sentences.removeAll(QString());
     if (m_showsVerdict && !verdict.isEmpty())
-        row.title.prepend(
-            ((verdict + u' ' + m_waitLengthExplanation).trimmed() + u' ' + repeated).trimmed()
-            + QStringLiteral("\n\n"));
+        row.title.prepend(sentences.join(u' ') + QStringLiteral("\n\n"));
     if (m_hasUncomparedSettings)
         row.title.prepend(
             tr("Your change is not compared here. The old leader %1 had not crashed, so an earlier "

@@ -191,7 +191,7 @@ QString clientStatusText(const ClusterView &view, const ClientView &client)
         const QString name = server != nullptr ? QString::fromStdString(server->name) : QString();
         const QString command = wholeCommandText(client.command);
         if (status.redirectedFrom == status.server)
-            return Text::tr("%1 refused by %2").arg(command, name);
+            return Text::tr("%2 refused %1").arg(command, name);
         return (status.unknown ? Text::tr("%1 again to %2") : Text::tr("%1 waits for %2"))
             .arg(command, name);
     }

@@ -187,9 +187,9 @@ std::optional<Duration> Reruns::play(Engine &engine, const RerunSettings &newSet
     for (const Action &change : settings.actionsToChangeTo(newSettings))
         (void)engine.act(change);
     // The original run's own seed would repeat that run, so a far larger seed takes its place.
-    constexpr std::uint64_t kUnusedSeeds = 1'000'000;
+    constexpr std::uint64_t kSpareSeedOffset = 1'000'000;
     const std::uint64_t seed = runNumber + 1;
-    (void)engine.act(act::Reseed{seed == engine.currentSeed() ? kUnusedSeeds + seed : seed});
+    (void)engine.act(act::Reseed{seed == engine.currentSeed() ? kSpareSeedOffset + seed : seed});
     for (const RecordedAction &timers : activeTimerActions(startCheckpoint->state))
         (void)engine.act(timers.action);
     const std::function act = [&](const RecordedAction &done) { (void)engine.act(done.action); };

@@ -185,8 +185,7 @@ bool LessonPanel::event(QEvent *event)
 
 bool LessonPanel::eventFilter(QObject *watched, QEvent *event)
 {
-    // The second click of a double click on "Skip ahead" must not skip a question that has just
-    // appeared.
+    // The first click of a double click can bring up a question, which the second must not skip.
     if (watched == m_ui->nextButton && event->type() == QEvent::MouseButtonDblClick
         && m_predictions->isWaiting())
         return true;

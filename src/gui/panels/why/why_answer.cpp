@@ -119,7 +119,7 @@ void Answering::server(NodeId who)
         because(m_moment, why::Saving{who});
     }
     missing(why::Unelected{who}, WhyWords::tr("Why is %1 not the leader?").arg(name(who)),
-            WhyWords::tr("To make %1 the leader:").arg(name(who)));
+            WhyWords::tr("To make %1 the leader, try:").arg(name(who)));
 }
 
 void Answering::standing(std::uint64_t moment, const ServerView &server)
@@ -154,7 +154,7 @@ void Answering::client(NodeId who)
     }
     if (client->status.open) {
         m_answer.title = WhyWords::tr("Why has %1 no reply yet?").arg(name(who));
-        missing(why::Waiting{who}, {}, WhyWords::tr("To get %1 its reply:").arg(name(who)));
+        missing(why::Waiting{who}, {}, WhyWords::tr("To get %1 its reply, try:").arg(name(who)));
         addLine(WhyLine::Kind::Heading,
                 WhyWords::tr("Why does it send the command to this server?"));
     } else {
@@ -195,7 +195,7 @@ void Answering::answer(const EntryHit &entry)
         m_answer.title = WhyWords::tr("Why is entry %1 of %2 not committed?")
                              .arg(index, name(entry.server));
         missing(why::Uncommitted{entry.server, entry.index}, {},
-                WhyWords::tr("To commit entry %1:").arg(index));
+                WhyWords::tr("To commit entry %1, try:").arg(index));
         m_answer.lit.argument = argumentOfEntry(m_timeline, m_moment, entry.server, entry.index);
         return;
     }
