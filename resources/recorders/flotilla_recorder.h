@@ -38,6 +38,7 @@
 #include <algorithm>
 #include <atomic>
 #include <chrono>
+#include <cstdint>
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
@@ -115,6 +116,9 @@ using Guard = std::lock_guard<std::mutex>;
 constexpr std::chrono::milliseconds kLong{500};
 /// A server that has written nothing for so long says that it is alive.
 constexpr std::chrono::milliseconds kSilent{200};
+/// Limits of the folder "earlier".
+constexpr std::size_t kMostKept = 1000;
+constexpr std::uintmax_t kMostKeptBytes = 1 << 30;
 
 inline std::string environment(const char *name)
 {
@@ -262,6 +266,98 @@ struct OldFile {
     std::map<std::string, long> processes; ///< the last one of each server
 };
 
+/// The folder "earlier", which keeps the recordings of earlier runs.
+class Earlier {
+public:
+    explicit Earlier(const std::filesystem::path &folder) : m_folder(folder / "earlier")
+    {
+        for (const Kept &kept : list())
+            m_serial = (std::max)(m_serial, kept.serial + 1);
+    }
+
+    /// Moves the recording `path` to NAME.kept-SERIAL.raft.old, or NAME.failed-SERIAL.raft.old. Returns true on success.
+    bool keep(const std::filesystem::path &path) const
+    {
+        std::filesystem::path target = m_folder / path.stem();
+        target += (hasFailed(path) ? ".failed-" : ".kept-") + std::to_string(m_serial) + ".raft.old";
+        std::error_code error;
+        std::filesystem::create_directory(m_folder, error);
+        if (!std::filesystem::exists(std::filesystem::symlink_status(target, error))) {
+            std::filesystem::rename(path, target, error);
+            if (!error)
+                return true;
+        }
+        std::fprintf(stderr,
+                     "Flotilla cannot move %s to the folder \"earlier\". Move it yourself, or check reports it again.\n",
+                     path.string().c_str());
+        return false;
+    }
+
+    /// Deletes recordings until the folder is within its limits: the oldest first, and failed tests last. The
+    /// recordings that this object has moved stay.
+    void trim() const
+    {
+        std::vector<Kept> files = list();
+        std::sort(files.begin(), files.end(), [](const Kept &a, const Kept &b) {
+            return std::tie(a.hasFailed, a.serial, a.path) < std::tie(b.hasFailed, b.serial, b.path);
+        });
+        std::size_t count = files.size();
+        std::uintmax_t size = 0;
+        for (const Kept &kept : files)
+            size += kept.size;
+        for (const Kept &kept : files) {
+            if (kept.serial < m_serial && (count > kMostKept || size > kMostKeptBytes)) {
+                --count;
+                size -= kept.size;
+                std::error_code ignored;
+                std::filesystem::remove(kept.path, ignored);
+            }
+        }
+    }
+
+private:
+    struct Kept {
+        bool hasFailed;
+        long serial;
+        std::filesystem::path path;
+        std::uintmax_t size;
+    };
+
+    static bool hasFailed(const std::filesystem::path &path)
+    {
+        std::ifstream lines(path);
+        for (std::string line; std::getline(lines, line);)
+            if (line.rfind("{\"ev\":\"end\",\"failed\":true", 0) == 0)
+                return true;
+        return false;
+    }
+
+    /// Returns the files that keep() has named.
+    std::vector<Kept> list() const
+    {
+        std::vector<Kept> found;
+        std::error_code error;
+        for (std::filesystem::directory_iterator at(m_folder, error), end; !error && at != end; at.increment(error)) {
+            const auto utf8 = at->path().filename().u8string(); // On Windows, string() throws for some names.
+            const std::string name(utf8.begin(), utf8.end());
+            for (const std::string tag : {".kept-", ".failed-"}) {
+                const std::string rest = name.substr((std::min)(name.rfind(tag), name.size()));
+                const std::size_t ending = rest.find_first_not_of("0123456789", tag.size());
+                if (ending == tag.size() || ending > tag.size() + 9 || rest.substr(ending) != ".raft.old")
+                    continue;
+                std::error_code unreadable;
+                const std::uintmax_t size = at->file_size(unreadable);
+                if (!unreadable && std::filesystem::is_regular_file(at->symlink_status(unreadable)))
+                    found.push_back({tag == ".failed-", std::atol(rest.c_str() + tag.size()), at->path(), size});
+            }
+        }
+        return found;
+    }
+
+    std::filesystem::path m_folder;
+    long m_serial = 1; ///< The number in the names that keep() gives. It is above all others in the folder.
+};
+
 /// The recording of one cluster. Its servers may be in several processes, which append to one file.
 class Run {
 public:
@@ -270,6 +366,7 @@ public:
     {
         static std::mutex guard;
         static std::map<std::string, std::vector<std::shared_ptr<Run>>> byTest; // the newest first
+        static std::set<std::filesystem::path> opened;
         const Guard lock(guard);
         const std::filesystem::path folder(environment("FLOTILLA"));
         std::error_code error;
@@ -282,8 +379,10 @@ public:
             const Guard inside(run->m_guard);
             return run->m_running.count(me) == 0 && (!run->m_running.empty() || !isFresh);
         });
-        if (found == runs.end())
-            found = runs.insert(runs.begin(), open(folder, name, servers, me, isFresh, runs));
+        if (found == runs.end()) {
+            found = runs.insert(runs.begin(), open(folder, name, servers, me, isFresh, opened));
+            opened.insert((*found)->m_path);
+        }
         {
             const Guard inside((*found)->m_guard);
             (*found)->m_running.insert(me);
@@ -315,24 +414,33 @@ public:
 private:
     static long long unixMicros() { return micros(std::chrono::system_clock::now().time_since_epoch()); }
 
-    /// Goes through NAME.raft, NAME-2.raft and so on, up to a file that it can join, replace or create. A whole
-    /// cluster in one process that has ended is replaced. A server joins if it is not running there, and others
-    /// are or it continues.
+    /// Joins one of NAME.raft, NAME-2.raft and so on, or creates a file. A server joins if it is not running there,
+    /// and others are or it continues. A whole cluster in one process that has ended is stale, and makes room for
+    /// the new file.
     static std::shared_ptr<Run> open(const std::filesystem::path &folder, const std::string &name, int servers,
                                      const std::string &me, bool isFresh,
-                                     const std::vector<std::shared_ptr<Run>> &opened)
+                                     const std::set<std::filesystem::path> &opened)
     {
         const auto title = [&](int number) { return number == 1 ? name : name + '-' + std::to_string(number); };
+        const auto pathOf = [&](int number) { return folder / (title(number) + ".raft"); };
         const std::string here = field("host", json(host()));
-        for (int number = 1;; ++number) {
-            const std::filesystem::path path = folder / (title(number) + ".raft");
-            if (std::any_of(opened.begin(), opened.end(), [&](const auto &run) { return run->m_path == path; }))
+        std::vector<int> stale;
+        int number = 1;
+        for (;; ++number) {
+            const std::filesystem::path path = pathOf(number);
+            if (opened.count(path) != 0)
                 continue;
-            if (const OldFile old(path); old.began != 0) {
+            std::error_code ignored;
+            if (!std::filesystem::exists(path, ignored) || std::filesystem::file_size(path, ignored) == 0)
+                break;
+            const OldFile old(path);
+            if (old.header.rfind('{', 0) != 0 || old.header.find("\"flotilla-raft/1\"") == std::string::npos)
+                continue;
+            if (old.began != 0) {
                 if (old.header.find(here) == std::string::npos)
                     continue;
                 const std::set<std::string> running = old.running(me);
-                const bool continues = !isFresh && OldFile(folder / (title(number + 1) + ".raft")).began < old.began;
+                const bool continues = !isFresh && OldFile(pathOf(number + 1)).began < old.began;
                 if (!old.isWhole() && running.count(me) == 0 && (!running.empty() || continues)) {
                     auto run = std::make_shared<Run>(path, old.began);
                     run->put({}); // a process that was killed may have left half a line
@@ -341,14 +449,21 @@ private:
                 if (!running.empty() || !old.isWhole())
                     continue;
             }
-            std::error_code ignored;
-            std::filesystem::remove(path, ignored);
-            const long long began = unixMicros();
-            auto run = std::make_shared<Run>(path, began);
-            run->put("{\"schema\":\"flotilla-raft/1\"" + field("test", json(title(number))) + field("servers", servers)
-                     + field("began", began) + here + '}');
-            return run;
+            stale.push_back(number);
         }
+        if (!stale.empty()) {
+            const Earlier earlier(folder);
+            // A gap in the numbers would hide the later files from the search above.
+            for (auto old = stale.rbegin(); old != stale.rend(); ++old)
+                if ((*old == number - 1 || *old == stale.front()) && earlier.keep(pathOf(*old)))
+                    number = *old;
+            earlier.trim();
+        }
+        const long long began = unixMicros();
+        auto run = std::make_shared<Run>(pathOf(number), began);
+        run->put("{\"schema\":\"flotilla-raft/1\"" + field("test", json(title(number))) + field("servers", servers)
+                 + field("began", began) + here + '}');
+        return run;
     }
 
     /// Writes a line at once and in one piece: the program may end at any time, and other processes write too.

@@ -33,6 +33,7 @@ import contextlib
 import dataclasses
 import functools
 import inspect
+import itertools
 import json
 import os
 import re
@@ -51,6 +52,7 @@ _Function = TypeVar("_Function", bound=Callable[..., Any])
 
 _LONG = 0.5  # seconds: a section is reported at this age, and whenever its age has doubled
 _SILENT = 0.2  # seconds: a server that has written nothing for so long says that it is alive
+_MOST_KEPT, _MOST_KEPT_BYTES = 1000, 1 << 30  # limits of the folder "earlier"
 
 
 class Watched:
@@ -618,7 +620,8 @@ def _join(server: _Server, servers: int, name: str, is_fresh: bool) -> _Run:
         runs = _runs.setdefault(name, [])
         run = next(filter(takes, runs), None)
         if not run:
-            run = _open(os.path.join(folder, name), servers, server.me, is_fresh, [run.file.name for run in runs])
+            opened = [run.file.name for run in itertools.chain(*_runs.values())]
+            run = _open(folder, name, servers, server.me, is_fresh, opened)
             runs.insert(0, run)
         run.current[server.me] = server
         run.write({"ev": "join", "n": server.me, "pid": os.getpid(), "t": run.micros(time.monotonic())})
@@ -642,18 +645,26 @@ def _locked(folder: str) -> Iterator[None]:
             os.rmdir(lock)
 
 
-def _open(stem: str, servers: int, me: Any, is_fresh: bool, opened: list[Any]) -> _Run:
-    """Goes through STEM.raft, STEM-2.raft and so on, up to a file that it can join, replace or create. A whole cluster in
-    one process that has ended is replaced. A server joins if it is not running there, and others are or it continues."""
-    number = 0
-    while True:
-        number += 1
-        title = stem if number == 1 else f"{stem}-{number}"
-        path = title + ".raft"
-        header = _header(path)
-        if path in opened or header.get("host", socket.gethostname()) != socket.gethostname():
+def _open(folder: str, name: str, servers: int, me: Any, is_fresh: bool, opened: list[Any]) -> _Run:
+    """Joins one of NAME.raft, NAME-2.raft and so on, or creates a file. A server joins if it is not running there, and
+    others are or it continues. A whole cluster in one process that has ended is stale, and makes room for the new file."""
+    def title(number: int) -> str:
+        return name if number == 1 else f"{name}-{number}"
+
+    def path_of(number: int) -> str:
+        return os.path.join(folder, title(number) + ".raft")
+
+    stale = []
+    for number in itertools.count(1):
+        path = path_of(number)
+        if path in opened:
             continue
-        if header:
+        if not os.path.exists(path) or os.path.isfile(path) and os.path.getsize(path) == 0:
+            break
+        header = _header(path)
+        if not header or header.get("host", socket.gethostname()) != socket.gethostname():
+            continue
+        if "began" in header:
             with open(path, "rb") as file:
                 joins = re.findall(rb'\{"ev":"join","n":(.*),"pid":(\d+)', file.read())
             processes = {json.loads(server): int(pid) for server, pid in joins}
@@ -662,27 +673,80 @@ def _open(stem: str, servers: int, me: Any, is_fresh: bool, opened: list[Any]) -
             else:
                 running = [server for server, pid in processes.items() if _is_running(pid)]
             is_whole = len(processes) > 1 and len(set(processes.values())) == 1
-            continues = not is_fresh and _header(f"{stem}-{number + 1}.raft").get("began", 0) < header["began"]
+            continues = not is_fresh and _header(path_of(number + 1)).get("began", 0) < header["began"]
             if not is_whole and me not in running and (running or continues):
                 run = _Run(path, header["began"])
                 run.file.write(b"\n")  # a process that was killed may have left half a line
                 return run
             if running or not is_whole:
                 continue
-        with contextlib.suppress(FileNotFoundError):
-            os.remove(path)
-        began = int(time.time() * 1e6)
-        run = _Run(path, began)
-        run.write({"schema": "flotilla-raft/1", "test": os.path.basename(title), "servers": servers, "began": began,
-                   "host": socket.gethostname()})
-        return run
+        stale.append(number)
+    if stale:
+        earlier = os.path.join(folder, "earlier")
+        serial = 1 + max((kept.serial for kept in _kept_in(earlier)), default=0)
+        for old in reversed(stale):  # A gap in the numbers would hide the later files from the search above.
+            if old in (number - 1, stale[0]) and _keep(path_of(old), os.path.join(earlier, title(old)), serial):
+                number = old
+        _trim(earlier, serial)
+    began = int(time.time() * 1e6)
+    run = _Run(path_of(number), began)
+    run.write({"schema": "flotilla-raft/1", "test": os.path.basename(title(number)), "servers": servers, "began": began,
+               "host": socket.gethostname()})
+    return run
+
+
+@dataclasses.dataclass(order=True)
+class _Kept:
+    """A recording in the folder "earlier". Recordings are deleted in the order of these fields."""
+
+    has_failed: bool
+    serial: int  # Higher for a recording that was moved later.
+    path: str
+    size: int
+
+
+def _kept_in(earlier: str) -> list[_Kept]:
+    """Returns the files in the folder earlier that _keep has named."""
+    found = []
+    with contextlib.suppress(OSError), os.scandir(earlier) as entries:
+        for entry in entries:
+            tag = re.search(r"\.(kept|failed)-([0-9]{1,9})\.raft\.old\Z", entry.name)
+            if tag and entry.is_file(follow_symlinks=False):
+                found.append(_Kept(tag[1] == "failed", int(tag[2]), entry.path, entry.stat().st_size))
+    return found
+
+
+def _keep(path: str, stem: str, serial: int) -> bool:
+    """Moves the recording path to STEM.kept-SERIAL.raft.old, or STEM.failed-SERIAL.raft.old. Returns True on success."""
+    with contextlib.suppress(OSError):
+        with open(path, "rb") as file:
+            tag = "failed" if b'\n{"ev":"end","failed":true' in file.read() else "kept"
+        target = f"{stem}.{tag}-{serial}.raft.old"
+        os.makedirs(os.path.dirname(target), exist_ok=True)
+        if not os.path.lexists(target):
+            os.rename(path, target)
+            return True
+    print(f'Flotilla cannot move {path} to the folder "earlier". Move it yourself, or check reports it again.',
+          file=sys.stderr)
+    return False
+
+
+def _trim(earlier: str, serial: int) -> None:
+    """Deletes recordings until the folder earlier is within its limits. Those just moved, with serial, stay."""
+    files = sorted(_kept_in(earlier))
+    count, size = len(files), sum(kept.size for kept in files)
+    for kept in files:
+        if kept.serial < serial and (count > _MOST_KEPT or size > _MOST_KEPT_BYTES):
+            count, size = count - 1, size - kept.size
+            with contextlib.suppress(OSError):
+                os.remove(kept.path)
 
 
 def _header(path: str) -> _Line:
-    """Returns {} if there is no recording that can be joined."""
+    """Returns {} if path is not a recording."""
     with contextlib.suppress(OSError, ValueError), open(path, "rb") as file:
         header = json.loads(file.readline())
-        if isinstance(header, dict) and "began" in header:
+        if isinstance(header, dict) and header.get("schema") == "flotilla-raft/1":
             return header
     return {}
 

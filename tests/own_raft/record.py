@@ -13,6 +13,7 @@ import time
 from pathlib import Path
 
 from recorded import Folder, accusations, may_come_from_load, right_runs
+from reruns import rerun_faults
 
 # Mistakes that tests rarely notice, and the rule that each breaks first.
 HIDDEN = {
@@ -191,6 +192,8 @@ def main() -> int:
         faults += processes(python, [sys.executable, "server.py"]) + web_handlers(python)
         compiled = cpp.run(*COMPILER, "server.cpp", "-o", "server")
         faults += [compiled.stdout] if compiled.returncode else processes(cpp, ["./server"])
+        for language in "go", "cpp", "python":
+            faults += rerun_faults(folder("rerun", language), language, COMPILER)
         faults += released(folder(old, "go"), ["go", "test", "-vet=off"])
         faults += replaced(folder(old + "/numbers", "go"))
         faults += released(folder(old, "python"), [sys.executable, "vote.py"])

@@ -8,7 +8,9 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"regexp"
 	"runtime"
+	flotillaSort "sort"
 	"strconv"
 	"sync"
 	"syscall"
@@ -166,7 +168,7 @@ func flotillaLockFolder(folder string) func() {
 	return func() { _ = os.Remove(lock) }
 }
 
-// flotillaOpen goes through Test.raft, Test-2.raft and so on, up to a file that it can join, replace or create.
+// flotillaOpen joins one of Test.raft, Test-2.raft and so on, or creates a file. Stale recordings make room for it.
 func flotillaOpen(folder string, header flotillaHeader, me string, isFresh bool) (*flotillaRun, error) {
 	title := func(number int) string {
 		if number == 1 {
@@ -175,13 +177,21 @@ func flotillaOpen(folder string, header flotillaHeader, me string, isFresh bool)
 		return header.Test + "-" + strconv.Itoa(number)
 	}
 	pathOf := func(number int) string { return filepath.Join(folder, title(number)+".raft") }
-	for number := 1; ; number++ {
+	var stale []int
+	number := 1
+	for ; ; number++ {
 		path := pathOf(number)
 		if flotillaRuns.opened[path] {
 			continue
 		}
+		if info, err := os.Stat(path); err != nil || info.Mode().IsRegular() && info.Size() == 0 {
+			break
+		}
 		old := flotillaHeaderOf(path)
 		isStale, joins := old.Began == 0 || header.Session != "" && old.Session != header.Session, false
+		if old.Schema != header.Schema || isStale && old.Host == header.Host && flotillaIsSessionRunning(old.Session) {
+			continue
+		}
 		if !isStale && (header.Cluster != "" || old.Cluster != "" || old.Host != header.Host) {
 			joins = old.Cluster == header.Cluster && old.Host == header.Host
 		} else if !isStale {
@@ -189,28 +199,120 @@ func flotillaOpen(folder string, header flotillaHeader, me string, isFresh bool)
 			isStale, joins = flotillaJudgeFile(path, me, !isFresh && isNewest)
 			isStale = isStale && header.Session == ""
 		}
-		if !isStale && !joins {
-			continue
+		if joins {
+			return flotillaOpenRun(path, old.Began, "\n") // a process that was killed may have left half a line
 		}
-		flotillaRuns.opened[path] = true
-		start := "\n" // a process that was killed may have left half a line
 		if isStale {
-			_ = os.Remove(path) // a process of an earlier run may still write to it
-			old = header
-			old.Test, old.Began = title(number), time.Now().UnixNano()/1000
-			text, _ := json.Marshal(old)
-			start = string(text) + "\n"
+			stale = append(stale, number)
 		}
-		file, err := os.OpenFile(path, os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0666)
-		if err != nil {
-			return nil, err
+	}
+	if len(stale) > 0 {
+		earlier, serial := filepath.Join(folder, "earlier"), 1
+		for _, kept := range flotillaKeptIn(earlier) {
+			if kept.serial >= serial {
+				serial = kept.serial + 1
+			}
 		}
-		if _, err = file.WriteString(start); err == nil && isStale {
-			flotillaAnnounce(header.Test, path)
+		// A gap in the numbers would hide the later files from the search above.
+		for i := len(stale) - 1; i >= 0; i-- {
+			old := stale[i]
+			if (old == number-1 || i == 0) && flotillaKeep(pathOf(old), filepath.Join(earlier, title(old)), serial) {
+				number = old
+			}
 		}
-		now := time.Now() // has the monotonic clock
-		begun := now.Add(time.Duration(old.Began*1000 - now.UnixNano()))
-		return &flotillaRun{file: file, begun: begun, current: map[string]*flotillaServer{}}, err
+		flotillaTrim(earlier, serial)
+	}
+	first := header
+	first.Test, first.Began = title(number), time.Now().UnixNano()/1000
+	text, _ := json.Marshal(first)
+	run, err := flotillaOpenRun(pathOf(number), first.Began, string(text)+"\n")
+	if err == nil {
+		flotillaAnnounce(header.Test, pathOf(number))
+	}
+	return run, err
+}
+
+// flotillaOpenRun opens or creates the recording path, and appends start. began is the time in its header.
+func flotillaOpenRun(path string, began int64, start string) (*flotillaRun, error) {
+	flotillaRuns.opened[path] = true
+	file, err := os.OpenFile(path, os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0666)
+	if err != nil {
+		return nil, err
+	}
+	_, err = file.WriteString(start)
+	now := time.Now() // has the monotonic clock
+	begun := now.Add(time.Duration(began*1000 - now.UnixNano()))
+	return &flotillaRun{file: file, begun: begun, current: map[string]*flotillaServer{}}, err
+}
+
+// flotillaIsSessionRunning returns true if the go test of session is running. Its recordings must keep their paths,
+// because it appends the results by path.
+func flotillaIsSessionRunning(session string) bool {
+	pid := 0
+	_, err := fmt.Sscanf(session, flotillaSession, &pid)
+	return err == nil && flotillaIsRunning(pid)
+}
+
+// Limits of the folder "earlier".
+const flotillaMostKept, flotillaMostKeptBytes = 1000, 1 << 30
+
+// flotillaKept is a recording in the folder "earlier".
+type flotillaKept struct {
+	os.FileInfo
+	hasFailed bool
+	serial    int // Higher for a recording that was moved later.
+}
+
+// flotillaKeptIn returns the files in the folder earlier that flotillaKeep has named.
+func flotillaKeptIn(earlier string) (found []flotillaKept) {
+	ending := regexp.MustCompile(`\.(kept|failed)-([0-9]{1,9})\.raft\.old$`)
+	files, _ := ioutil.ReadDir(earlier)
+	for _, file := range files {
+		if tag := ending.FindStringSubmatch(file.Name()); tag != nil && file.Mode().IsRegular() {
+			serial, _ := strconv.Atoi(tag[2])
+			found = append(found, flotillaKept{file, tag[1] == "failed", serial})
+		}
+	}
+	return found
+}
+
+// flotillaKeep moves the recording path to STEM.kept-SERIAL.raft.old, or STEM.failed-SERIAL.raft.old. It returns true
+// on success.
+func flotillaKeep(path, stem string, serial int) bool {
+	content, _ := ioutil.ReadFile(path)
+	tag := "kept"
+	if bytes.Contains(content, []byte("\n"+`{"ev":"end","failed":true`)) {
+		tag = "failed"
+	}
+	target := fmt.Sprintf("%s.%s-%d.raft.old", stem, tag, serial)
+	_ = os.Mkdir(filepath.Dir(target), 0777)
+	if _, err := os.Lstat(target); err != nil && os.Rename(path, target) == nil {
+		return true
+	}
+	fmt.Fprintln(os.Stderr, "Flotilla cannot move", path,
+		`to the folder "earlier". Move it yourself, or check reports it again.`)
+	return false
+}
+
+// flotillaTrim deletes recordings until the folder earlier is within its limits: the oldest first, and failed tests
+// last. Those just moved, with serial, stay.
+func flotillaTrim(earlier string, serial int) {
+	files := flotillaKeptIn(earlier)
+	flotillaSort.SliceStable(files, func(i, j int) bool {
+		if files[i].hasFailed != files[j].hasFailed {
+			return files[j].hasFailed
+		}
+		return files[i].serial < files[j].serial
+	})
+	count, size := len(files), int64(0)
+	for _, kept := range files {
+		size += kept.Size()
+	}
+	for _, kept := range files {
+		if kept.serial < serial && (count > flotillaMostKept || size > flotillaMostKeptBytes) {
+			count, size = count-1, size-kept.Size()
+			_ = os.Remove(filepath.Join(earlier, kept.Name()))
+		}
 	}
 }
 
@@ -223,8 +325,8 @@ func flotillaHeaderOf(path string) (header flotillaHeader) {
 	return header
 }
 
-// flotillaJudgeFile tells by its processes whether a recording is to be replaced or joined. A whole cluster in one
-// process that has ended is replaced. A server joins if it is not running there, and others are or it continues.
+// flotillaJudgeFile tells by its processes whether a recording is stale or to be joined. A whole cluster in one
+// process that has ended is stale. A server joins if it is not running there, and others are or it continues.
 func flotillaJudgeFile(path, me string, continues bool) (isStale, joins bool) {
 	content, _ := ioutil.ReadFile(path)
 	processes := map[string]int{} // the last one of each server

@@ -26,6 +26,7 @@ const (
 	flotillaOutput   = "FLOTILLA_OUTPUT"   // in the environment: that file
 	flotillaFollowed = "FLOTILLA_FOLLOWED" // in the environment of the process that runs the tests
 	flotillaMark     = "\x01flotilla\t"    // in the output: a test has a new recording
+	flotillaSession  = "flotilla-%d-"      // The output file's name begins so, with the pid of its follower.
 	flotillaMostText = 12000               // bytes of a test's output in its recording
 )
 
@@ -57,7 +58,7 @@ func flotillaRunTests() (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	reader, err := ioutil.TempFile("", "flotilla-")
+	reader, err := ioutil.TempFile("", fmt.Sprintf(flotillaSession, os.Getpid()))
 	if err != nil {
 		return 0, err
 	}
