@@ -307,7 +307,7 @@ if(SYSTEM_PYTHON AND TARGET flotilla-cli)
     add_test(NAME cli/first_task COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
         "${CMAKE_CURRENT_SOURCE_DIR}/cli/first_task.py" "$<TARGET_FILE:flotilla-cli>")
     set_tests_properties(cli/first_task PROPERTIES LABELS cli TIMEOUT 300)
-    foreach(name habits prompt scripts released_dialogues)
+    foreach(name habits prompt scripts released_dialogues safe_defaults)
         add_test(NAME cli/${name} COMMAND ${small_stacks} "${SYSTEM_PYTHON}" -B
             "${CMAKE_CURRENT_SOURCE_DIR}/cli/${name}.py" "$<TARGET_FILE:flotilla-cli>")
         set_tests_properties(cli/${name} PROPERTIES LABELS cli TIMEOUT 300)
@@ -317,6 +317,15 @@ if(SYSTEM_PYTHON AND TARGET flotilla-cli)
         "${CMAKE_CURRENT_SOURCE_DIR}/session/one_history.py" "$<TARGET_FILE:remote_window>"
         "$<TARGET_FILE:flotilla-cli>" 1 10)
     set_tests_properties(session/one_history PROPERTIES LABELS session TIMEOUT 300)
+    if(FLOTILLA_ALL_TESTS AND NOT FLOTILLA_SANITIZE) # a sanitizer has to be the first library
+        add_library(failing_writes MODULE session/failing_writes.cpp)
+        target_link_libraries(failing_writes PRIVATE ${CMAKE_DL_LIBS})
+        set_target_properties(failing_writes PROPERTIES AUTOMOC OFF AUTOUIC OFF UNITY_BUILD OFF)
+        add_test(NAME session/interrupted_writes COMMAND "${SYSTEM_PYTHON}"
+            "${CMAKE_CURRENT_SOURCE_DIR}/session/interrupted_writes.py" "$<TARGET_FILE:remote_window>"
+            "$<TARGET_FILE:flotilla-cli>" "$<TARGET_FILE:failing_writes>" 1 20)
+        set_tests_properties(session/interrupted_writes PROPERTIES LABELS "session;long" TIMEOUT 1500)
+    endif()
     add_test(NAME build/answers COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
         "${CMAKE_CURRENT_SOURCE_DIR}/build/answers.py" "$<TARGET_FILE:flotilla-cli>")
     set_tests_properties(build/answers PROPERTIES LABELS build TIMEOUT 300)

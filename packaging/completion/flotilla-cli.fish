@@ -35,11 +35,14 @@ complete -c flotilla-cli -n $run -l json
 complete -c flotilla-cli -n $run -l csv
 complete -c flotilla-cli -n $run -l plot -r
 
+complete -c flotilla-cli -n '__fish_seen_subcommand_from client' -l port -x
+complete -c flotilla-cli -n '__fish_seen_subcommand_from client' -l key -r
+
 set -l serve '__fish_seen_subcommand_from serve'
 for option in nodes port speed seed
     complete -c flotilla-cli -n $serve -l $option -x
 end
-for option in data trace
+for option in data trace key
     complete -c flotilla-cli -n $serve -l $option -r
 end
 complete -c flotilla-cli -n $serve -l resume

@@ -27,7 +27,8 @@ _flotilla_cli() {
             case ${COMP_WORDS[1]} in
             run) words="$cluster --story --explain --seeds --json --csv --plot" ;;
             drive) words=$cluster ;;
-            serve) words="--nodes --port --speed --data --resume --seed --trace --story --json --words --no-wait --help" ;;
+            client) words="--port --key --help" ;;
+            serve) words="--nodes --port --key --speed --data --resume --seed --trace --story --json --words --no-wait --help" ;;
             render) words="--at --from --to --out --size --scale --theme --view --pace --fps --seed --help" ;;
             check) words="--together --json --help" ;;
             explore) words="--seeds --profile --rule --servers --features --disk --flush --hours --shortest --terms --entries --late --memory --json --out --quiet --help" ;;

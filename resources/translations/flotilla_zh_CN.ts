@@ -1022,6 +1022,33 @@
     </message>
 </context>
 <context>
+    <name>ClientKeyWords</name>
+    <message>
+        <source>does not exist</source>
+        <translation>不存在</translation>
+    </message>
+    <message>
+        <source>cannot be read (%1)</source>
+        <translation>无法读取（%1）</translation>
+    </message>
+    <message>
+        <source>does not hold a key of 64 hexadecimal digits</source>
+        <translation>不含由 64 位十六进制数字组成的密钥</translation>
+    </message>
+    <message>
+        <source>can be read by other users</source>
+        <translation>可被其他用户读取</translation>
+    </message>
+    <message>
+        <source>cannot be created (%1)</source>
+        <translation>无法创建（%1）</translation>
+    </message>
+    <message>
+        <source>the key file %1 %2</source>
+        <translation>密钥文件 %1 %2</translation>
+    </message>
+</context>
+<context>
     <name>Coming</name>
     <message>
         <source>a RequestVote</source>
@@ -1939,6 +1966,14 @@
     <message>
         <source>the folder %1 is in use by another Flotilla; close that, or choose another folder</source>
         <translation>文件夹 %1 正被另一个 Flotilla 使用；请关闭它，或选择其他文件夹</translation>
+    </message>
+    <message>
+        <source>%1 cannot be deleted; close the program that has it open</source>
+        <translation>无法删除 %1；请关闭打开了它的程序</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written</source>
+        <translation>无法写入 %1</translation>
     </message>
 </context>
 <context>
@@ -5571,8 +5606,8 @@ Press Next and see how the change ends.</source>
 按“下一页”，看变更如何完成。</translation>
     </message>
     <message>
-        <source>S4 is no longer a member, and it was stopped. A removed server gets no more heartbeats. If it kept running, it would start one election after another and depose each leader.</source>
-        <translation>S4 已不是成员，并且已被停止。被移除的服务器不再收到心跳。如果它继续运行，就会一次又一次地发起选举，迫使每个领导者退位。</translation>
+        <source>S4 is no longer a member, and it was stopped. A removed server gets no more heartbeats. If it kept running without knowing of its removal, it would start one election after another and depose each leader.</source>
+        <translation>S4 已不是成员，并且已被停止。被移除的服务器不再收到心跳。如果它不知道自己已被移除而继续运行，就会一次又一次地发起选举，迫使每个领导者退位。</translation>
     </message>
     <message>
         <source>S4 and S5 are to join, but the network is divided before S1 and S2 get the entry with the new voters. Each server counts by its own log. For S3, S4 and S5 the voters are all five, and three are a majority.</source>
@@ -15872,6 +15907,14 @@ Double-click: continue this branch</source>
         <source>A new record begins. The earlier one, with any branches and bookmarks, is moved to %1.</source>
         <translation>新的记录开始了。之前的记录连同其分支和书签已移至 %1。</translation>
     </message>
+    <message>
+        <source>The ports for clients stay closed, because %1. Delete that file or make its folder writable. serve also takes --key FILE.</source>
+        <translation>客户端端口保持关闭，因为%1。请删除该文件，或让它所在的文件夹可写。serve 也接受 --key FILE。</translation>
+    </message>
+    <message>
+        <source>The last start in this folder was interrupted before anything was stored, so a new run begins.</source>
+        <translation>上次在此文件夹中启动时被中断，尚未存储任何内容，因此开始一次新的运行。</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::CheatSheet</name>
@@ -18221,6 +18264,10 @@ Double-click: continue this branch</source>
     <message>
         <source>it ended before it had authenticated</source>
         <translation>它还没有认证就断开了</translation>
+    </message>
+    <message>
+        <source>it has not proved that it has the key</source>
+        <translation>它没有证明自己持有密钥</translation>
     </message>
 </context>
 <context>

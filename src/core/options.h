@@ -47,9 +47,9 @@ struct RaftOptions {
     /// A change of members is given up if a new voter does not answer for this time; 0: never.
     Duration joinTimeout = Duration::seconds(30);
     /// A leader replaces an outdated snapshot that it sends, and keeps the entries that follow on it.
-    bool snapshotCatchUp = false;
+    bool snapshotCatchUp = true;
     /// A removed server learns of its removal and starts no more elections.
-    bool quietWhenRemoved = false;
+    bool quietWhenRemoved = true;
     RuleSet broken = {}; ///< the rules that are off
 
     /// True if a rule is off. noop=off is another name of rule.noop=off.
@@ -101,10 +101,19 @@ struct ClientOptions {
         Next, ///< it follows every redirect
         All ///< it asks every server before it returns to one that did not answer
     };
-    Retry retry = Retry::Next;
+    Retry retry = Retry::All;
     Duration timeout = kClientPatience;
 };
-/// The options of the clients that new runs get.
-inline constexpr ClientOptions kUsualClient{ClientOptions::Retry::All};
+
+/// The values of the options that a run does not name.
+struct DefaultOptions {
+    RaftOptions server = {};
+    ClientOptions client = {};
+};
+/// The defaults without three corrections. Versions up to 0.12.0 stored runs and assignments that
+/// rely on these values without naming them. They are also assumed for servers whose options are
+/// unknown, as in a trace.
+inline constexpr DefaultOptions kUncorrectedDefaults{
+    {.snapshotCatchUp = false, .quietWhenRemoved = false}, {.retry = ClientOptions::Retry::Next}};
 
 } // namespace flotilla

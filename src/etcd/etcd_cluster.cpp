@@ -262,7 +262,7 @@ void EtcdCluster::checkMembersReady()
 /// because etcd counts it in whole heartbeat intervals.
 RaftOptions EtcdCluster::raftOptions() const
 {
-    RaftOptions options;
+    RaftOptions options = kUncorrectedDefaults.server;
     options.heartbeat = m_options.heartbeat;
     options.electionTimeoutMin =
         options.heartbeat * (m_options.electionTimeout.micros / options.heartbeat.micros);

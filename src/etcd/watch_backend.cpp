@@ -53,7 +53,8 @@ WatchBackend::WatchBackend(const QList<QUrl> &endpoints, const QSslConfiguration
     : Backend({.clock = Capabilities::Clock::Wall,
                .safety = Capabilities::Safety::None,
                .takes = [](const Action &) { return false; }}),
-      m_watch(endpoints, sslConfig), m_options(static_cast<std::size_t>(endpoints.size()))
+      m_watch(endpoints, sslConfig),
+      m_options(static_cast<std::size_t>(endpoints.size()), kUncorrectedDefaults.server)
 {
     for (const QUrl &endpoint : endpoints) {
         ServerView server;

@@ -285,8 +285,10 @@ void MainWindow::connectProblemLog()
         return;
     QStringList lines{tr("Last time, Flotilla ended because of an error of its own."),
                       tr("The log is %1").arg(QDir::toNativeSeparators(problem_log::fileName()))};
-    if (!failure->runFolder.isEmpty())
+    if (!failure->runFolder.isEmpty()) {
         lines << tr("The run is in %1").arg(QDir::toNativeSeparators(failure->runFolder));
+        m_opener->spare(failure->runFolder);
+    }
     // It has its own bar, because opening a run replaces the text of the usual one.
     auto *bar = new MessageBar(this);
     bar->setObjectName(QStringLiteral("failureBar"));

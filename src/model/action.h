@@ -40,11 +40,28 @@ struct OptionsChange {
     RuleSet rulesOff = {};
     RuleSet rulesOn = {};
 
-    /// Returns the change that sets the options of the paper to these, and disables the same rules.
+    /// Returns the change that sets the options of the paper and the corrections (see
+    /// kUncorrectedDefaults) to these, and disables the same rules.
     /// withExtensions: it also sets those of the dissertation.
     [[nodiscard]] static OptionsChange to(const RaftOptions &options, bool withExtensions);
     void applyTo(RaftOptions &options) const;
 };
+
+/// The part of forEachOption() that visits the extensions of the dissertation.
+template <typename Visit>
+void forEachExtension(const Visit &visit)
+{
+    visit("preVote", &OptionsChange::preVote, &RaftOptions::preVote);
+    visit("checkQuorum", &OptionsChange::checkQuorum, &RaftOptions::checkQuorum);
+    visit("pipeline", &OptionsChange::pipeline, &RaftOptions::pipeline);
+    visit("inflight", &OptionsChange::inflight, &RaftOptions::inflight);
+    visit("read", &OptionsChange::read, &RaftOptions::read);
+    visit("compactAfter", &OptionsChange::compactAfter, &RaftOptions::compactAfter);
+    visit("keepEntries", &OptionsChange::keepEntries, &RaftOptions::keepEntries);
+    visit("chunk", &OptionsChange::chunk, &RaftOptions::chunk);
+    visit("membership", &OptionsChange::membership, &RaftOptions::membership);
+    visit("joinTimeout", &OptionsChange::joinTimeout, &RaftOptions::joinTimeout);
+}
 
 /// Calls visit(name, member of OptionsChange, member of RaftOptions) for the options that have one member in each,
 /// in the order in which a line has them.
@@ -57,18 +74,8 @@ void forEachOption(const Visit &visit, bool withExtensions = true)
     visit("maxEntries", &OptionsChange::maxEntries, &RaftOptions::maxEntries);
     visit("splitTerms", &OptionsChange::splitTerms, &RaftOptions::splitTerms);
     visit("persist", &OptionsChange::persist, &RaftOptions::persist);
-    if (!withExtensions)
-        return;
-    visit("preVote", &OptionsChange::preVote, &RaftOptions::preVote);
-    visit("checkQuorum", &OptionsChange::checkQuorum, &RaftOptions::checkQuorum);
-    visit("pipeline", &OptionsChange::pipeline, &RaftOptions::pipeline);
-    visit("inflight", &OptionsChange::inflight, &RaftOptions::inflight);
-    visit("read", &OptionsChange::read, &RaftOptions::read);
-    visit("compactAfter", &OptionsChange::compactAfter, &RaftOptions::compactAfter);
-    visit("keepEntries", &OptionsChange::keepEntries, &RaftOptions::keepEntries);
-    visit("chunk", &OptionsChange::chunk, &RaftOptions::chunk);
-    visit("membership", &OptionsChange::membership, &RaftOptions::membership);
-    visit("joinTimeout", &OptionsChange::joinTimeout, &RaftOptions::joinTimeout);
+    if (withExtensions)
+        forEachExtension(visit);
     visit("snapshotCatchUp", &OptionsChange::snapshotCatchUp, &RaftOptions::snapshotCatchUp);
     visit("quietWhenRemoved", &OptionsChange::quietWhenRemoved, &RaftOptions::quietWhenRemoved);
 }
@@ -124,6 +131,9 @@ struct Set {
 struct CreateServer {
     std::string name;
     std::optional<std::vector<NodeId>> connect; ///< nothing: to all
+    /// True if the user has asked to make the server a voter, too. The engine ignores this; it
+    /// lets a reopened run know of a request that still waits for a leader.
+    bool isToBeAdded = false;
 };
 struct AddClient {
     std::string name;

@@ -229,7 +229,7 @@ struct TraceHeader {
 
     Names names;
     NodeSet voters;
-    RaftOptions options; ///< of the cluster; single servers may differ
+    RaftOptions options = kUncorrectedDefaults.server; ///< of the cluster; single servers may differ
     std::uint64_t seed = 1;
     std::vector<Server> servers;
     std::string etcdVersion = {}; ///< "" unless the servers are etcd members

@@ -31,10 +31,10 @@ struct ClientSetup {
     ClientOptions options = {};
 };
 
-/// Returns a client as new runs get it.
+/// Returns a client with the default options, which tries the first server first.
 [[nodiscard]] inline ClientSetup usualClient(std::string name)
 {
-    return {std::move(name), Names::serverId(0), false, false, kUsualClient};
+    return {std::move(name), Names::serverId(0)};
 }
 
 /// The initial state of a run; with the seed and the actions it determines every event.

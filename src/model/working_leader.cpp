@@ -41,8 +41,7 @@ NodeSet withoutHigherTerms(NodeSet some, const ServerView &leader,
 
 const RaftOptions &optionsIn(ServerOptions options, NodeId server)
 {
-    static const RaftOptions kDefaultOptions;
-    return server.value < options.size() ? options[server.value] : kDefaultOptions;
+    return server.value < options.size() ? options[server.value] : kUncorrectedDefaults.server;
 }
 
 bool isRunning(const ServerView &server)

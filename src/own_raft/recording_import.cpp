@@ -115,7 +115,7 @@ private:
 RecordingImport::RecordingImport(const RaftRecording &recording, Diagnosis diagnosis)
     : m_recording(recording), m_diagnosis(std::move(diagnosis)), m_cluster(recording.servers()),
       m_view(recording.names), m_recorder(NodeSet::first(recording.servers())),
-      m_options(recording.servers(), RaftOptions{})
+      m_options(recording.servers(), kUncorrectedDefaults.server)
 {
     m_header.voters = NodeSet::first(recording.servers());
     for (const ServerView &server : m_view.servers()) {

@@ -232,7 +232,9 @@ private:
     [[nodiscard]] Result<Script> readScriptBlock(const QString &missingEndError)
     {
         const auto block = readBlock(missingEndError);
-        return block ? parseScript(m_fileName, block->toUtf8()) : block.error();
+        // A hand-in is graded by playing the script again, so its course must never change.
+        return block ? parseScript(m_fileName, block->toUtf8(), {}, kUncorrectedDefaults)
+                     : block.error();
     }
 
     [[nodiscard]] QString addQuestions()

@@ -191,10 +191,10 @@ Result<Done> KeptWork::write()
         if (!hasGeneratedName(file))
             continue;
         if (m_intactFiles.contains(file))
-            removeFile(file);
+            (void)removeFile(file);
         // A file that cannot be opened is left alone; it may be intact, and readable later.
         else if (QFile(file).open(QIODevice::ReadOnly))
-            renamePath(file, file + QStringLiteral("-damaged"));
+            (void)renamePath(file, file + QStringLiteral("-damaged"));
     }
     return Done{};
 }

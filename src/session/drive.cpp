@@ -142,7 +142,9 @@ Result<Done> Drive::start()
     if (!m_run) {
         if (m_broken)
             return Error{"there is no run, because it could not be started", Fault::Environment};
-        const Script setup{QStringLiteral("stdin"), m_parser.setup(), m_parser.hasPresets(), {}};
+        Script setup;
+        setup.fileName = QStringLiteral("stdin");
+        m_parser.describeSetUpIn(setup);
         if (auto started = m_session.start(m_makeSource(setup)); !started) {
             m_broken = true;
             return started;

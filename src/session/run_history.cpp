@@ -65,8 +65,11 @@ std::size_t furtherCommandsAt(const Recording &done, std::size_t place)
 RunHistory::RunHistory(LoadedHistory past) : m_undoableActions(asUndoableActions(past.actionCount))
 {
     std::map<int, SessionCheckpoint> ends;
-    for (const auto &[id, end] : past.branchEndCheckpoints)
-        ends[id] = {end, {}, asUndoableActions(end->engine->state.place().actions)};
+    for (const auto &[id, end] : past.branchEndCheckpoints) {
+        const EngineState &state = end->engine->state;
+        ends[id] = {end, {}, asUndoableActions(state.place().actions)};
+        ends[id].driver.members() = MemberChanges::waitingIn(state.recording, state.names);
+    }
     if (!ends.empty())
         m_branches = BranchTree(std::move(past.branches), std::move(ends));
 }

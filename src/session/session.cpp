@@ -180,8 +180,11 @@ void Session::connectBackend(Backend *backend)
 void Session::beginRun(SessionRun &run)
 {
     Backend &backend = *run.backend;
-    if (auto past = backend.takeLoadedHistory())
+    if (auto past = backend.takeLoadedHistory()) {
         run.history = RunHistory(*std::move(past));
+        const Engine &engine = *backend.engine();
+        run.driver.members() = MemberChanges::waitingIn(engine.recording(), engine.names());
+    }
     storeBranches(run);
     run.recordedActions.reset();
     run.aheadFrom.reset();

@@ -297,7 +297,7 @@ private:
     bool switchTo(SessionRun &run, const Result<RunSwitch> &plan);
     /// Emits refused(), because the back end cannot continue from a point of the history.
     void refuseBranching(const SessionRun &run);
-    static void storeBranches(SessionRun &run);
+    void storeBranches(SessionRun &run) const;
 
     std::vector<TraceSink *> m_sinks;
     Runner::Listener m_scriptListener;

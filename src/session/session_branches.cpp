@@ -33,9 +33,9 @@ BranchFacts branchFactsFor(const Action &action, const Engine &engine, Instant a
 
 } // namespace
 
-void Session::storeBranches(SessionRun &run)
+void Session::storeBranches(SessionRun &run) const
 {
-    if (run.isInteractive)
+    if (run.isInteractive || m_nextSnapshotSignal == SnapshotSignal::Branched)
         (void)run.backend->handle(request::StoreBranches{run.history.branches()});
 }
 
@@ -242,7 +242,7 @@ void Session::removeBranch(int id)
 
 void Session::nameBranch(int id, const QString &name)
 {
-    postForCurrentRun([id, name](SessionRun &run) {
+    postForCurrentRun([this, id, name](SessionRun &run) {
         run.history.nameBranch(id, name);
         storeBranches(run);
     });

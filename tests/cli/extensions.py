@@ -37,9 +37,9 @@ def main(cli: str) -> int:
     with tempfile.TemporaryDirectory() as folder:
         for case in cases:
             title = case.splitlines()[0]
-            if fault := fault_of(cli, re.sub("[«»]", "", case), Path(folder)):
+            if fault := fault_of(cli, re.sub(r"«(.*?)(\|\w+)?»", r"\1", case), Path(folder)):
                 faults.append(f"{title}: {fault}")
-            elif "«" in case and not fault_of(cli, re.sub("«.*?»", "", case), Path(folder)):
+            elif "«" in case and not fault_of(cli, re.sub(r"«.*?(?:\|(\w+))?»", r"\1", case), Path(folder)):
                 faults.append(f"{title}: it holds without its feature too")
     print("\n".join([*faults, f"{len(cases)} scenarios, {len(faults)} with a fault"]))
     return 1 if faults else 0

@@ -33,7 +33,7 @@ def result_of(line: str) -> str:
 
 
 def played(dialogue: Dialogue, *options: str) -> Dialogue:
-    words = [*dialogue["command"].split(), *options]
+    words = [*dialogue["command"].replace("client --", "client -- --").split(), *options]
     with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryFile() as lines, contextlib.ExitStack() as cleanup:
         size = lines.write("".join(f"{line}\n" for line in dialogue["input"]).encode(errors="surrogateescape"))
         assert size < 4096, "the times of serve repeat only for input that it reads at once"

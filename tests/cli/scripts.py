@@ -124,13 +124,18 @@ class Notices(InFolder):
         self.assertEqual((done.returncode, "Choose another port" in done.stderr), (4, True))
         self.assertEqual((call("serve", "--data", "d", lines="send a\nquit\n").returncode, stored()), (0, ["a"]))
 
-    def test_the_client_says_that_an_option_has_kept_the_file_unsent(self) -> None:
+    def test_the_client_refuses_options_and_files_but_sends_any_text_after_two_dashes(self) -> None:
         _, address = self.background("--speed", "20")
         Path("lines").write_text("one\ntwo\n", encoding="utf-8")
-        for text in "--json", "hello", "-5 degrees":
-            with Path("lines").open("rb", buffering=0) as file:
-                done = subprocess.run([CLI, "client", address, text], stdin=file, capture_output=True, check=True, timeout=PATIENCE)
-                self.assertEqual((b"input was not sent" in done.stderr, file.tell()), (text == "--json", 0))
+        for text, words in ("--json", "unknown option --json"), ("lines", "< FILE.* put -- before it"):
+            done = call("client", address, text, lines="one\n")
+            self.assertEqual((done.returncode, stored()), (2, []))
+            self.assertRegex(done.stderr, words)
+        texts = ["--json", "--help", "lines", "-5 degrees", "-", "price=12"]
+        for words in [*(["--", text] for text in texts), ["city=São Paulo"]]:
+            self.assertEqual(call("client", address, *words, lines="unread\n").returncode, 0)
+        self.assertEqual(call("client", address, lines="piped=1\n").returncode, 0)
+        self.assertEqual(stored(), [*texts, 'put city "São Paulo"', "piped=1"])
 
     def test_a_folder_as_input_is_said(self) -> None:
         self.start("sh", "-c", 'exec "$0" client "$1" < .', CLI, self.background()[1])

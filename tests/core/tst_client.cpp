@@ -191,7 +191,7 @@ private Q_SLOTS:
     void withRetryAllAsksEveryServerBeforeASilentOneAgain()
     {
         OneClient client;
-        client.client = Client(C1, "C1", {S1, S2, S3}, S1, 1, kUsualClient);
+        client.client = Client(C1, "C1", {S1, S2, S3}, S1, 1, ClientOptions{});
         client.submits("x");
         client.waits();
         client.isRedirected(S2, S1);
@@ -203,7 +203,7 @@ private Q_SLOTS:
     void withRetryAllLearnsOfAServerFromARedirect()
     {
         OneClient client;
-        client.client = Client(C1, "C1", {S1}, S1, 1, kUsualClient);
+        client.client = Client(C1, "C1", {S1}, S1, 1, ClientOptions{});
         client.submits("x");
         client.isRedirected(S1, S4);
         client.waits();

@@ -107,7 +107,9 @@ private Q_SLOTS:
 
     void changesOneThingAtATime()
     {
-        OneServer leader;
+        Start start;
+        start.options.quietWhenRemoved = false; // or S3 stays a peer until it knows of its removal
+        OneServer leader(start);
         leader.winsElection();
         leader.does(ChangeMembers{voters(2), {}}); // nothing of its term is committed
         QCOMPARE(leader.log().lastIndex().value, 1U);

@@ -2,6 +2,7 @@
 #include "gui/story_teller.h"
 #include "model/story/run_story.h"
 #include "servers/cluster/outside_client.h"
+#include "servers/link/client_key.h"
 
 #include <QStandardPaths>
 
@@ -87,7 +88,7 @@ private:
         m_user->command(CommandId::TakeClients);
         QVERIFY(StoryTeller::awaits([this] { return m_user->live().clientPort != 0; }));
         {
-            OutsideClient client(m_user->live().clientPort);
+            OutsideClient client(m_user->live().clientPort, *ClientKeyFile().read());
             bool isIdle = false;
             connect(&client, &OutsideClient::joined, &client, [&] { isIdle = true; });
             connect(&client, &OutsideClient::answered, &client, [&] {

@@ -33,7 +33,7 @@ private Q_SLOTS:
         const QTemporaryDir root;
         const QString folder = root.filePath(QStringLiteral("2020-01-01"));
         const RunSetup setup = plainSetup(3, 7);
-        RunDirectory(folder).create(setup);
+        QVERIFY(!RunDirectory(folder).create(setup));
         {
             QTemporaryDir live;
             RealRun run(setup, inFolder(live.path())); // the run's folder has to be empty
@@ -80,13 +80,41 @@ private Q_SLOTS:
         const QTemporaryDir root;
         const QString folder = root.filePath(name);
         RealRun(plainSetup(3, 7), inFolder(folder)).cluster.reset();
-        RunDirectory(folder).create(plainSetup(3, 7));
+        QVERIFY(!RunDirectory(folder).create(plainSetup(3, 7)));
         if (const QFileInfo file(folder + u'/' + added); file.isFile())
             rawSql(file.filePath(), QStringLiteral("CREATE TABLE notes(text)"));
         else if (!added.isEmpty())
             QVERIFY(QDir().mkpath(file.path()) && saveFile(file.filePath(), "mine"));
         RunBook(root.path()).forgetUnlived();
         QCOMPARE(QFileInfo::exists(folder + u'/' + added), stays);
+    }
+
+    void keepsAndOffersAnUnplayedRunThatMatters_data()
+    {
+        QTest::addColumn<QString>("reason");
+        for (const char *reason : {"a bookmark", "an action", "the notice after a failure"})
+            QTest::newRow(reason) << reason;
+    }
+    void keepsAndOffersAnUnplayedRunThatMatters()
+    {
+        QFETCH(const QString, reason);
+        const QTemporaryDir root;
+        const RunDirectory directory(root.filePath(QStringLiteral("2020-01-01 10-00-00-000")));
+        {
+            const RealRun run(plainSetup(3, 7), inFolder(directory.path()));
+            if (reason == u"an action")
+                perform(*run.cluster, act::Crash{S2});
+            Journal journal;
+            journal.open(directory, plainSetup(3, 7));
+            QVERIFY(journal.rewrite(*run.cluster) && !directory.create(plainSetup(3, 7)));
+        }
+        if (reason == u"a bookmark")
+            QVERIFY(!directory.setBookmarks({{Instant{}, QStringLiteral("Nobody leads yet")}}));
+        if (reason == u"the notice after a failure")
+            RunBook(root.path()).spare(directory.path());
+        const RunBook ofNextStart(root.path());
+        ofNextStart.forgetUnlived();
+        QCOMPARE(ofNextStart.lastRun().value_or(PastRun{}).root, directory.path());
     }
 };
 

@@ -142,8 +142,8 @@ private:
     static void makeRun(const QString &folder, const char *name, qint64 lived)
     {
         const QString run = QDir(folder).filePath(QLatin1StringView(name));
-        RunDirectory(run).create(plainSetup(3, 7));
-        RunDirectory(run).setProgress(Instant{lived});
+        QVERIFY(!RunDirectory(run).create(plainSetup(3, 7)));
+        QVERIFY(!RunDirectory(run).setProgress(Instant{lived}));
         QVERIFY(QDir(run).mkdir(QStringLiteral("branch-1")));
         for (const char *file : {"node-S1.db", "branch-1/node-S1.db"}) {
             QFile store(QDir(run).filePath(QLatin1StringView(file)));

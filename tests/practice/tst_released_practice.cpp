@@ -83,6 +83,17 @@ private Q_SLOTS:
                  bytesOf(ownMaterial("class/grades.csv")).replace("\r", ""));
     }
 
+    /// The client of this lesson gets no answer, as long as it has retry=next without naming it.
+    void anOwnLessonKeepsTheDefaultsOfItsRelease()
+    {
+        const QString folder = releasedRoot() + QStringLiteral("/abd72274/class/");
+        const auto assignment = Assignment::load(folder + QStringLiteral("starved.assignment"));
+        QVERIFY(assignment);
+        const auto files = gradeHandIns(*assignment, folder + QStringLiteral("hand-ins"));
+        QCOMPARE(gradesCsv(*assignment, *files, u',').replace("\r", ""),
+                 bytesOf(folder + QStringLiteral("grades.csv")).replace("\r", ""));
+    }
+
     void courseworkLeavesTheSettingsWholeAndACopyStays()
     {
         const QByteArray before = bytesOf(ownMaterial("coursework.conf"));

@@ -182,7 +182,7 @@ private Q_SLOTS:
     void aFolderThatDoesNotFitIsRefused()
     {
         const QString path = m_folder->path();
-        RealRun(clusterOf(3), inFolder(path)).cluster.reset();
+        elect(*RealRun(clusterOf(3), inFolder(path)).cluster, S1);
         const QByteArray before = contentsOf(path);
 
         const QString shown = QDir::toNativeSeparators(path);

@@ -38,21 +38,21 @@ void leaveRun(const QString &folder, const std::string &word)
     Journal journal;
     journal.onFailure = [](const Error &error) { qFatal("%s", error.message.c_str()); };
     journal.open(RunDirectory(folder), begun);
-    journal.rewrite(*run.cluster);
+    QVERIFY(journal.rewrite(*run.cluster));
     elect(*run.cluster, S1);
     for (int i = 0; i < 4; ++i) {
         runFor(*run.cluster, Duration::seconds(1));
         perform(*run.cluster, act::Propose{S1, word});
-        journal.append(*run.cluster);
+        QVERIFY(journal.append(*run.cluster));
     }
-    journal.leave(1, *run.cluster);
+    journal.leave(*run.cluster);
     Branches branches{2, std::vector<BranchFacts>(2)};
     branches.all[1].id = 2;
     branches.all[1].parent = 1;
     journal.setBranches(branches);
     perform(*run.cluster, act::Crash{S3});
     runFor(*run.cluster, Duration::seconds(1));
-    journal.append(*run.cluster);
+    QVERIFY(journal.append(*run.cluster) && journal.setPending(false));
 }
 
 QStringList serversOf(const RunSetup &setup)
@@ -141,7 +141,7 @@ private Q_SLOTS:
                      QString()); // nothing has happened in it
             QVERIFY(engine.run(Instant{} + Duration::seconds(1)) && journal.append(engine));
             journal.setBranches({1, std::vector<BranchFacts>(1)});
-            QVERIFY(directory().readJournal());
+            QVERIFY(journal.append(engine) && directory().readJournal());
             QVERIFY(directory().readBranches().left.empty());
         }
         const QString earlier = m_folder->filePath(QStringLiteral("earlier-1"));
@@ -206,7 +206,7 @@ private Q_SLOTS:
         journal.open(directory(), recorded);
         QVERIFY(engine.start() && journal.append(engine));
         journal.open(RunDirectory(), {});
-        directory().create(setupOfLines("cluster S2 S3 S1"));
+        QVERIFY(!directory().create(setupOfLines("cluster S2 S3 S1")));
         MemberList list = *directory().memberList();
         std::swap(list.servers.front(), list.servers.back());
         directory().setMemberList(list);
@@ -219,7 +219,7 @@ private Q_SLOTS:
         for (const QString &name : QDir(m_folder->path()).entryList({QStringLiteral("*-wal")}))
             QVERIFY(QFile::remove(m_folder->filePath(name)));
         QCOMPARE(servers(), QStringLiteral("S2S3S1")); // run.ini, which names exactly these
-        directory().create(setupOfLines("cluster S2 S1"));
+        QVERIFY(!directory().create(setupOfLines("cluster S2 S1")));
         QCOMPARE(servers(), QStringLiteral("S3S1S2")); // the journal
         QVERIFY(!directory().storedSetup()->isGuess);
         QVERIFY(QFile::remove(directory().journalFile()));
@@ -232,13 +232,13 @@ private Q_SLOTS:
 
     void keepsTitleBookmarksAndProgress()
     {
-        directory().setTitle(QStringLiteral("too early"), false);
+        QVERIFY(!directory().setTitle(QStringLiteral("too early"), false));
         QVERIFY(!directory().lastPlayed().isValid());
-        directory().create(clusterOf(3, 1));
-        directory().setTitle(QStringLiteral("a title"), true);
-        directory().setBookmarks({{Instant{1}, QStringLiteral("a")}, {Instant{2}, {}}});
-        directory().setBookmarks({{Instant{3}, QStringLiteral("b")}});
-        directory().setProgress(Instant{60'000'000});
+        QVERIFY(!directory().create(clusterOf(3, 1)));
+        QVERIFY(!directory().setTitle(QStringLiteral("a title"), true));
+        QVERIFY(!directory().setBookmarks({{Instant{1}, QStringLiteral("a")}, {Instant{2}, {}}}));
+        QVERIFY(!directory().setBookmarks({{Instant{3}, QStringLiteral("b")}}));
+        QVERIFY(!directory().setProgress(Instant{60'000'000}));
         const PastRun run = *directory().describe();
         QCOMPARE(run.title, QStringLiteral("a title"));
         QVERIFY(run.hasOwnTitle == true);
@@ -257,7 +257,7 @@ private Q_SLOTS:
         int failures = 0;
         Journal journal;
         journal.onFailure = [&failures](const Error &) { ++failures; };
-        QVERIFY(journal.append(engine) && journal.leave(1, engine)); // without a directory
+        QVERIFY(journal.append(engine) && journal.announce(engine)); // without a directory
         journal.open(missing, clusterOf(3));
         QVERIFY(!journal.rewrite(engine) && !journal.append(engine));
         QCOMPARE(failures, 1);
@@ -289,7 +289,7 @@ private Q_SLOTS:
     void aUsersFolderIsNoBranchFolder()
     {
         const QDir root(m_folder->path());
-        directory().create(clusterOf(3, 1));
+        QVERIFY(!directory().create(clusterOf(3, 1)));
         const QStringList files = root.entryList(QDir::Files);
         QVERIFY(root.mkdir(QStringLiteral("branch-1")) && root.mkdir(QStringLiteral("branch-2")));
         write(root.filePath(QStringLiteral("branch-1/notes.txt")), "mine");

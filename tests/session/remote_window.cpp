@@ -63,6 +63,8 @@ public:
         } else if (verb == "branch") {
             const std::uint64_t moment = number % live().timeline.end();
             m_session.branchAt({moment, live().timeline.moment(moment).at}, act::Reseed{number});
+        } else if (verb == "name") {
+            m_session.nameBranch(live().branches->current, QString::fromStdString(word));
         } else if (verb == "switch") {
             m_session.goToBranch(live().branches->all[number % live().branches->all.size()].id);
         }
@@ -78,6 +80,21 @@ public:
             std::cout << ',' << bookmark.caption.toStdString() << '@' << bookmark.at.micros;
         for (const LedgerRow &row : m_session.backend()->engine()->ledger().rows())
             std::cout << ' ' << row.entry.term.value << ':' << row.entry.value();
+        std::cout << '\n' << std::flush;
+    }
+
+    /// Prints the current branch's id, and then each branch with its id, name and actions.
+    void listBranches()
+    {
+        const Engine &engine = *m_session.backend()->engine();
+        std::cout << live().branches->current;
+        for (const BranchFacts &branch : live().branches->all) {
+            const bool isCurrent = branch.id == live().branches->current;
+            const Recording &actions = isCurrent ? engine.recording() : *branch.actions;
+            std::cout << '\t' << branch.id << '|' << branch.name.toStdString();
+            for (std::size_t i = 0; i < actions.size(); ++i)
+                std::cout << '|' << actionText(actions[i].action, engine.names());
+        }
         std::cout << '\n' << std::flush;
     }
 
@@ -158,6 +175,11 @@ int main(int argc, char **argv)
                        arguments.value(1) + QStringLiteral("-settings"));
     RemoteWindow window(arguments.value(1), arguments.value(2));
     std::size_t number = 0;
-    for (std::string verb; std::cin >> verb >> number; window.answer())
+    for (std::string verb; std::cin >> verb >> number;) {
         window.move(verb, number);
+        if (verb == "list")
+            window.listBranches();
+        else
+            window.answer();
+    }
 }

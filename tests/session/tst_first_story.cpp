@@ -157,7 +157,7 @@ private Q_SLOTS:
         for (const int servers : {5, 15}) {
             Watched watched;
             watched.session.open(plainRun(firstScript(servers).setup));
-            watched.session.act(act::AddClient{"C1", S1, false, kUsualClient});
+            watched.session.act(act::AddClient{"C1", S1, false, ClientOptions{}});
             std::set<std::string> titles;
             while (!titles.contains("x=1 is committed.")) {
                 const std::string title = press(watched);
@@ -271,7 +271,7 @@ private Q_SLOTS:
             PureEngine engine(firstScript(5).setup);
             engine.keepTimeline();
             mustWork(engine.start());
-            mustWork(engine.act(act::AddClient{"C1", S1, false, kUsualClient}));
+            mustWork(engine.act(act::AddClient{"C1", S1, false, ClientOptions{}}));
             mustWork(engine.run(Instant{} + Duration::millis(400)));
             const Instant begin = engine.now();
             EngineBackend backend(engine);

@@ -76,9 +76,12 @@ private Q_SLOTS:
     {
         const QByteArray script = "\ntimeout S1\nrun until applied 1\nreconfig S1 voters=S1,S2\n"
                                   "run 5s\nexpect S1 state=Leader currentTerm=1 voters=S1,S2\n";
-        const auto right = play("cluster S1 S2 S3 preVote=on checkQuorum=on" + script);
+        const auto right =
+            play("cluster 3 quietWhenRemoved=off preVote=on checkQuorum=on" + script);
         QCOMPARE(right.refusal + right.failure, QString());
-        QVERIFY(!play("cluster S1 S2 S3" + script).failure.isEmpty());
+        const auto usual = play("cluster 3" + script);
+        QCOMPARE(usual.refusal + usual.failure, QString());
+        QVERIFY(!play("cluster 3 quietWhenRemoved=off" + script).failure.isEmpty());
     }
 
     /// The last leader that it heard is down, and it is the client's next server after that one.

@@ -107,10 +107,11 @@ private Q_SLOTS:
     {
         PureEngine engine(clusterOf(3));
         QVERIFY(engine.start());
-        auto ports = ClientPorts::open(0, engine.names());
+        const RunKey key = RunKey::forClients("secret");
+        auto ports = ClientPorts::open(0, engine.names(), key);
         QVERIFY(ports);
         engine.addSink(ports->get());
-        OutsideClient client((*ports)->portOf(S1));
+        OutsideClient client((*ports)->portOf(S1), key);
         QSignalSpy joined(&client, &OutsideClient::joined);
         const QSignalSpy failed(&client, &OutsideClient::failed);
         const QSignalSpy answered(&client, &OutsideClient::answered);
@@ -146,10 +147,11 @@ private Q_SLOTS:
         QVERIFY(engine.start() && engine.act(act::Timeout{S1}));
         QVERIFY(engine.run(Instant{} + Duration::millis(60)) && engine.servers().front().leads());
         QVERIFY(engine.act(act::Isolate{S1})); // it takes the command, and never answers
-        auto ports = ClientPorts::open(0, engine.names());
+        const RunKey key = RunKey::forClients("secret");
+        auto ports = ClientPorts::open(0, engine.names(), key);
         QVERIFY(ports);
         engine.addSink(ports->get());
-        OutsideClient client((*ports)->portOf(S1));
+        OutsideClient client((*ports)->portOf(S1), key);
         QSignalSpy answered(&client, &OutsideClient::answered);
         QVERIFY(QSignalSpy(&client, &OutsideClient::joined).wait(30'000));
         client.submit("x");

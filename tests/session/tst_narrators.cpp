@@ -56,6 +56,7 @@ private Q_SLOTS:
             "set S2 electionTimeout=1000..2000 heartbeat=1500us noop=off replicate=heartbeat\n"
             "set maxEntries=2 splitTerms=on preVote=on checkQuorum=on pipeline=on inflight=3\n"
             "set S3 read=lease compactAfter=9 keepEntries=2 chunk=99 persist=explicit\n"
+            "set snapshotCatchUp=on quietWhenRemoved=off\n" // the header does not name these
             "set membership=single joinTimeout=3s rule.oneVote=off\ncreate S4\n"
             "net delay=1..80 loss=0.15 dup=0.007\nnet S1 S2 reorder=1 longreorder=on oneway\n");
         const auto imported = importTrace(run.trace);

@@ -1,5 +1,6 @@
 #include "formats/scenario/parser.h"
 #include "servers/cluster/outside_client.h"
+#include "servers/link/client_key.h"
 #include "session/watched.h"
 #include "sim/checkpoint.h"
 #include "sim/pure_engine.h"
@@ -60,7 +61,7 @@ private Q_SLOTS:
         watched.session.setSpeed(1);
         watched.session.play();
 
-        OutsideClient client(port);
+        OutsideClient client(port, *ClientKeyFile().read());
         int answers = 0;
         connect(&client, &OutsideClient::joined, this, [&] { client.submit("from outside"); });
         connect(&client, &OutsideClient::answered, this, [&] { ++answers; });
@@ -74,7 +75,7 @@ private Q_SLOTS:
         watched.session.request(request::TakeClients{false});
         QTRY_VERIFY(watched.last.clientPort == 0);
         bool failed = false;
-        OutsideClient late(port);
+        OutsideClient late(port, *ClientKeyFile().read());
         connect(&late, &OutsideClient::failed, this, [&] { failed = true; });
         QTRY_VERIFY(failed);
         QCOMPARE(watched.refused, QStringList());
@@ -102,7 +103,7 @@ private Q_SLOTS:
             return isAnswered && committedAt(*answer->command, answer->value);
         };
         const auto join = [&] {
-            auto client = std::make_unique<OutsideClient>(watched.last.clientPort);
+            auto client = std::make_unique<OutsideClient>(watched.last.clientPort, *ClientKeyFile().read());
             QSignalSpy(client.get(), &OutsideClient::joined).wait(30'000);
             return client;
         };
@@ -129,10 +130,10 @@ private Q_SLOTS:
         watched.session.open(plainRun(clusterOf(3)));
         watched.session.request(request::TakeClients{true});
         QTRY_VERIFY(watched.last.clientPort != 0);
-        const OutsideClient other(watched.last.clientPort);
+        const OutsideClient other(watched.last.clientPort, *ClientKeyFile().read());
         QVERIFY(QSignalSpy(&other, &OutsideClient::joined).wait(30'000));
         PeerLink *link =
-            PeerLink::dial(watched.last.clientPort, {1, C1, S1}, {RunKey::open()}, this);
+            PeerLink::dial(watched.last.clientPort, {1, C1, S1}, {*ClientKeyFile().read()}, this);
         std::optional<ClientReply> reply;
         connect(link, &PeerLink::frameArrived, this,
                 [&](const Frame &frame) { reply = std::get<ClientReply>(frame.message->body); });
@@ -152,7 +153,7 @@ private Q_SLOTS:
         watched.session.request(request::TakeClients{true});
         QTRY_VERIFY(watched.last.clientPort != 0);
         for (const std::uint64_t op : {std::uint64_t{0}, std::uint64_t{1} << 60}) {
-            PeerLink *link = PeerLink::dial(watched.last.clientPort, {}, {RunKey::open()}, this);
+            PeerLink *link = PeerLink::dial(watched.last.clientPort, {}, {*ClientKeyFile().read()}, this);
             const QSignalSpy closed(link, &PeerLink::closed);
             connect(link, &PeerLink::frameArrived, this, [&](const Frame &) { // it is welcome
                 const NodeId self = link->self();

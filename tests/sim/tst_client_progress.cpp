@@ -85,7 +85,7 @@ private Q_SLOTS:
     {
         Duration longest;
         for (std::uint64_t seed = 1; seed <= 2000; ++seed) {
-            longest = std::max(longest, waitAfterFault(seed, kUsualClient));
+            longest = std::max(longest, waitAfterFault(seed, ClientOptions{}));
             QVERIFY2(longest <= kLongestWait, qPrintable(QStringLiteral("seed %1").arg(seed)));
         }
         qInfo("the longest wait was %d ms", static_cast<int>(longest.micros / 1000));
@@ -96,7 +96,7 @@ private Q_SLOTS:
     {
         int stuck = 0;
         for (std::uint64_t seed = 1; seed <= 300; ++seed)
-            stuck += waitAfterFault(seed, {}) > kLongestWait ? 1 : 0;
+            stuck += waitAfterFault(seed, {ClientOptions::Retry::Next}) > kLongestWait ? 1 : 0;
         QCOMPARE_GE(stuck, 10);
     }
 
@@ -128,7 +128,7 @@ private Q_SLOTS:
         PureEngine engine(setup);
         mustWork(engine.start());
         if (isAddedLater)
-            perform(engine, act::AddClient{"C1", S1, false, kUsualClient});
+            perform(engine, act::AddClient{"C1", S1, false, ClientOptions{}});
         if (restarts) {
             perform(engine, act::Crash{S1});
             perform(engine, act::Restart{{S1}});

@@ -10,6 +10,7 @@
 #include "model/text/plain_text.h"
 #include "servers/cluster/outside_client.h"
 #include "servers/link/address.h"
+#include "servers/link/client_key.h"
 
 #include <QEventLoop>
 #include <QFileInfo>
@@ -19,43 +20,99 @@ namespace flotilla {
 
 namespace {
 
-QString help()
+struct ClientChoices {
+    QCommandLineOption port{{QStringLiteral("port"), QStringLiteral("p")},
+                            QStringLiteral("The port, instead of the first argument."),
+                            QStringLiteral("P")};
+    QCommandLineOption key =
+        cliOption("key", "File with the key of a cluster that was started with --key, or by "
+                         "another user.", "FILE");
+};
+
+struct WantedClient {
+    QString where;
+    quint16 port = 0;
+    QString keyFile;
+    std::optional<std::string> command = {}; ///< Empty if standard input has the commands.
+};
+
+CliVerb clientVerb(const ClientChoices &choices)
 {
-    return QStringLiteral(
-        "Examples, while flotilla-cli serve takes clients at 127.0.0.1:7001:\n"
-        "  flotilla-cli client 127.0.0.1:7001 hello\n"
-        "  flotilla-cli client 127.0.0.1:7001 \"put x 1\"\n"
-        "  flotilla-cli client 127.0.0.1:7001 \"get x\"\n"
-        "  flotilla-cli client 127.0.0.1:7001 < messages.txt\n\n"
-        "Usage: flotilla-cli client [HOST:]PORT [\"TEXT\"|-]\n\n"
-        "Sends commands to a cluster that flotilla-cli serve runs on this machine, and prints the\n"
-        "results. The command is TEXT, or each line of standard input. Use the port of any "
-        "server:\n"
-        "the client finds the leader and repeats a command until it gets a reply. Each command is\n"
-        "applied once. If serve is restarted before a write is answered, its result is unknown.\n"
-        "Standard input may be UTF-8 or UTF-16, with the line ends of any system.\n\n"
-        "These commands use the key-value store. Any other text is appended to the log as it is.\n"
-        "  put x 1       set x to 1\n"
-        "  cas x 2 1     set x to 2 if it is 1; the order is KEY VALUE EXPECTED\n"
-        "  append x 3    add 3 at its end\n"
-        "  get x         read it: 23\n\n"
-        "Exit code: 0 success, 1 a command failed or is unknown, 2 wrong usage, 4 no cluster "
-        "replies.\n");
+    CliVerb verb(
+        QStringLiteral("client"), {choices.port, choices.key},
+        QStringLiteral(
+            "Sends commands to a cluster that flotilla-cli serve runs on this machine, and prints "
+            "the\nresults. The command is TEXT, or each line of standard input. Use the port of "
+            "any server:\nthe client finds the leader and repeats a command until it gets a reply. "
+            "Each command is\napplied once. If serve is restarted before a write is answered, its "
+            "result is unknown.\n\n"
+            "These commands use the key-value store. Any other text is appended to the log as it "
+            "is.\n"
+            "  put x 1       set x to 1; as TEXT, x=1 does the same, except after --\n"
+            "  cas x 2 1     set x to 2 if it is 1; the order is KEY VALUE EXPECTED\n"
+            "  append x 3    add 3 at its end\n"
+            "  get x         read it: 23\n\n"
+            "Exit code: 0 success, 1 a command failed or is unknown, 2 wrong usage, 4 no cluster "
+            "replies,\nor it refuses this client."));
+    verb.setExamples("  flotilla-cli client 127.0.0.1:7001 hello\n"
+                     "  flotilla-cli client 127.0.0.1:7001 \"put x 1\"\n"
+                     "  flotilla-cli client 127.0.0.1:7001 \"get x\"\n"
+                     "  flotilla-cli client 127.0.0.1:7001 < messages.txt\n");
+    return verb;
+}
+
+/// `isVerbatim` says that the last argument stands after `--`.
+Result<WantedClient> readClient(const CliVerb &verb, const ClientChoices &choices, bool isVerbatim)
+{
+    const QStringList arguments = verb.values(choices.port) + verb.files();
+    if (arguments.isEmpty())
+        return verb.wrong(QStringLiteral(
+            "no cluster given; add the address of one of its servers, for example 127.0.0.1:7001"));
+    if (arguments.size() > 2)
+        return verb.wrong(QStringLiteral("unexpected argument \"%1\"; put the command in quotes")
+                              .arg(arguments[2]));
+    const bool isPort = arguments[0].toUInt() > 0;
+    const QString where = isPort ? QStringLiteral("127.0.0.1:") + arguments[0] : arguments[0];
+    const auto port = portOnThisMachine(where);
+    if (!port)
+        return verb.wrong(QString::fromStdString(port.error().message));
+    const auto keyFile = verb.nameIn(choices.key);
+    if (!keyFile)
+        return keyFile.error();
+    WantedClient wanted{where, *port, *keyFile};
+    const QString text = arguments.value(1);
+    if (arguments.size() == 1 || (text == u"-" && !isVerbatim))
+        return wanted;
+    if (text.isEmpty())
+        return verb.wrong(QStringLiteral("the command is empty; write one such as \"put x 3\""));
+    if (!isVerbatim && QFileInfo(text).isFile())
+        return verb.wrong(QStringLiteral("\"%1\" is a file. To send its lines, write: flotilla-cli "
+                                         "client %2 < FILE. To send this text, put -- before it")
+                              .arg(text, arguments[0]));
+    wanted.command = isVerbatim ? text.toStdString() : typedCommand(text.toStdString());
+    return wanted;
 }
 
 constexpr const char *kMajorityAdvice = "In serve, type status, and then restart all or heal.";
 
-int refuse(const QString &text)
-{
-    complain(text.toStdString() + " (see flotilla-cli client --help)");
-    return 2;
-}
-
 /// Its commands one by one, and what became of them.
 class ClientSession {
 public:
-    explicit ClientSession(const QString &where, quint16 port) : m_where(where), m_client(port)
+    /// Without a usable `key`, it still tries to connect, since there may be no cluster at all.
+    ClientSession(const WantedClient &wanted, const Result<RunKey> &key)
+        : m_where(wanted.where), m_client(wanted.port, key ? *key : RunKey::forClients({}))
     {
+        const QString whyRefused =
+            key ? QStringLiteral("it has another key than the key file %1")
+                      .arg(ClientKeyFile(wanted.keyFile).name())
+                : QStringLiteral("it needs a key, and ") + QString::fromStdString(key.error().message);
+        QObject::connect(&m_client, &OutsideClient::keyRefused, &m_loop, [this, whyRefused] {
+            m_failure = whyRefused
+                        + QStringLiteral(". Get a copy of the cluster's key file from the user who "
+                                         "runs it, and add --key FILE");
+            m_isRefused = true;
+            m_loop.quit();
+        });
         QObject::connect(&m_client, &OutsideClient::joined, &m_loop, [this] {
             m_hasJoined = true;
             m_isNewSession = m_open.has_value();
@@ -120,6 +177,8 @@ public:
         if (m_isRefused) {
             complain("the cluster at " + m_where.toStdString()
                      + " refuses this client: " + m_failure->toStdString());
+            if (m_open)
+                complain("whether " + commandWords(*m_open) + " was applied is unknown");
             return 4;
         }
         QTextStream err(stderr);
@@ -201,47 +260,25 @@ void sendInputLines(ClientSession &session)
 
 } // namespace
 
-int runClient(const QStringList &given)
+int runClient(const QStringList &arguments)
 {
-    if (asksForHelp(given)) {
-        QTextStream(stdout) << help();
-        return 0;
-    }
-    QStringList arguments = given;
-    if (arguments.value(0) == u"--port" || arguments.value(0) == u"-p") // as serve has it
-        arguments.removeFirst();
-    else if (arguments.value(0).startsWith(u"--port="))
-        arguments[0] = arguments[0].section(u'=', 1);
-    if (arguments.isEmpty())
-        return refuse(QStringLiteral(
-            "no cluster given; add the address of one of its servers, for example 127.0.0.1:7001"));
-    if (arguments.size() > 2)
-        return refuse(QStringLiteral("unexpected argument \"%1\"; put the command in quotes")
-                          .arg(arguments[2]));
-    const bool isPort = arguments[0].toUInt() > 0;
-    const QString where = isPort ? QStringLiteral("127.0.0.1:") + arguments[0] : arguments[0];
-    const auto port = portOnThisMachine(where);
-    if (!port)
-        return refuse(QString::fromStdString(port.error().message));
-
-    const QString text = arguments.value(1, QStringLiteral("-"));
-    if (text.isEmpty())
-        return refuse(QStringLiteral("the command is empty; write one such as \"put x 3\""));
-    ClientSession session(where, *port);
-    if (text != u"-") {
-        session.send(text.toStdString());
-        if (ClientAdvice::looksLikeOption(text) && !isTerminal(stdin))
-            complain("standard input was not sent, since " + commandWords(text.toStdString())
-                     + " is taken for the command. To send a file, write: flotilla-cli client "
-                     + arguments[0].toStdString() + " < FILE");
-        else if (QFileInfo(text).isFile())
-            complain("the name " + commandWords(text.toStdString())
-                     + " is taken for the command. To send the lines of that file, write: "
-                       "flotilla-cli client "
-                     + arguments[0].toStdString() + " < FILE");
-        return session.end();
-    }
-    sendInputLines(session);
+    const ClientChoices choices;
+    CliVerb verb = clientVerb(choices);
+    if (const auto code = verb.start(arguments, "client [options] [HOST:]PORT [--] [\"TEXT\"]"))
+        return *code;
+    const qsizetype optionsEnd = arguments.indexOf(u"--");
+    const auto wanted =
+        readClient(verb, choices, optionsEnd >= 0 && optionsEnd + 1 < arguments.size());
+    if (!wanted)
+        return fail(wanted.error());
+    const auto key = ClientKeyFile(wanted->keyFile).read();
+    if (!key && !wanted->keyFile.isEmpty())
+        return fail(verb.wrong(QString::fromStdString(key.error().message)));
+    ClientSession session(*wanted, key);
+    if (wanted->command)
+        session.send(*wanted->command);
+    else
+        sendInputLines(session);
     return session.end();
 }
 

@@ -1,5 +1,6 @@
 #include "app/cli/cli_verbs.h"
 
+#include "app/cli/cli_found_file.h"
 #include "app/cli/cli_shortest.h"
 #include "app/cli/cli_verb.h"
 #include "app/terminal.h"
@@ -259,17 +260,16 @@ int tellFinding(QTextStream &out, const WantedSearch &wanted, const explore::Sea
         << QString::fromStdString(result.finding->violation.property) << ": "
         << QString::fromStdString(violationSentence(result.finding->violation))
         << "\nrepeat: " << repeatLine(plan) << Qt::endl;
-    const QString name = !wanted.out.isEmpty()
-                             ? wanted.out
-                             : QStringLiteral("found-%1-%2.flotilla")
-                                   .arg(plan.seed)
-                                   .arg(QLatin1StringView(profileName(plan.profile)));
+    const FoundFile file(wanted.out, QStringLiteral("found-%1-%2")
+                                         .arg(plan.seed)
+                                         .arg(QLatin1StringView(profileName(plan.profile))));
+    const QString &name = file.name();
     const auto save = [&](const explore::Finding &finding) {
-        return saveOrStream(name, scenarioOf(finding, repeatLine(plan)).toUtf8());
+        return file.save(scenarioOf(finding, repeatLine(plan)));
     };
     if (!isStream(name)) { // shortening can take long, and be interrupted
         if (const auto saved = save(*result.finding); !saved)
-            return cannotWriteRun(name, whyUnsaved(saved));
+            return fail(saved.error());
         out << "saved before shortening: " << name << Qt::endl;
     }
     const explore::Finding shrunk =
@@ -283,7 +283,7 @@ int tellFinding(QTextStream &out, const WantedSearch &wanted, const explore::Sea
         << QString::fromStdString(shrunk.violation.property) << ": "
         << QString::fromStdString(violationSentence(shrunk.violation)) << Qt::endl;
     if (const auto saved = save(shrunk); !saved)
-        return cannotWriteRun(name, whyUnsaved(saved));
+        return fail(saved.error());
     out << "written: " << name << " (open it with flotilla, or flotilla-cli run)\n";
     return 3;
 }
@@ -310,7 +310,7 @@ int runExplore(const QStringList &arguments)
     // Found out now rather than after hours.
     if (QSaveFile attempt(wanted->out);
         !wanted->out.isEmpty() && !isStream(wanted->out) && !attempt.open(QIODevice::WriteOnly))
-        return cannotWriteRun(wanted->out, whyUnwritten(attempt));
+        return fail(cannotWriteRun(wanted->out, whyUnwritten(attempt)));
     catchInterruption();
     if (wanted->shortest)
         return runShortest(*wanted->shortest);

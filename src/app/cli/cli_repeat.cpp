@@ -204,7 +204,7 @@ void CommandRepeater::finishRun(int number, const QProcess &process)
     const QDir folder(m_folder.filePath(QString::number(number)));
     if (process.error() == QProcess::FailedToStart) {
         m_startError = process.errorString();
-        removeFolder(folder.path());
+        (void)removeFolder(folder.path());
         return;
     }
     ++m_finishedRuns;
@@ -221,7 +221,7 @@ void CommandRepeater::finishRun(int number, const QProcess &process)
     m_ruleBreakingRuns += rules.empty() ? 0 : 1;
     m_failedRuns += hasFailed ? 1 : 0;
     if (rules.empty() && !hasFailed) {
-        removeFolder(folder.path());
+        (void)removeFolder(folder.path());
         return;
     }
     const RecordedTest worst = tests.value(0);
@@ -273,11 +273,11 @@ Result<Done> CommandRepeater::run(int runs, int jobs)
     // Only the recordings of finished runs that have failed or broken a rule are kept.
     for (auto &[number, process] : m_runningProcesses) {
         process.reset();
-        removeFolder(m_folder.filePath(QString::number(number)));
+        (void)removeFolder(m_folder.filePath(QString::number(number)));
     }
     m_runningProcesses.clear();
     if (exitCode() == 0)
-        removeFolder(m_folder.path());
+        (void)removeFolder(m_folder.path());
     return inputError(QStringLiteral("%1 cannot be started (%2); check its name")
                           .arg(m_command.front(), m_startError));
 }
@@ -357,7 +357,7 @@ int runRepeat(const QStringList &arguments)
         return fail(done.error());
     repeater.printSummary();
     if (repeater.exitCode() == 0)
-        removeFolder(folder->path());
+        (void)removeFolder(folder->path());
     return repeater.exitCode();
 }
 

@@ -4,15 +4,12 @@
 #include "app/cli/cli_verb.h"
 #include "app/serve/serve_dialogue.h"
 #include "app/terminal.h"
-#include "formats/files/system_files.h"
-#include "servers/cluster/client_ports.h"
 #include "servers/cluster/folder_history.h"
 #include "servers/data_folder/run_directory.h"
 #include "servers/node/mailbox.h"
 #include "session/drive.h"
 
 #include <QCoreApplication>
-#include <QDir>
 #include <QScopeGuard>
 #include <QTimer>
 
@@ -38,6 +35,11 @@ struct ServeChoices {
                   "Port for clients of S1, on this machine only. S2 uses the next port, and "
                   "so on. Default: free ports, which are printed.",
                   "P", "0");
+    QCommandLineOption key =
+        cliOption("key",
+                  "File with the key that clients need; it is created if it is missing. Give "
+                  "other users a copy. Default: a file that only you can read.",
+                  "FILE");
     QCommandLineOption speed = cliOption(
         "speed", "Speed of virtual time; 1 is real time, 0.1 ten times slower.", "X", "1");
     QCommandLineOption data = cliOption(
@@ -63,13 +65,14 @@ struct ServeChoices {
 
     [[nodiscard]] QList<QCommandLineOption> all() const
     {
-        return {nodes, port, speed, data, resume, seed, trace, story, json, words, noWait};
+        return {nodes, port, key, speed, data, resume, seed, trace, story, json, words, noWait};
     }
 };
 
 struct WantedService {
     int nodes = 3;
     quint16 port = 0;
+    QString keyFile;
     double speed = 1;
     std::uint64_t seed = 1;
     ClusterOptions cluster;
@@ -121,9 +124,11 @@ Result<WantedService> readService(const CliVerb &serve, const ServeChoices &choi
         return seed.error();
     const auto folder = serve.nameIn(choices.data);
     const auto trace = serve.nameIn(choices.trace);
-    for (const auto *named : {&folder, &trace})
+    const auto keyFile = serve.nameIn(choices.key);
+    for (const auto *named : {&folder, &trace, &keyFile})
         if (!*named)
             return named->error();
+    wanted.keyFile = *keyFile;
     wanted.seed = *seed;
     wanted.cluster.dataFolder = *folder;
     wanted.cluster.resume = serve.isSet(choices.resume);
@@ -161,17 +166,6 @@ Names newServers(const WantedService &wanted)
     return names;
 }
 
-/// Tries the ports before a new folder gets files, since a second start would refuse that folder.
-Result<Done> tryPorts(const WantedService &wanted)
-{
-    const QString &folder = wanted.cluster.dataFolder;
-    const QStringList there = QDir(folder).entryList(QDir::AllEntries | QDir::NoDotAndDotDot);
-    if (wanted.port == 0 || folder.isEmpty() || !std::ranges::all_of(there, isSystemClutter))
-        return Done{};
-    const auto ports = ClientPorts::open(wanted.port, newServers(wanted));
-    return ports ? Result<Done>(Done{}) : ports.error();
-}
-
 QString clusterLine(const WantedService &wanted)
 {
     QStringList names;
@@ -193,8 +187,6 @@ QString clusterLine(const WantedService &wanted)
 /// Plays the cluster at the wall clock's pace, with the lines of standard input, until it ends.
 Result<int> runService(const WantedService &wanted)
 {
-    if (const auto free = tryPorts(wanted); !free)
-        return free.error();
     ServeStreams output(wanted.mode, wanted.tellsStory);
     CliSession cli([&output](std::string_view why) { output.tellProblem(why); });
     Session &session = cli.session();
@@ -216,15 +208,16 @@ Result<int> runService(const WantedService &wanted)
     const auto closing = qScopeGuard([&] { session.close(); }); // before its sink is gone
     auto begun = drive.begin(clusterLine(wanted));
     if (begun)
-        begun = session.backend()->handle(request::TakeClients{true, wanted.port});
+        begun = session.backend()->handle(request::TakeClients{true, wanted.port, wanted.keyFile});
     if (!begun)
         return begun.error();
     Backend &backend = *session.backend();
     BackendReport report;
     backend.report(report);
     for (const ServerView &server : report.view->servers)
-        output.tell({server.name + " takes clients at 127.0.0.1:"
-                     + std::to_string(report.clientPort + server.id.value)});
+        if (report.clientPort != 0)
+            output.tell({server.name + " takes clients at 127.0.0.1:"
+                         + std::to_string(report.clientPort + server.id.value)});
     if (output.isForPerson())
         output.tell(serveGreeting(report.ledgerFile, !wanted.cluster.dataFolder.isEmpty()));
     else if (output.answersInWords())

@@ -1,5 +1,6 @@
 #include "app/cli/cli_shortest.h"
 
+#include "app/cli/cli_found_file.h"
 #include "app/cli/cli_verb.h"
 #include "app/terminal.h"
 #include "explain/violation_words.h"
@@ -71,21 +72,14 @@ std::string shortestAsJson(const WantedShortest &wanted, const search::ShortestR
     return text;
 }
 
-Result<Done> saveShortestScenario(const search::StagedRun &run, const QString &name)
+QString shortestScenario(const search::StagedRun &run)
 {
     const std::string title =
         run.violations.front().property + " is violated in " + numeral(run.moves.size()) + " moves";
-    return saveOrStream(name, scenarioOf(run, QString::fromStdString(title)).toUtf8());
+    return scenarioOf(run, QString::fromStdString(title));
 }
 
 } // namespace
-
-int cannotWriteRun(const QString &name, const QString &why)
-{
-    return fail(fileError(
-        QStringLiteral("the run cannot be written to %1: %2; choose another file with --out")
-            .arg(name, why)));
-}
 
 int runShortest(const WantedShortest &wanted)
 {
@@ -107,9 +101,13 @@ int runShortest(const WantedShortest &wanted)
         return fail({"the search found moves that violate no property when they are played; "
                      "please report this with the command line",
                      Fault::Environment});
-    const QString file = wanted.out.isEmpty() ? QStringLiteral("shortest.flotilla") : wanted.out;
-    if (const auto saved = isFound ? saveShortestScenario(run, file) : Done{}; !saved)
-        return cannotWriteRun(file, whyUnsaved(saved));
+    QString file = wanted.out;
+    if (isFound) {
+        const FoundFile found(wanted.out, QStringLiteral("shortest"));
+        if (const auto saved = found.save(shortestScenario(run)); !saved)
+            return fail(saved.error());
+        file = found.name();
+    }
 
     std::FILE *const report = file == u"-" ? stderr : stdout;
     if (wanted.json) {

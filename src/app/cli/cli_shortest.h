@@ -18,7 +18,5 @@ struct WantedShortest {
 /// Searches for a shortest run that violates a safety property, and prints the result. A run that
 /// it finds is saved as a scenario. Returns the exit code.
 int runShortest(const WantedShortest &wanted);
-/// Reports that a run cannot be saved to the file `name`. Returns the exit code.
-int cannotWriteRun(const QString &name, const QString &why);
 
 } // namespace flotilla

@@ -17,8 +17,9 @@ TraceFile::TraceFile(const QString &name)
 TraceFile::~TraceFile()
 {
     m_file.close();
-    if (!m_old.isEmpty() && removeFile(m_file.fileName()))
-        renamePath(m_old, m_file.fileName());
+    if (!m_old.isEmpty()
+        && !(removeFile(m_file.fileName()) && renamePath(m_old, m_file.fileName())))
+        complain("the old trace is kept as " + m_old.toStdString());
 }
 
 Error TraceFile::failure() const
@@ -75,7 +76,7 @@ Result<Done> TraceFile::close()
     }
     syncPath(m_file.fileName());
     syncPath(QFileInfo(m_old).path());
-    removeFile(std::exchange(m_old, {}));
+    (void)removeFile(std::exchange(m_old, {})); // The next run reports a leftover.
     return Done{};
 }
 

@@ -154,7 +154,8 @@ QString CliVerb::help(const QStringList &usage) const
 
 bool asksForHelp(const QStringList &arguments)
 {
-    return arguments.contains(QStringLiteral("--help")) || arguments.contains(QStringLiteral("-h"));
+    const QStringList options = arguments.mid(0, arguments.indexOf(u"--"));
+    return options.contains(QStringLiteral("--help")) || options.contains(QStringLiteral("-h"));
 }
 
 Result<Done> checkOutputs(const QStringList &outputs, const QStringList &inputs)

@@ -8,8 +8,6 @@ namespace flotilla {
 
 namespace {
 
-constexpr const char *kCliOptionPattern = R"(--?[a-z][\w-]*(=\S*)?)";
-
 QRegularExpression wholeLineRegex(const std::string &pattern)
 {
     return QRegularExpression(QRegularExpression::anchoredPattern(QString::fromStdString(pattern)),
@@ -17,11 +15,6 @@ QRegularExpression wholeLineRegex(const std::string &pattern)
 }
 
 } // namespace
-
-bool ClientAdvice::looksLikeOption(const QString &text)
-{
-    return wholeLineRegex(kCliOptionPattern).match(text).hasMatch();
-}
 
 std::string ClientAdvice::adviceFor(const std::string &text)
 {
@@ -37,9 +30,9 @@ std::string ClientAdvice::adviceFor(const std::string &text)
          "or use the window."},
         {wholeLineRegex(R"((del|delete|rm|remove|unset) \S+)"),
          R"(The store cannot delete a key. To empty its value, write: put KEY "")"},
-        {wholeLineRegex(kCliOptionPattern + std::string("|help")),
-         "The client takes no options. See flotilla-cli client --help; for answers in JSON, pipe "
-         "your lines into flotilla-cli serve."},
+        {wholeLineRegex(R"(--?[a-z][\w-]*(=\S*)?|help)"),
+         "See flotilla-cli client --help; for answers in JSON, pipe your lines into flotilla-cli "
+         "serve."},
         {wholeLineRegex("quit|exit"),
          "To leave, end the input with Ctrl+D, or with Ctrl+Z on Windows."},
         {wholeLineRegex(R"(send (\S+|".*"))"),

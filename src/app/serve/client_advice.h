@@ -14,8 +14,6 @@ public:
     /// Returns a hint on how to do what the user probably meant by `text`. Returns "" for an
     /// ordinary message, or if the same hint was already returned.
     [[nodiscard]] std::string adviceFor(const std::string &text);
-    /// True for a text such as `--json` or `-v`.
-    [[nodiscard]] static bool looksLikeOption(const QString &text);
 
 private:
     std::set<std::string> m_givenAdvice;

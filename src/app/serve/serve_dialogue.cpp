@@ -40,8 +40,7 @@ Result<NodeId> findOrAddOwnClient(Session &session)
     std::string name = "C1";
     for (int number = 2; engine.names().find(name); ++number)
         name = "C" + std::to_string(number);
-    const auto added =
-        session.execute({0, {}, line::Do{act::AddClient{name, {}, false, kUsualClient}}});
+    const auto added = session.execute({0, {}, line::Do{act::AddClient{name, {}, false}}});
     return added ? Result<NodeId>(*engine.names().find(name)) : added.error();
 }
 

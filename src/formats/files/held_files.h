@@ -258,20 +258,20 @@ inline void syncPath([[maybe_unused]] const QString &path)
 
 /// Deletes a file, retrying for up to kFileLockTimeout. Returns true if it was deleted or did not
 /// exist.
-inline bool removeFile(const QString &name)
+[[nodiscard]] inline bool removeFile(const QString &name)
 {
     return retryWhileLocked([&] { return QFile::remove(name) || !QFile::exists(name); });
 }
 
 /// Deletes a folder recursively, retrying for up to kFileLockTimeout. Returns true if the folder is
 /// gone.
-inline bool removeFolder(const QString &path)
+[[nodiscard]] inline bool removeFolder(const QString &path)
 {
     return retryWhileLocked([&] { return QDir(path).removeRecursively(); });
 }
 
 /// Renames a file or a folder, retrying for up to kFileLockTimeout. Returns false on failure.
-inline bool renamePath(const QString &from, const QString &to)
+[[nodiscard]] inline bool renamePath(const QString &from, const QString &to)
 {
     return retryWhileLocked([&] { return QDir().rename(from, to); });
 }

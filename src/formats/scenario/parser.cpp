@@ -34,12 +34,17 @@ Error errorAt(const QString &fileName, int line, int column, const QString &text
     return {(fileName + place + text).toStdString(), Fault::BadInput};
 }
 
-Parser::Parser(QString fileName, Naming naming) : m_fileName(std::move(fileName)), m_naming(naming)
+Parser::Parser(QString fileName, Naming naming, const DefaultOptions &defaults)
+    : m_fileName(std::move(fileName)), m_defaults(defaults), m_naming(naming)
 {
 }
 
 Result<std::optional<Statement>> Parser::read(const QString &text, int number)
 {
+    if (!m_hasCluster && text.trimmed().startsWith(QLatin1StringView(kRecordHeading.data()))) {
+        m_hasRecordHeading = true;
+        m_defaults = kUncorrectedDefaults;
+    }
     // A refused line changes nothing.
     const std::tuple before(m_names, m_hasCluster, m_begun, m_counted);
     const auto takeBack = [&] { std::tie(m_names, m_hasCluster, m_begun, m_counted) = before; };

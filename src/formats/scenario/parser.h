@@ -38,7 +38,10 @@ enum class Naming { AsMeant, AsWritten };
 /// (splitAsMeant). So no correction changes what a good line says.
 class Parser {
 public:
-    explicit Parser(QString fileName, Naming naming = Naming::AsMeant);
+    /// `defaults` has the values of the options that no line names. After kRecordHeading, these are
+    /// kUncorrectedDefaults instead.
+    explicit Parser(QString fileName, Naming naming = Naming::AsMeant,
+                    const DefaultOptions &defaults = {});
 
     /// Returns the syntax and purpose of every command.
     [[nodiscard]] static QString help();
@@ -53,7 +56,8 @@ public:
 
     /// How the run begins, by what has been read so far.
     [[nodiscard]] RunSetup setup() const;
-    [[nodiscard]] bool hasPresets() const { return !m_preset.isEmpty(); }
+    /// Fills in the fields of `script` that follow from the set-up lines read so far.
+    void describeSetUpIn(Script &script) const;
     /// No set-up line can come any more.
     [[nodiscard]] bool hasBegun() const { return m_begun; }
     /// The run has begun without a line that says so: from now on, `set` is an action.
@@ -350,8 +354,11 @@ private:
     std::optional<QString> fieldValue(const QString &field, const Word &word);
 
     QString m_fileName;
+    DefaultOptions m_defaults;
     RunSetup m_setup;
+    std::vector<act::Set> m_namedOptions; ///< See Script::namedOptions.
     Names m_names;
+    bool m_hasRecordHeading = false;
     bool m_hasCluster = false;
     bool m_hasEngine = false;
     bool m_begun = false;
@@ -393,6 +400,8 @@ inline constexpr ScenarioLimits kRecordLimits{std::numeric_limits<qsizetype>::ma
                                               std::numeric_limits<int>::max()};
 /// Ends the line of a bookmark with line::Bookmark::isHere. As a comment, every version accepts it.
 inline constexpr QLatin1StringView kBookmarkHere(" # here");
+/// Ends the line of a `create` with act::CreateServer::isToBeAdded.
+inline constexpr QLatin1StringView kServerToBeAdded(" # to be added");
 /// Begins the comment in which `explore` names the command line that has found a run.
 inline constexpr QLatin1StringView kFoundByExplore("# Found by: flotilla-cli explore");
 /// The first line of a recorded run.
@@ -401,7 +410,8 @@ inline constexpr std::string_view kRecordHeading =
 
 /// Reads a whole file, and refuses it whole at the first thing that is wrong.
 [[nodiscard]] Result<Script> parseScript(const QString &fileName, const QByteArray &bytes,
-                                         const ScenarioLimits &limits = {});
+                                         const ScenarioLimits &limits = {},
+                                         const DefaultOptions &defaults = {});
 /// The same from a file on disk, or from the program's own (":/…").
 [[nodiscard]] Result<Script> loadScript(const QString &fileName);
 

@@ -244,6 +244,14 @@ RunSetup Parser::setup() const
     return setup;
 }
 
+void Parser::describeSetUpIn(Script &script) const
+{
+    script.setup = setup();
+    script.hasPresets = !m_preset.isEmpty();
+    script.namedOptions = m_namedOptions;
+    script.hasRecordHeading = m_hasRecordHeading;
+}
+
 Parser::Reading Parser::readCreate()
 {
     const Word *word = take(QStringLiteral("a name for the server"));
@@ -280,8 +288,8 @@ Parser::Reading Parser::readClient()
     const Option first{QStringLiteral("at"), into(at, &Parser::server)};
     bool outside = false;
     const Option other = flag(QStringLiteral("outside"), outside);
-    int retry = 0;
-    ClientOptions options;
+    ClientOptions options = m_defaults.client;
+    int retry = static_cast<int>(options.retry);
     const Option retries{QStringLiteral("retry"), into(retry, &Parser::choice, "next or all")};
     const Option timeout{QStringLiteral("timeout"), into(options.timeout, &Parser::timerDuration)};
     if (!readOptions(QStringLiteral("client"), {first, retries, timeout, other}))

@@ -27,6 +27,21 @@ bool usesExtensions(const RunSetup &setup)
     return uses(setup.options) || std::ranges::any_of(setup.servers, uses, &ServerSetup::options);
 }
 
+/// Returns `action` as a line of a file, without the line end. Unlike actionText(), which traces
+/// and digests depend on, the line names a client's `retry` for both values.
+std::string fileLineOf(const Action &action, const Names &names)
+{
+    std::string line = actionText(action, names);
+    if (const auto *client = std::get_if<act::AddClient>(&action);
+        client && client->options.retry == ClientOptions::Retry::Next)
+        line += " retry=next";
+    if (const auto *settle = std::get_if<act::Settle>(&action); settle && settle->mayFail)
+        line += " mayFail";
+    if (const auto *create = std::get_if<act::CreateServer>(&action); create && create->isToBeAdded)
+        line += kServerToBeAdded.data();
+    return line;
+}
+
 bool linksAreDown(const RunSetup &setup)
 {
     return setup.servers.size() > 1 && !setup.links.isUp(NodeId{0}, NodeId{1});
@@ -67,7 +82,7 @@ std::string clientLines(const RunSetup &setup)
     const Names names = setup.names();
     std::string lines;
     for (const ClientSetup &client : setup.clients)
-        lines += actionText(act::AddClient{client.name, client.at, client.outside, client.options},
+        lines += fileLineOf(act::AddClient{client.name, client.at, client.outside, client.options},
                             names)
                  + '\n';
     return lines;
@@ -195,9 +210,7 @@ std::string RecordedLines::done(const RecordedAction &recorded, const Names &nam
     m_turnsTold = 0;
     // An `at` line for this time would handle the events that a resumed server has missed too early.
     m_at = m_at + timeTakenBy(recorded.action);
-    const auto *settle = std::get_if<act::Settle>(&recorded.action);
-    return before + actionText(recorded.action, names)
-           + (settle && settle->mayFail ? " mayFail\n" : "\n");
+    return before + fileLineOf(recorded.action, names) + '\n';
 }
 
 std::string RecordedLines::passed(Instant at, std::uint64_t turnsFirst)

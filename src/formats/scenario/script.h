@@ -242,10 +242,12 @@ struct Script {
     RunSetup setup;
     bool hasPresets = false;
     std::vector<Statement> statements;
+    /// The options that the set-up lines name, in their order. `setup` includes them.
+    std::vector<act::Set> namedOptions = {};
     line::UseEngine engine = {}; ///< without a name if the file has no such line
     bool hasRecordHeading = false; ///< above its `cluster` line
     bool isOfExplore = false;      ///< it has kFoundByExplore above its `cluster` line
-    bool hasOwnComments = false;   ///< other ones than kRecordHeading and kBookmarkHere
+    bool hasOwnComments = false;   ///< other ones than those of a saved run
     bool marksMoves = false;       ///< it is a result of `shortest`, with a bookmark for each move
 };
 

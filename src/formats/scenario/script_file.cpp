@@ -21,14 +21,22 @@ bool hasHereMarker(const QString &comment)
     return comment.section(u'#', 1, 1).trimmed() == u"here" || comment.endsWith(kBookmarkHere);
 }
 
-/// True if `line` has a comment. Two comments that Flotilla itself writes into a saved run do not
-/// count: kRecordHeading, and kBookmarkHere after a bookmark.
-bool hasUserComment(const QString &line, const std::optional<Statement> &statement)
+/// Returns the action of `statement` if it is a `create` line, and nullptr otherwise.
+act::CreateServer *creationIn(Statement &statement)
+{
+    auto *done = std::get_if<line::Do>(&statement.what);
+    return done ? std::get_if<act::CreateServer>(&done->action) : nullptr;
+}
+
+/// True if `line` has a comment. The comments that Flotilla itself writes into a saved run do not
+/// count: kRecordHeading, kBookmarkHere after a bookmark, and kServerToBeAdded after `create`.
+bool hasUserComment(const QString &line, std::optional<Statement> &statement)
 {
     if (!statement)
         return !line.isEmpty() && line != QLatin1StringView(kRecordHeading.data());
-    const bool marksPlace = statement->is<line::Bookmark>() && line.endsWith(kBookmarkHere);
-    return line.count(u'#') > statement->text.count(u'#') + (marksPlace ? 1 : 0);
+    const bool hasMarker = (statement->is<line::Bookmark>() && line.endsWith(kBookmarkHere))
+                           || (creationIn(*statement) && line.endsWith(kServerToBeAdded));
+    return line.count(u'#') > statement->text.count(u'#') + (hasMarker ? 1 : 0);
 }
 
 /// True if `script` looks like the output of `flotilla-cli explore --shortest`. That output has a
@@ -100,8 +108,6 @@ Result<Script> parseScriptLines(const QString &fileName, const QByteArray &text,
         auto statement = parser.read(line, number);
         if (!statement)
             return statement.error();
-        if (isInHead && line.trimmed().startsWith(QLatin1StringView(kRecordHeading.data())))
-            script.hasRecordHeading = true;
         if (isInHead && line.trimmed().startsWith(kFoundByExplore))
             script.isOfExplore = true;
         script.hasOwnComments = script.hasOwnComments || hasUserComment(line.trimmed(), *statement);
@@ -110,6 +116,8 @@ Result<Script> parseScriptLines(const QString &fileName, const QByteArray &text,
         isInHead = isInHead && !(*statement)->is<line::SetUp>();
         if (auto *bookmark = std::get_if<line::Bookmark>(&(*statement)->what))
             bookmark->isHere = hasHereMarker(line.trimmed().mid((*statement)->text.size()));
+        if (act::CreateServer *create = creationIn(**statement))
+            create->isToBeAdded = line.trimmed().endsWith(kServerToBeAdded);
         if (const auto *engine = std::get_if<line::UseEngine>(&(*statement)->what))
             script.engine = *engine;
         else
@@ -117,8 +125,7 @@ Result<Script> parseScriptLines(const QString &fileName, const QByteArray &text,
     }
     if (const auto finished = parser.finish(); !finished)
         return finished.error();
-    script.setup = parser.setup();
-    script.hasPresets = parser.hasPresets();
+    parser.describeSetUpIn(script);
     anchorBookmarksNearActions(script.statements);
     script.marksMoves = isOutputOfShortest(script, text);
     return script;
@@ -127,7 +134,7 @@ Result<Script> parseScriptLines(const QString &fileName, const QByteArray &text,
 } // namespace
 
 Result<Script> parseScript(const QString &fileName, const QByteArray &bytes,
-                           const ScenarioLimits &limits)
+                           const ScenarioLimits &limits, const DefaultOptions &defaults)
 {
     if (bytes.size() > limits.bytes)
         return errorAt(fileName, 1, 1,
@@ -137,13 +144,13 @@ Result<Script> parseScript(const QString &fileName, const QByteArray &bytes,
     if (!text)
         return errorAt(fileName, 1, 1,
                        QStringLiteral("the file is damaged UTF-16: save it as UTF-8"));
-    Parser parser(fileName);
+    Parser parser(fileName, Naming::AsMeant, defaults);
     auto script = parseScriptLines(fileName, *text, limits, parser);
     if (script || !parser.hasDoubtfulName())
         return script;
     // Parsing has failed, and the `cluster` line has a word that was not taken as a name, such as
     // the 3 in `cluster 3`. Try again with literal names, in case the file has a server called "3".
-    Parser literal(fileName, Naming::AsWritten);
+    Parser literal(fileName, Naming::AsWritten, defaults);
     auto asWritten = parseScriptLines(fileName, *text, limits, literal);
     return asWritten && literal.usesDoubtfulName() ? std::move(asWritten) : std::move(script);
 }

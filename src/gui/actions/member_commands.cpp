@@ -83,7 +83,7 @@ void MemberCommands::addServer()
         ++number;
     const std::string name = "S" + std::to_string(number);
     m_requestedServerNames.insert(name);
-    m_session->addVoter(QString::fromStdString(name), act::CreateServer{name, std::nullopt});
+    m_session->addVoter(QString::fromStdString(name), act::CreateServer{name, std::nullopt, true});
 }
 
 void MemberCommands::addToCluster(NodeId id)

@@ -52,7 +52,7 @@ Action furtherClient(const Snapshot &shown)
     do {
         name = "C" + std::to_string(++number);
     } while (namesNow(*shown.view).find(name));
-    return act::AddClient{name, std::nullopt, false, kUsualClient};
+    return act::AddClient{name, std::nullopt, false};
 }
 
 } // namespace flotilla

@@ -68,10 +68,28 @@ public:
     }
 };
 
+/// True if the system's file dialog would run inside this process. On Linux, that holds for all but
+/// the portal's dialog. GTK's opens the listed files, and so releases SQLite's locks on them.
+bool isSystemDialogInProcess()
+{
+#ifdef Q_OS_LINUX
+    const QString theme = qEnvironmentVariable("QT_QPA_PLATFORMTHEME").toLower();
+    const bool isSandboxed =
+        QFileInfo::exists(QStringLiteral("/.flatpak-info")) || qEnvironmentVariableIsSet("SNAP");
+    const bool usesPortal =
+        theme.isEmpty() ? isSandboxed
+                        : theme == u"xdgdesktopportal" || theme == u"flatpak" || theme == u"snap";
+    return !usesPortal;
+#else
+    return false;
+#endif
+}
+
 QFileDialog *newFileDialog(QWidget *window, const QString &title, const QString &folder)
 {
     static NameBasedIconProvider kinds;
     auto *dialog = new QFileDialog(window, title, folder);
+    dialog->setOption(QFileDialog::DontUseNativeDialog, isSystemDialogInProcess());
     dialog->setIconProvider(&kinds);
     return dialog;
 }

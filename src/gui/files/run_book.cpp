@@ -18,7 +18,6 @@ RunSetup plainSetup(std::size_t servers, std::uint64_t seed, std::size_t clients
 {
     RunSetup setup;
     setup.seed = seed;
-    setup.options.snapshotCatchUp = setup.options.quietWhenRemoved = true;
     setup.options.joinTimeout = Duration::seconds(3); // the window is mostly in slow motion
     for (std::size_t i = 1; i <= clients; ++i)
         setup.clients.push_back(usualClient("C" + std::to_string(i)));
@@ -56,6 +55,16 @@ RunSetup resized(const RunSetup &setup, std::size_t servers)
     return result;
 }
 
+namespace {
+
+/// True if a run was played, or has a bookmark or an action of the user.
+bool isWorthKeeping(const PastRun &run)
+{
+    return run.end > Instant{} || !run.bookmarks.empty() || RunDirectory(run.root).hasActions();
+}
+
+} // namespace
+
 RunBook::RunBook(QString root) : m_root(std::move(root)) {}
 
 QString RunBook::usualRoot()
@@ -84,7 +93,7 @@ std::vector<PastRun> RunBook::pastRuns(std::size_t most) const
         if (runs.size() == most)
             break;
         auto run = RunDirectory(folder.filePath()).describe();
-        if (run && run->end.micros > 0 && DataFolder::isFree(run->folder))
+        if (run && isWorthKeeping(*run) && DataFolder::isFree(run->folder))
             runs.push_back(*std::move(run));
     }
     return runs;
@@ -101,6 +110,15 @@ QString RunBook::newFolder()
     return folder;
 }
 
+void RunBook::spare(const QString &folder)
+{
+    m_spared = folder;
+    // For later starts and other windows, the run counts as played.
+    const RunDirectory directory(folder);
+    if (const auto run = directory.describe(); run && !isWorthKeeping(*run))
+        (void)directory.setProgress(Instant{1}, directory.view());
+}
+
 void RunBook::forgetUnlived() const
 {
     static const QRegularExpression given(QStringLiteral(R"(^\d{4}-\d\d-\d\d[ \d-]*$)"));
@@ -108,7 +126,7 @@ void RunBook::forgetUnlived() const
          QDir(m_root).entryList(QDir::Dirs | QDir::NoDotAndDotDot).filter(given)) {
         const RunDirectory directory(QDir(m_root).filePath(name));
         const auto run = directory.lastPlayed().isValid() ? directory.describe() : std::nullopt;
-        if (!run || run->end.micros > 0)
+        if (!run || isWorthKeeping(*run) || QDir(run->root) == QDir(m_spared))
             continue;
         // A folder that is not free has just been begun by another window.
         if (DataFolder::isFree(run->folder) && !directory.hasAdditions())

@@ -33,12 +33,15 @@ public:
     [[nodiscard]] std::vector<PastRun> pastRuns(std::size_t most) const;
     /// A folder for a new run, named after the time of day.
     [[nodiscard]] QString newFolder();
+    /// Protects the run in `folder` from forgetUnlived(), even if nothing has happened in it.
+    void spare(const QString &folder);
     /// Removes the folders of runs in which nothing ever happened and that nobody has open. A folder
-    /// that the user has named, or has added to, stays.
+    /// that the user has named, or has added to, stays, and so does a run with a bookmark.
     void forgetUnlived() const;
 
 private:
     QString m_root;
+    QString m_spared; ///< The folder given to spare(), or "".
     QStringList m_given; ///< folders for new runs, which may not be there yet
 };
 

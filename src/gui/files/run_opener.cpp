@@ -366,8 +366,9 @@ bool RunOpener::showOpened(const Snapshot &opened)
 {
     if (m_superseded) {
         const RunDirectory skipped(m_superseded->source.journalFolder);
-        skipped.create(m_superseded->setup);
-        skipped.setTitle(m_superseded->title, m_superseded->hasOwnTitle);
+        // Nothing has happened in that run, so a failure loses nothing.
+        (void)skipped.create(m_superseded->setup);
+        (void)skipped.setTitle(m_superseded->title, m_superseded->hasOwnTitle);
     }
     if (requestWaiting())
         return false;

@@ -57,6 +57,8 @@ public:
     bool open(Result<LoadedRun> loaded);
     /// Opens what the program was started with, and offers the last run.
     void openFirst();
+    /// Keeps openFirst() from deleting the run in `folder`, even if it was never played.
+    void spare(const QString &folder) { m_book.spare(folder); }
     void openPlain(int servers, std::uint64_t seed);
     /// Opens a plain run if there is none yet, so that the window is never empty.
     void openAny();

@@ -137,7 +137,7 @@ Result<QString> makeBackupCopy(const QString &name)
             return copy.fileName();
         }
         if (isReserved)
-            removeFile(copy.fileName());
+            (void)removeFile(copy.fileName());
         return fileError(SavedRunWords::tr("%1 is not replaced, because its copy %2 cannot be "
                                            "written: %3. Choose another name or place.")
                              .arg(QDir::toNativeSeparators(name), QFileInfo(copy).fileName(),
@@ -158,7 +158,7 @@ Result<QString> SavedRunFile::save(const QString &name, bool backsUpEditedFile) 
         return copy;
     if (const auto saved = saveFile(name, bytesToSave(*this)); !saved) {
         if (!copy->isEmpty())
-            removeFile(*copy);
+            (void)removeFile(*copy);
         return fileError(SavedRunWords::tr("%1 cannot be written: %2. Choose another place.")
                              .arg(QDir::toNativeSeparators(name), whyUnsaved(saved)));
     }

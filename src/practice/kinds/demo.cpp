@@ -11,7 +11,8 @@ namespace flotilla::practice {
 Demo::Demo(MiniCluster start, const QString &title, const QString &options)
     : m_cluster(std::move(start))
 {
-    addLine(QStringLiteral("cluster %1 noop=off electionTimeout=20s heartbeat=10s %2")
+    addLine(QStringLiteral("cluster %1 noop=off electionTimeout=20s heartbeat=10s "
+                           "snapshotCatchUp=off quietWhenRemoved=off %2")
                 .arg(serverNames(m_cluster.all()).join(u' '), options)
                 .trimmed());
     addLine("net delay=10ms");

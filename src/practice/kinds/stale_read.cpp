@@ -151,7 +151,7 @@ private:
     [[nodiscard]] Demo demoUpToRead(const QString &title, const QString &options = {}) const
     {
         Demo demo(m_emptyCluster, title, QStringLiteral("read=index ") + options);
-        demo.addLine("client C1\nclient C2\nspeed max");
+        demo.addLine("client C1 retry=next\nclient C2 retry=next\nspeed max");
         demo.addLine("timeout %1\nrun until quiet", m_formerLeader);
         for (unsigned write = 0; write < m_writeCount; ++write)
             addPut(demo, m_formerLeader, u'x', m_valuesToWrite[write]);

@@ -217,7 +217,7 @@ private:
             isLed ? m_firstLeader : idsOf(staying.empty() ? group : staying).front();
         if (!isLed)
             demo.addLine("timeout %1\nrun 41ms", server);
-        demo.addLine("client C1\ncall C1 put x 1 at=%1\nrun 61ms", server);
+        demo.addLine("client C1 retry=next\ncall C1 put x 1 at=%1\nrun 61ms", server);
         demo.addLine(hasQuorum(group) ? "expect client C1 done" : "expect client C1 pending");
     }
 

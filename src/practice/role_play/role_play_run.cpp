@@ -81,6 +81,7 @@ private:
     {
         RunSetup setup;
         setup.seed = seed;
+        setup.options = kUncorrectedDefaults.server; // A released seed keeps its question.
         // Turn off the no-op entry that a new leader appends. The leader then has to decide about
         // committing entries of earlier terms.
         setup.options.noop = false;

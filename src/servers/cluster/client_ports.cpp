@@ -46,7 +46,7 @@ void sendReply(PeerLink *link, ClientReply reply)
 
 } // namespace
 
-ClientPorts::ClientPorts()
+ClientPorts::ClientPorts(RunKey key) : m_key(std::move(key))
 {
     connect(&m_beat, &QTimer::timeout, this, &ClientPorts::tellOfPause);
     m_beat.start(kBeat);
@@ -54,7 +54,8 @@ ClientPorts::ClientPorts()
     m_paceTimer.start(kPaceMillis);
 }
 
-Result<std::unique_ptr<ClientPorts>> ClientPorts::open(quint16 first, const Names &names)
+Result<std::unique_ptr<ClientPorts>> ClientPorts::open(quint16 first, const Names &names,
+                                                       const RunKey &key)
 {
     const auto count = static_cast<int>(names.servers.size());
     if (first + count - 1 > kLastPort)
@@ -64,7 +65,7 @@ Result<std::unique_ptr<ClientPorts>> ClientPorts::open(quint16 first, const Name
                      Fault::BadInput};
     std::optional<Error> failure;
     for (int i = 0; i < (first == 0 ? kMostTries : 1); ++i) {
-        auto ports = std::make_unique<ClientPorts>();
+        auto ports = std::make_unique<ClientPorts>(key);
         ports->m_first = first;
         ports->m_names = names;
         failure.reset();
@@ -80,8 +81,7 @@ Result<std::unique_ptr<ClientPorts>> ClientPorts::open(quint16 first, const Name
 Result<Done> ClientPorts::listen(NodeId server)
 {
     auto listener = std::make_unique<Listener>(
-        [this, server](const Hello &hello) { return admit(hello, server); }, Guard{RunKey::open()},
-        this);
+        [this, server](const Hello &hello) { return admit(hello, server); }, Guard{m_key}, this);
     const int wanted = m_first == 0 ? 0 : m_first + server.value;
     const Result<quint16> port = wanted > kLastPort
                                      ? Error{"There is no port behind " + std::to_string(kLastPort)}
@@ -300,7 +300,7 @@ Result<NodeId> ClientPorts::clientFor(NodeId who, const Request &request, Engine
         return Error{"a command must be UTF-8 text", Fault::BadInput};
     const std::string name = nameOf(who);
     if (!engine.names().find(name))
-        if (auto added = engine.act(act::AddClient{name, request.server, true, kUsualClient}); !added)
+        if (auto added = engine.act(act::AddClient{name, request.server, true}); !added)
             return added.error();
     const NodeId client = *engine.names().find(name);
     if (!engine.isOutside(client))

@@ -18,7 +18,7 @@
 
 namespace flotilla {
 
-/// Doors for clients that are other programs: one port a server, on this machine, open to all.
+/// Doors for clients that are other programs: one port a server, on this machine, for those with the key.
 ///
 /// For each such program a client stands in the run (X1, X2 ..). What the program asks is put into the
 /// run as an action, so that the recorded run repeats without it; what its client hears goes back to
@@ -26,10 +26,10 @@ namespace flotilla {
 class ClientPorts final : public QObject, public TraceSink {
     Q_OBJECT
 public:
-    ClientPorts();
+    explicit ClientPorts(RunKey key);
     /// One for each server, in a row from the first; 0: wherever there is room.
-    [[nodiscard]] static Result<std::unique_ptr<ClientPorts>> open(quint16 first,
-                                                                   const Names &names);
+    [[nodiscard]] static Result<std::unique_ptr<ClientPorts>> open(quint16 first, const Names &names,
+                                                                   const RunKey &key);
 
     [[nodiscard]] quint16 portOf(NodeId server) const
     {
@@ -91,6 +91,7 @@ private:
     void postponeRetry(const Place &place) const;
     [[nodiscard]] Place &placeOf(NodeId who) { return m_places[who.clientPlace()]; }
 
+    RunKey m_key;
     quint16 m_first = 0;
     Names m_names;
     std::array<Listener *, kMaxServers> m_listeners{}; ///< children; null: there is none

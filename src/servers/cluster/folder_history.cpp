@@ -91,10 +91,10 @@ Result<Done> FolderHistory::settleFiles()
         if (done)
             done = (*cluster)->useFiles(m_folder);
     }
-    if (done) {
-        removeFile(directory().pendingFile());
-        syncPath(directory().path());
-    }
+    if (done && !removeFile(directory().pendingFile()))
+        return fileError(tr("%1 cannot be deleted; close the program that has it open")
+                             .arg(QDir::toNativeSeparators(directory().pendingFile())));
+    syncPath(directory().path());
     return done;
 }
 
@@ -140,18 +140,30 @@ Result<Done> FolderHistory::recoverBranchSwitch()
     m_stateToWrite = replayJournalToEnd(journal);
     if (auto next = replayJournalToEnd(directory().pendingFile());
         isHeld(next) && !isHeld(m_stateToWrite)) {
-        WrittenMark(journal).write(0);
+        if (WrittenMark mark(journal); !mark.lower(0))
+            return fileError(tr("%1 cannot be written").arg(mark.fileName()));
         if (const auto saved = saveCopy(directory().pendingFile(), journal); !saved)
             return fileError(tr("%1 cannot be written (%2)").arg(journal, whyUnsaved(saved)));
         m_stateToWrite = std::move(next);
     }
-    directory().preserveOutgoingBranch();
+    if (auto kept = directory().preserveOutgoingBranch(); !kept)
+        return kept;
     if (!m_stateToWrite) {
         m_notesForUser << tr(
             "The databases may lack the end of the last run, and its record cannot be played.");
         return Done{};
     }
-    return containsAllRows(m_stateToWrite->state.ledger, held) ? Done{} : backUpStoredRun();
+    const auto hasRows = [&](const std::optional<EngineCheckpoint> &end) {
+        return end && containsAllRows(end->state.ledger, held);
+    };
+    // After a disk error, the ledger may still be that of a branch that was left.
+    const auto isInBranch = [&](const auto &left) {
+        return hasRows(replayJournalToEnd(directory().journalFile(left.first)));
+    };
+    return hasRows(m_stateToWrite)
+                   || std::ranges::any_of(directory().readBranches().left, isInBranch)
+               ? Done{}
+               : backUpStoredRun();
 }
 
 /// Converts a data folder of an earlier Flotilla version, so that the databases are directly in the
@@ -202,8 +214,9 @@ Result<Done> FolderHistory::adoptDatabasesOf(const RunDirectory &branch)
         return done;
     const QString file = directory().ledgerFile();
     const auto owner = Database::ownerOf(branch.ledgerFile());
-    if (!owner || Database::isBeyondRepair(file))
-        RunDirectory::removeDatabase(file);
+    if ((!owner || Database::isBeyondRepair(file)) && !RunDirectory::removeDatabase(file))
+        return fileError(tr("%1 cannot be deleted; close the program that has it open")
+                             .arg(QDir::toNativeSeparators(file)));
     if (!owner)
         return Done{}; // The next run writes a new ledger.
     const auto written =

@@ -73,13 +73,14 @@ void LiveCluster::storeRunMetadata()
     if (!m_folder)
         return;
     m_folder->keepMembers(engine().names(), engine().setup().voters);
-    storeDiskOptions();
+    reportIfFailed(m_folder->keepDisks(engine()));
+    reportIfFailed(m_folder->keepOptions(engine()));
 }
 
-void LiveCluster::storeDiskOptions()
+void LiveCluster::reportIfFailed(const Result<Done> &stored)
 {
-    if (const auto kept = m_folder->keepDisks(engine()); !kept)
-        Q_EMIT folderNoteRaised(QString::fromStdString(kept.error().message));
+    if (!stored)
+        Q_EMIT folderNoteRaised(QString::fromStdString(stored.error().message));
 }
 
 void LiveCluster::reportFolderFindings()
@@ -96,7 +97,9 @@ void LiveCluster::noteAction(const Action &action)
 {
     Q_EMIT actionRecorded();
     if (m_folder && std::holds_alternative<act::Disk>(action))
-        storeDiskOptions();
+        reportIfFailed(m_folder->keepDisks(engine()));
+    if (m_folder && std::holds_alternative<act::Set>(action))
+        reportIfFailed(m_folder->keepOptions(engine()));
     if (m_folder && std::holds_alternative<act::CreateServer>(action))
         m_folder->keepMembers(engine().names(), engine().setup().voters);
 }

@@ -88,8 +88,8 @@ protected:
     /// Returns the data folder, or nullptr while this cluster uses none.
     [[nodiscard]] DataFolder *folder() const { return m_folder.get(); }
     void setFolder(std::shared_ptr<DataFolder> folder) { m_folder = std::move(folder); }
-    /// Writes the list of servers and the disk options to the data folder. Does nothing if there is
-    /// no folder, or only a temporary one.
+    /// Writes the list of servers, their options and those of the disks to the data folder. Does
+    /// nothing if there is no folder, or only a temporary one.
     void storeRunMetadata();
     void addCheckpoint(EngineCheckpoint checkpoint);
     /// Discards all checkpoints, so that checkpointAt() fails.
@@ -98,13 +98,13 @@ protected:
     /// storeRunMetadata(). Does nothing without a data folder. Subclasses call this after a new
     /// engine has started.
     void noteStart();
-    /// Emits actionRecorded(), and updates the stored disk options or list of servers if `action`
+    /// Emits actionRecorded(), and updates the stored options or list of servers if `action`
     /// has changed them. Subclasses call this after each action.
     void noteAction(const Action &action);
 
 private:
     void reportFolderFindings();
-    void storeDiskOptions();
+    void reportIfFailed(const Result<Done> &stored);
 
     std::shared_ptr<DataFolder> m_folder;
     Checkpoints m_checkpoints;

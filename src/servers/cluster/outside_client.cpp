@@ -18,8 +18,9 @@ constexpr std::chrono::seconds kPostponement{2};
 
 } // namespace
 
-OutsideClient::OutsideClient(quint16 port, QObject *parent)
-    : QObject(parent), m_givenPort(port), m_timer(this), m_silence(kSilence, this)
+OutsideClient::OutsideClient(quint16 port, RunKey key, QObject *parent)
+    : QObject(parent), m_givenPort(port), m_key(std::move(key)), m_timer(this),
+      m_silence(kSilence, this)
 {
     m_clock.start();
     m_timer.setSingleShot(true);
@@ -39,12 +40,16 @@ OutsideClient::OutsideClient(quint16 port, QObject *parent)
 
 PeerLink *OutsideClient::dial(const Hello &hello, quint16 port)
 {
-    PeerLink *link = PeerLink::dial(port, hello, {RunKey::open()}, this);
+    PeerLink *link = PeerLink::dial(port, hello, {m_key}, this);
     connect(link, &PeerLink::established, this, [this] { ++m_copies; }); // it sends what waits
     connect(link, &PeerLink::frameArrived, this,
             [this, link](const Frame &frame) { take(link, frame.message); });
-    connect(link, &PeerLink::broken, this,
-            [this, link](const QString &why) { takeBreak(link->peer(), why); });
+    connect(link, &PeerLink::broken, this, [this, link](const QString &why) {
+        if (link->hasMetOtherKey())
+            Q_EMIT keyRefused();
+        else
+            takeBreak(link->peer(), why);
+    });
     connect(link, &PeerLink::closed, this, [this, link] {
         std::ranges::replace(m_links, link, nullptr);
         link->deleteLater();
@@ -125,8 +130,7 @@ void OutsideClient::join(PeerLink *link, const ClientReply &welcome)
     if (welcome.op == 0 || !link->peer().isServer())
         return; // no cluster says so: the timer tells it
     m_names = {};
-    m_client.emplace(link->self(), "outside", std::vector{link->peer()}, link->peer(), 1,
-                     kUsualClient);
+    m_client.emplace(link->self(), "outside", std::vector{link->peer()}, link->peer(), 1);
     learnServers(welcome.value);
     m_timer.stop();
     m_session = static_cast<std::uint32_t>(welcome.op);

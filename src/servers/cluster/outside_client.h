@@ -25,7 +25,7 @@ class OutsideClient final : public QObject {
     Q_OBJECT
 public:
     /// port: that of any server.
-    explicit OutsideClient(quint16 port, QObject *parent = nullptr);
+    OutsideClient(quint16 port, RunKey key, QObject *parent = nullptr);
 
     /// Sends a command; only once it has joined, and the command before it has been answered.
     void submit(const std::string &text);
@@ -47,6 +47,8 @@ Q_SIGNALS:
     void failed(const QString &why);
     /// Emitted instead of joined() if the cluster has no room for another client.
     void refused(const QString &why);
+    /// Emitted if the cluster has another key. The client cannot go on.
+    void keyRefused();
 
 private:
     PeerLink *dial(const Hello &hello, quint16 port);
@@ -62,6 +64,7 @@ private:
     [[nodiscard]] Instant now() const { return {m_clock.nsecsElapsed() / 1000}; }
 
     quint16 m_givenPort;
+    RunKey m_key;
     quint16 m_firstPort = 0;              ///< of the first server
     std::uint32_t m_session = 0;          ///< 0 while it has none
     std::optional<std::string> m_waiting; ///< the command that waits for a new session

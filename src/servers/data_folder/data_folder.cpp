@@ -3,6 +3,7 @@
 #include "formats/files/held_files.h"
 #include "formats/files/system_files.h"
 #include "servers/data_folder/stored_disks.h"
+#include "servers/data_folder/stored_options.h"
 #include "servers/sqlite/database.h"
 
 #include <QDir>
@@ -60,7 +61,7 @@ bool take(QLockFile &lock)
 DataFolder::~DataFolder()
 {
     if (m_temporary && m_temporary->isValid())
-        removeFolder(m_temporary->path()); // the window may be reading a file
+        (void)removeFolder(m_temporary->path()); // the window may be reading a file
     if ((m_isWritten || m_hadEmptyLog) && m_lock
         && FileStamp::of(m_directory.lockFile()).isSameFile(m_lockStamp))
         Database::leaveEmptyLog(m_directory.ledgerFile());
@@ -101,11 +102,16 @@ Result<std::unique_ptr<DataFolder>> DataFolder::open(const QString &path, bool r
                              .arg(name));
     if (auto locked = folder->lock(name); !locked)
         return locked.error();
+    const bool isBlank = !resume && folder->m_directory.holdsNothing();
+    if (auto removed = isBlank ? folder->m_directory.removeBlankFiles() : Done{}; !removed)
+        return removed.error();
     folder->m_hadEmptyLog = resume && Database::hasEmptyLog(folder->m_directory.ledgerFile());
     QStringList there = QDir(absolute).entryList(QDir::AllEntries | QDir::Hidden | QDir::System
                                                  | QDir::NoDotAndDotDot);
     there.removeAll(RunDirectory::lockName());
     there.removeIf(isSystemClutter);
+    if (isBlank)
+        there.removeIf(RunDirectory::isInterruptedSave);
     if (const QString ledger = folder->m_directory.ledgerFile(); Database::hasEmptyLog(ledger))
         for (const char *ending : {"-wal", "-shm"}) // alone, they hold nothing
             there.removeAll(QFileInfo(ledger).fileName() + QLatin1StringView(ending));
@@ -213,6 +219,11 @@ Result<RunSetup> DataFolder::resumed(RunSetup setup, Durability durability, bool
 Result<Done> DataFolder::keepDisks(const Engine &run) const
 {
     return m_temporary ? Done{} : storeDisks(m_directory, run);
+}
+
+Result<Done> DataFolder::keepOptions(const Engine &run) const
+{
+    return m_temporary ? Done{} : storeOptions(m_directory, run);
 }
 
 void DataFolder::keepMembers(const Names &names, const NodeSet &voters) const

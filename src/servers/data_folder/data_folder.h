@@ -27,7 +27,7 @@ class Engine;
 class DataFolder {
 public:
     /// "": a temporary one that goes with this object. Else one that is new or empty or, to resume,
-    /// one that holds an earlier run.
+    /// one that holds an earlier run. One that RunDirectory::holdsNothing() counts as empty.
     static Result<std::unique_ptr<DataFolder>> open(const QString &path, bool resume);
     ~DataFolder();
     /// True if no run uses the folder now.
@@ -57,6 +57,8 @@ public:
     [[nodiscard]] const std::vector<act::Disk> &disks() const { return m_disks; }
     /// Writes down the options of the disks, for the run that resumes this one.
     [[nodiscard]] Result<Done> keepDisks(const Engine &run) const;
+    /// Writes down the options of the servers, likewise.
+    [[nodiscard]] Result<Done> keepOptions(const Engine &run) const;
     /// Writes down who takes part, so that it is known even if a server's file is lost.
     void keepMembers(const Names &names, const NodeSet &voters) const;
 

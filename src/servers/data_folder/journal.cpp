@@ -15,6 +15,7 @@ namespace flotilla {
 namespace {
 
 constexpr QByteArrayView kSealWord = "# seal ";
+constexpr QByteArrayView kBranchWord = "\n# Branch ";
 /// A correction that changes the course of runs raises the number, and adds its signs to CorrectionWatch.
 constexpr int kRaftRevision = 3;
 constexpr QFile::Permissions kOwnersAlone = QFile::ReadOwner | QFile::WriteOwner;
@@ -22,6 +23,19 @@ constexpr QFile::Permissions kOwnersAlone = QFile::ReadOwner | QFile::WriteOwner
 std::string revisionLine(int revision)
 {
     return "# Raft revision " + std::to_string(revision) + '\n';
+}
+
+std::string branchLine(int id)
+{
+    return kBranchWord.sliced(1).toByteArray().toStdString() + std::to_string(id) + '\n';
+}
+
+std::optional<int> branchNamedIn(const QByteArray &journal)
+{
+    const qsizetype at = journal.indexOf(kBranchWord);
+    const qsizetype first = at + kBranchWord.size();
+    const int id = at < 0 ? 0 : journal.mid(first, journal.indexOf('\n', first) - first).toInt();
+    return id > 0 ? std::optional(id) : std::nullopt;
 }
 
 std::uint64_t sealOf(std::uint64_t before, std::string_view lines, Instant now)
@@ -120,21 +134,29 @@ bool Journal::rewrite(const Engine &run)
     const QString name = m_directory.journalFile();
     m_file.close();
     m_size = 0;
+    if (m_isSwitching && !m_isAnnounced && !announce(run))
+        return false;
+    m_isAnnounced = false;
     const std::string text = wholeText(run);
     m_mark.emplace(name);
-    m_mark->write(0); // a kill between the two files leaves a journal without a mark
+    if (!m_mark->lower(0)) // a kill between the two files leaves a journal without a mark
+        return fail(QStringLiteral("%1 cannot be written").arg(m_mark->fileName()));
     // The one before stays until this one is whole.
     const auto size = static_cast<qint64>(text.size());
     const auto saved = saveJournal(name, text);
     if (!saved)
         return failToWrite(whyUnsaved(saved));
     m_mark->write(m_seal);
+    // The announced journal would be outdated by the next action, so only the marker stays.
+    if (m_isSwitching && !setPending(true))
+        return false;
+    m_isSwitching = false;
     m_file.setFileName(name);
     if (!m_file.open(QIODevice::Append | QIODevice::Unbuffered))
         return failToWrite(m_file.errorString());
     m_size = size;
     m_stamp = FileStamp::of(name);
-    return true;
+    return storeBranchList();
 }
 
 bool Journal::append(const Engine &run)
@@ -150,7 +172,7 @@ bool Journal::append(const Engine &run)
     const std::size_t actions = m_actions;
     const std::string lines = linesSince(run);
     if (lines.empty())
-        return true;
+        return storeBranchList();
     const std::string text = sealed(lines, run.now());
     const auto size = static_cast<qint64>(text.size());
     const qint64 written = m_file.write(text.data(), size);
@@ -162,29 +184,63 @@ bool Journal::append(const Engine &run)
     m_size += size;
     if (m_actions > actions) // where only time is lost, the same happens again
         m_mark->write(m_seal);
-    return true;
+    return storeBranchList();
 }
 
-bool Journal::leave(int branch, const Engine &run)
+void Journal::leave(const Engine &run)
 {
     if (!isOpen())
-        return true;
-    const bool isComplete = append(run);
-    const QString kept = m_directory.journalFile(branch);
-    return (isComplete && saveCopy(m_file.fileName(), kept))
-           || fail(QStringLiteral("%1 cannot be written").arg(kept));
+        return;
+    m_unstoredJournals[m_branch] = wholeTextOf(run);
+    m_file.close();
+    m_size = 0;
+    m_isSwitching = true;
+    m_isAnnounced = false;
+}
+
+void Journal::setBranches(const Branches &branches)
+{
+    if (std::exchange(m_branch, branches.current) != branches.current)
+        m_size = 0; // The file names another branch, so it has to be rewritten.
+    m_unstoredBranches = branches;
+    std::erase_if(m_unstoredJournals, [&](const auto &left) {
+        return left.first == m_branch || !branches.find(left.first);
+    });
 }
 
 bool Journal::announce(const Engine &next)
 {
     if (!isOpen())
         return true;
-    Journal other;
-    other.m_begun = m_begun;
-    const QString name = m_directory.pendingFile();
-    const auto saved = saveJournal(name, other.wholeText(next));
+    const auto save = [this](const QString &name, const std::string &text) {
+        const auto saved = saveJournal(name, text);
+        return saved
+               || fail(QStringLiteral("%1 cannot be written (%2)").arg(name, whyUnsaved(saved)));
+    };
+    if (const auto failure =
+            m_unstoredBranches ? m_directory.addBranches(*m_unstoredBranches) : std::nullopt)
+        return fail(QString::fromStdString(failure->message));
+    while (!m_unstoredJournals.empty()) {
+        const auto &[id, text] = *m_unstoredJournals.begin();
+        if (const auto moved = m_directory.moveForeignJournalAside(id); !moved)
+            return fail(QString::fromStdString(moved.error().message));
+        if (!save(m_directory.journalFile(id), text))
+            return false;
+        m_unstoredJournals.erase(m_unstoredJournals.begin());
+    }
+    syncPath(m_directory.path()); // The left branches reach the disk before anything replaces them.
+    m_isAnnounced = save(m_directory.pendingFile(), wholeTextOf(next));
     syncPath(m_directory.path());
-    return saved || fail(QStringLiteral("%1 cannot be written (%2)").arg(name, whyUnsaved(saved)));
+    return m_isAnnounced;
+}
+
+bool Journal::storeBranchList()
+{
+    if (const auto failure =
+            m_unstoredBranches ? m_directory.setBranches(*m_unstoredBranches) : std::nullopt)
+        return fail(QString::fromStdString(failure->message));
+    m_unstoredBranches.reset();
+    return true;
 }
 
 bool Journal::setPending(bool isPending)
@@ -206,12 +262,6 @@ bool Journal::isChanged() const
     return !now.isSameFile(m_stamp) || m_file.size() != m_size;
 }
 
-void Journal::setBranches(const Branches &branches)
-{
-    if (const auto failure = isOpen() ? m_directory.setBranches(branches) : std::nullopt)
-        fail(QString::fromStdString(failure->message));
-}
-
 bool Journal::isDue() const
 {
     constexpr qint64 kMillisBetweenAppends = 500;
@@ -223,7 +273,18 @@ std::string Journal::wholeText(const Engine &run)
     m_lines = {};
     m_actions = 0;
     m_seal = 0;
-    return sealed(beginningOf(m_begun) + revisionLine(kRaftRevision) + linesSince(run), run.now());
+    return sealed(beginningOf(m_begun) + revisionLine(kRaftRevision) + branchLine(m_branch)
+                      + linesSince(run),
+                  run.now());
+}
+
+/// Returns what rewrite() would write, without changing where append() continues.
+std::string Journal::wholeTextOf(const Engine &run) const
+{
+    Journal other;
+    other.m_begun = m_begun;
+    other.m_branch = m_branch;
+    return other.wholeText(run);
 }
 
 std::string Journal::linesSince(const Engine &run)
@@ -273,10 +334,16 @@ Result<JournalledRun> readJournalFile(const QString &fileName)
     return JournalledRun{*std::move(run), sealed->endIsMissing, isOfEarlierRaft};
 }
 
-bool isWholeJournal(const QString &fileName)
+bool isWholeJournalOf(int branch, const QString &fileName)
 {
     const auto sealed = readSealed(fileName);
-    return sealed && !sealed->endIsMissing;
+    return sealed && !sealed->endIsMissing
+           && branchNamedIn(sealed->lines).value_or(branch) == branch;
+}
+
+std::optional<int> branchOfJournalFile(const QString &fileName)
+{
+    return branchNamedIn(bytesOfFile(fileName));
 }
 
 std::optional<Instant> endOfJournalFile(const QString &fileName)

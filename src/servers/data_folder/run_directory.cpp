@@ -30,6 +30,7 @@ constexpr QLatin1StringView kPending("pending.flotilla");
 constexpr QLatin1StringView kBranchJournal("left-%1.flotilla");
 constexpr QLatin1StringView kMemberList("servers.txt");
 constexpr QLatin1StringView kDisks("disks.txt");
+constexpr QLatin1StringView kServerOptions("options.txt");
 constexpr QLatin1StringView kLedger("leader_logs.db");
 constexpr QLatin1StringView kServer("node-%1.db");
 constexpr QLatin1StringView kSetAsideDatabase("%1.lost-%2");
@@ -98,16 +99,27 @@ QString unusedSetAsideName(const QString &database)
 }
 
 /// Returns the existing files of `databases`, including their companion files except -shm, and the
-/// servers.txt and disks.txt of `folder`.
+/// servers.txt, disks.txt and options.txt of `folder`.
 QFileInfoList filesToCopy(const RunDirectory &folder, const QStringList &databases)
 {
     QFileInfoList files{QFileInfo(QDir(folder.path()), stored_name::kMemberList),
-                        QFileInfo(folder.diskOptionsFile())};
+                        QFileInfo(folder.diskOptionsFile()), QFileInfo(folder.serverOptionsFile())};
     for (const QString &database : databases)
         for (const char *companion : {"", "-mark", "-wal", "-journal"})
             files << QFileInfo(database + QLatin1StringView(companion));
     files.removeIf([](const QFileInfo &file) { return !file.isFile(); });
     return files;
+}
+
+/// True if `actions` show that something has happened in a run. A journal stores the initial
+/// network and disk options as actions, so these two kinds do not count.
+bool hasUserAction(const Recording &actions)
+{
+    for (std::size_t i = 0; i < actions.size(); ++i)
+        if (!std::holds_alternative<act::Net>(actions[i].action)
+            && !std::holds_alternative<act::Disk>(actions[i].action))
+            return true;
+    return false;
 }
 
 Result<Done> copyFilesInto(const QDir &folder, const QFileInfoList &sources)
@@ -137,6 +149,11 @@ QString RunDirectory::memberListFileName()
 QString RunDirectory::diskOptionsFile() const
 {
     return filePath(stored_name::kDisks);
+}
+
+QString RunDirectory::serverOptionsFile() const
+{
+    return filePath(stored_name::kServerOptions);
 }
 
 QString RunDirectory::lockName()
@@ -403,6 +420,7 @@ QStringList RunDirectory::extraDirEntryNames() const
                     stored_name::kBranchesIni, stored_name::kJournal,
                     stored_name::kMemberList,  stored_name::kPending,
                     stored_name::kDisks,       WrittenMark(stored_name::kJournal).fileName()};
+    own << stored_name::kServerOptions;
     for (const QString &database : QStringList{ledgerFile()} + serverFiles())
         for (const char *part : stored_name::kDatabaseSuffixes)
             own << QFileInfo(database).fileName() + QLatin1StringView(part);
@@ -435,16 +453,65 @@ std::optional<RunSetup> RunDirectory::setupIfNothingHappened() const
         || !bookmarks().empty())
         return std::nullopt;
     auto journal = readJournal();
-    if (!journal || journal->run.end.turnsFirst > 0)
+    if (!journal || journal->run.end.turnsFirst > 0 || hasUserAction(journal->run.actions))
         return std::nullopt;
-    // A journal stores the initial network and disk options as actions. So actions of these two
-    // kinds do not show that anything has happened in the run.
-    const Recording &actions = journal->run.actions;
-    for (std::size_t i = 0; i < actions.size(); ++i)
-        if (!std::holds_alternative<act::Net>(actions[i].action)
-            && !std::holds_alternative<act::Disk>(actions[i].action))
-            return std::nullopt;
     return std::move(journal->run.begun);
+}
+
+bool RunDirectory::hasActions() const
+{
+    const auto journal = readJournal();
+    return journal && hasUserAction(journal->run.actions);
+}
+
+bool RunDirectory::holdsNothing() const
+{
+    const QStringList servers = serverFiles();
+    if (servers.isEmpty() || lastPlayed().isValid() || !LedgerFile::isBlank(ledgerFile())
+        || !std::ranges::all_of(servers, NodeStore::isBlank)
+        || !std::ranges::all_of(extraDirEntryNames(), isInterruptedSave))
+        return false;
+    if (!wasRecorded())
+        return true;
+    // The journal's mark is created before the journal.
+    if (!QFile::exists(journalFile()))
+        return WrittenMark(journalFile()).read() == 0U && !QFile::exists(branchesFile());
+    const auto journal = readJournal();
+    return journal && journal->run.actions.size() == 0;
+}
+
+bool RunDirectory::isUnfinishedStart() const
+{
+    return !m_path.isEmpty() && !QFile::exists(filePath(stored_name::kMemberList)) && !wasRecorded()
+           && holdsNothing();
+}
+
+Result<Done> RunDirectory::removeBlankFiles() const
+{
+    // The servers' files go last, so that the directory still holdsNothing() after a kill.
+    const QStringList files = QStringList{journalFile(),
+                                          pendingFile(),
+                                          diskOptionsFile(),
+                                          serverOptionsFile(),
+                                          filePath(stored_name::kMemberList),
+                                          ledgerFile()}
+                              + serverFiles();
+    for (const QString &file : files)
+        if (!removeDatabase(file))
+            return fileError(
+                QStringLiteral("%1 cannot be replaced; close the program that has it open")
+                    .arg(QDir::toNativeSeparators(file)));
+    return Done{};
+}
+
+bool RunDirectory::isInterruptedSave(const QString &name)
+{
+    constexpr qsizetype kRandomCharacters = 6; // QSaveFile appends these, after a dot.
+    const QString saved = name.section(u'.', 0, -2);
+    return name.size() == saved.size() + 1 + kRandomCharacters
+           && QStringList{stored_name::kMemberList, stored_name::kServerOptions,
+                          stored_name::kJournal}
+                  .contains(saved);
 }
 
 bool RunDirectory::isUnplayed() const
@@ -470,7 +537,7 @@ Result<QString> RunDirectory::moveRecordToEarlierFolder() const
             continue;
         }
         for (const QString &back : std::as_const(moved))
-            renamePath(earlier.filePath(back), filePath(back));
+            (void)renamePath(earlier.filePath(back), filePath(back)); // or it stays in `earlier`
         QDir().rmdir(earlier.path());
         return fileError(QStringLiteral("%1 cannot be moved to %2, and a new run would replace it; "
                                         "free some space, or close the program that has it open")
@@ -489,7 +556,7 @@ Result<QString> RunDirectory::copyToEarlierFolder() const
         sources << QFileInfo(filePath(name));
     const QDir earlier = makeEarlierFolder();
     if (const auto copied = copyFilesInto(earlier, sources); !copied) {
-        removeFolder(earlier.path());
+        (void)removeFolder(earlier.path());
         return copied.error();
     }
     syncPath(m_path);
@@ -498,7 +565,8 @@ Result<QString> RunDirectory::copyToEarlierFolder() const
 
 Result<Done> RunDirectory::copyServerFilesFrom(const RunDirectory &from) const
 {
-    const QStringList lists{filePath(stored_name::kMemberList), diskOptionsFile()};
+    const QStringList lists{filePath(stored_name::kMemberList), diskOptionsFile(),
+                            serverOptionsFile()};
     for (const QString &file : serverFiles() + lists)
         if (!removeDatabase(file))
             return fileError(

@@ -94,9 +94,9 @@ public:
     /// Reads the journal of the current branch. Fails if the journal cannot be read, is damaged, or
     /// has lost an action.
     [[nodiscard]] Result<JournalledRun> readJournal() const;
-    /// Reads the run's branches. A branch other than the current one is skipped if its journal
-    /// cannot be read. If branches.ini is lost, the branches are recovered from their journals,
-    /// without names.
+    /// Reads the run's branches. The journal says which one is current. Any other branch is
+    /// skipped if its journal cannot be read. If branches.ini is lost, the branches are recovered
+    /// from their journals, without names.
     [[nodiscard]] PastBranches readBranches() const;
     [[nodiscard]] std::vector<RunBookmark> bookmarks() const;
     [[nodiscard]] StoredView view() const;
@@ -105,15 +105,29 @@ public:
     /// True if the directory has a recorded run in which nothing has happened yet, and whose
     /// servers start without any state.
     [[nodiscard]] bool isUnplayed() const;
+    /// True if the journal has an action, other than the initial network and disk settings.
+    [[nodiscard]] bool hasActions() const;
+    /// True if servers have begun to create their files here, but have stored nothing: no term,
+    /// entry, ledger row or action. The directory has no damaged database, no run.ini, and no file
+    /// of the user.
+    [[nodiscard]] bool holdsNothing() const;
+    /// True if holdsNothing(), and the start was interrupted before it had listed the servers. Such
+    /// a directory has no run that could be described or resumed.
+    [[nodiscard]] bool isUnfinishedStart() const;
+    /// Deletes the files of a directory that holdsNothing().
+    [[nodiscard]] Result<Done> removeBlankFiles() const;
+    /// True if `name` may be the temporary file of a save that a kill has interrupted.
+    [[nodiscard]] static bool isInterruptedSave(const QString &name);
 
     /// Creates the directory if necessary, and writes `setup` to run.ini. setTitle(),
     /// setBookmarks() and setProgress() do nothing until run.ini exists. All four functions return
     /// an error if run.ini cannot be written.
-    std::optional<Error> create(const RunSetup &setup) const;
-    std::optional<Error> setTitle(const QString &title, bool isOwn) const;
-    std::optional<Error> setBookmarks(const std::vector<RunBookmark> &bookmarks) const;
+    [[nodiscard]] std::optional<Error> create(const RunSetup &setup) const;
+    [[nodiscard]] std::optional<Error> setTitle(const QString &title, bool isOwn) const;
+    [[nodiscard]] std::optional<Error>
+    setBookmarks(const std::vector<RunBookmark> &bookmarks) const;
     /// Stores the virtual time `end` that the run has reached, and the view settings, in run.ini.
-    std::optional<Error> setProgress(Instant end, const StoredView &view = {}) const;
+    [[nodiscard]] std::optional<Error> setProgress(Instant end, const StoredView &view = {}) const;
     /// Returns when run.ini was last written, or an invalid time if that file does not exist.
     [[nodiscard]] QDateTime lastPlayed() const;
 
@@ -127,11 +141,16 @@ public:
     /// the left-N.flotilla journals of deleted branches and of the branch that is now current. If
     /// branches.ini cannot be written, returns the error and keeps the journals.
     [[nodiscard]] std::optional<Error> setBranches(const Branches &branches) const;
-    /// Keeps the branch that was being left when a kill interrupted a branch switch. branches.ini
-    /// still calls that branch N current, although its journal was already saved as
-    /// left-N.flotilla. If that file differs from the current journal, it is renamed to an unused
-    /// branch number.
-    void preserveOutgoingBranch() const;
+    /// Adds those `branches` to branches.ini that it does not list yet, and changes nothing else.
+    [[nodiscard]] std::optional<Error> addBranches(const Branches &branches) const;
+    /// Renames the file left-N.flotilla of `branch`, unless it is an intact journal of that branch.
+    /// It may be a user's file.
+    [[nodiscard]] Result<Done> moveForeignJournalAside(int branch) const;
+    /// Keeps the branch that was being left when a kill interrupted a branch switch of version
+    /// 0.12.0 or earlier, whose journals do not name their branch. branches.ini still calls that
+    /// branch N current, although its journal was already saved as left-N.flotilla. If that file
+    /// differs from the current journal, it is renamed to an unused branch number.
+    [[nodiscard]] Result<Done> preserveOutgoingBranch() const;
     /// Returns the names of the branch folders, oldest first.
     [[nodiscard]] QStringList branchFolders() const;
     /// Returns the folder with the newest servers' files: the branch folder that an earlier version
@@ -140,8 +159,8 @@ public:
     /// Moves the branch folders into a new subfolder of the folder `earlier`. Returns the
     /// subfolder's path.
     [[nodiscard]] Result<QString> moveBranchFolders(const QString &earlier) const;
-    /// Replaces the servers' databases, servers.txt and disks.txt by copies of those in `from`. The
-    /// ledger is not changed.
+    /// Replaces the servers' databases, their list and their options by copies of those in `from`.
+    /// The ledger is not changed.
     [[nodiscard]] Result<Done> copyServerFilesFrom(const RunDirectory &from) const;
 
     /// Moves the recorded run (journals, branches and bookmarks) to a new folder earlier-N, and
@@ -160,7 +179,7 @@ public:
     [[nodiscard]] static Result<QString> preserveChangedFile(const QString &file,
                                                              FileChange change);
     /// Deletes a database and its companion files. Returns false if one of them cannot be deleted.
-    static bool removeDatabase(const QString &file);
+    [[nodiscard]] static bool removeDatabase(const QString &file);
     /// Returns the paths of the servers' databases, at most kMaxServers of them. The servers come
     /// from serversWithFiles(), so a listed database may no longer exist.
     [[nodiscard]] QStringList serverFiles() const;
@@ -177,6 +196,7 @@ public:
     [[nodiscard]] static QString lockName();
     [[nodiscard]] QString ledgerFile() const { return filePath(ledgerName()); }
     [[nodiscard]] QString diskOptionsFile() const;
+    [[nodiscard]] QString serverOptionsFile() const;
     [[nodiscard]] QString lockFile() const { return filePath(lockName()); }
     /// Returns the path of the current branch's journal.
     [[nodiscard]] QString journalFile() const;

@@ -66,7 +66,7 @@ void addUnlistedBranches(const RunDirectory &directory, const std::map<int, QStr
 
 std::set<int> branchesListedIn(QSettings &ini)
 {
-    std::set<int> ids{ini.value(branches_ini::kCurrent, 1).toInt()};
+    std::set<int> ids;
     const int count = ini.beginReadArray(branches_ini::kBranches);
     for (int i = 0; i < count; ++i) {
         ini.setArrayIndex(i);
@@ -76,17 +76,22 @@ std::set<int> branchesListedIn(QSettings &ini)
     return ids;
 }
 
-/// Deletes the branch journal `file` if it is intact and `isListed` is true, which says that the
-/// run is known to have had this branch. Otherwise renames the file, because it may be a user's
-/// file.
-void discardBranchJournal(const QString &file, bool isListed)
+void writeBranch(QSettings &ini, const BranchFacts &branch)
 {
-    if (!QFile::exists(file))
-        return;
-    if (isListed && isWholeJournal(file))
-        removeFile(file);
-    else
-        (void)RunDirectory::moveDatabaseAside(file);
+    ini.setValue(branches_ini::kId, branch.id);
+    ini.setValue(branches_ini::kParent, branch.parent);
+    ini.setValue(branches_ini::kName, branch.name);
+    ini.setValue(branches_ini::kCause, branch.cause);
+    ini.setValue(branches_ini::kIsUndo, branch.isUndo);
+    ini.setValue(branches_ini::kParting, QVariant::fromValue(branch.parting.micros));
+}
+
+/// Deletes the journal of a branch that is current or deleted. A failure is ignored: the file is
+/// then replaced when the branch is left, or it brings the deleted branch back.
+void discardBranchJournal(const RunDirectory &directory, int branch)
+{
+    if (directory.moveForeignJournalAside(branch))
+        (void)removeFile(directory.journalFile(branch));
 }
 
 } // namespace
@@ -95,7 +100,7 @@ std::optional<Error> RunDirectory::setBranches(const Branches &branches) const
 {
     // A run with a single branch needs no branches.ini.
     if (branches.all.size() == 1 && !QFile::exists(branchesFile())) {
-        discardBranchJournal(journalFile(branches.current), true);
+        discardBranchJournal(*this, branches.current);
         return std::nullopt;
     }
     std::set<int> listed; // The branches that branches.ini listed before this call.
@@ -106,36 +111,70 @@ std::optional<Error> RunDirectory::setBranches(const Branches &branches) const
         ini.beginWriteArray(branches_ini::kBranches);
         for (int i = 0; const BranchFacts &branch : branches.all) {
             ini.setArrayIndex(i++);
-            ini.setValue(branches_ini::kId, branch.id);
-            ini.setValue(branches_ini::kParent, branch.parent);
-            ini.setValue(branches_ini::kName, branch.name);
-            ini.setValue(branches_ini::kCause, branch.cause);
-            ini.setValue(branches_ini::kIsUndo, branch.isUndo);
-            ini.setValue(branches_ini::kParting, QVariant::fromValue(branch.parting.micros));
+            writeBranch(ini, branch);
         }
         ini.endArray();
     });
+    if (failure)
+        return failure;
+    syncPath(m_path); // The new journal and list reach the disk before their old copies go.
     for (const auto &[id, file] : branchJournals())
-        if (!failure && (id == branches.current || (listed.contains(id) && !branches.find(id))))
-            discardBranchJournal(file, listed.contains(id));
-    return failure;
+        if (id == branches.current || (listed.contains(id) && !branches.find(id)))
+            discardBranchJournal(*this, id);
+    return std::nullopt;
 }
 
-void RunDirectory::preserveOutgoingBranch() const
+std::optional<Error> RunDirectory::addBranches(const Branches &branches) const
+{
+    std::vector<BranchFacts> added = branches.all;
+    {
+        QSettings stored(branchesFile(), QSettings::IniFormat);
+        const std::set<int> listed = branchesListedIn(stored);
+        std::erase_if(added, [&](const BranchFacts &one) { return listed.contains(one.id); });
+    }
+    if (added.empty() || branches.all.size() == 1)
+        return std::nullopt;
+    return editIni(branchesFile(), [&](QSettings &ini) {
+        int place = ini.beginReadArray(branches_ini::kBranches);
+        ini.endArray();
+        ini.beginWriteArray(branches_ini::kBranches);
+        for (const BranchFacts &branch : added) {
+            ini.setArrayIndex(place++);
+            writeBranch(ini, branch);
+        }
+        ini.endArray();
+    });
+}
+
+Result<Done> RunDirectory::moveForeignJournalAside(int branch) const
+{
+    const QString file = journalFile(branch);
+    if (!QFile::exists(file) || isWholeJournalOf(branch, file))
+        return Done{};
+    const auto moved = moveDatabaseAside(file);
+    return moved ? Result<Done>(Done{}) : moved.error();
+}
+
+Result<Done> RunDirectory::preserveOutgoingBranch() const
 {
     const int current =
         QSettings(branchesFile(), QSettings::IniFormat).value(branches_ini::kCurrent, 1).toInt();
     const std::map<int, QString> journals = branchJournals();
-    if (const auto left = journals.find(current);
-        left != journals.end() && bytesOfFile(left->second) != bytesOfFile(journalFile()))
-        renamePath(left->second, journalFile(journals.rbegin()->first + 1));
+    const auto left = journals.find(current);
+    if (left == journals.end() || branchOfJournalFile(journalFile())
+        || bytesOfFile(left->second) == bytesOfFile(journalFile())
+        || renamePath(left->second, journalFile(journals.rbegin()->first + 1)))
+        return Done{};
+    return fileError(QStringLiteral("%1 cannot be renamed; close the program that has it open")
+                         .arg(QDir::toNativeSeparators(left->second)));
 }
 
 PastBranches RunDirectory::readBranches() const
 {
     PastBranches past;
     QSettings ini(branchesFile(), QSettings::IniFormat);
-    past.facts.current = ini.value(branches_ini::kCurrent, 1).toInt();
+    const std::optional<int> named = branchOfJournalFile(journalFile());
+    past.facts.current = named.value_or(ini.value(branches_ini::kCurrent, 1).toInt());
     // An inactive branch whose journal is unreadable is skipped. This maps its id to the id of its
     // parent branch, which becomes the parent of the skipped branch's children.
     std::map<int, int> parentOfUnreadable;
@@ -161,6 +200,8 @@ PastBranches RunDirectory::readBranches() const
         }
         past.facts.all.push_back(std::move(branch));
     }
+    if (named && !past.facts.find(*named))
+        past.facts.all.emplace_back().id = *named;
     addUnlistedBranches(*this, branchJournals(), past);
     if (!past.left.empty() && !past.facts.find(past.facts.current)) // branches.ini is damaged.
         past.facts.all.emplace_back().id = past.facts.current;

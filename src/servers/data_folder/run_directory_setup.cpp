@@ -51,6 +51,14 @@ std::optional<RunSetup> setupInJournal(const RunDirectory &directory)
         return std::nullopt;
     RunSetup setup = std::move(journal->run.begun);
     setup.ledger.clear();
+    // An older journal omits the corrections. A run that has options.txt gets its own values back.
+    const auto correct = [](RaftOptions &options) {
+        options.snapshotCatchUp = RaftOptions().snapshotCatchUp;
+        options.quietWhenRemoved = RaftOptions().quietWhenRemoved;
+    };
+    correct(setup.options);
+    for (ServerSetup &server : setup.servers)
+        correct(server.options);
     for (ServerSetup &server : setup.servers)
         server = {server.name, server.options, {}, {}, false};
     const Recording &actions = journal->run.actions;
@@ -91,6 +99,8 @@ std::optional<StoredSetup> RunDirectory::storedSetup() const
 std::optional<StoredSetup> RunDirectory::findSetup(const RunDirectory &files,
                                                    const QString &setupLines) const
 {
+    if (isUnfinishedStart())
+        return std::nullopt;
     const auto list = storedMembers(files);
     const StoredMembers withFiles = membersWithFiles(files);
     StoredMembers members = list ? list->servers : withFiles;

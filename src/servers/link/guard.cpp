@@ -9,20 +9,14 @@
 
 namespace flotilla {
 
-namespace {
-
-constexpr qsizetype kSecretBytes = 32;
-
-} // namespace
-
 RunKey RunKey::make()
 {
     return {randomBytes(kRunBytes), randomBytes(kSecretBytes)};
 }
 
-RunKey RunKey::open()
+RunKey RunKey::forClients(QByteArray secret)
 {
-    return {QByteArray(kRunBytes, '\0'), QByteArray(kSecretBytes, '\0')};
+    return {QByteArray(kRunBytes, '\0'), std::move(secret)};
 }
 
 QByteArray RunKey::proofOf(QByteArrayView bytes) const

@@ -10,12 +10,14 @@ namespace flotilla {
 /// What all endpoints of one run have and nobody else: who has it belongs to the run.
 ///
 /// It is made when the servers are, goes to their threads as a value, and is never written or shown.
+/// Only the key of external clients comes from a file (client_key.h).
 class RunKey {
 public:
     /// A key of its own, from the system's random numbers.
     [[nodiscard]] static RunKey make();
-    /// The one that everybody has: for doors that are open to all on this machine.
-    [[nodiscard]] static RunKey open();
+    /// Returns the key of client ports for this `secret`. It names no run, because a client
+    /// continues with a cluster that was started again.
+    [[nodiscard]] static RunKey forClients(QByteArray secret);
 
     /// Names the run; no secret.
     [[nodiscard]] const QByteArray &run() const { return m_run; }
@@ -24,6 +26,7 @@ public:
 
     static constexpr qsizetype kRunBytes = 16;
     static constexpr qsizetype kProofBytes = 32;
+    static constexpr qsizetype kSecretBytes = 32;
 
 private:
     RunKey(QByteArray run, QByteArray secret) : m_run(std::move(run)), m_secret(std::move(secret))

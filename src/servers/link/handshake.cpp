@@ -161,9 +161,10 @@ Result<Done> Handshake::takeProof()
     return Done{};
 }
 
-Result<Done> Handshake::check(const QByteArray &proof, char by) const
+Result<Done> Handshake::check(const QByteArray &proof, char by)
 {
-    if (!equalInConstantTime(proof, proofBy(by)))
+    m_hasMetOtherKey = !equalInConstantTime(proof, proofBy(by));
+    if (m_hasMetOtherKey)
         return connectionRefused(tr("it does not have the key of this run"));
     return Done{};
 }

@@ -46,6 +46,8 @@ public:
     /// The other end has named the run.
     [[nodiscard]] bool isMet() const { return m_next == Next::Proof || isDone(); }
     [[nodiscard]] bool isDone() const { return m_next == Next::Frames; }
+    /// True if the other end has sent a proof that does not fit this key.
+    [[nodiscard]] bool hasMetOtherKey() const { return m_hasMetOtherKey; }
     /// Who dialled whom; of an acceptor's side only when it is done.
     [[nodiscard]] const Hello &hello() const { return m_hello; }
 
@@ -58,12 +60,13 @@ private:
     [[nodiscard]] Result<Done> takeGreeting();
     [[nodiscard]] Result<Done> takeWhoIsThere();
     [[nodiscard]] Result<Done> takeProof();
-    [[nodiscard]] Result<Done> check(const QByteArray &proof, char by) const;
+    [[nodiscard]] Result<Done> check(const QByteArray &proof, char by);
     [[nodiscard]] QByteArray proofBy(char who) const;
 
     RunKey m_key;
     Admit m_admit;
     Next m_next;
+    bool m_hasMetOtherKey = false;
     Hello m_hello;
     QByteArray m_heard;  ///< of the part that is awaited
     QByteArray m_said;   ///< by both, without the proofs

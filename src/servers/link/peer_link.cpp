@@ -138,7 +138,10 @@ void PeerLink::takeDisconnection()
         return;
     readAvailable();
     m_connected = false;
-    if (!m_established)
+    // A dialler with another key leaves when it sees this end's proof.
+    if (!m_established && m_side == Side::Acceptor && m_handshake->isMet())
+        breakOff(tr("it has not proved that it has the key"));
+    else if (!m_established)
         breakOff(
             m_side == Side::Acceptor
                 ? tr("it ended before it had authenticated")

@@ -282,7 +282,8 @@ Result<Done> Database::createSchema(const FileKind &kind, FileUse use)
     const QStringList indexes = addedIndexes(kind);
     QStringList statements;
     if (use == FileUse::Renew) {
-        lowerMark(1);
+        if (auto done = lowerMark(1); !done)
+            return done;
         for (const QString &table : kind.tables + QStringList{QStringLiteral("owner")})
             statements << QStringLiteral("DROP TABLE IF EXISTS ") + table;
     } else {
@@ -441,11 +442,14 @@ void Database::rollback()
     QSqlQuery(m_database).exec(QStringLiteral("ROLLBACK"));
 }
 
-void Database::lowerMark(std::uint64_t written)
+Result<Done> Database::lowerMark(std::uint64_t written)
 {
-    m_mark.write(written);
+    if (!m_mark.lower(written))
+        return error(QStringLiteral("%1 cannot be written").arg(m_mark.fileName()),
+                     QStringLiteral("Free some space, or check the permissions of that file"));
     if (m_durability == Durability::Full)
         m_mark.sync();
+    return Done{};
 }
 
 void Database::setPatience(std::chrono::milliseconds patience)

@@ -102,7 +102,7 @@ public:
     /// Leaves nothing of the transaction; nothing where there is none.
     void rollback();
     /// To be called before the commit that deletes the rows after this number.
-    void lowerMark(std::uint64_t written);
+    [[nodiscard]] Result<Done> lowerMark(std::uint64_t written);
     /// Sets how long another program's lock is waited for.
     void setPatience(std::chrono::milliseconds patience);
 
@@ -113,6 +113,11 @@ public:
                                            int columns = 1);
     /// Returns the owner that a file names; empty if it names none, or cannot be read.
     [[nodiscard]] static std::optional<FileOwner> ownerOf(const QString &file);
+    /// True if a file is missing, or intact and without a saved row. False if that is not certain.
+    /// `query` returns a number other than 0 if the tables of `kind` have such a row, or have lost
+    /// one. Its %1 stands for the number in the file's WrittenMark.
+    [[nodiscard]] static bool isBlank(const QString &file, const FileKind &kind,
+                                      const QString &query);
     /// True if a file has tables, views or indexes that its kind has not, or cannot be read.
     [[nodiscard]] static bool hasAdditions(const QString &file, const FileKind &kind);
     /// Leaves an empty write-ahead log and its index beside a closed file. SQLite needs them to

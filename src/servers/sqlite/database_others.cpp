@@ -58,6 +58,21 @@ bool Database::hasAdditions(const QString &file, const FileKind &kind)
     return QFileInfo(file).size() > 0 && peek(file, count).value(0, 1).toInt() > 0;
 }
 
+bool Database::isBlank(const QString &file, const FileKind &kind, const QString &query)
+{
+    const auto isZero = [&](const QString &statement) {
+        return peek(file, statement).value(0, 1).toLongLong() == 0;
+    };
+    const auto mark = WrittenMark(file).read();
+    if (!mark || QFileInfo(file).isSymLink())
+        return false;
+    if (QFileInfo(file).size() == 0)
+        return mark == 0U && QFileInfo(file + QStringLiteral("-wal")).size() == 0;
+    if (isZero(QStringLiteral("SELECT count(*) FROM sqlite_master")))
+        return mark == 0U;
+    return isZero(query.arg(*mark)) && !isBeyondRepair(file) && !hasAdditions(file, kind);
+}
+
 void Database::setReadOnly()
 {
     m_database.setConnectOptions(

@@ -107,6 +107,11 @@ bool LedgerFile::hasAdditions(const QString &file)
     return Database::hasAdditions(file, kind());
 }
 
+bool LedgerFile::isBlank(const QString &file)
+{
+    return Database::isBlank(file, kind(), QStringLiteral("SELECT count(*) + %1 FROM commits"));
+}
+
 bool LedgerFile::hasUniqueIndex(const QString &file)
 {
     const QString find = QStringLiteral("SELECT 1 FROM pragma_index_list('commits') WHERE [unique]");
@@ -248,8 +253,8 @@ Result<Done> LedgerFile::replace(std::vector<LedgerRow> rows)
         if (!row || sealOfRow(0, 0, *row) != sealOfRow(0, 0, old))
             shared = std::min(shared, i);
     }
-    if (shared < held->size())
-        m_database->lowerMark(shared);
+    if (auto done = shared < held->size() ? m_database->lowerMark(shared) : Done{}; !done)
+        return done;
     if (auto done =
             m_database->run(QStringLiteral("DELETE FROM commits WHERE written > %1").arg(shared));
         !done)

@@ -150,6 +150,13 @@ Result<FileChange> NodeStore::changeOf(const QString &file, const FileOwner &own
     return isSound && !(isComplete && lacksRows) ? FileChange::None : FileChange::Edited;
 }
 
+bool NodeStore::isBlank(const QString &file)
+{
+    return Database::isBlank(file, kindFor({}),
+                             QStringLiteral("SELECT current_term + (SELECT count(*) FROM log) + "
+                                            "(written < %1) FROM state"));
+}
+
 bool NodeStore::hasAdditions(const QString &file)
 {
     return Database::hasAdditions(file, kindFor({}));

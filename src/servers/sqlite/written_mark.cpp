@@ -49,6 +49,12 @@ void WrittenMark::write(std::uint64_t written)
         m_file.write(reinterpret_cast<const char *>(words.data()), kBytes);
 }
 
+bool WrittenMark::lower(std::uint64_t written)
+{
+    write(written);
+    return read().value_or(0) <= written;
+}
+
 void WrittenMark::sync()
 {
     if (!open())

@@ -18,9 +18,11 @@ public:
 
     /// 0 where there is no mark, or an empty one; none: it is damaged.
     [[nodiscard]] std::optional<std::uint64_t> read();
-    /// It outlives the program, and a power cut as it may: an older mark does no harm, and neither
-    /// does one that can't be written.
+    /// Raises the mark. A failure is ignored, because an older mark does no harm.
     void write(std::uint64_t written);
+    /// Lowers the mark before rows are deleted. Returns false if the file still has a higher
+    /// number; the rows must then stay, or they would count as lost.
+    [[nodiscard]] bool lower(std::uint64_t written);
     /// Waits for the disk. A mark that was lowered has to be there before the rows go.
     void sync();
     /// On macOS, lets the drive write its cache, which has the database's last commit. Apple's SQLite only

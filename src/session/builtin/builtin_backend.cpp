@@ -3,6 +3,7 @@
 #include "model/time_text.h"
 #include "servers/cluster/cluster.h"
 #include "servers/data_folder/data_folder.h"
+#include "servers/link/client_key.h"
 
 #include <QFileInfo>
 
@@ -169,12 +170,8 @@ Result<Done> BuiltInBackend::handle(const BackendRequest &request)
         return setClientPortsOpen(*clients);
     if (const auto *record = std::get_if<request::MakeRunRecord>(&request))
         Q_EMIT recorded(recordOf(m_initialSetup, *engine(), record->bookmarks));
-    if (const auto *stored = std::get_if<request::StoreBranches>(&request)) {
-        m_branchId = stored->branches->current;
-        m_journal.setBranches(*stored->branches);
-        // A branch switch ends with this request, so pending.flotilla may no longer be needed.
-        updatePendingMarkerFile();
-    }
+    if (const auto *stored = std::get_if<request::StoreBranches>(&request))
+        storeBranches(*stored->branches);
     return Done{};
 }
 
@@ -186,7 +183,14 @@ Result<Done> BuiltInBackend::setClientPortsOpen(const request::TakeClients &requ
                          .toStdString()};
     Engine &servers = m_servers->cluster->engine();
     if (request.isOpen && !m_clientPorts) {
-        auto ports = ClientPorts::open(request.firstPort, servers.names());
+        const auto key = ClientKeyFile(request.keyFile).readOrCreate();
+        if (!key) {
+            reportFolderNote(tr("The ports for clients stay closed, because %1. Delete that file "
+                                "or make its folder writable. serve also takes --key FILE.")
+                                 .arg(QString::fromStdString(key.error().message)));
+            return Done{};
+        }
+        auto ports = ClientPorts::open(request.firstPort, servers.names(), *key);
         if (!ports)
             return ports.error();
         m_clientPorts = *std::move(ports);

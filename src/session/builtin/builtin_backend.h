@@ -101,6 +101,8 @@ private:
                                               std::vector<FeedLine> feed);
     void connectCluster(LiveCluster *cluster);
     void adoptServers(std::unique_ptr<Servers> servers);
+    /// Stores the list of branches. After restore(), this also writes the switch to the files.
+    void storeBranches(const Branches &branches);
 
     // builtin_files.cpp
     Result<Done> openFolder(bool mayHaveRun);
@@ -137,7 +139,8 @@ private:
     std::shared_ptr<DataFolder> m_folder;
     Journal m_journal;
     bool m_didJournalWriteSucceed = true; ///< If false, a recent write to the journal failed.
-    int m_branchId = 1;
+    /// True after restore(), until storeBranches() says which branch the new servers play.
+    bool m_awaitsBranches = false;
     std::optional<LoadedHistory> m_loadedHistory;
     std::shared_ptr<const ScriptPlayOutcome> m_scriptPlayOutcome;
     std::optional<FilesProblem> m_filesProblem;

@@ -93,8 +93,10 @@ void BuiltInBackend::updatePendingMarkerFile()
 {
     if (!m_folder || !m_didJournalWriteSucceed || (m_filesProblem && !m_folder->reclaim()))
         return;
-    m_journal.setPending(realCluster() ? m_filesProblem.has_value()
-                                       : QFileInfo::exists(m_folder->directory().ledgerFile()));
+    // The journal reports a failure. A marker that stays only costs the next start some time.
+    (void)m_journal.setPending(realCluster()
+                                   ? m_filesProblem.has_value()
+                                   : QFileInfo::exists(m_folder->directory().ledgerFile()));
 }
 
 /// Emits fileCheckDue() if the files should be checked. A check wakes the thread of every running

@@ -185,6 +185,7 @@ Result<Done> BuiltInBackend::replayRecordedRun(FolderHistory &history, const Rec
     }
     if (auto kept = deviation ? handleDeviation(*deviation, run.isOfEarlierRaft) : Done{}; !kept)
         return kept;
+    m_journal.setLoadedBranch(run.branches.facts.current);
     return continueFrom(*current);
 }
 

@@ -3,6 +3,7 @@
 #include "servers/cluster/cluster.h"
 #include "servers/cluster/folder_history.h"
 #include "servers/cluster/simulated_cluster.h"
+#include "servers/data_folder/stored_options.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -42,6 +43,11 @@ Cluster *BuiltInBackend::realCluster() const
 
 Result<Done> BuiltInBackend::startNewRun(const NewRun &plan)
 {
+    if (m_source.options.resume && RunDirectory(m_source.options.dataFolder).isUnfinishedStart()) {
+        m_source.options.resume = false;
+        reportFolderNote(tr("The last start in this folder was interrupted before anything was "
+                            "stored, so a new run begins."));
+    }
     const bool replaces =
         m_source.replacesUnplayed
         && endOfJournalFile(RunDirectory(m_source.journalFolder).journalFile()) == Instant{};
@@ -67,6 +73,10 @@ Result<Done> BuiltInBackend::startFromSetup(RunSetup setup)
 {
     const auto network =
         m_source.journalFolder.isEmpty() ? std::nullopt : extractNetworkAction(setup);
+    QStringList notes;
+    if (const Script *script = m_source.script(); m_folder && m_source.options.resume)
+        notes = resumeOptions(m_folder->directory(), setup,
+                              script ? script->namedOptions : std::vector<act::Set>());
     ClusterOptions options = m_source.options;
     options.openFolder = m_folder;
     auto cluster = options.simulated ? asLiveCluster(SimulatedCluster::make(setup, options))
@@ -82,13 +92,13 @@ Result<Done> BuiltInBackend::startFromSetup(RunSetup setup)
     if (!moved)
         return moved.error();
     if (!moved->isEmpty())
-        reportFolderNote(
-            tr("A new record begins. The earlier one, with any branches and bookmarks, "
-               "is moved to %1.")
-                .arg(QDir::toNativeSeparators(*moved)));
+        notes << tr("A new record begins. The earlier one, with any branches and bookmarks, "
+                    "is moved to %1.")
+                     .arg(QDir::toNativeSeparators(*moved));
+    reportFolderNote(notes.join(u' '));
     m_journal.open(directory, m_initialSetup);
     adoptServers(*std::move(servers));
-    m_journal.rewrite(*engine());
+    m_didJournalWriteSucceed = m_journal.rewrite(*engine());
     // Deliver the cluster's queued notes about the folder.
     QCoreApplication::sendPostedEvents(m_servers->cluster.get());
     return setNetwork(network);
@@ -240,15 +250,24 @@ Result<Done> BuiltInBackend::restore(const BackendCheckpoint &checkpoint)
     auto servers = startServersFrom(static_cast<const BuiltInCheckpoint &>(checkpoint));
     if (!servers)
         return servers.error();
-    m_journal.leave(m_branchId, *engine());
-    const bool isAnnounced = !realCluster() || m_journal.announce((*servers)->cluster->engine());
+    appendToJournal();
+    m_journal.leave(*engine());
     adoptServers(*std::move(servers));
-    if (isAnnounced)
-        attachFiles();
-    else
-        recordFilesProblem(QString::fromStdString(m_journal.error().message));
-    m_didJournalWriteSucceed = m_journal.rewrite(*engine());
+    m_awaitsBranches = true;
     return Done{};
+}
+
+void BuiltInBackend::storeBranches(const Branches &branches)
+{
+    m_journal.setBranches(branches);
+    if (std::exchange(m_awaitsBranches, false)) {
+        if (m_journal.announce(*engine()))
+            attachFiles();
+        else
+            recordFilesProblem(QString::fromStdString(m_journal.error().message));
+    }
+    appendToJournal();
+    updatePendingMarkerFile();
 }
 
 } // namespace flotilla

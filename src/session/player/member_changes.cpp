@@ -61,6 +61,27 @@ MemberChangeOutcome MemberChanges::TrackedChange::outcome(MemberChangeOutcome::K
     return result;
 }
 
+MemberChanges MemberChanges::waitingIn(const Recording &actions, const Names &names)
+{
+    MemberChanges waiting;
+    for (std::size_t i = 0; i < actions.size(); ++i) {
+        const RecordedAction &done = actions[i];
+        if (const auto *create = std::get_if<act::CreateServer>(&done.action);
+            create != nullptr && create->isToBeAdded) {
+            if (const auto server = names.find(create->name))
+                waiting.m_unfinishedChanges.push_back(
+                    {MemberChange::adding(*server), {}, Origin::PartOfClick, {i + 1, done.at, 0}});
+        } else if (std::holds_alternative<act::Reconfig>(done.action)
+                   || std::holds_alternative<act::Learner>(done.action)) {
+            for (const NodeId server : namedIn(done.action))
+                std::erase_if(waiting.m_unfinishedChanges, [&](const TrackedChange &entry) {
+                    return entry.change.voters.contains(server);
+                });
+        }
+    }
+    return waiting;
+}
+
 void MemberChanges::request(const MemberChange &change, NodeSet serversToStop, Origin origin,
                             const Backend &backend)
 {

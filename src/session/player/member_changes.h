@@ -27,6 +27,10 @@ class MemberChanges {
 public:
     using Origin = MemberChangeOutcome::Origin;
 
+    /// Returns the requests that still wait at the end of a reopened run: those for servers that
+    /// were created with act::CreateServer::isToBeAdded, and that no membership change has named.
+    [[nodiscard]] static MemberChanges waitingIn(const Recording &actions, const Names &names);
+
     /// Adds a change that waits for a leader. `serversToStop` are stopped once the change is
     /// committed. No duplicate is added if the newest tracked change is the same and still waits.
     void request(const MemberChange &change, NodeSet serversToStop, Origin origin,

@@ -19,6 +19,8 @@ bool hasSearchableOptions(const RaftOptions &options)
     plain.noop = options.noop;
     plain.maxEntries = options.maxEntries;
     plain.splitTerms = options.splitTerms;
+    plain.snapshotCatchUp = options.snapshotCatchUp;
+    plain.quietWhenRemoved = options.quietWhenRemoved;
     plain.broken = options.broken;
     return optionsDrivenOnlyByMoves(plain) == optionsDrivenOnlyByMoves(options);
 }

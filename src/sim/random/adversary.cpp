@@ -45,8 +45,11 @@ void Adversary::setUp(const Plan &plan)
             plan.broken.contains(Rule::CommitFirst) ? Membership::Single : Membership::Joint;
     }
     m_setup.addVotersUpTo(plan.servers);
+    // With Retry::All, the search needs several times as many runs to catch some disabled rules.
     for (std::size_t i = 0; i < kClients; ++i)
-        m_setup.clients.push_back({"C" + std::to_string(i + 1), Names::serverId(i % plan.servers)});
+        m_setup.clients.push_back({.name = "C" + std::to_string(i + 1),
+                                   .at = Names::serverId(i % plan.servers),
+                                   .options = {.retry = ClientOptions::Retry::Next}});
 }
 
 void Adversary::drawCalm()

@@ -1,0 +1,174 @@
+#!/usr/bin/env python3
+"""With default settings, the command line keeps what was stored, and keeps other users out.
+
+Usage: safe_defaults.py FLOTILLA_CLI"""
+
+import os
+import shutil
+import stat
+import subprocess
+import unittest
+from pathlib import Path
+from unittest import mock
+
+from serve_case import CLI, PATIENCE, InFolder, call, stored
+
+
+def played(lines: str, *options: str) -> "subprocess.CompletedProcess[str]":
+    Path("s.flotilla").write_text(lines, encoding="utf-8")
+    return call("run", "s.flotilla", "--quiet", *options)
+
+
+class OneRaft(InFolder):
+    STARVED = "client C1\ntimeout S1\nrun 100ms\npartition {S1 S2}\ncall C1 put city Lisbon\nrun until client C1 done within 5s\n"
+    REMOVED = "timeout S1\nrun until committed 1\nreconfig S1 voters=S1,S2\nrun 10s\nexpect S1 state=Leader term=1\n"
+    HEADING = "# A recorded run: playing it gives the same trace, byte for byte.\n"
+
+    def test_a_scenario_and_drive_have_the_corrections_except_under_the_heading_of_a_saved_run(self) -> None:
+        for lines in "cluster 5\n" + self.STARVED, "cluster 3\n" + self.REMOVED:
+            for heading in "", self.HEADING:
+                self.assertEqual(played(heading + lines).returncode, 1 if heading else 0)
+                self.assertEqual('"ok":false' in call("drive", lines=heading + lines).stdout, bool(heading))
+
+    def test_a_recorded_run_names_all_three(self) -> None:
+        call("serve", "--data", "d", lines="client A retry=next\nclient B\nquit\n")
+        journal = Path("d/run.flotilla").read_text(encoding="utf-8")
+        for words in "snapshotCatchUp=on quietWhenRemoved=on", "client A retry=next", "client B retry=all":
+            self.assertIn(words, journal)
+
+
+class Resume(InFolder):
+    FIRST = "cluster Oslo Rome Bern preVote=on\nrun until leader\nset electionTimeout=2s..4s\nset Rome heartbeat=20\n"
+
+    def resumed(self, lines: str = "cluster Oslo Rome Bern\n") -> tuple[str, str]:
+        """Returns what the resumed run says, and the options that it stores in turn."""
+        done = played(lines + "run 1ms\n", "--data", "d", "--resume")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return done.stderr, Path("d/options.txt").read_text(encoding="utf-8")
+
+    def test_options_are_kept_and_named(self) -> None:
+        played(self.FIRST, "--data", "d")
+        for _ in range(2):
+            self.assertIn("electionTimeout=2000ms..4000ms preVote=on, Rome heartbeat=20ms.", self.resumed()[0])
+        done = call("serve", "--data", "d", "--resume", lines="run 1500ms\nexpect leaders 0\nquit\n")
+        self.assertNotIn('"ok":false', done.stdout)
+        self.assertIn("keeps its options", done.stderr)
+
+    def test_a_scenarios_own_options_win_even_with_their_default_values(self) -> None:
+        played(self.FIRST, "--data", "d")
+        said, options = self.resumed("cluster Oslo Rome Bern preVote=off heartbeat=50\n")
+        self.assertIn("keeps its options: electionTimeout=2000ms..4000ms.", said)
+        self.assertNotRegex(options, "preVote=on|heartbeat=20")
+
+    def test_rules_and_checks_are_on_again(self) -> None:
+        played("cluster Oslo Rome Bern noop=off invariants=off\nrun until leader\nset Bern rule.oneVote=off\n", "--data", "d")
+        said, options = self.resumed()
+        self.assertIn("On again: rule.oneVote, rule.noop, invariants.", said)
+        self.assertNotRegex(options, r"(noop|invariants|oneVote)=off")
+
+    def test_a_lease_goes_with_the_check_that_it_needs(self) -> None:
+        played("cluster Oslo Rome Bern read=lease checkQuorum=on\nrun until leader\n", "--data", "d")
+        self.assertNotIn("read=lease", self.resumed("cluster Oslo Rome Bern checkQuorum=off\n")[1])
+
+    def test_without_a_usable_file_the_defaults_apply(self) -> None:
+        played(self.FIRST, "--data", "d")
+        Path("d/options.txt").write_text("cluster Oslo heartbeat=", encoding="utf-8")
+        self.assertIn("options.txt is damaged", self.resumed()[0])
+        Path("d/options.txt").unlink()
+        said, options = self.resumed()
+        self.assertEqual((said, "150ms..300ms" in options, "quietWhenRemoved=on" in options), ("", True, True))
+
+
+class FirstStart(InFolder):
+    def test_a_folder_with_anything_stored_does_not_start_again(self) -> None:
+        def vote_without_commit() -> None:
+            played("cluster 3 noop=off\nrun until leader\n", "--data", "d")
+            for name in "servers.txt", "leader_logs.db", "leader_logs.db-mark":
+                Path("d", name).unlink()
+
+        def blank_with(name: str, content: bytes) -> None:
+            played("cluster 3\n", "--data", "d")
+            Path("d", name).write_bytes(content)
+
+        for prepare in (vote_without_commit, lambda: call("serve", "--data", "d", "--speed", "0.001", lines="crash S1\nend\n"),
+                        lambda: blank_with("node-S2.db", b"damaged" * 999), lambda: blank_with("notes.txt", b"mine"),
+                        lambda: blank_with("run.flotilla", b"cluster 3\n")):
+            prepare()
+            before = {file.name: file.read_bytes() for file in Path("d").iterdir() if not file.name.endswith(("-wal", "-shm"))}
+            self.assertIn("is not empty", call("serve", "--data", "d", lines="quit\n").stderr)
+            self.assertEqual({name: Path("d", name).read_bytes() for name in before}, before)
+            shutil.rmtree("d")
+
+
+class Explore(InFolder):
+    def test_only_a_file_that_nobody_has_edited_is_replaced(self) -> None:
+        for name, options in ("shortest", ["--shortest"]), ("found-1-calm", []):
+            file = Path(name + ".flotilla")
+            for rule in "oneVote", "upToDate":
+                self.assertIn(f"written: {file}", call("explore", "--rule", rule + "=off", *options).stdout)
+            self.assertEqual(call("run", str(file), "--quiet").returncode, 3)
+            for edited in file.read_text(encoding="utf-8") + "run 1s\n", "# my notes\n" + file.read_text(encoding="utf-8"):
+                file.write_text(edited, encoding="utf-8")
+                done = call("explore", "--rule", "oneVote=off", *options)
+                self.assertIn(f"written: {name}-2.flotilla", done.stdout)
+                self.assertEqual((file.read_text(encoding="utf-8"), str(file) in done.stderr), (edited, True))
+            call("explore", "--rule", "oneVote=off", "--out", str(file), *options)
+            self.assertNotIn("my notes", file.read_text(encoding="utf-8"))
+
+
+class ClientKeys(InFolder):
+    def become(self, user: str) -> Path:
+        """Gives the programs another home. Returns that user's key file."""
+        patch = mock.patch.dict(os.environ, XDG_DATA_HOME=os.path.abspath(user))
+        patch.start()
+        self.addCleanup(patch.stop)
+        return Path(user, "Flotilla", "client.key").absolute()
+
+    def test_only_the_user_of_serve_gets_in(self) -> None:
+        key = self.become("ada")
+        _, address = self.background("--speed", "20")
+        self.assertEqual(call("client", address, "put pin 4711").returncode, 0)
+        self.assertEqual((stat.S_IMODE(key.stat().st_mode), list(key.parent.iterdir())), (0o600, [key]))
+        other = self.become("bob")
+        for _ in "without a key", "with his own":
+            done = call("client", address, "get pin")
+            self.assertEqual((done.returncode, done.stdout), (4, ""))
+            self.assertRegex(done.stderr, f"refuses this client: .*{other}.*--key FILE")
+            call("serve", lines="quit\n")
+        self.assertIn("4711", call("client", "--key", str(key), address, "get pin").stdout)
+
+    def test_a_named_file_shares_a_cluster(self) -> None:
+        self.become("ada")
+        _, address = self.background("--speed", "20", "--key", "class.key")
+        self.assertEqual(call("client", address, "mine").returncode, 4)
+        Path("copy.key").write_bytes(Path("class.key").read_bytes().upper().replace(b"\n", b"\r\n"))
+        self.assertEqual((call("client", address, "ours", "--key=copy.key").returncode, stored()), (0, ["ours"]))
+        Path("copy.key").write_text("secret\n", encoding="utf-8")
+        for name, cause in ("copy.key", "64 hexadecimal digits"), ("none.key", "does not exist"):
+            done = call("client", address, "--key", name, "x")
+            self.assertEqual((done.returncode, name in done.stderr, cause in done.stderr), (2, True, True))
+
+    def test_without_a_key_the_ports_stay_closed_and_all_else_runs(self) -> None:
+        Path("file").touch()
+        exposed = self.become("ada")
+        call("serve", lines="quit\n")
+        exposed.chmod(0o644)
+        for user, cause in ("ada", "can be read by other users"), ("file", "cannot be created"):
+            key = self.become(user)
+            done = call("serve", lines="send hello\nquit\n")
+            self.assertEqual((done.returncode, "takes clients" in done.stdout, '"answered":true' in done.stdout), (0, False, True))
+            self.assertIn(f"stay closed, because the key file {key} {cause}", done.stderr)
+
+    def test_programs_that_start_together_get_one_key(self) -> None:
+        self.become("ada")
+        programs = [subprocess.Popen([CLI, "serve", "--nodes", "1", "--speed", "20"], stdin=subprocess.PIPE,
+                                     stdout=subprocess.PIPE, text=True) for _ in range(6)]
+        for program in programs:
+            self.addCleanup(program.communicate, "quit\n", PATIENCE)
+        for program in programs:
+            assert program.stdout
+            self.assertEqual(call("client", program.stdout.readline().split()[-1], "hello").returncode, 0)
+
+
+if __name__ == "__main__":
+    unittest.main()
