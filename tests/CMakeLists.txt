@@ -307,7 +307,7 @@ if(SYSTEM_PYTHON AND TARGET flotilla-cli)
     add_test(NAME cli/first_task COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
         "${CMAKE_CURRENT_SOURCE_DIR}/cli/first_task.py" "$<TARGET_FILE:flotilla-cli>")
     set_tests_properties(cli/first_task PROPERTIES LABELS cli TIMEOUT 300)
-    foreach(name habits prompt scripts released_dialogues safe_defaults)
+    foreach(name habits prompt scripts refusals released_dialogues safe_defaults)
         add_test(NAME cli/${name} COMMAND ${small_stacks} "${SYSTEM_PYTHON}" -B
             "${CMAKE_CURRENT_SOURCE_DIR}/cli/${name}.py" "$<TARGET_FILE:flotilla-cli>")
         set_tests_properties(cli/${name} PROPERTIES LABELS cli TIMEOUT 300)

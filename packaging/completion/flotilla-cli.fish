@@ -49,7 +49,6 @@ complete -c flotilla-cli -n $serve -l resume
 complete -c flotilla-cli -n $serve -l story
 complete -c flotilla-cli -n $serve -l json
 complete -c flotilla-cli -n $serve -l words
-complete -c flotilla-cli -n $serve -l no-wait
 
 set -l render '__fish_seen_subcommand_from render'
 for option in at from to size scale pace fps seed

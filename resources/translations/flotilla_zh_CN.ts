@@ -625,10 +625,6 @@
         <translation>这是%1，不是作业。作业是文本文件，开头一行形如：assignment &quot;第 3 周&quot;</translation>
     </message>
     <message>
-        <source>the file is not in Unicode; save it as UTF-8</source>
-        <translation>文件不是 Unicode 编码；请另存为 UTF-8</translation>
-    </message>
-    <message>
         <source>the assignment has no task; add a line such as: questions electable count=3</source>
         <translation>作业中没有题目；请添加一行，例如：questions electable count=3</translation>
     </message>
@@ -743,6 +739,10 @@
     <message>
         <source>the file is too large for an assignment, which can have at most %1 KiB</source>
         <translation>文件太大，作业最多只能有 %1 KiB</translation>
+    </message>
+    <message>
+        <source>The editor for logs reads these lines differently. Write each like “S1: 1 1 2 crashed”.</source>
+        <translation>日志编辑器对这些行有不同的解读。请把每一行写成“S1: 1 1 2 crashed”的形式。</translation>
     </message>
 </context>
 <context>
@@ -10843,6 +10843,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>“%1” is not a term. Write the terms of the entries, and then term=, votedFor=, commitIndex=, leader or crashed. Put a remark in round brackets.</source>
         <translation>“%1”不是任期。请先写各条目的任期，再写 term=、votedFor=、commitIndex=、leader 或 crashed。备注请放在圆括号里。</translation>
     </message>
+    <message>
+        <source>“%1” is not a term. Write the term of that entry in its place, as a number.</source>
+        <translation>“%1”不是任期。请在该位置用数字写出这个条目的任期。</translation>
+    </message>
 </context>
 <context>
     <name>RuleWords</name>
@@ -11882,6 +11886,14 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>The numbers only count up, and exceed a server&apos;s term. They are read as indexes.</source>
         <translation>这些数字只是递增，并且超过了某台服务器的任期，因此按索引读取。</translation>
     </message>
+    <message>
+        <source>The column “%1” is read as the indexes, and not as a server.</source>
+        <translation>“%1”这一列被解读为索引，而不是服务器。</translation>
+    </message>
+    <message>
+        <source>The numbers before the colons count the entries, so each is an index. Write the term in its place, as in [1:put a] [1:put b].</source>
+        <translation>冒号前的数字是条目的序号，因此都是索引。请在该位置写出任期，例如 [1:put a] [1:put b]。</translation>
+    </message>
 </context>
 <context>
     <name>SplitVote</name>
@@ -12085,9 +12097,16 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>it is not text</source>
         <translation>它不是文本</translation>
     </message>
+</context>
+<context>
+    <name>TextInput</name>
     <message>
-        <source>%1 is not in UTF-8, but probably in Windows&apos; ANSI encoding, so some of its servers cannot be read. Save it as UTF-8.</source>
-        <translation>%1 不是 UTF-8 编码，可能是 Windows 的 ANSI 编码，因此其中一些服务器无法读取。请将它另存为 UTF-8。</translation>
+        <source>this is a NUL, so the file is binary, or UTF-16 without a byte-order mark; save it as UTF-8</source>
+        <translation>这里是 NUL 字符，因此该文件是二进制文件，或是没有字节顺序标记的 UTF-16；请将其保存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>the file is not UTF-8, or this character is damaged; save it as UTF-8</source>
+        <translation>该文件不是 UTF-8，或者这个字符已损坏；请将其保存为 UTF-8</translation>
     </message>
 </context>
 <context>
@@ -20653,6 +20672,14 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>Confirm that the drawn logs are those of the text</source>
         <translation>确认画出的日志与文本一致</translation>
+    </message>
+    <message>
+        <source>Which reading do you mean?</source>
+        <translation>你指的是哪种解读？</translation>
+    </message>
+    <message>
+        <source>Raft cannot produce the logs as they are drawn here, so you may mean the other reading. Choose one to get the answers.</source>
+        <translation>Raft 不可能产生这里画出的日志，所以你指的可能是另一种解读。请选择一种以查看答案。</translation>
     </message>
 </context>
 <context>

@@ -3,7 +3,6 @@
 #include "app/window_measure.h"
 #include "formats/files/held_files.h"
 #include "formats/input/run_link.h"
-#include "formats/input/text_input.h"
 #include "formats/scenario/parser.h"
 #include "formats/situation/situation_text.h"
 #include "gui/base/keyboard.h"
@@ -293,7 +292,6 @@ int main(int argc, char **argv)
     QApplication::setWindowIcon(QIcon(QStringLiteral(":/flotilla/icons/flotilla.svg")));
     QApplication::setDesktopFileName(QStringLiteral("flotilla"));
 #ifndef Q_OS_WASM // a browser keeps the settings in no file
-    mendSettingsFile(QSettings().fileName());
     const SettingsGuard settingsGuard;
 #endif
     installLanguage(QSettings().value(kLanguageKey).toString());

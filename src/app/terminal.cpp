@@ -89,15 +89,16 @@ void complain(std::string_view why)
     say(stderr, "flotilla-cli: " + std::string(why));
 }
 
-void writeUnbuffered(int descriptor, std::string_view bytes)
+bool writeUnbuffered(int descriptor, std::string_view bytes)
 {
     while (!bytes.empty()) {
         const auto count = write(descriptor, bytes.data(), static_cast<unsigned>(bytes.size()));
         if (count > 0)
             bytes.remove_prefix(static_cast<std::size_t>(count));
         else if (count == 0 || errno != EINTR)
-            return;
+            return false;
     }
+    return true;
 }
 
 bool isAtTerminal()

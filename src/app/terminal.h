@@ -11,8 +11,12 @@ namespace flotilla {
 void say(std::FILE *to, std::string_view line);
 /// The same on standard error, as "flotilla-cli: …".
 void complain(std::string_view why);
-/// Writes past the C library, whose lock on a stream that is stuck would keep the program from ending.
-void writeUnbuffered(int descriptor, std::string_view bytes);
+/// Writes past the C library, whose lock on a stream that is stuck would keep the program from
+/// ending. Returns false if the write has failed.
+bool writeUnbuffered(int descriptor, std::string_view bytes);
+inline constexpr std::string_view kUnwritableOutput =
+    "standard output cannot be written, so it is incomplete; check the free space, or the program "
+    "that reads it";
 /// True if standard input and output are a terminal, and this is not one of its background jobs.
 [[nodiscard]] bool isAtTerminal();
 [[nodiscard]] bool isTerminal(std::FILE *stream);

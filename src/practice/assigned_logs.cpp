@@ -45,17 +45,51 @@ QString withoutLogRemarks(QString block)
     return block.replace(pointer, u" "_s).remove(remark);
 }
 
+/// Parses `text` as if its marks were no parts of words. For that, each mark is replaced by a
+/// character for private use. The commands get their marks back.
+Result<situation::ParsedSituation> readWithSplittingMarks(QString text)
+{
+    constexpr char16_t kFirstStandIn = 0xe000;
+    QString marks;
+    for (QChar &character : text)
+        if (character.isMark()) {
+            if (!marks.contains(character))
+                marks += character;
+            character = QChar(static_cast<char16_t>(kFirstStandIn + marks.indexOf(character)));
+        }
+    auto reading = situation::readSituation(text, nullptr, situation::TableRules::OfAssignments);
+    if (!reading)
+        return reading;
+    const auto restoreMarks = [&marks](situation::Situation &logs) {
+        for (situation::Row &row : logs.rows)
+            for (situation::Cell &cell : row.log) {
+                QString command = QString::fromStdString(cell.command);
+                for (qsizetype i = 0; i < marks.size(); ++i)
+                    command.replace(QChar(static_cast<char16_t>(kFirstStandIn + i)), marks[i]);
+                cell.command = command.toStdString();
+            }
+    };
+    restoreMarks(reading->situation);
+    if (auto &alternative = reading->alternative)
+        restoreMarks(alternative->situation);
+    return reading;
+}
+
 } // namespace
 
 Result<situation::ParsedSituation> readAssignedLogs(const QString &block, LogParserEdition edition)
 {
-    const QString text = edition == LogParserEdition::Current        ? withoutLogComments(block)
-                         : edition == LogParserEdition::DropsRemarks ? withoutLogRemarks(block)
-                                                                     : block;
+    using enum LogParserEdition::Comments;
+    const QString text = edition.comments == Dropped              ? withoutLogComments(block)
+                         : edition.comments == DroppedWithRemarks ? withoutLogRemarks(block)
+                                                                  : block;
     if (const auto plain = situation::readStrictLogTable(text);
-        plain && edition != LogParserEdition::ReadsValuesInComments)
+        plain && edition.comments != ReadForValues)
         return situation::ParsedSituation{*plain};
-    auto reading = situation::readSituation(text);
+    auto reading =
+        edition.splitsNamesAtMarks
+            ? readWithSplittingMarks(text)
+            : situation::readSituation(text, nullptr, situation::TableRules::OfAssignments);
     // A teacher may mean logs that cannot exist, and the hand-ins depend on how the logs are read.
     if (reading && reading->isReadAsIndexes)
         reading->situation = reading->alternative->situation;
@@ -65,6 +99,11 @@ Result<situation::ParsedSituation> readAssignedLogs(const QString &block, LogPar
         return inputError(
             AssignedLogsText::tr("write each log in full, and nothing else, before \"end\". %1")
                 .arg(reading->firstAlterationMessage));
+    if (const auto inEditor = situation::readSituation(text);
+        reading && inEditor && inEditor->situation != reading->situation)
+        reading->doubts = {
+            AssignedLogsText::tr("The editor for logs reads these lines differently. "
+                                 "Write each like “S1: 1 1 2 crashed”.")};
     return reading;
 }
 

@@ -6,22 +6,32 @@
 #include <QString>
 
 #include <array>
+#include <cstdint>
 
 namespace flotilla::practice {
 
-/// The ways to parse the logs in an assignment file. The older editions imitate how earlier
-/// releases treated comments, so that hand-ins made with those releases can still be graded.
-enum class LogParserEdition {
-    Current,
-    /// Imitates release 0.3.0, which dropped not only comments but also remarks, such as most words
-    /// after a left arrow.
-    DropsRemarks,
-    /// Imitates release 0.4.0, which also read values from comments.
-    ReadsValuesInComments,
+/// A way to parse the logs in an assignment file. All but the default one imitate earlier releases,
+/// so that hand-ins made with those releases can still be graded.
+struct LogParserEdition {
+    enum class Comments : std::uint8_t {
+        Dropped,
+        ReadForValues, ///< As in release 0.4.0.
+        /// As in release 0.3.0, which also dropped remarks, such as most words after a left arrow.
+        DroppedWithRemarks,
+    };
+
+    Comments comments = Comments::Dropped;
+    /// Up to release 0.11.0, a mark such as a Thai or Hindi vowel sign split a server's name.
+    bool splitsNamesAtMarks = false;
 };
-inline constexpr std::array kLogParserEditions{LogParserEdition::Current,
-                                               LogParserEdition::ReadsValuesInComments,
-                                               LogParserEdition::DropsRemarks};
+inline constexpr std::array<LogParserEdition, 6> kLogParserEditions{{
+    {LogParserEdition::Comments::Dropped},
+    {LogParserEdition::Comments::ReadForValues},
+    {LogParserEdition::Comments::DroppedWithRemarks},
+    {LogParserEdition::Comments::Dropped, true},
+    {LogParserEdition::Comments::ReadForValues, true},
+    {LogParserEdition::Comments::DroppedWithRemarks, true},
+}};
 
 /// Parses `block`, the lines between `situation` and `end` in an assignment file. Returns an error
 /// if the logs cannot be parsed. It is also an error if the parser has to alter them, for example

@@ -12,7 +12,6 @@
 
 #include <QCoreApplication>
 #include <QFile>
-#include <QStringDecoder>
 
 #include <algorithm>
 #include <optional>
@@ -233,7 +232,7 @@ private:
     {
         const auto block = readBlock(missingEndError);
         // A hand-in is graded by playing the script again, so its course must never change.
-        return block ? parseScript(m_fileName, block->toUtf8(), {}, kUncorrectedDefaults)
+        return block ? parseScript(m_fileName, block->toUtf8(), {}, ScriptOrigin::Stored)
                      : block.error();
     }
 
@@ -281,7 +280,7 @@ private:
             }
             if (made.empty())
                 addReadingWarnings(*reading, line, !refusals.isEmpty());
-            else if (task->hash != made.back().hash && task->hash != made.front().hash)
+            else if (std::ranges::count(made, task->hash, &SituationTask::hash) == 0)
                 addWarning(
                     line,
                     tr("An earlier version of Flotilla may have another reading: %1. Its hand-ins "
@@ -411,7 +410,8 @@ private:
 Result<Assignment> Assignment::read(const QString &fileName, const QByteArray &bytes)
 {
     const KnownFile known = kindOf(bytes.left(kSniffedBytes));
-    if (!known.name.isEmpty() && known.kind != FileType::Assignment)
+    const auto text = decodeText(fileName, bytes);
+    if (!known.name.isEmpty() && known.kind != FileType::Assignment && (text || known.hasSignature))
         return assignmentError(
             fileName, AssignmentReader::tr("this is %1, not an assignment. An assignment is "
                                            "a text file that begins with a line such as: "
@@ -422,13 +422,10 @@ Result<Assignment> Assignment::read(const QString &fileName, const QByteArray &b
             fileName, AssignmentReader::tr("the file is too large for an assignment, which can "
                                            "have at most %1 KiB")
                           .arg(kMostAssignmentBytes / 1024));
-    const std::optional<QByteArray> utf8 = utf8Of(bytes);
-    QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
-    const QString text = decoder.decode(utf8.value_or(QByteArray()));
-    if (!utf8 || decoder.hasError())
-        return assignmentError(
-            fileName, AssignmentReader::tr("the file is not in Unicode; save it as UTF-8"));
-    return AssignmentReader(fileName, text.split(QLatin1Char(detectLineEndingChar(*utf8)))).read();
+    if (!text)
+        return text.error();
+    const QLatin1Char lineEnd(detectLineEndingChar(text->toUtf8()));
+    return AssignmentReader(fileName, text->split(lineEnd)).read();
 }
 
 Result<Assignment> Assignment::load(const QString &fileName)

@@ -93,9 +93,13 @@ QByteArrayList candidateTextsIn(const QByteArray &bytes)
     static const QRegularExpression part(
         QStringLiteral("^content-transfer-encoding: *base64.*\\n(?:.+\\n)*+\\n([a-z0-9+/=\\n]*+)"),
         QRegularExpression::CaseInsensitiveOption | QRegularExpression::MultilineOption);
-    QByteArrayList texts{TextInput().decode(bytes), {}};
+    // The data is ASCII, so UTF-16 without a byte-order mark only has to lose its NULs.
+    const auto decode = [](const QByteArray &text) {
+        return TextInput(u'(').decode(text).replace('\0', "");
+    };
+    QByteArrayList texts{decode(bytes), {}};
     for (const auto &match : part.globalMatch(QString::fromLatin1(texts.front()).remove(u'\r')))
-        texts.back() += TextInput().decode(QByteArray::fromBase64(match.captured(1).toLatin1()));
+        texts.back() += decode(QByteArray::fromBase64(match.captured(1).toLatin1()));
     std::ranges::transform(texts, texts.begin(), withoutRtf);
     return texts + QByteArrayList{withoutMarkup(texts.front()), withoutMarkup(texts.back())};
 }
@@ -160,10 +164,8 @@ std::vector<Result<HandIn>> parseHandIns(const QByteArray &text)
 QByteArray HandIn::write(const QString &title) const
 {
     const auto numberOf = [](std::size_t task) { return QByteArray::number(qulonglong{task} + 1); };
-    // Write format version 2 only if the student took hints. Otherwise write version 1, which older
-    // releases can grade too.
-    QByteArray text = kHandInMarker.toByteArray() + (hints.empty() ? " 1\n" : " 2\n")
-                      + handInField("assignment", assignment) + handInField("student", student);
+    QByteArray text = kHandInMarker.toByteArray() + " 2\n" + handInField("assignment", assignment)
+                      + handInField("student", student);
     for (const auto &[task, answer] : answers)
         text += handInField(numberOf(task), answer);
     for (const auto &[task, count] : hints)

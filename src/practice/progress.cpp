@@ -107,7 +107,7 @@ QByteArray exportJson()
 
 Result<int> merge(const QString &fileName, const QByteArray &content)
 {
-    const std::string text = utf8Of(content).value_or(QByteArray()).simplified().toStdString();
+    const std::string text = TextInput(u'{').decode(content).simplified().toStdString();
     JsonReader json(text, JsonReader::Mode::Tolerant);
     std::string format;
     QMap<QString, int> numbers;

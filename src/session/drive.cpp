@@ -6,8 +6,6 @@
 #include "session/player/runner.h"
 #include "sim/engine.h"
 
-#include <QStringDecoder>
-
 namespace flotilla {
 
 std::string Drive::answer(const InputLine &line)
@@ -18,14 +16,10 @@ std::string Drive::answer(const InputLine &line)
 
 Result<QString> Drive::textOf(const InputLine &line)
 {
-    ++m_number;
+    m_number += 1 + line.skippedLineCount;
     if (line.flaw != InputLine::Flaw::None)
         return errorHere(line.flawWords());
-    QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
-    const QString text = decoder.decode(line.text);
-    if (decoder.hasError())
-        return errorHere(QStringLiteral("this line is not UTF-8; send UTF-8"));
-    return text;
+    return QString::fromUtf8(line.text);
 }
 
 Error Drive::errorHere(const QString &text) const

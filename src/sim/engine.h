@@ -85,6 +85,11 @@ public:
     [[nodiscard]] const ServerView &server(NodeId id) const { return m_run.servers[id.value]; }
     [[nodiscard]] const std::vector<ServerView> &servers() const { return m_run.servers; }
     [[nodiscard]] const std::vector<ClientView> &clients() const { return m_run.clients; }
+    /// Returns null if the client has had no answer yet.
+    [[nodiscard]] const what::Return *lastAnswerTo(NodeId client) const
+    {
+        return m_run.lastAnswers[client.clientPlace()].get();
+    }
     /// A client that stands for another program.
     [[nodiscard]] bool isOutside(NodeId client) const
     {

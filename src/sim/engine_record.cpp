@@ -73,6 +73,11 @@ void Engine::record(Turn &turn, std::uint32_t messageId, bool scheduled)
             offerToLedger(self, *status, committed->from.next(), note.status.commitIndex);
     for (Sending &sending : turn.sends)
         dispatch(self, sending, status);
+    if (self.isClient())
+        for (const Note &note : turn.notes)
+            if (const auto *answer = std::get_if<NoteReturned>(&note.body))
+                m_run.lastAnswers[self.clientPlace()] = std::make_shared<const what::Return>(
+                    what::Return{answer->command, answer->outcome, answer->value});
     if (m_run.setup.invariants && status)
         watchSafety(self, changedFrom);
     else if (m_run.setup.invariants)

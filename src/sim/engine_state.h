@@ -55,6 +55,7 @@ struct EngineState {
     bool isReconfigured = false; ///< some log says who the members are
     std::vector<ClientView> clients;
     std::array<CommandPtr, kMaxClients> openCommands; ///< of the clients; null: none
+    std::array<std::shared_ptr<const what::Return>, kMaxClients> lastAnswers;
     std::bitset<kMaxClients> isOutside;               ///< those that stand for other programs
     std::array<ClientOptions, kMaxClients> clientOptions{};
     std::vector<RaftOptions> options;

@@ -157,7 +157,7 @@ class ForPrograms(InFolder):
             ask("heal")
         ask("restart S1")
         ask("quit")
-        self.assertEqual(program.wait(PATIENCE), 0)
+        self.assertEqual(program.wait(PATIENCE), 1)  # the messages have no answer
 
 
 class Advice(InFolder):

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Replays the dialogues of released versions. An answer may gain keys, but its old keys, the rows and the exit code stay.
+"""Replays recorded dialogues. Only a break that the changelog names may change their keys, rows and exit codes.
 
 Usage: released_dialogues.py FLOTILLA_CLI [FILE]. With a file, it prints that file's dialogues as this program answers."""
 
@@ -16,8 +16,6 @@ from typing import Any
 from serve_case import CLI, PATIENCE
 
 RELEASED = Path(__file__).resolve().parents[1] / "released"
-# The steps of the manual's page on upgrading.
-UPGRADES = {("9a375003", "serve"): ["--no-wait"]}
 SENTENCES = {"error", "lines", "text"}
 Dialogue = dict[str, Any]  # "command" and "input"; after playing also "exit", "answers" and "rows"
 
@@ -32,8 +30,8 @@ def result_of(line: str) -> str:
     return re.sub(r"(: (?:fail|unknown)),.*| \([^()]*\)$", r"\1", line)
 
 
-def played(dialogue: Dialogue, *options: str) -> Dialogue:
-    words = [*dialogue["command"].replace("client --", "client -- --").split(), *options]
+def played(dialogue: Dialogue) -> Dialogue:
+    words = dialogue["command"].split()
     with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryFile() as lines, contextlib.ExitStack() as cleanup:
         size = lines.write("".join(f"{line}\n" for line in dialogue["input"]).encode(errors="surrogateescape"))
         assert size < 4096, "the times of serve repeat only for input that it reads at once"
@@ -76,8 +74,7 @@ def main(*chosen: str) -> int:
     faults, count = [], 0
     for file in sorted(RELEASED.glob("*/dialogues.ndjson")):
         for number, old in enumerate(dialogues_in(file), 1):
-            upgrade = UPGRADES.get((file.parent.name, old["command"].split()[0]), [])
-            faults += changes(old, played(old, *upgrade), f"{file}:{number}: dialogue")
+            faults += changes(old, played(old), f"{file}:{number}: dialogue")
             count += 1
     print(*faults, f"{count} dialogues, {len(faults)} changes", sep="\n")
     return 1 if faults or count == 0 else 0

@@ -17,7 +17,6 @@ from pathlib import Path
 from serve_case import CLI, MESSAGES, PATIENCE, SEEDS, InFolder, call, piped, stored
 
 ENCODINGS = [("utf-8", ""), ("utf-8", "\ufeff"), ("utf-16-le", "\ufeff"), ("utf-16-be", "\ufeff")]
-ELECTION = ["run until leader", "crash leader", "status", "measure gap until new leader within 2s"]
 IS_SANITIZED = re.search(rb"__[at]san_init", Path(CLI).read_bytes())
 
 
@@ -41,12 +40,41 @@ def fed(words: list[str], data: bytes, is_slow: bool) -> int:
 class Words(InFolder):
     def test_story_answers_and_problems_come_in_order_in_one_stream(self) -> None:
         done = call("serve", "--words", lines="send hello\ncrahs S1\ncrash leader\ncommits\nquit\n")
-        self.assertEqual((done.returncode, done.stderr), (0, ""))
+        self.assertEqual((done.returncode, done.stderr), (1, ""))
         parts = ["is deleted at the end", '"hello" is committed', "crahs", "the leader, crashes",
                  "is elected leader of term 2", "(no-op)", "S3      hello", "1 line has failed"]
         places = [done.stdout.index(part) for part in parts]
         self.assertEqual(places, sorted(places))
         self.assertNotRegex(done.stdout, r"(?m)^(\{|.*> )")
+
+    def unread(self) -> tuple["subprocess.Popen[bytes]", list[str]]:
+        """Returns a `serve --words` whose pipe is full, and the messages that a client has got through meanwhile."""
+        program = subprocess.Popen([CLI, "serve", "--words", "--speed", "100"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0)
+        self.addCleanup(program.communicate)
+        self.addCleanup(program.kill)
+        assert program.stdin and program.stdout
+        address = program.stdout.readline().split()[-1].decode()
+        program.stdin.write(b"help\n" * 3000)
+        messages = [f"message {number}" for number in range(100)]
+        self.assertEqual(call("client", address, lines="\n".join(messages)).stdout.count("committed"), len(messages))
+        return program, messages
+
+    def test_an_unread_pipe_stops_neither_the_cluster_nor_a_signal(self) -> None:
+        program, _ = self.unread()
+        program.terminate()
+        self.assertEqual(program.wait(PATIENCE), 0)
+
+    def test_a_late_reader_gets_every_line(self) -> None:
+        program, messages = self.unread()
+        text = program.communicate(b"quit\n", PATIENCE)[0].decode()
+        first = call("serve", "--words", lines="help\nquit\n").stdout.splitlines()[-1]
+        self.assertEqual((program.returncode, text.count(first), messages[-1] in text), (0, 3000, True))
+
+    @unittest.skipUnless(Path("/dev/full").exists(), "needs a file that is always full")
+    def test_output_that_cannot_be_written_is_an_error(self) -> None:
+        with Path("/dev/full").open("wb") as full:
+            done = subprocess.run([CLI, "serve", "--words"], input=b"quit\n", stdout=full, stderr=subprocess.PIPE, check=False)
+        self.assertEqual((done.returncode, done.stderr.count(b"cannot be written")), (4, 1))
 
     def test_json_keeps_its_name_for_a_no_op_and_excludes_words(self) -> None:
         self.assertIn("(empty)", str(piped("send hello", "commits")))
@@ -76,6 +104,15 @@ class Files(InFolder):
         self.assertEqual(fed(["client", address], "\ufeff\ud83d\r\nz".encode("utf-16-le", "surrogatepass"), False), 1)
         self.assertEqual(stored(), ["  ", "# note", "a\rb", "z"])
 
+    def test_utf_16_without_a_mark_commits_nothing(self) -> None:
+        _, address = self.background("--speed", "20")
+        for encoding in "utf-16-le", "utf-16-be":
+            for text in "one\ntwo\n", "会议\n改期\n":
+                self.assertEqual((fed(["client", address], text.encode(encoding), False), stored()), (1, []))
+        done = call("serve", "--data", "nul", lines="send one\nsend t\0wo\nquit\n")
+        self.assertEqual((done.returncode, stored("nul")), (1, []))
+        self.assertRegex(done.stdout, "stdin:2:.*NUL.*save it as UTF-8")
+
     @unittest.skipIf(IS_SANITIZED, "a sanitizer needs more memory")
     def test_a_huge_line_is_refused_in_little_memory(self) -> None:
         _, address = self.background("--speed", "20")
@@ -86,29 +123,27 @@ class Files(InFolder):
                 with Path("huge").open("rb") as huge:
                     done = subprocess.run([CLI, *words], stdin=huge, capture_output=True, check=False, timeout=PATIENCE,
                                           preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_DATA, (128 << 20,) * 2))
-                self.assertEqual((done.returncode, (done.stdout + done.stderr).count(said)), (int(rest == "b"), 1))
+                self.assertEqual((done.returncode, (done.stdout + done.stderr).count(said)), (1, 1))
         self.assertEqual(stored(), ["b", "b"])
 
 
 class Waits(InFolder):
-    def test_with_no_wait_no_line_moves_time(self) -> None:
-        answers = piped("send a", "get x", "status", "commits", "crash leader", options=("--no-wait", "--data", "d"))
-        self.assertEqual(len({answer["t"] for answer in answers}), 1)
-        self.assertEqual((answers[0]["answered"], stored()), (False, []))
-        self.assertGreater(piped(*ELECTION, options=("--no-wait",))[-1]["tookUs"], 100_000)
+    def test_quit_waits_for_a_queue_that_takes_longer_than_one_wait(self) -> None:
+        messages = [f"note {number}" for number in range(40)]
+        lines = ["net delay=40ms", "client C1 timeout=2s", *(f'submit C1 "{text}"' for text in messages), "call C1 put x 1", "quit"]
+        self.assertEqual((call("serve", "--data", "d", lines="\n".join(lines)).returncode, stored()), (0, [*messages, "put x 1"]))
 
-    def test_the_option_is_named_once_and_only_where_a_wait_can_be_the_cause(self) -> None:
-        for lines, count in [([*ELECTION, "at 1ms"], 1), (["send a", "at 1ms"], 1), (["send a", "expect leaders 0"], 1),
-                             (["send a", "sned b", "expect S9 term=1", "run until leadr", "restart S9"], 0),
-                             (["run 1s", "status", "expect S1 term=99"], 0)]:
-            self.assertEqual(call("serve", lines="\n".join([*lines, "quit\n"])).stderr.count("--no-wait"), count, lines)
+    def test_a_message_without_an_answer_fails_the_script(self) -> None:
+        for message in "send lost", 'submit C1 "lost"':
+            done = call("serve", lines=f"client C1\ncrash S1\ncrash S2\n{message}\nquit\n")
+            self.assertEqual((done.returncode, "lost" in done.stderr), (1, True))
 
 
 class Notices(InFolder):
     def test_failed_lines_are_counted(self) -> None:
         done = call("serve", lines="# mine\nsned one\nsend two\nexpect S1 term=99\nquit\n")
-        self.assertRegex(done.stderr, "2 lines have failed; the first is line 2.*flotilla-cli run")
-        self.assertEqual((done.returncode, call("serve", lines="send one\nquit").stderr), (0, ""))
+        self.assertRegex(done.stderr, "2 lines have failed; the first is line 2")
+        self.assertEqual((done.returncode, call("serve", lines="send one\nquit").stderr), (1, ""))
 
     def test_without_quit_it_says_that_it_keeps_serving(self) -> None:
         self.start("sh", "-c", 'printf "sned a\\nsend b\\n" > lines; exec "$0" serve --data d < lines', CLI)

@@ -48,32 +48,26 @@ private Q_SLOTS:
         QCOMPARE(counting->alternative->situation.rows.size(), 3U);
     }
 
-    void refusesAnsiOnlyWhereItChangesTheTable_data()
+    void refusesAnsiWithItsLine_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("expected");
         const auto add = [](const char *name, const char *bytes, const char *expected) {
             QTest::newRow(name) << QByteArray(bytes) << QString::fromUtf8(expected);
         };
-        add("names", "Z\xfcrich: 1 1 3\nM\xfcnchen: 1 1\nGen\xe8ve: 1", "Save it as UTF-8");
-        add("one name", "Bern: 1 1\r\nBasel: 1\r\nGen\xe8ve: 1\r\n", "Save it as UTF-8");
-        add("Cyrillic", "\xcc\xee\xf1\xea\xe2\xe0: 1 1\n\xd3\xf4\xe0: 1", "Save it as UTF-8");
-        add("a command", "S1: 1:caf\xe9\nS2: 1:caf\xe9", "Save it as UTF-8");
-        add("a comment",
-            "# \xdc"
-            "bung 3\nS1: 1 1 2\nS2: 1",
-            "S1: 1 1 2;S2: 1");
-        add("a remark", "S1: 1 1 2 // f\xfchrt\nS2: 1", "S1: 1 1 2;S2: 1");
-        add("prose", "S1: 1 1 2\nS2: 1\nWer wird gew\xe4hlt?", "S1: 1 1 2;S2: 1");
+        add("names", "Z\xfcrich: 1 1 3\nM\xfcnchen: 1 1\nGen\xe8ve: 1", "save it as UTF-8");
+        add("one name", "Bern: 1 1\r\nBasel: 1\r\nGen\xe8ve: 1\r\n", "save it as UTF-8");
+        add("Cyrillic", "\xcc\xee\xf1\xea\xe2\xe0: 1 1\n\xd3\xf4\xe0: 1", "save it as UTF-8");
+        add("a command", "S1: 1:caf\xe9\nS2: 1:caf\xe9", "save it as UTF-8");
+        add("a remark", "S1: 1 1 2\nS2: 1 // f\xfchrt", ":2:11: ");
         add("UTF-8", "Z\xc3\xbcrich: 1 1\nBern: 1", "Zürich: 1 1;Bern: 1");
     }
-    void refusesAnsiOnlyWhereItChangesTheTable()
+    void refusesAnsiWithItsLine()
     {
         QFETCH(const QByteArray, bytes);
         QFETCH(const QString, expected);
         QTemporaryFile file;
         QVERIFY(file.open() && file.write(bytes) == bytes.size() && file.flush());
-        QVERIFY(isTableFile(file.fileName()));
         const auto text = loadText(file.fileName());
         const QString read = text ? readBack(*text) : QString::fromStdString(text.error().message);
         QVERIFY2(read.contains(expected), qPrintable(read));
@@ -85,6 +79,23 @@ private Q_SLOTS:
         QTest::addColumn<QString>("expected");
         const char *const usual = "S1: 1 1 2;S2: 1 3";
         addRow("no names", "1 1 2\n1 3", usual);
+        const char *const cities = "Berlin: 1 1 2;Paris: 1 3";
+        addRow("an empty corner", ",Berlin,Paris\n1,1,1\n2,1,3\n3,2,", cities);
+        addRow("an empty corner, tabs", "\tBerlin\tParis\n1\t1\t1\n2\t1\t3\n3\t2\t", cities);
+        addRow("an empty corner, Markdown",
+               "| | Berlin | Paris |\n|-|-|-|\n| 1 | 1 | 1 |\n| 2 | 1 | 3 |\n| 3 | 2 | |", cities);
+        addRow("an empty corner, aligned", "  Berlin Paris\n1 1      1\n2 1      3\n3 2", cities);
+        addRow("an unknown corner", "Eintrag;S1;S2\n1;1;1\n2;1;3\n3;2;", usual);
+        addRow("an unknown corner of two words", "Log Nr.,Berlin,Paris\n1,1,1\n2,1,3\n3,2,",
+               cities);
+        addRow("a title above logs that count up", "Two short logs\n1 1 2\n2 3",
+               "S1: 1 1 2;S2: 2 3");
+        addRow("stopped and unreachable", "S1 (Stopped): 1 2\nS2: 1 unreachable\nS3: 1 <- stopped",
+               "S1: 1 2 crashed;S2: 1 crashed;S3: 1 crashed");
+        addRow("stopped as a command", "S1: 1:stopped 1:job=stopped\nS2: 1:stopped",
+               "S1: 1:stopped 1:job=stopped;S2: 1:stopped");
+        addRow("numbered commands", "A: [1: PUT a] [2: PUT b]\nB: [1: PUT a]",
+               "A: ?:PUT_a ?:PUT_b;B: ?:PUT_a");
         addRow("no names, counting up", "1 2 3\n1 2", "S1: 1 2 3;S2: 1 2");
         addRow("an empty log, and decoration", "{\n1\n[]\n...\n}", "S1: 1;S2:");
         addRow("remarks on the last entry",
@@ -236,6 +247,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("expected");
+        addRow("a cell without a term", "S1: [1][2]\nS2: [1][X]", "the term of that entry");
         addRow("marked terms in a sentence", "S1: 1\nS2: 1\nThe third has T1 T1 T2.", "Line 3");
         addRow("a term only in a command", R"(S1: [{"term": 1}, {"data": "put term 9"}])",
                "Line 1");
@@ -309,6 +321,8 @@ private Q_SLOTS:
         addRow("a row of words", "alice: 1 1\nbob: 1\nthe third: same as bob", "line 3");
         addRow("a role in a remark", "S1: 1 (was leader)\nS2: 1", "Remarks");
         addRow("a later beginning", "    3 4\nS1: 2\nS2: 2 5", "begins at index 3");
+        addRow("a corner like a name", "Rom,Bern,Oslo\n1,1,1\n2,2,2",
+               "“Rom” is read as the indexes");
         addRow("a term repeats", "S1: 1:a 2:b 3:c\nS2: 1:a 1:x", "");
         addRow("a row of indexes", "index 1 2 3\nS1:   1 2 3\nS2:   1 2", "");
         addRow("marked terms", "S1: T1 T2 T3\nS2: T1 T2", "");

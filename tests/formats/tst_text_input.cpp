@@ -1,10 +1,7 @@
 #include "formats/input/text_input.h"
 #include "session/drive.h"
 
-#include <QFile>
 #include <QRandomGenerator>
-#include <QSettings>
-#include <QTemporaryDir>
 #include <QtTest>
 
 using namespace flotilla;
@@ -63,7 +60,7 @@ QByteArray answersTo(const QByteArray &bytes)
 
 } // namespace
 
-/// Standard input and settings are read in the encodings in which shells and editors write them.
+/// Standard input and files are read in the encodings in which shells and editors write them.
 class TestTextInput : public QObject {
     Q_OBJECT
 
@@ -96,15 +93,40 @@ private Q_SLOTS:
         QCOMPARE(textsOf("a\rb\r\r\nc\rd").join(u'|'), QStringLiteral("a\rb\r|c\rd"));
     }
 
-    void oneNulIsNoSignOfUtf16()
+    void aNulEndsAPipeWithTheLinesOfItsChunk()
     {
-        QCOMPARE(linesOf(QByteArray(".\0./a\nb", 7), 1).front().text, QByteArray(".\0./a", 5));
-        const auto appended = linesOf(QByteArray("one\na\0\r\0\n\0b\0\r\0\n\0two\n", 20), 1);
-        QVERIFY(appended.at(1).flaw == InputLine::Flaw::MixedEncodings
-                && appended.at(2).flaw == InputLine::Flaw::MixedEncodings);
-        QCOMPARE(appended.at(3).text, "two");
-        const QString comment = QStringLiteral("#会议");
-        QCOMPARE(textsOf(encoded(comment, QStringConverter::Utf16BE, false)), QStringList{comment});
+        const QByteArray bytes("one\ntwo\nthree\nf\0ur\nfive\n", 24);
+        QCOMPARE(textsOf(bytes, 4096).join(u'|'), QStringLiteral("!"));
+        QCOMPARE(linesOf(bytes, 4096).front().skippedLineCount, 3);
+        QCOMPARE(textsOf(bytes, 8).join(u'|'), QStringLiteral("one|two|!"));
+        LineDecoder typed(true);
+        typed.add(bytes.sliced(14));
+        QVERIFY(typed.next().value_or(InputLine{}).flaw == InputLine::Flaw::NotText);
+        QCOMPARE(typed.next().value_or(InputLine{}).text, "five");
+    }
+
+    void aFileThatIsNoTextIsRefusedWithItsLine_data()
+    {
+        QTest::addColumn<QByteArray>("bytes");
+        QTest::addColumn<QString>("place");
+        const QString text = QStringLiteral("a\r\nb🙂");
+        const QByteArray marked = encoded(text, QStringConverter::Utf16LE, true);
+        QTest::newRow("ANSI") << QByteArray("a\n\xc3\xbc\nZ\xfcrich") << "f:3:2: ";
+        QTest::newRow("ANSI with CR") << QByteArray("a\rZ\xfc") << "f:2:2: ";
+        QTest::newRow("cut UTF-8") << text.toUtf8().chopped(1) << "f:2:2: ";
+        QTest::newRow("NUL") << QByteArray("a\nbc\0", 5) << "f:2:3: ";
+        QTest::newRow("no mark") << encoded(text, QStringConverter::Utf16BE, false) << "f:1:1: ";
+        QTest::newRow("half a unit") << marked.chopped(1) << "f:2:2: ";
+        QTest::newRow("half a pair") << marked.chopped(2) << "f:2:2: ";
+    }
+    void aFileThatIsNoTextIsRefusedWithItsLine()
+    {
+        QFETCH(const QByteArray, bytes);
+        QFETCH(const QString, place);
+        const auto text = decodeText(QStringLiteral("f"), bytes);
+        QVERIFY(!text);
+        const QString why = QString::fromStdString(text.error().message);
+        QVERIFY2(why.startsWith(place) && why.endsWith(u"save it as UTF-8"), qPrintable(why));
     }
 
     void aShortFirstLineDoesNotWaitForMore()
@@ -145,13 +167,12 @@ private Q_SLOTS:
         QCOMPARE(answers.count("stdin:5:7: "), 1);
         QVERIFY(answers.contains("\"上海\":{\"up\":true"));
         QCOMPARE(answersTo("\xef\xbb\xbf" + text.toUtf8()), answers);
-        for (const auto encoding : {QStringConverter::Utf16LE, QStringConverter::Utf16BE})
-            for (const bool isMarked : {true, false}) {
-                const QByteArray bytes = encoded(text, encoding, isMarked);
-                QCOMPARE(answersTo(bytes), answers);
-                // The last line may lack its end.
-                QCOMPARE(answersTo(bytes.chopped(4)).trimmed(), answers.trimmed());
-            }
+        for (const auto encoding : {QStringConverter::Utf16LE, QStringConverter::Utf16BE}) {
+            const QByteArray bytes = encoded(text, encoding, true);
+            QCOMPARE(answersTo(bytes), answers);
+            // The last line may lack its end.
+            QCOMPARE(answersTo(bytes.chopped(4)).trimmed(), answers.trimmed());
+        }
     }
 
     /// `cluster 3` means in a dialogue what it means in a file, as far as that can be known.
@@ -169,25 +190,6 @@ private Q_SLOTS:
         QVERIFY2(three.contains("means the servers S1, S2, S3")
                      && three.contains("cluster 3 voters=3"),
                  three.constData());
-    }
-
-    void settingsMayBeSavedByNotepad()
-    {
-        QTemporaryDir folder;
-        const QString fileName = folder.filePath(QStringLiteral("settings.ini"));
-        const QString text = QStringLiteral("[General]\r\nname=Zürich\r\n\r\n[view]\r\nsize=3\r\n");
-        for (const QByteArray &saved : {text.toUtf8(), "\xef\xbb\xbf" + text.toUtf8(),
-                                        QByteArray(text.toUtf8()).replace("\r\n", "\r"),
-                                        encoded(text, QStringConverter::Utf16LE, true),
-                                        encoded(text, QStringConverter::Utf16BE, true)}) {
-            QFile file(fileName);
-            QVERIFY(file.open(QIODevice::WriteOnly) && file.write(saved) == saved.size());
-            file.close();
-            mendSettingsFile(fileName);
-            const QSettings settings(fileName, QSettings::IniFormat);
-            QCOMPARE(settings.value(QStringLiteral("name")).toString(), QStringLiteral("Zürich"));
-            QCOMPARE(settings.value(QStringLiteral("view/size")).toInt(), 3);
-        }
     }
 };
 

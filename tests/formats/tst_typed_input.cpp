@@ -8,10 +8,9 @@ namespace {
 
 constexpr const char *kHead = "cluster S1 S2 S3 seed=7\nclient C1\nrun until leader within 2s\n";
 
-QByteArray inUtf16(const QByteArray &text, QStringConverter::Encoding encoding, bool isMarked)
+QByteArray inUtf16(const QByteArray &text, QStringConverter::Encoding encoding)
 {
-    QStringEncoder encode(encoding, isMarked ? QStringConverter::Flag::WriteBom
-                                             : QStringConverter::Flag::Default);
+    QStringEncoder encode(encoding, QStringConverter::Flag::WriteBom);
     return encode(QString::fromUtf8(text));
 }
 
@@ -188,11 +187,9 @@ private Q_SLOTS:
         QTest::newRow("CRLF") << crlf;
         QTest::newRow("CRCRLF") << QByteArray(text).replace("\n", "\r\r\n");
         QTest::newRow("CR") << QByteArray(text).replace('\n', '\r');
-        QTest::newRow("UTF-16LE") << inUtf16(crlf, QStringConverter::Utf16LE, true);
-        QTest::newRow("UTF-16BE") << inUtf16(text, QStringConverter::Utf16BE, true);
-        QTest::newRow("UTF-16LE, no mark") << inUtf16(crlf, QStringConverter::Utf16LE, false);
-        QTest::newRow("UTF-16BE, no mark") << inUtf16(text, QStringConverter::Utf16BE, false);
-        QTest::newRow("UTF-32") << inUtf16(text, QStringConverter::Utf32LE, true);
+        QTest::newRow("UTF-16LE") << inUtf16(crlf, QStringConverter::Utf16LE);
+        QTest::newRow("UTF-16BE") << inUtf16(text, QStringConverter::Utf16BE);
+        QTest::newRow("UTF-32") << inUtf16(text, QStringConverter::Utf32LE);
     }
     void readsFilesAsTheyAreSaved()
     {

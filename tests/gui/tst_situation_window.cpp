@@ -93,6 +93,16 @@ private Q_SLOTS:
         QCOMPARE(logsIn(desk), u"a: 1 2 3 term=1;b: 1 2");
     }
 
+    void asksBeforeItCallsADoubtfulReadingImpossible()
+    {
+        PracticeDesk desk;
+        paste(desk, "S1: 1:9 2:4\nS2: 1:9\nS3: 1:9");
+        auto *edit = desk.shown<LogsEdit>("logsEdit");
+        QVERIFY(edit->accessibleDescription().startsWith(u"Which reading do you mean?"));
+        desk.click("confirmButton");
+        QVERIFY(edit->accessibleDescription().contains(u"cannot exist"));
+    }
+
     void aPastedTableStaysAligned()
     {
         PracticeDesk desk;

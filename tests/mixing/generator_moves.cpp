@@ -391,6 +391,8 @@ void Generator::lookAround()
                 "look "
                     + oneOf({"log", "ledger", "clients", "rules", "safety", "rule.noop", "votes",
                              "entry.2", m_measures % 2 == 0 ? "circle" : "luck"})})});
+    if (!engine().clients().empty())
+        add({"expect not client", engine().clients().back().name, "value=\"never written\""});
     if (engine().recording().size() % 3 == 0) {
         add({"say \"A question\""});
         add({"ask \"Who?\"", oneOf({R"("a" right="b" because="why")", "server state=Leader",

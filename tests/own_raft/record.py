@@ -103,15 +103,6 @@ def go_setups(setups: Folder) -> list[str]:
     return faults
 
 
-def replaced(folder: Folder) -> list[str]:
-    """A program that computes with the numbers in Seen compiles, however often its recorder is replaced."""
-    Path(folder.path, "flotilla.go").write_text("// Flotilla's recorder\ntype Seen struct {\n\tTerm, Vote        int\n")
-    for _ in range(2):
-        folder.run(folder.cli, "recorder", "go")
-    tests = folder.go_test("TestNumbers")
-    return [tests.stdout] if tests.returncode or len(folder.verdicts()) != 1 else []
-
-
 def processes(folder: Folder, command: list[str]) -> list[str]:
     """Servers with names, each in a process: a wrong vote, SIGKILL, a lock that stays held; then another test."""
     servers: list["subprocess.Popen[str]"] = []
@@ -195,7 +186,6 @@ def main() -> int:
         for language in "go", "cpp", "python":
             faults += rerun_faults(folder("rerun", language), language, COMPILER)
         faults += released(folder(old, "go"), ["go", "test", "-vet=off"])
-        faults += replaced(folder(old + "/numbers", "go"))
         faults += released(folder(old, "python"), [sys.executable, "vote.py"])
         faults += released(folder(old, "cpp"), [*COMPILER[:4], "-Werror", "vote.cpp", "-o", "vote"], ["./vote"])
     print("\n".join(faults))

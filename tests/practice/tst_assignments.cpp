@@ -240,7 +240,7 @@ private Q_SLOTS:
         row("seed x", "a:2: write one whole number");
         row("assignment \"B\"", "a:2: an assignment begins with one line");
         row("", "a: the assignment has no task");
-        row("# \xd6\xd0\xce\xc4", "a: the file is not in Unicode");
+        row("# \xd6\xd0\xce\xc4", "a:2:3: the file is not UTF-8");
         QTest::newRow("hand-in") << HandIn().write({}) << "a: this is a student's hand-in";
     }
     void namesTheLineOfAMistake()
@@ -627,6 +627,17 @@ private Q_SLOTS:
         add("half-width kana", "ゴトウ ユイ", "ﾕｲ ｺﾞﾄｳ", "ok");
         add("Latin", "José Núñez", "nunez jose", "ok, noted");
         add("Latin, other order", "José Núñez", "Núñez, José", "ok");
+        add("Vietnamese, another accent", "Lê Văn Hùng", "Lê Văn Hưng", "unlisted, noted");
+        add("Vietnamese, one accent fewer", "Tuấn Lê", "Tuân Le", "ok, noted");
+        add("Vietnamese, other place", "Hoà Lê", "Hòa Lê", "ok, noted");
+        add("Vietnamese, both listed", "Lê Hưng\nLê Hùng\nLe Hung", "Hùng Lê", "ok");
+        add("Polish", "Łukasz Bór", "Lukasz Bor", "ok, noted");
+        add("Danish", "Søren Holm", "Soren Holm", "ok, noted");
+        add("Danish, another accent", "Søren Holm", "Sören Holm", "unlisted, noted");
+        add("d with a stroke", "Đức Vũ", "Duc Vu", "ok, noted");
+        add("Turkish", "İpek Yılmaz", "IPEK YILMAZ", "ok, noted");
+        add("German", "Uta Weiß", "UTA WEISS", "ok");
+        add("Romanian", "Ana Șerban", "Ana Şerban", "ok");
         add("Greek", "Νίκος Παππάς", "ΝΙΚΟΣ ΠΑΠΠΑΣ", "ok, noted");
         add("Cyrillic", "Пётр Семёнов", "Петр Семенов", "ok, noted");
         add("Arabic", "مُحَمَّد علي", "محمد علي", "ok, noted");

@@ -163,6 +163,26 @@ private Q_SLOTS:
         QVERIFY(!assignment->warnings.filter(u"Two readings fit").isEmpty());
     }
 
+    void tablesThatTheEditorReadsDifferentlyKeepTheirCases()
+    {
+        const auto assignment =
+            Assignment::load(releasedRoot() + QStringLiteral("/abd72274/readings.assignment"));
+        QVERIFY(assignment);
+        QCOMPARE(assignment->id(), u"0705f7d1ad12");
+        QCOMPARE(assignment->warnings.filter(u"reads these lines differently").size(), 3);
+    }
+
+    void namesThatWereSplitAtTheirMarksKeepTheirHandIns()
+    {
+        const QString folder = releasedRoot() + QStringLiteral("/f9951a14/marks/");
+        const auto assignment = Assignment::load(folder + QStringLiteral("thai.assignment"));
+        QVERIFY(assignment);
+        const auto files = gradeHandIns(*assignment, folder + QStringLiteral("ada.txt"));
+        QCOMPARE(gradingStateId(files->front().state), u"ok");
+        QVERIFY(files->front().marks.at(0).isRight);
+        QVERIFY(files->front().handIn.assignment != assignment->id());
+    }
+
     void storedWorkGivesTheSameHandInAndPoints()
     {
         const QDir released(releasedRoot() + QStringLiteral("/e075db13"));
@@ -174,7 +194,7 @@ private Q_SLOTS:
         QVERIFY(QFile::copy(stored.filePath(), KeptWork::folder() + u'/' + stored.fileName()));
         const auto assignment = Assignment::load(path("class/week5.assignment"));
         const Coursework work(*assignment, QStringLiteral("Ada Lovelace"));
-        QCOMPARE(work.handIn().write(assignment->title), bytesOf(path("class/hand-ins/ada.txt")));
+        QVERIFY(work.handIn() == *HandIn::read(bytesOf(path("class/hand-ins/ada.txt"))).at(0));
         const auto files = gradeHandIns(*assignment, path("class/hand-ins"));
         QCOMPARE(gradesCsv(*assignment, *files, u',').replace("\r", ""),
                  bytesOf(path("class/grades.csv")).replace("\r", ""));

@@ -238,7 +238,7 @@ private:
 
 void sendInputLines(ClientSession &session)
 {
-    LineDecoder input;
+    LineDecoder input(isTerminal(stdin));
     for (std::size_t number = 1; !session.isOver(); ++number) {
         const std::optional<InputLine> line = awaitLine(input);
         if (!line)
@@ -251,7 +251,8 @@ void sendInputLines(ClientSession &session)
             session.refuseSize("line " + std::to_string(number),
                                "more than " + std::to_string(kMaxInputLine));
         else if (line->flaw != InputLine::Flaw::None)
-            session.leaveOut("line " + std::to_string(number)
+            session.leaveOut("line "
+                             + std::to_string(number + static_cast<std::size_t>(line->skippedLineCount))
                              + " is not sent: " + line->flawWords().toStdString());
         else if (!text.empty())
             session.send(text);

@@ -73,7 +73,7 @@ bool wouldReplaceHandIn(const QString &file, const QByteArray &table, const QStr
     if (!isFileIn(file, handIns))
         return false;
     const auto firstCell = [](QByteArray text) {
-        text = utf8Of(text).value_or(text).replace(';', ',').replace('"', "");
+        text = TextInput().decode(text).replace(';', ',').replace('"', "");
         return text.left(text.indexOf(','));
     };
     const QByteArray old = bytesOfFile(file);

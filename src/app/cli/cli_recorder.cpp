@@ -77,39 +77,14 @@ QByteArray withGoPackageOf(const QDir &folder, QByteArray recorder)
     return recorder;
 }
 
-/// Returns the Go source `recorder`, adapted to the existing file, whose content is `replaced`.
-/// Early recorders declare the numbers in the struct `Seen` as `int`, and the user's program may do
-/// arithmetic with them. The current recorder uses `interface{}`, which allows no arithmetic. So if
-/// `replaced` has the `int` fields, the result keeps them.
-QByteArray withLegacyGoTypesOf(const QByteArray &replaced, QByteArray recorder)
-{
-    static const QRegularExpression hasInts(QStringLiteral("\\n\\tTerm, Vote +int\\b"));
-    if (!hasInts.match(QString::fromUtf8(replaced)).hasMatch())
-        return recorder;
-    const qsizetype begin = recorder.indexOf("// Seen is ");
-    return recorder.replace(
-        begin, recorder.indexOf("\tSaved ", begin) - begin,
-        "// Seen is the state of a server (Figure 2), whatever your fields are called.\n"
-        "// For other types of numbers and ids, delete this file and write it again.\n"
-        "type Seen struct {\n"
-        "\tTerm, Vote        int\n"
-        "\tLeader, Candidate bool\n"
-        "\tCommit, Applied   int\n"
-        "\tLog               interface{} // a slice of your entries, without a dummy\n"
-        "\tFirst             int         // index of the first of these entries\n"
-        "\tNext, Match       interface{} // a slice or a map, by server\n"
-        "\tTimer             time.Time   // changes when the election timer is set\n");
-}
-
 Result<Done> writeRecorder(const RecorderLanguage &language, const QDir &folder, bool toStdout)
 {
     const QString name = QString::fromLatin1(language.file);
     const QFile file(folder.filePath(name));
     const QByteArray replaced = bytesOfFile(file.fileName());
-    const QByteArray recorder =
-        name.endsWith(u".go")
-            ? withLegacyGoTypesOf(replaced, withGoPackageOf(folder, joinedGoFiles()))
-            : bytesOfFile(QStringLiteral(":/flotilla/recorders/") + name);
+    const QByteArray recorder = name.endsWith(u".go")
+                                    ? withGoPackageOf(folder, joinedGoFiles())
+                                    : bytesOfFile(QStringLiteral(":/flotilla/recorders/") + name);
     if (!toStdout && file.exists() && !replaced.left(2000).contains("Flotilla's recorder"))
         return Error{
             file.fileName().toStdString()

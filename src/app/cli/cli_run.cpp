@@ -379,7 +379,7 @@ int runDrive(const CliOptions &options)
         std::puts(answer.c_str());
         return std::fflush(stdout) == 0;
     };
-    for (LineDecoder input; !drive.ended();) {
+    for (LineDecoder input(isTerminal(stdin)); !drive.ended();) {
         const std::optional<InputLine> line = awaitLine(input);
         if (!line)
             break;

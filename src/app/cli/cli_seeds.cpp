@@ -228,6 +228,16 @@ Result<Script> loadForSeeds(const QString &file, const SeedsOptions &options)
     if (script && !script->engine.name.isEmpty() && script->engine.name != kBuiltInEngine)
         return refuse(" has the line \"engine " + script->engine.name.toStdString()
                       + "\", but only the built-in servers have a seed; leave out --seeds");
+    const auto isReseed = [](const Statement &statement) {
+        const auto *action = statement.as<line::Do>();
+        return action != nullptr && std::holds_alternative<act::Reseed>(action->action);
+    };
+    if (script && options.count > 1)
+        if (const auto reseed = std::ranges::find_if(script->statements, isReseed);
+            reseed != script->statements.end())
+            return refuse(":" + std::to_string(reseed->number)
+                          + ": after \"reseed\", all seeds have the same random values; delete "
+                            "this line, or leave out --seeds");
     if (script && !options.plot.isEmpty() && SeedSweep(*script, 0, 0).measureNames.isEmpty())
         return refuse(" has nothing to plot; add a line such as \"measure election until leader\"");
     return script;

@@ -8,6 +8,7 @@
 #include "servers/data_folder/run_directory.h"
 #include "servers/node/mailbox.h"
 #include "session/drive.h"
+#include "session/player/runner.h"
 
 #include <QCoreApplication>
 #include <QScopeGuard>
@@ -60,12 +61,10 @@ struct ServeChoices {
     QCommandLineOption words =
         cliOption("words", "Answer in words in a pipe too, with the story between the answers, and "
                            "without a prompt.");
-    QCommandLineOption noWait = cliOption(
-        "no-wait", "Carry out each line at once, for a script that moves time itself with \"run\".");
 
     [[nodiscard]] QList<QCommandLineOption> all() const
     {
-        return {nodes, port, key, speed, data, resume, seed, trace, story, json, words, noWait};
+        return {nodes, port, key, speed, data, resume, seed, trace, story, json, words};
     }
 };
 
@@ -80,7 +79,6 @@ struct WantedService {
     QString traceFile;
     ServeMode mode = ServeMode::Json;
     bool tellsStory = false;
-    bool waits = true;
 };
 
 /// That can change which servers the folder has, so it comes before they are read.
@@ -148,7 +146,6 @@ Result<WantedService> readService(const CliVerb &serve, const ServeChoices &choi
     else if (isAtTerminal() && !serve.isSet(choices.json))
         wanted.mode = ServeMode::Interactive;
     wanted.tellsStory = wanted.mode != ServeMode::Json || serve.isSet(choices.story);
-    wanted.waits = !serve.isSet(choices.noWait);
     wanted.traceFile = *trace;
     if (wanted.traceFile == u"-")
         return serve.wrong(QStringLiteral("--trace - is not possible here, because the answers go "
@@ -185,9 +182,8 @@ QString clusterLine(const WantedService &wanted)
 }
 
 /// Plays the cluster at the wall clock's pace, with the lines of standard input, until it ends.
-Result<int> runService(const WantedService &wanted)
+Result<int> runCluster(const WantedService &wanted, ServeStreams &output)
 {
-    ServeStreams output(wanted.mode, wanted.tellsStory);
     CliSession cli([&output](std::string_view why) { output.tellProblem(why); });
     Session &session = cli.session();
     if (const auto added =
@@ -255,7 +251,7 @@ Result<int> runService(const WantedService &wanted)
                 dialogue.look();
             });
     });
-    dialogue.begin(wanted.speed, wanted.waits);
+    dialogue.begin(wanted.speed);
     Mailbox mainThread;
     output.input().start([&](const InputBatch &batch) {
         const auto take = [&, batch] {
@@ -273,11 +269,26 @@ Result<int> runService(const WantedService &wanted)
     if (failure)
         return *failure;
     output.tellStory(backend, true);
+    bool hasFailed = dialogue.hasFailedLines();
     for (const ClientView &client : backend.engine()->clients())
-        if (client.status.open && !backend.engine()->isOutside(client.id))
+        if (client.status.open && !backend.engine()->isOutside(client.id)) {
             output.tellProblem("the servers have stopped, but " + unansweredWords(client));
+            hasFailed = true;
+        }
     dialogue.tellFailures();
-    return cli.finish(drive.exitCode());
+    const int code = cli.finish(drive.exitCode());
+    return code == 0 && hasFailed && !interrupted && !isTerminal(stdin) ? exitCode(Ending::Failed)
+                                                                        : code;
+}
+
+Result<int> runService(const WantedService &wanted)
+{
+    ServeStreams output(wanted.mode, wanted.tellsStory);
+    auto code = runCluster(wanted, output);
+    const bool isWritten = output.finishOutput([] { return interrupted.load(); });
+    if (!isWritten && code && *code != exitCode(Ending::Violated))
+        return Error{std::string(kUnwritableOutput), Fault::Environment};
+    return code;
 }
 
 } // namespace
@@ -296,8 +307,8 @@ int runServe(const QStringList &arguments)
                        "send and quit wait for answers, \"crash leader\" for an election, and piped "
                        "status and commits for both.\n"
                        "It ends at \"quit\" or \"end\", or when it is interrupted (Ctrl+C).\n"
-                       "Exit code: 0 even if lines have failed, 2 wrong usage, 3 a safety property "
-                       "was violated, 4 disk or network error."));
+                       "Exit code: 1 a piped line has failed or a message has no answer, 2 wrong "
+                       "usage, 3 a safety property was violated, 4 disk or network error."));
     verb.setExamples("  flotilla-cli serve --data demo\n"
                      "      start three servers; then type: send hello\n"
                      "  flotilla-cli serve --data demo --resume\n"

@@ -142,6 +142,20 @@ void printAnswers(std::FILE *to, const ParsedSituation &reading, const Verdicts 
     }
 }
 
+/// Prints both readings, and returns the exit code.
+int refuseAmbiguousTable(const ParsedSituation &reading)
+{
+    for (const QString &note : reading.doubts + reading.notes)
+        complain(note.toStdString());
+    complain("the first reading, which Raft cannot produce:");
+    printMultilineText(stderr, textOf(reading.situation));
+    complain("the other reading:");
+    printMultilineText(
+        stderr, textOf(reading.alternative.value_or(ParsedSituation::Alternative{}).situation));
+    return fail({"there is no verdict; put the reading that you mean in place of the table",
+                 Fault::BadInput});
+}
+
 Result<Demonstration> demonstrationToShow(const CliVerb &verb, const QCommandLineOption &show,
                                           const Verdicts &verdicts)
 {
@@ -260,6 +274,8 @@ int runSituation(const QStringList &arguments)
     if (!reading)
         return fail(reading.error());
     const auto verdicts = judge(reading->situation);
+    if (verdicts && needsChoiceOfReading(*reading, *verdicts, kDefaultSearchSteps))
+        return refuseAmbiguousTable(*reading);
     const bool printsAnswers = verdicts && !verb.isSet(choices.as) && !verb.isSet(choices.json);
     for (const QString &note : printsAnswers ? reading->notes : reading->doubts + reading->notes)
         complain(note.toStdString());

@@ -132,8 +132,7 @@ int main(int argc, char **argv)
     const int code = runVerb(QCoreApplication::arguments().mid(1));
     const bool isWritten = std::fflush(stdout) == 0 && std::ferror(stdout) == 0;
     if (!isWritten && code != kEnvironmentFailed)
-        complain("standard output cannot be written, so it is incomplete; check the free space, or "
-                 "the program that reads it");
+        complain(kUnwritableOutput);
     if (interruption() != 0)
         return endByInterruption();
     return code == 0 && !isWritten ? kEnvironmentFailed : code;

@@ -13,7 +13,6 @@ namespace flotilla {
 
 struct BackgroundPrinter::Queue {
     static constexpr std::size_t kMostLines = 2000;
-    static constexpr std::chrono::seconds kCloseTimeout{2};
 
     void writeLinesTo(int descriptor)
     {
@@ -28,22 +27,23 @@ struct BackgroundPrinter::Queue {
                 text.insert(0, "Lines left out while the output was held up: "
                                    + std::to_string(std::exchange(droppedLineCount, 0)) + ".\n");
             lock.unlock();
-            writeUnbuffered(descriptor, text);
+            const bool isWritten = writeUnbuffered(descriptor, text);
             lock.lock();
+            hasFailed = hasFailed || !isWritten;
         }
         isThreadDone = true;
         changed.notify_all();
     }
 
     /// Asks the thread to finish, and waits until it has written the queued lines. Returns false if
-    /// the thread makes no progress for `kCloseTimeout`.
-    bool close()
+    /// the thread makes no progress for `patience`.
+    bool close(std::chrono::milliseconds patience)
     {
         std::unique_lock lock(mutex);
         isClosed = true;
         changed.notify_all();
         std::size_t before = lines.size();
-        while (!changed.wait_for(lock, kCloseTimeout, [this] { return isThreadDone; }))
+        while (!changed.wait_for(lock, patience, [this] { return isThreadDone; }))
             if (std::exchange(before, lines.size()) == lines.size())
                 return false;
         return true;
@@ -54,27 +54,44 @@ struct BackgroundPrinter::Queue {
     std::deque<std::string> lines;
     /// The number of lines that were dropped just before `lines.front()`.
     std::size_t droppedLineCount = 0;
+    Backlog backlog = Backlog::DropOldest;
+    bool hasFailed = false;
     bool isClosed = false;
     bool isThreadDone = false;
 };
 
-BackgroundPrinter::BackgroundPrinter(std::FILE *stream)
-    : m_queue(std::make_shared<Queue>()), m_thread(&Queue::writeLinesTo, m_queue, fileno(stream))
+BackgroundPrinter::BackgroundPrinter(std::FILE *stream, Backlog backlog)
+    : m_queue(std::make_shared<Queue>())
 {
+    m_queue->backlog = backlog;
+    m_thread = std::thread(&Queue::writeLinesTo, m_queue, fileno(stream));
 }
 
 BackgroundPrinter::~BackgroundPrinter()
 {
-    if (m_queue->close())
+    if (!m_thread.joinable())
+        return;
+    if (m_queue->close(std::chrono::seconds(2)))
         m_thread.join();
     else
         m_thread.detach();
 }
 
+bool BackgroundPrinter::finish(const std::function<bool()> &isInterrupted)
+{
+    while (!m_queue->close(std::chrono::milliseconds(100)))
+        if (isInterrupted()) {
+            m_thread.detach();
+            return true;
+        }
+    m_thread.join();
+    return !m_queue->hasFailed;
+}
+
 void BackgroundPrinter::print(const std::string &line)
 {
     const std::lock_guard lock(m_queue->mutex);
-    if (m_queue->lines.size() == Queue::kMostLines) {
+    if (m_queue->backlog == Backlog::DropOldest && m_queue->lines.size() == Queue::kMostLines) {
         m_queue->lines.pop_front();
         ++m_queue->droppedLineCount;
     }

@@ -1,6 +1,8 @@
 #pragma once
 
+#include <cstdint>
 #include <cstdio>
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -8,12 +10,16 @@
 
 namespace flotilla {
 
-/// Prints human-readable output on its own thread, so that a blocked terminal (Ctrl+S) does not
-/// block print() or writeRaw(). If too many lines are queued, it drops the oldest lines and reports
-/// their number.
+/// Prints human-readable output on its own thread, so that a blocked terminal (Ctrl+S) or an unread
+/// pipe does not block print() or writeRaw().
 class BackgroundPrinter {
 public:
-    explicit BackgroundPrinter(std::FILE *stream);
+    enum class Backlog : std::uint8_t {
+        DropOldest, ///< If too many lines are queued, the oldest are dropped and counted.
+        KeepAll,
+    };
+
+    explicit BackgroundPrinter(std::FILE *stream, Backlog backlog = Backlog::DropOldest);
     /// Waits until the queued lines are written. Gives up if the stream stops accepting output.
     ~BackgroundPrinter();
     BackgroundPrinter(const BackgroundPrinter &) = delete;
@@ -23,6 +29,10 @@ public:
     void print(const std::string &line);
     /// Queues `bytes` after the lines queued so far, without escaping them or adding a newline.
     void writeRaw(std::string_view bytes);
+    /// Waits until the queued lines are written, however long that takes. Once `isInterrupted`
+    /// returns true, it gives up if the stream accepts no output. Returns false if a write has
+    /// failed. Print nothing afterwards.
+    [[nodiscard]] bool finish(const std::function<bool()> &isInterrupted);
 
 private:
     struct Queue;

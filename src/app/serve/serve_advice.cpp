@@ -33,15 +33,6 @@ void ServeAdvice::noteFailedLine(int line)
         m_firstFailedLineNumber = line;
 }
 
-void ServeAdvice::suggestNoWaitOption(int line)
-{
-    if (m_hasTimePassedInWait && !m_streams.isForPerson()
-        && !std::exchange(m_hasSuggestedNoWait, true))
-        m_streams.tellProblem("line " + std::to_string(line)
-                              + " has failed, and time has passed while an earlier line waited. If "
-                                "your script moves time itself, add --no-wait");
-}
-
 void ServeAdvice::suggestSubmitIfNamesServer(const std::string &text, NodeId client,
                                              const Names &names)
 {
@@ -60,13 +51,10 @@ void ServeAdvice::tellFailures()
     if (m_streams.isForPerson()
         || std::exchange(m_reportedFailedLineCount, m_failedLineCount) == m_failedLineCount)
         return;
-    m_streams.tellProblem(
-        (m_failedLineCount == 1
-             ? "1 line has failed: line "
-             : std::to_string(m_failedLineCount) + " lines have failed; the first is line ")
-        + std::to_string(m_firstFailedLineNumber)
-        + ". The exit code of serve ignores failed lines. For CI, play a scenario with "
-          "flotilla-cli run");
+    m_streams.tellProblem((m_failedLineCount == 1 ? "1 line has failed: line "
+                                                  : std::to_string(m_failedLineCount)
+                                                        + " lines have failed; the first is line ")
+                          + std::to_string(m_firstFailedLineNumber));
 }
 
 void ServeAdvice::reportEndOfInput()

@@ -4,20 +4,14 @@
 
 namespace flotilla {
 
-/// Prints hints about problems that the answers and the exit code of `flotilla-cli serve` do not
-/// reveal.
+/// Prints hints about problems that are easy to miss among the answers of `flotilla-cli serve`.
 class ServeAdvice {
 public:
     explicit ServeAdvice(ServeStreams &streams) : m_streams(streams) {}
 
-    /// Records that virtual time has passed while an input line was waiting.
-    void noteTimePassedInWait() { m_hasTimePassedInWait = true; }
     /// Records that the input line with the number `line` was answered with an error.
     void noteFailedLine(int line);
-    /// Suggests --no-wait after the time-dependent input line with the number `line` has failed.
-    /// The hint is given only if virtual time has passed while an earlier line was waiting. It is
-    /// given at most once, and not in interactive mode.
-    void suggestNoWaitOption(int line);
+    [[nodiscard]] bool hasFailedLines() const { return m_failedLineCount > 0; }
     /// Suggests the `submit` command if the message `text` seems to be addressed to one server, as
     /// in `S3 hello`. The hint is given at most once.
     void suggestSubmitIfNamesServer(const std::string &text, NodeId client, const Names &names);
@@ -33,8 +27,6 @@ private:
     int m_failedLineCount = 0;
     int m_reportedFailedLineCount = 0;
     int m_firstFailedLineNumber = 0; ///< The line number of the first failed input line.
-    bool m_hasTimePassedInWait = false;
-    bool m_hasSuggestedNoWait = false;
     bool m_hasSuggestedSubmit = false;
 };
 

@@ -1,5 +1,6 @@
 #include "app/serve/serve_dialogue.h"
 
+#include "app/terminal.h"
 #include "model/story/run_story.h"
 #include "model/text/plain_text.h"
 #include "model/working_leader.h"
@@ -44,12 +45,20 @@ Result<NodeId> findOrAddOwnClient(Session &session)
     return added ? Result<NodeId>(*engine.names().find(name)) : added.error();
 }
 
+/// Counts the commands without an answer at the clients that Flotilla runs itself.
+std::size_t unansweredOwnCommands(const Engine &engine)
+{
+    std::size_t count = 0;
+    for (const ClientView &client : engine.clients())
+        count += engine.isOutside(client.id) ? 0 : client.status.unanswered();
+    return count;
+}
+
 /// Returns true if `line` is blank or a comment, and has no encoding or length error.
 bool isBlankOrCommentLine(const InputLine &line)
 {
     const QByteArray text = line.text.trimmed();
-    return line.flaw == InputLine::Flaw::None
-           && (text.isEmpty() || (text.startsWith('#') && text.isValidUtf8()));
+    return line.flaw == InputLine::Flaw::None && (text.isEmpty() || text.startsWith('#'));
 }
 
 bool isGetCommand(const CommandPtr &command)
@@ -74,13 +83,12 @@ Index committableIndexOf(const ServerView &leader)
 ServeDialogue::ServeDialogue(Session &session, Drive &drive, ServeStreams &streams,
                              std::function<bool()> isInterrupted)
     : m_session(session), m_drive(drive), m_streams(streams),
-      m_isInterrupted(std::move(isInterrupted)), m_advice(streams)
+      m_isInterrupted(std::move(isInterrupted)), m_advice(streams), m_lineDecoder(isTerminal(stdin))
 {
 }
 
-void ServeDialogue::begin(double speed, bool isWaitingEnabled)
+void ServeDialogue::begin(double speed)
 {
-    m_isWaitingEnabled = isWaitingEnabled;
     m_speed = speed;
     m_session.setSpeed(speed);
     m_session.play();
@@ -105,8 +113,10 @@ void ServeDialogue::handleBatchLines(const InputBatch &batch)
         // textOf() advances the line number. The blank or comment line is otherwise skipped, so
         // that it does not end the wait of an earlier line.
         (void)m_drive.textOf(*next);
-    // The end of the input quits only in interactive mode. Otherwise the cluster keeps running.
-    const bool isEnd = batch.isEndOfInput && m_streams.isForPerson();
+    // The end of the input quits only in interactive mode. Otherwise the cluster keeps running,
+    // unless the rest of the input is refused, since that may have the line `quit`.
+    const bool isEnd = (batch.isEndOfInput && m_streams.isForPerson())
+                       || (next && next->flaw == InputLine::Flaw::EndsInput);
     if (!next && !isEnd)
         return;
 
@@ -179,10 +189,6 @@ void ServeDialogue::executeSend(const ServeLine::Send &message)
     PrintedLines behind;
     if (!before.status.done())
         behind.push_back(unansweredWords(before) + ", so this message waits.");
-    if (!m_isWaitingEnabled) {
-        const auto unanswered = [](std::string &out) { JsonWriter(out).field("answered", false); };
-        return printAnswer(m_drive.replyWith(behind, unanswered), true);
-    }
     m_sendingClients[*client].expectedAnswerCount =
         before.status.answered + before.status.unanswered() + 1;
     startWait([this, id = *client] { return isAnswered(id); },
@@ -263,9 +269,6 @@ void ServeDialogue::executeScenarioLines(const ServeLine::ScenarioLines &lines)
         }
         if (!json.empty())
             printAnswer(json, steps() > before);
-        if (lines.dependsOnTime && m_drive.hasRefused() && m_drive.exitCode() == 0
-            && !m_isInterrupted())
-            m_advice.suggestNoWaitOption(m_lineNumber);
     };
     if (lines.requiredLeader == ServeLine::RequiredLeader::Nothing)
         return playAll({});
@@ -281,10 +284,14 @@ void ServeDialogue::executeScenarioLines(const ServeLine::ScenarioLines &lines)
 
 void ServeDialogue::quit()
 {
-    // Wait until the cluster has answered each `send`. If the wait is given up, the unanswered
-    // messages are reported after the servers have stopped.
-    startWait([this] { return areAllClientsAnswered(); }, [](const std::string &) {});
-    fastForwardWait();
+    // Each answer begins a new wait, so the limits of a wait do not cut a long queue short. If a
+    // wait is given up, the unanswered messages are reported after the servers have stopped.
+    for (std::size_t open = unansweredOwnCommands(engine()); open > 0;) {
+        const auto hasProgressed = [this, open] { return unansweredOwnCommands(engine()) < open; };
+        startWait(hasProgressed, [](const std::string &) {});
+        fastForwardWait();
+        open = hasProgressed() ? unansweredOwnCommands(engine()) : 0;
+    }
     (void)m_drive.finish();
 }
 
@@ -301,8 +308,6 @@ void ServeDialogue::printAnswer(const std::string &json, bool isResultVisible)
 
 void ServeDialogue::startWait(std::function<bool()> isMet, WaitEndHandler onEnd)
 {
-    if (!m_isWaitingEnabled)
-        return onEnd({});
     m_wait = Wait{std::move(isMet), std::move(onEnd), engine().now()};
     m_wait->realTimeTimer.start();
     look();
@@ -348,8 +353,6 @@ void ServeDialogue::stopWaiting()
 
 void ServeDialogue::endWait(const std::string &why)
 {
-    if (engine().now() > m_wait->startedAt)
-        m_advice.noteTimePassedInWait();
     const WaitEndHandler onEnd = std::move(m_wait->onEnd);
     m_wait.reset();
     onEnd(why);

@@ -24,8 +24,7 @@ public:
                   std::function<bool()> isInterrupted);
 
     /// Starts virtual time at `speed` (see Session::setSpeed()). Call it after the run has begun.
-    /// If `isWaitingEnabled` is false, each line is executed and answered at once.
-    void begin(double speed, bool isWaitingEnabled);
+    void begin(double speed);
     void take(const InputBatch &batch);
     [[nodiscard]] bool isWaiting() const { return m_wait.has_value(); }
     /// Checks whether the waiting input line can be answered. Call this regularly. The wait ends
@@ -40,13 +39,14 @@ public:
     /// Prints how many input lines have failed. Prints nothing in interactive mode, or if no line
     /// has failed since the last report. Call it before the program ends.
     void tellFailures() { m_advice.tellFailures(); }
+    [[nodiscard]] bool hasFailedLines() const { return m_advice.hasFailedLines(); }
 
     void begin(const TraceHeader &) override {}
     void take(const Event &event, const Names &names) override;
 
 private:
     /// Called when a wait ends. `why` is the reason for giving up. It is "" if the condition was
-    /// met, if new input or an interruption cut the wait short, or if waiting is disabled.
+    /// met, or if new input or an interruption cut the wait short.
     using WaitEndHandler = std::function<void(const std::string &why)>;
     struct Wait {
         std::function<bool()> isMet;
@@ -90,7 +90,6 @@ private:
     /// The number of the input line that is being executed or is waiting.
     int m_lineNumber = 0;
     double m_speed = 1;
-    bool m_isWaitingEnabled = true;
     /// True if the input has ended while the cluster keeps running, and the user has not been told
     /// yet.
     bool m_mustReportEndOfInput = false;

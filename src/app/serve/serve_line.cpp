@@ -101,8 +101,6 @@ ServeLine readAsScenarioLines(const QStringList &texts, const Drive &drive)
             return {ServeLine::Quit{true}};
         if (const auto *pace = statement.as<line::Speed>())
             return {ServeLine::SetSpeed{std::min(pace->speed, kMostServeSpeed)}};
-        play.dependsOnTime = statement.is<line::RunUntil>() || statement.is<line::Expect>()
-                             || statement.is<line::At>();
         const auto *act = statement.as<line::Do>();
         if (act == nullptr || !act->leader || act->leader->term
             || std::holds_alternative<act::Restart>(act->action))

@@ -28,9 +28,6 @@ struct ServeLine {
     struct ScenarioLines {
         QStringList texts;
         RequiredLeader requiredLeader = RequiredLeader::Nothing;
-        /// True if the lines are valid, and the last statement is `measure`, `expect`, `at` or
-        /// `run until`.
-        bool dependsOnTime = false;
     };
     struct SetSpeed {
         double speed = 1;

@@ -10,7 +10,9 @@ ServeStreams::ServeStreams(ServeMode mode, bool printsStory) : m_mode(mode)
     if (isForPerson() || (printsStory && !answersInWords()))
         m_stderrPrinter.emplace(stderr);
     if (isForPerson())
-        m_editor = LineEditor::open(m_interactiveStdoutPrinter.emplace(stdout));
+        m_editor = LineEditor::open(m_stdoutPrinter.emplace(stdout));
+    else if (answersInWords())
+        m_stdoutPrinter.emplace(stdout, BackgroundPrinter::Backlog::KeepAll);
     if (!m_editor)
         m_inputWithoutEditor = makeInputWithoutEditor();
 }
@@ -21,15 +23,18 @@ void ServeStreams::closeInput()
     m_inputWithoutEditor.reset();
 }
 
+bool ServeStreams::finishOutput(const std::function<bool()> &isInterrupted)
+{
+    return m_mode != ServeMode::Words || !m_stdoutPrinter || m_stdoutPrinter->finish(isInterrupted);
+}
+
 void ServeStreams::tell(const PrintedLines &lines)
 {
     for (const std::string &line : lines)
         if (m_editor)
             m_editor->print(line);
-        else if (m_interactiveStdoutPrinter)
-            m_interactiveStdoutPrinter->print(line);
-        else if (answersInWords())
-            say(stdout, line);
+        else if (m_stdoutPrinter)
+            m_stdoutPrinter->print(line);
         else
             std::puts(line.c_str());
     std::fflush(stdout);

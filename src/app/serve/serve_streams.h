@@ -28,7 +28,11 @@ public:
     /// Stops reading input, and restores the terminal's modes.
     void closeInput();
 
-    /// Prints `lines` on standard output. In interactive mode, they are written in the background.
+    /// In ServeMode::Words, waits until all lines are written; see BackgroundPrinter::finish().
+    /// Returns false if a write has failed.
+    [[nodiscard]] bool finishOutput(const std::function<bool()> &isInterrupted);
+
+    /// Prints `lines` on standard output. Sentences are written in the background.
     void tell(const PrintedLines &lines);
     /// Prints a JSON answer from Drive. If answersInWords(), humanReadableAnswer() converts it
     /// first. If that gives no lines, "ok" is printed, unless `isResultVisible` says that the user
@@ -43,8 +47,8 @@ private:
     ServeMode m_mode;
     /// Writes to standard error; empty unless the mode is interactive or the story goes there.
     std::optional<BackgroundPrinter> m_stderrPrinter;
-    /// Writes to standard output; empty unless the mode is interactive.
-    std::optional<BackgroundPrinter> m_interactiveStdoutPrinter;
+    /// Writes to standard output; empty in ServeMode::Json.
+    std::optional<BackgroundPrinter> m_stdoutPrinter;
     /// The line editor; null if `m_inputWithoutEditor` reads the input instead.
     std::unique_ptr<LineEditor> m_editor;
     std::unique_ptr<InputSource> m_inputWithoutEditor;

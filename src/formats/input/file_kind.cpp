@@ -108,8 +108,8 @@ KnownFile kindOf(QByteArrayView firstBytes)
 {
     for (const auto &[magicBytes, name] : kBinarySignatures)
         if (firstBytes.startsWith(magicBytes))
-            return {FileType::Foreign, translatedFileKind(name)};
-    TextInput input;
+            return {FileType::Foreign, translatedFileKind(name), true};
+    TextInput input(u'{');
     const QString text = QString::fromUtf8(input.decode(firstBytes)).replace(u'\r', u'\n');
     if (text.trimmed().isEmpty())
         return {};

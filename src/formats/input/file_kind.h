@@ -16,6 +16,7 @@ struct KnownFile {
     /// A description for error messages, such as "a picture (PNG)". It is "" if `kind` is Scenario,
     /// Trace or Empty.
     QString name;
+    bool hasSignature = false; ///< The file begins like a known format that is not plain text.
 };
 
 /// How many bytes at the start of a file are examined to detect its type.

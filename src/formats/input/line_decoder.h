@@ -17,27 +17,34 @@ struct InputLine {
     enum class Flaw : std::uint8_t {
         None,
         TooLong,
-        BrokenCharacter, ///< The line has an incomplete or invalid UTF-16 or UTF-32 character.
-        MixedEncodings,  ///< The line looks like UTF-16, but the stream began as UTF-8.
+        NotText,   ///< The line has an invalid character, or a NUL that was typed at a terminal.
+        EndsInput, ///< The line has a NUL, and is the last one that LineDecoder returns.
     };
 
-    /// The line in UTF-8, without its line ending; empty if `flaw` is set. UTF-8 input is not
-    /// validated, and other encodings are converted.
+    /// The line in valid UTF-8, without its line ending; empty if `flaw` is set.
     QByteArray text;
     Flaw flaw = Flaw::None;
+    /// With Flaw::EndsInput, the number of lines before this one that are left out too.
+    int skippedLineCount = 0;
 
     /// Returns an error message that describes `flaw`, or "" for Flaw::None.
     [[nodiscard]] QString flawWords() const;
 };
 
-/// Splits a byte stream into lines, in any encoding that TextInput reads. The input may arrive in
+/// Splits a byte stream into lines, in the encoding that encodingOf() gives. The input may arrive in
 /// chunks of any size.
+///
+/// A NUL means that the encoding is wrong, so even the ends of the lines are in doubt. It ends the
+/// input, and the lines that have arrived in the same chunk are left out.
 ///
 /// A line ends at LF, and one CR before the LF is removed. Any other CR is normally data. But if
 /// the stream ends without any LF, its lines are split at CR. That fallback comes too late for a
 /// stream that next() has already rejected as one overlong line.
 class LineDecoder {
 public:
+    /// If `isFromTerminal` is true, a NUL is a slip of the finger, and spoils only its line.
+    explicit LineDecoder(bool isFromTerminal = false) : m_isFromTerminal(isFromTerminal) {}
+
     /// Appends a chunk of input. Afterwards, call next() until it returns std::nullopt, so that the
     /// buffer stays bounded.
     void add(QByteArrayView bytes);
@@ -51,9 +58,12 @@ public:
 
 private:
     [[nodiscard]] bool detectEncoding();
-    /// Advances m_searchPosition to the next occurrence of `encodedChar`, a character in the
-    /// stream's encoding. Returns false if the buffer has no further occurrence.
-    [[nodiscard]] bool advanceSearchTo(QByteArrayView encodedChar);
+    /// Returns the offset of `encodedChar`, a character in the stream's encoding, at or after
+    /// `from`. Returns -1 if the buffer has none.
+    [[nodiscard]] qsizetype find(QByteArrayView encodedChar, qsizetype from) const;
+    /// Advances m_searchPosition to the next line ending. Returns false if the buffer has none.
+    [[nodiscard]] bool advanceSearchToLineEnding();
+    [[nodiscard]] InputLine endAtNul(qsizetype nul);
     [[nodiscard]] InputLine takeLineUpTo(qsizetype end);
 
     QByteArray m_buffer;
@@ -64,7 +74,9 @@ private:
     /// The line-ending character in m_encoding; empty until the encoding is known.
     QByteArray m_encodedLineEnding;
     bool m_isLineEndFinal = false;
-    bool m_lastLineHadMixedEncodings = false; ///< The last decoded line was Flaw::MixedEncodings.
+    bool m_isFromTerminal;
+    bool m_mustSearchForNul = false;
+    bool m_hasEndedAtNul = false;
     /// The current line has been reported as too long, and its remainder is being discarded.
     bool m_isSkippingLongLine = false;
     bool m_hasEnded = false;

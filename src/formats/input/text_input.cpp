@@ -1,6 +1,6 @@
 #include "formats/input/text_input.h"
 
-#include "formats/files/held_files.h"
+#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -8,51 +8,60 @@ namespace flotilla {
 
 QStringConverter::Encoding encodingOf(QByteArrayView firstBytes)
 {
-    if (const auto marked = QStringConverter::encodingForData(firstBytes))
-        return *marked;
-    // Input without a byte-order mark is assumed to begin with an ASCII character, which in UTF-16
-    // has exactly one zero byte.
-    if (firstBytes.size() >= 2 && firstBytes[0] != 0 && firstBytes[1] == 0)
-        return QStringConverter::Utf16LE;
-    if (firstBytes.size() >= 2 && firstBytes[0] == 0 && firstBytes[1] != 0)
-        return QStringConverter::Utf16BE;
-    return QStringConverter::Utf8;
+    return QStringConverter::encodingForData(firstBytes).value_or(QStringConverter::Utf8);
+}
+
+std::optional<QString> decodedAs(QStringConverter::Encoding encoding, QByteArrayView bytes)
+{
+    QStringDecoder decoder(encoding, QStringConverter::Flag::Stateless);
+    QString text = bytes.isEmpty() ? QString() : QString(decoder.decode(bytes));
+    // The decoders of UTF-16 and UTF-32 report neither half a code unit nor half a surrogate pair.
+    const qsizetype unitBytes = QByteArray(QStringEncoder(encoding).encode(u"\n")).size();
+    if (decoder.hasError() || bytes.size() % unitBytes != 0 || !text.isValidUtf16())
+        return std::nullopt;
+    return text;
+}
+
+Result<QString> decodeText(const QString &fileName, QByteArrayView bytes, NulCharacters nul)
+{
+    const auto text = decodedAs(encodingOf(bytes), bytes);
+    if (text && (nul == NulCharacters::Allow || !text->contains(QChar())))
+        return *text;
+    // The way through UTF-8 turns each invalid character into U+FFFD.
+    const QByteArray utf8 = TextInput().decode(bytes);
+    const QString shown = QString::fromUtf8(utf8);
+    const auto found = std::ranges::find_if(shown, [&](QChar character) {
+        return character.isNull() ? nul == NulCharacters::Refuse
+                                  : !text && character == QChar::ReplacementCharacter;
+    });
+    const QStringView before(shown.begin(), found);
+    const QChar lineEnd = QLatin1Char(detectLineEndingChar(utf8));
+    const QString why =
+        found != shown.end() && found->isNull()
+            ? QCoreApplication::translate("TextInput",
+                                          "this is a NUL, so the file is binary, or UTF-16 without "
+                                          "a byte-order mark; save it as UTF-8")
+            : QCoreApplication::translate("TextInput", "the file is not UTF-8, or this "
+                                                       "character is damaged; save it as UTF-8");
+    return inputError(QStringLiteral("%1:%2:%3: %4")
+                          .arg(fileName, QString::number(before.count(lineEnd) + 1),
+                               QString::number(before.size() - before.lastIndexOf(lineEnd)), why));
 }
 
 QByteArray TextInput::decode(QByteArrayView bytes)
 {
     if (!m_isEncodingKnown && !bytes.isEmpty()) {
         m_isEncodingKnown = true;
-        const auto encoding = encodingOf(bytes);
-        if (encoding != QStringConverter::Utf8)
-            m_decoder.emplace(encoding);
-        else if (bytes.startsWith("\xef\xbb\xbf"))
+        const auto encoding = QStringConverter::encodingForData(bytes, m_firstCharacter);
+        if (encoding == QStringConverter::Utf8)
             bytes = bytes.sliced(3);
+        else if (encoding)
+            m_decoder.emplace(*encoding);
     }
     if (!m_decoder)
         return bytes.toByteArray();
     const QString text = m_decoder->decode(bytes);
     return m_encoder.encode(text);
-}
-
-std::optional<QByteArray> utf8Of(const QByteArray &bytes)
-{
-    TextInput input;
-    QByteArray text = input.decode(bytes);
-    // An odd byte count means that the last character is incomplete, which the decoder would not
-    // report as an error.
-    const bool isWhole = input.isUtf8() || (!input.hasError() && bytes.size() % 2 == 0);
-    return isWhole ? std::optional(std::move(text)) : std::nullopt;
-}
-
-void mendSettingsFile(const QString &fileName)
-{
-    const QByteArray bytes = bytesOfFile(fileName);
-    const auto text = utf8Of(bytes);
-    TextInput input;
-    (void)input.decode(QByteArrayView(bytes).first(std::min(bytes.size(), qsizetype{4})));
-    if (!input.isUtf8() && text)
-        (void)saveFile(fileName, *text);
 }
 
 char detectLineEndingChar(QByteArrayView utf8)

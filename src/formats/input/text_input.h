@@ -1,33 +1,45 @@
 #pragma once
 
+#include "core/result.h"
+
 #include <QByteArray>
 #include <QByteArrayView>
 #include <QString>
 #include <QStringDecoder>
 
+#include <cstdint>
 #include <optional>
 
 namespace flotilla {
 
-/// Detects the encoding of a text from its first bytes. The default is UTF-8.
+/// Returns the encoding that the byte-order mark in `firstBytes` names, or else UTF-8.
 [[nodiscard]] QStringConverter::Encoding encodingOf(QByteArrayView firstBytes);
 
-/// Converts input text, such as scenarios, traces and settings, to UTF-8 chunk by chunk.
-///
-/// The encoding is detected from the start of the first chunk: a byte-order mark, or the zero bytes
-/// of UTF-16 text without a mark. UTF-8 input is not validated, and only loses its byte-order mark.
+/// Returns the text of `bytes` without a byte-order mark, or std::nullopt if they are invalid.
+[[nodiscard]] std::optional<QString> decodedAs(QStringConverter::Encoding encoding,
+                                               QByteArrayView bytes);
+
+/// A stored run may have a NUL in a command. In other files, a NUL betrays a wrong encoding.
+enum class NulCharacters : std::uint8_t { Refuse, Allow };
+
+/// Returns the text of the file `fileName`, whose content is `bytes`. The error names the line and
+/// the column of the first character that is invalid or refused.
+[[nodiscard]] Result<QString> decodeText(const QString &fileName, QByteArrayView bytes,
+                                         NulCharacters nul = NulCharacters::Refuse);
+
+/// Converts a file that a program has written, such as a trace, to UTF-8 chunk by chunk. Nothing is
+/// validated, since the reader of such a file reports any damage itself.
 class TextInput {
 public:
+    /// If all files of this kind begin with `firstCharacter`, they need no byte-order mark.
+    explicit TextInput(char16_t firstCharacter = 0) : m_firstCharacter(firstCharacter) {}
+
     /// Converts the next chunk to UTF-8. A UTF-16 or UTF-32 character that is split between two
     /// chunks is returned with the second chunk.
     [[nodiscard]] QByteArray decode(QByteArrayView bytes);
-    /// True if the input is UTF-8, or if no input has arrived yet.
-    [[nodiscard]] bool isUtf8() const { return !m_decoder; }
-    /// True if Qt's decoder has reported an error in UTF-16 or UTF-32 input. False does not prove
-    /// that the input is valid.
-    [[nodiscard]] bool hasError() const { return m_decoder && m_decoder->hasError(); }
 
 private:
+    char16_t m_firstCharacter;
     bool m_isEncodingKnown = false;
     std::optional<QStringDecoder> m_decoder; ///< Empty if the input is UTF-8.
     /// Encodes the decoded text as UTF-8. It is kept between calls of decode(), because a chunk may
@@ -35,16 +47,8 @@ private:
     QStringEncoder m_encoder{QStringConverter::Utf8};
 };
 
-/// Converts a complete text to UTF-8. Returns std::nullopt if UTF-16 or UTF-32 input has a decoding
-/// error or an odd number of bytes.
-[[nodiscard]] std::optional<QByteArray> utf8Of(const QByteArray &bytes);
-
 /// Returns the line-ending character of a complete text: CR if the text has CRs but no LF (classic
 /// Mac OS), otherwise LF (also for CRLF).
 [[nodiscard]] char detectLineEndingChar(QByteArrayView utf8);
-
-/// Rewrites a settings file as UTF-8 if an editor has saved it as UTF-16 or UTF-32, which QSettings
-/// cannot read. The file stays unchanged if it cannot be read, decoded or written.
-void mendSettingsFile(const QString &fileName);
 
 } // namespace flotilla

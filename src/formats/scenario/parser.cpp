@@ -34,8 +34,8 @@ Error errorAt(const QString &fileName, int line, int column, const QString &text
     return {(fileName + place + text).toStdString(), Fault::BadInput};
 }
 
-Parser::Parser(QString fileName, Naming naming, const DefaultOptions &defaults)
-    : m_fileName(std::move(fileName)), m_defaults(defaults), m_naming(naming)
+Parser::Parser(QString fileName, Naming naming, ScriptOrigin origin)
+    : m_fileName(std::move(fileName)), m_origin(origin), m_naming(naming)
 {
 }
 
@@ -43,7 +43,7 @@ Result<std::optional<Statement>> Parser::read(const QString &text, int number)
 {
     if (!m_hasCluster && text.trimmed().startsWith(QLatin1StringView(kRecordHeading.data()))) {
         m_hasRecordHeading = true;
-        m_defaults = kUncorrectedDefaults;
+        m_origin = ScriptOrigin::Stored;
     }
     // A refused line changes nothing.
     const std::tuple before(m_names, m_hasCluster, m_begun, m_counted);
@@ -82,6 +82,8 @@ Result<std::optional<Statement>> Parser::read(const QString &text, int number)
     }
     if (const auto *until = std::get_if<line::RunUntil>(&*reading))
         m_measures.insert(until->measure);
+    if (auto *action = std::get_if<line::Do>(&*reading))
+        action->mayBeIgnored = m_origin == ScriptOrigin::Stored;
     m_isTask = std::holds_alternative<line::Try>(*reading)
                || std::holds_alternative<line::Answer>(*reading);
     m_mayAsk = std::holds_alternative<line::Say>(*reading)

@@ -25,6 +25,13 @@ inline constexpr int kMaxScenarioLines = 100'000;
 /// A server's term still has to be able to rise.
 inline constexpr std::uint64_t kMostTerm = std::uint64_t{1} << 52;
 
+enum class ScriptOrigin : std::uint8_t {
+    Written,
+    /// A stored run, or a part of an assignment. Its course must never change, so it has
+    /// kUncorrectedDefaults, and its actions are line::Do::mayBeIgnored.
+    Stored,
+};
+
 /// How the words of the cluster line are taken: `cluster 3` means three servers, or one that is
 /// called 3.
 enum class Naming { AsMeant, AsWritten };
@@ -38,10 +45,9 @@ enum class Naming { AsMeant, AsWritten };
 /// (splitAsMeant). So no correction changes what a good line says.
 class Parser {
 public:
-    /// `defaults` has the values of the options that no line names. After kRecordHeading, these are
-    /// kUncorrectedDefaults instead.
+    /// After kRecordHeading, the script counts as ScriptOrigin::Stored in any case.
     explicit Parser(QString fileName, Naming naming = Naming::AsMeant,
-                    const DefaultOptions &defaults = {});
+                    ScriptOrigin origin = ScriptOrigin::Written);
 
     /// Returns the syntax and purpose of every command.
     [[nodiscard]] static QString help();
@@ -353,8 +359,14 @@ private:
     std::optional<Condition> readInFlight();
     std::optional<QString> fieldValue(const QString &field, const Word &word);
 
+    /// Returns the values of the options that no line names.
+    [[nodiscard]] DefaultOptions defaults() const
+    {
+        return m_origin == ScriptOrigin::Stored ? kUncorrectedDefaults : DefaultOptions();
+    }
+
     QString m_fileName;
-    DefaultOptions m_defaults;
+    ScriptOrigin m_origin;
     RunSetup m_setup;
     std::vector<act::Set> m_namedOptions; ///< See Script::namedOptions.
     Names m_names;
@@ -398,7 +410,7 @@ struct ScenarioLimits {
 /// Of a recorded run, which is as long as the run and holds all of its first state.
 inline constexpr ScenarioLimits kRecordLimits{std::numeric_limits<qsizetype>::max(),
                                               std::numeric_limits<int>::max()};
-/// Ends the line of a bookmark with line::Bookmark::isHere. As a comment, every version accepts it.
+/// Ends the line of a bookmark with line::Bookmark::isHere.
 inline constexpr QLatin1StringView kBookmarkHere(" # here");
 /// Ends the line of a `create` with act::CreateServer::isToBeAdded.
 inline constexpr QLatin1StringView kServerToBeAdded(" # to be added");
@@ -411,7 +423,7 @@ inline constexpr std::string_view kRecordHeading =
 /// Reads a whole file, and refuses it whole at the first thing that is wrong.
 [[nodiscard]] Result<Script> parseScript(const QString &fileName, const QByteArray &bytes,
                                          const ScenarioLimits &limits = {},
-                                         const DefaultOptions &defaults = {});
+                                         ScriptOrigin origin = ScriptOrigin::Written);
 /// The same from a file on disk, or from the program's own (":/…").
 [[nodiscard]] Result<Script> loadScript(const QString &fileName);
 

@@ -414,6 +414,15 @@ std::optional<Condition> Parser::readInFlight()
 std::optional<Condition> Parser::readClientIs()
 {
     const auto id = takeClient();
+    if (id && !atEnd() && (here().option || here().isText())) {
+        const Word &word = m_words[m_at++];
+        if (word.key != u"value" || word.values.size() != 1)
+            return complain(word.column,
+                            QStringLiteral("%1 is not possible here: write value=\"TEXT\", done, "
+                                           "pending or unknown")
+                                .arg(told(word.raw)));
+        return Condition{false, condition::ClientGot{*id, word.values[0].text.toStdString()}};
+    }
     const auto state = id ? takeChoice("done, pending or unknown") : std::nullopt;
     if (!state)
         return std::nullopt;

@@ -242,12 +242,12 @@ Parser::Reading Parser::readCluster()
 
     const RunSetup before = m_setup;
     m_setup.seed = seed.value_or(m_setup.seed);
-    m_setup.options = m_defaults.server;
+    m_setup.options = defaults().server;
     const std::vector<NodeId> servers = m_names.serverIds();
     for (const NodeId id : voters ? *voters : servers)
         m_setup.voters.insert(id);
     for (const NodeId id : servers) {
-        m_setup.servers.push_back({m_names.of(id), m_defaults.server, {}, {}});
+        m_setup.servers.push_back({m_names.of(id), defaults().server, {}, {}});
         for (const NodeId other : servers)
             m_setup.links.setUp(id, other, links == 0 || id == other);
     }

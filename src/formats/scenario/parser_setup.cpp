@@ -288,7 +288,7 @@ Parser::Reading Parser::readClient()
     const Option first{QStringLiteral("at"), into(at, &Parser::server)};
     bool outside = false;
     const Option other = flag(QStringLiteral("outside"), outside);
-    ClientOptions options = m_defaults.client;
+    ClientOptions options = defaults().client;
     int retry = static_cast<int>(options.retry);
     const Option retries{QStringLiteral("retry"), into(retry, &Parser::choice, "next or all")};
     const Option timeout{QStringLiteral("timeout"), into(options.timeout, &Parser::timerDuration)};

@@ -88,6 +88,11 @@ struct ClientIs {
     NodeId client;
     ClientState state = ClientState::Done;
 };
+/// The last reply that a client has got.
+struct ClientGot {
+    NodeId client;
+    std::string value;
+};
 struct Messages {
     Comparison comparison = Comparison::AtMost;
     std::uint64_t count = 0;
@@ -108,7 +113,7 @@ struct Condition {
                  condition::Quiet, condition::ServerIs, condition::Leaders, condition::InSync,
                  condition::Safe, condition::InFlight, condition::Applied, condition::LedgerHas,
                  condition::ClientIs, condition::Messages, condition::Violated, condition::RuleIs,
-                 condition::OfLeader, condition::Followed, condition::NewLeader>
+                 condition::OfLeader, condition::Followed, condition::NewLeader, condition::ClientGot>
         what;
 };
 
@@ -124,6 +129,8 @@ struct Do {
     std::optional<LeaderRef> leader = {}; ///< the line names it
     /// Then the action is one of these, by the server that leads; an error: it can't be done.
     std::vector<Result<Action>> byLeader = {};
+    /// If true, a change of members that the leader ignores gets a warning, and does not fail.
+    bool mayBeIgnored = false;
 };
 /// Lets a time of this range pass, which is drawn from the seed.
 struct Run {

@@ -5,7 +5,6 @@
 
 #include <QDir>
 #include <QFile>
-#include <QStringDecoder>
 
 #include <algorithm>
 #include <utility>
@@ -99,12 +98,7 @@ Result<Script> parseScriptLines(const QString &fileName, const QByteArray &text,
         if (raw.endsWith('\r'))
             raw.chop(1);
         start = end + 1;
-        QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
-        const QString line = decoder.decode(raw);
-        if (decoder.hasError())
-            return errorAt(fileName, number,
-                           static_cast<int>(line.indexOf(QChar::ReplacementCharacter)) + 1,
-                           QStringLiteral("this character is not UTF-8: save the file as UTF-8"));
+        const QString line = QString::fromUtf8(raw);
         auto statement = parser.read(line, number);
         if (!statement)
             return statement.error();
@@ -134,24 +128,24 @@ Result<Script> parseScriptLines(const QString &fileName, const QByteArray &text,
 } // namespace
 
 Result<Script> parseScript(const QString &fileName, const QByteArray &bytes,
-                           const ScenarioLimits &limits, const DefaultOptions &defaults)
+                           const ScenarioLimits &limits, ScriptOrigin origin)
 {
     if (bytes.size() > limits.bytes)
         return errorAt(fileName, 1, 1,
                        QStringLiteral("a scenario can have at most %1 bytes: split the file")
                            .arg(limits.bytes));
-    const auto text = utf8Of(bytes);
-    if (!text)
-        return errorAt(fileName, 1, 1,
-                       QStringLiteral("the file is damaged UTF-16: save it as UTF-8"));
-    Parser parser(fileName, Naming::AsMeant, defaults);
-    auto script = parseScriptLines(fileName, *text, limits, parser);
+    const auto decoded = decodeText(fileName, bytes, NulCharacters::Allow);
+    if (!decoded)
+        return decoded.error();
+    const QByteArray text = decoded->toUtf8();
+    Parser parser(fileName, Naming::AsMeant, origin);
+    auto script = parseScriptLines(fileName, text, limits, parser);
     if (script || !parser.hasDoubtfulName())
         return script;
     // Parsing has failed, and the `cluster` line has a word that was not taken as a name, such as
     // the 3 in `cluster 3`. Try again with literal names, in case the file has a server called "3".
-    Parser literal(fileName, Naming::AsWritten, defaults);
-    auto asWritten = parseScriptLines(fileName, *text, limits, literal);
+    Parser literal(fileName, Naming::AsWritten, origin);
+    auto asWritten = parseScriptLines(fileName, text, limits, literal);
     return asWritten && literal.usesDoubtfulName() ? std::move(asWritten) : std::move(script);
 }
 
@@ -160,9 +154,9 @@ Result<Script> loadScript(const QString &fileName)
     InputFile file(fileName);
     const bool isOpen = file.open(QIODevice::ReadOnly);
     QByteArray bytes = isOpen ? file.read(kMaxScenarioBytes + 1) : QByteArray();
-    const bool isRecord = bytes.contains(QByteArrayView(kRecordHeading));
+    const bool isRecord = TextInput(u'#').decode(bytes).contains(QByteArrayView(kRecordHeading));
     if (isRecord)
-        bytes += file.readAll();
+        bytes = TextInput(u'#').decode(bytes + file.readAll());
     if (const QDir builtIn(QStringLiteral(":/flotilla/scenarios"));
         !isOpen && fileName.startsWith(u":/") && builtIn.exists())
         return Error{
@@ -181,12 +175,13 @@ Result<Script> loadScript(const QString &fileName)
                 .arg(fileName, file.errorString())
                 .toStdString(),
             Fault::BadInput};
+    const KnownFile known = kindOf(bytes.first(std::min(bytes.size(), qsizetype{kSniffedBytes})));
+    if (!isRecord && !known.hasSignature && bytes.size() <= kMaxScenarioBytes)
+        if (const auto text = decodeText(fileName, bytes); !text)
+            return text.error();
     auto script = parseScript(fileName, bytes, isRecord ? kRecordLimits : ScenarioLimits());
-    if (!script)
-        if (const QString why = whyNotScenario(
-                fileName, kindOf(bytes.first(std::min(bytes.size(), qsizetype{kSniffedBytes}))));
-            !why.isEmpty())
-            return Error{why.toStdString(), Fault::BadInput};
+    if (const QString why = script ? QString() : whyNotScenario(fileName, known); !why.isEmpty())
+        return Error{why.toStdString(), Fault::BadInput};
     return script;
 }
 

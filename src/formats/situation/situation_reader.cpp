@@ -86,7 +86,10 @@ class SituationReader {
     Q_DECLARE_TR_FUNCTIONS(SituationReader)
 
 public:
-    explicit SituationReader(const QString &text) : m_text(text), m_table(findTable(text)) {}
+    SituationReader(const QString &text, TableRules rules)
+        : m_text(text), m_table(findTable(text, rules))
+    {
+    }
 
     Result<ParsedSituation> read(QList<ClassifiedWord> &words) const
     {
@@ -111,6 +114,10 @@ public:
         for (const Span &title : m_table.headingCells)
             words.append({title.at, title.text.size(), ClassifiedWord::Role::Heading});
         addDoubtsAboutNumbers(best.reading, words);
+        if (const auto &corner = m_table.doubtfulCorner)
+            best.reading.doubts
+                << tr("The column “%1” is read as the indexes, and not as a server.")
+                       .arg(shortenedForMessage(corner->text));
         reportUnreadLines(best.reading);
         return best.reading;
     }
@@ -136,10 +143,27 @@ private:
         });
     }
 
-    static void readNumbersAsIndexes(ParsedSituation &reading, QList<ClassifiedWord> &words)
+    /// True if each log is numbered like a list, as in "[1: PUT a=4] [2: PUT b=5]". A term is
+    /// written without that space, as in "[1:put a]".
+    [[nodiscard]] bool numbersEntriesLikeAList(const Situation &logs,
+                                               const QList<ClassifiedWord> &words) const
     {
-        reading.doubts << tr("The numbers only count up, and exceed a server's term. They are read "
-                             "as indexes.");
+        static const auto colonAndSpace = caselessPattern(QStringLiteral(R"(^\h*[:：]\h)"));
+        const auto isListed = [this](const ClassifiedWord &word) {
+            return word.role != ClassifiedWord::Role::Term
+                   || QStringView(m_text).mid(word.at + word.size).contains(colonAndSpace);
+        };
+        const auto countsFromOne = [](const Row &row) {
+            return row.log.empty() || row.termAt(row.length()) == row.length();
+        };
+        return std::ranges::all_of(words, isListed)
+               && std::ranges::all_of(logs.rows, countsFromOne);
+    }
+
+    static void readNumbersAsIndexes(ParsedSituation &reading, QList<ClassifiedWord> &words,
+                                     const QString &why)
+    {
+        reading.doubts << why;
         reading.alternative = {reading.situation, {}, {}};
         reading.situation = withTermsAsIndexes(reading.situation);
         reading.isReadAsIndexes = true;
@@ -159,7 +183,15 @@ private:
         if (logs.longestLogLength() > (isPlain ? 2U : 1U) && termsLookLikeIndexes(logs)
             && !identifiesTerms(words)) {
             if (!isPlain && !reading.alternative && hasEntryAboveOwnTerm(logs))
-                return readNumbersAsIndexes(reading, words);
+                return readNumbersAsIndexes(
+                    reading, words,
+                    tr("The numbers only count up, and exceed a server's term. They are read "
+                       "as indexes."));
+            if (!reading.alternative && numbersEntriesLikeAList(logs, words))
+                return readNumbersAsIndexes(
+                    reading, words,
+                    tr("The numbers before the colons count the entries, so each is an index. "
+                       "Write the term in its place, as in [1:put a] [1:put b]."));
             reading.doubts << tr(
                 "The numbers only count up, so they may be indexes. They are read as terms.");
             if (!reading.alternative)
@@ -261,12 +293,22 @@ Error tableTooLongError()
             .arg(kLongestTableLine));
 }
 
-Result<ParsedSituation> readSituation(const QString &text, QList<ClassifiedWord> *words)
+Result<ParsedSituation> readSituation(const QString &text, QList<ClassifiedWord> *words,
+                                      TableRules rules)
 {
     QList<ClassifiedWord> unwanted;
     if (isTooLong(text))
         return tableTooLongError();
-    return SituationReader(text).read(words != nullptr ? *words : unwanted);
+    return SituationReader(text, rules).read(words != nullptr ? *words : unwanted);
+}
+
+bool needsChoiceOfReading(const ParsedSituation &reading, const Verdicts &verdicts,
+                          std::uint64_t searchSteps)
+{
+    if (!reading.alternative || !verdicts.isImpossible())
+        return false;
+    const auto other = judge(reading.alternative->situation, SearchBudget(searchSteps));
+    return other && !other->isImpossible();
 }
 
 bool isTable(const QString &text)

@@ -11,6 +11,14 @@
 namespace flotilla::situation {
 
 struct Demonstration;
+struct Verdicts;
+
+enum class TableRules : std::uint8_t {
+    All,
+    /// Leaves out the rules that would change the cases of existing assignments. "stopped" and
+    /// "unreachable" are remarks, and a column of indexes needs a known title.
+    OfAssignments,
+};
 
 /// The maximum length of a text that readSituation() accepts, in characters.
 inline constexpr qsizetype kMostTableTextLength = 100'000;
@@ -54,7 +62,12 @@ struct ClassifiedWord {
 /// Parses a table of logs in any notation of resources/docs/situations.md. If `words` is given, it
 /// receives the recognized words, or the offending word if the error has one.
 [[nodiscard]] Result<ParsedSituation> readSituation(const QString &text,
-                                                    QList<ClassifiedWord> *words = nullptr);
+                                                    QList<ClassifiedWord> *words = nullptr,
+                                                    TableRules rules = TableRules::All);
+/// True if the logs of `reading` cannot exist, which `verdicts` has shown, while its alternative is
+/// not known to be impossible. The user must then choose a reading before getting a verdict.
+[[nodiscard]] bool needsChoiceOfReading(const ParsedSituation &reading, const Verdicts &verdicts,
+                                        std::uint64_t searchSteps);
 /// True if `text` looks like a table of logs. readSituation() may still reject it.
 [[nodiscard]] bool isTable(const QString &text);
 /// True if `text` looks like a table of logs and is unlikely to be a list of client commands. This
@@ -64,10 +77,9 @@ struct ClassifiedWord {
 [[nodiscard]] Error tableTooLongError();
 
 /// Reads and decodes the text file `fileName`, or standard input for "-". Fails if the input is
-/// unreadable, binary, or too large for a table of logs. Also fails if bytes that are not UTF-8
-/// change the table; in comments and prose, such bytes are harmless.
+/// unreadable, too large for a table of logs, or refused by decodeText().
 [[nodiscard]] Result<QString> loadText(const QString &fileName);
-/// True if the file `fileName` looks like a table of logs. loadText() may still reject its encoding.
+/// True if the file `fileName` can be loaded, and looks like a table of logs.
 [[nodiscard]] bool isTableFile(const QString &fileName);
 
 // textOf() formats a situation as plain text, and markdownOf() as a Markdown table. readSituation()

@@ -56,6 +56,18 @@ void joinCommandWords(QString &text)
                      match.captured(1).replace(u' ', u'_'));
 }
 
+/// Replaces "stopped" and "unreachable" by "crashed", except in a command or as a server's name.
+/// All other characters keep their offsets.
+void spellOutCrashed(QString &text)
+{
+    static const auto word =
+        caselessPattern(uR"((?:[\[(]\h*+t?\d++\h*+:[^\])\n]*|\b\d++:\S++)(*SKIP)(*FAIL))"
+                        uR"(|(?<![\w-])(?:stopped|unreachable)(?![\w:-]))"_s);
+    for (const QRegularExpressionMatch &match : word.globalMatch(QString(text)))
+        text.replace(match.capturedStart(), match.capturedLength(),
+                     u"crashed"_s.leftJustified(match.capturedLength()));
+}
+
 /// Blanks out the dashes that begin lines such as "- 1 1 2", if they seem to be list bullets. This
 /// function does nothing if any line begins with a digit, because a dash may then mark a missing
 /// entry.
@@ -240,7 +252,12 @@ std::optional<Span> logInRemarks(const TableLine &row)
 /// Decides which lines of a text are rows.
 class TableFinder {
 public:
-    explicit TableFinder(const Span &text) { splitLines(text); }
+    TableFinder(const Span &text, TableRules rules)
+    {
+        splitLines(text);
+        if (rules == TableRules::All)
+            findHeadingWithUnknownCorner();
+    }
 
     FoundTable find()
     {
@@ -332,6 +349,29 @@ private:
                        && words.text.contains(markdownRule)) {
                 m_lines.back().heading->isCertain = true;
             }
+        }
+    }
+
+    /// Looks for a line of server names above lines that begin with their indexes. Does nothing if
+    /// the text has a named row with a colon, or a certain heading before that line.
+    void findHeadingWithUnknownCorner()
+    {
+        QList<Span> below;
+        for (const Line &line : std::as_const(m_lines)) {
+            if (isNamedRow(line) && line.parsed.hasColon && line.parsed.entryCount() > 0)
+                return;
+            below << line.parsed.source;
+        }
+        for (Line &line : m_lines) {
+            below.removeFirst();
+            if (line.heading && line.heading->hasServerColumns())
+                return;
+            if (auto heading = headingWithUnknownCorner(line.parsed.source, below)) {
+                m_table.doubtfulCorner = heading->doubtfulCorner;
+                line.heading = std::move(heading);
+            }
+            if (line.heading && line.heading->isCertain)
+                return;
         }
     }
 
@@ -630,11 +670,13 @@ private:
 
 } // namespace
 
-FoundTable findTable(const QString &text)
+FoundTable findTable(const QString &text, TableRules rules)
 {
-    const Span plain = plainTextWithoutMarkup(text);
+    Span plain = plainTextWithoutMarkup(text);
+    if (rules == TableRules::All)
+        spellOutCrashed(plain.text);
     const QList<TableLine> presets = presetRows(plain);
-    return presets.isEmpty() ? TableFinder(plain).find() : FoundTable{presets};
+    return presets.isEmpty() ? TableFinder(plain, rules).find() : FoundTable{presets};
 }
 
 } // namespace flotilla::situation

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "formats/situation/situation_text.h"
 #include "formats/situation/table_line.h"
 
 #include <optional>
@@ -23,11 +24,13 @@ struct FoundTable {
     /// The first line of what seems to be a second table. This is detected only for rows without
     /// names.
     std::optional<Span> secondTableStart = {};
+    /// The title of the first column, if that was taken for the indexes but may also be a server.
+    std::optional<Span> doubtfulCorner = {};
 };
 
 /// Finds the table of logs in `text`, which may also contain prose, comment signs, horizontal rules
 /// and headings. If `text` is a scenario with `preset` lines, the rows come from those lines and
 /// its `cluster` line, and the other fields of the result stay empty.
-[[nodiscard]] FoundTable findTable(const QString &text);
+[[nodiscard]] FoundTable findTable(const QString &text, TableRules rules = TableRules::All);
 
 } // namespace flotilla::situation

@@ -76,18 +76,24 @@ ColumnKind kindOfColumn(const QString &cell)
                : ColumnKind::Other;
 }
 
+/// True if `column` has an unknown title of one word, which may be the name of a server.
+bool mayNameServer(const Heading::Column &column)
+{
+    static const auto command =
+        caselessPattern(u"^(?:commands?|cmd|data|type|value|notes?|op.*)$"_s);
+    return column.kind == ColumnKind::Other && !column.cell.text.contains(command)
+           && !column.cell.text.contains(u' ');
+}
+
 /// Returns `heading` as the heading of a table whose logs run downwards, with one column per server
 /// or a single column of terms. Returns std::nullopt if its columns do not fit that layout.
 std::optional<Heading> asTransposedHeading(Heading heading)
 {
-    static const auto command =
-        caselessPattern(u"^(?:commands?|cmd|data|type|value|notes?|op.*)$"_s);
     const bool hasIndexes = heading.count(ColumnKind::IndexLabel) == 1;
     if (hasIndexes && !heading.hasServerColumns())
         for (Heading::Column &column : heading.columns)
             if (valueKindNamed(column.cell.text) == RowValueKind::Term
-                || (column.kind == ColumnKind::Other && heading.separator != u' '
-                    && !column.cell.text.contains(command) && !column.cell.text.contains(u' ')
+                || (mayNameServer(column) && heading.separator != u' '
                     && heading.count(ColumnKind::Value) + heading.count(ColumnKind::Name) == 0))
                 column.kind = ColumnKind::Server;
     const bool fits =
@@ -145,6 +151,58 @@ std::optional<Heading> headingWithSeparator(const Span &line, QChar separator)
                           ? indexes.size() > 1 || indexes == QList{1U}
                           : hasLog || (hasValues && first->kind != ColumnKind::Value);
     return fits ? std::optional(heading) : std::nullopt;
+}
+
+/// True if the cells at `column` of the first `lines` count up from 0 or 1. Only lines that begin
+/// with a number there count, and there must be at least two.
+bool doCellsCountUp(const QList<Span> &lines, QChar separator, qsizetype column)
+{
+    QList<uint> indexes;
+    for (const Span &line : lines) {
+        const auto index = indexInCell(cellsOf(line, separator).value(column).text);
+        if (!index)
+            break;
+        if (indexes.isEmpty() ? *index > 1 : *index != indexes.back() + 1)
+            return false;
+        indexes << *index;
+    }
+    return indexes.size() > 1;
+}
+
+std::optional<Heading> headingWithUnknownCorner(const Span &line, const QList<Span> &below,
+                                                QChar separator)
+{
+    const qsizetype corner = separator == u'|' && line.text.trimmed().startsWith(u'|') ? 1 : 0;
+    const QList<Span> titles = cellsOf(line, separator);
+    if (titles.size() < corner + 2 || !doCellsCountUp(below, separator, corner))
+        return std::nullopt;
+    Heading heading{separator, {}, line.at};
+    heading.isCertain = true;
+    for (const Span &title : titles)
+        heading.columns.append({title, kindOfColumn(title.text)});
+    // With spaces between the cells, an empty corner shows only in the indentation.
+    const Span firstIndex = cellsOf(below.front(), separator).value(corner);
+    Heading::Column &first = heading.columns[corner];
+    const bool isIndented =
+        separator == u' ' && firstIndex.end() - below.front().at <= first.cell.at - line.at;
+    const bool mayCornerBeServer =
+        !isIndented && mayNameServer(first) && !heading.hasServerColumns();
+    if (!isIndented && first.kind != ColumnKind::Untitled && first.kind != ColumnKind::Other
+        && first.kind != ColumnKind::Log)
+        return std::nullopt;
+    if (!isIndented)
+        first.kind = ColumnKind::IndexLabel;
+    if (mayCornerBeServer)
+        heading.doubtfulCorner = first.cell;
+    for (Heading::Column &column : heading.columns)
+        if (mayNameServer(column) && column.cell.text.front().isLetter())
+            column.kind = ColumnKind::Server;
+    const qsizetype servers = heading.count(ColumnKind::Server);
+    const qsizetype explained =
+        servers + heading.count(ColumnKind::Untitled) + (isIndented ? 0 : 1);
+    const bool isProse = separator == u' ' && mayCornerBeServer && !line.text.contains(u"  ");
+    return servers > 1 && explained == titles.size() && !isProse ? std::optional(heading)
+                                                                 : std::nullopt;
 }
 
 /// Parses a cell that has a term and a command, such as "3 x = 1" or "3 (x=1)". Returns
@@ -259,6 +317,14 @@ std::optional<Heading> headingOf(Span line)
             heading->lineStartInText = line.at;
             return heading;
         }
+    return std::nullopt;
+}
+
+std::optional<Heading> headingWithUnknownCorner(const Span &line, const QList<Span> &below)
+{
+    for (const QChar separator : QStringView(u"|\t,; "))
+        if (auto heading = headingWithUnknownCorner(line, below, separator))
+            return heading;
     return std::nullopt;
 }
 

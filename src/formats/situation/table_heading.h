@@ -20,6 +20,8 @@ struct Heading {
     qsizetype lineStartInText = 0; ///< The offset of the heading's line in the text.
     uint firstIndex = 1;
     bool isCertain = false; ///< If false, the line could also be a log such as "1 2 3".
+    /// The title of the column of indexes, if it could also be the name of a server.
+    std::optional<Span> doubtfulCorner = {};
 
     [[nodiscard]] qsizetype count(Kind kind) const;
     /// True if the table has a column besides the log that may hold numbers, such as commitIndex or
@@ -32,6 +34,11 @@ struct Heading {
 
 /// Parses `line` as a heading. Returns std::nullopt if it is not recognized as one.
 [[nodiscard]] std::optional<Heading> headingOf(Span line);
+/// Parses `line` as the heading of a table with one column per server, whose column of indexes has
+/// no title or an unknown one. Returns std::nullopt unless the lines `below` it begin with numbers
+/// that count up from 0 or 1.
+[[nodiscard]] std::optional<Heading> headingWithUnknownCorner(const Span &line,
+                                                              const QList<Span> &below);
 /// Parses a server's row according to the columns of `heading`. If the row lacks the heading's
 /// separator, it may be parsed like a row without a heading.
 [[nodiscard]] TableLine splitRow(const Span &line, const Heading &heading);

@@ -176,6 +176,9 @@ private:
         cell.term = term.text.mid(isMarked ? 1 : 0).toUInt(&isTerm);
         if (order.index)
             index = item.fields.value(*order.index).text.toUInt(&isIndex);
+        if (!isTerm && term.text != u"?" && item.bracket == u'[')
+            return errorAtWord(term, tr("“%1” is not a term. Write the term of that entry in its "
+                                        "place, as a number."));
         if (!isTerm && term.text != u"?")
             return errorAtWord(term,
                                tr("“%1” is not a term. Write the terms of the entries, and then "

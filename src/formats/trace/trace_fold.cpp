@@ -638,6 +638,7 @@ void TraceFold::commitClient(const Event &event)
         status.open = status.unknown = false;
         ++status.answered;
         status.lastOutcome = answer.outcome;
+        m_lastAnswers[place] = std::make_shared<const what::Return>(answer);
         status.lastIndex =
             answer.command ? committedAt(*answer.command, answer.value) : std::nullopt;
         m_open[place].reset();

@@ -57,6 +57,11 @@ public:
     {
         return m_open[client.clientPlace()];
     }
+    /// Returns null if the client has had no answer yet.
+    [[nodiscard]] const what::Return *lastAnswerTo(NodeId client) const
+    {
+        return m_lastAnswers[client.clientPlace()].get();
+    }
     [[nodiscard]] std::uint32_t lastId() const { return m_lastId; }
     /// A message that is in flight, or was made up and is about to be received; null: none is.
     [[nodiscard]] MessagePtr message(std::uint32_t id) const;
@@ -116,6 +121,7 @@ private:
     MessagePtr m_madeUpMessage;
     Instant m_madeUpAt;
     std::array<CommandPtr, kMaxClients> m_open;
+    std::array<std::shared_ptr<const what::Return>, kMaxClients> m_lastAnswers;
     std::array<bool, kMaxClients> m_pausing{}; ///< it was sent on to nobody
     std::array<bool, kMaxClients> m_mayAsk{};  ///< it has a reason to ask other than time
     std::optional<Log> m_log;                  ///< of the prepared event's server, after it

@@ -34,7 +34,7 @@ QStringList readArticleLines(const QString &fileName)
     QFile file(fileName);
     if (!file.open(QIODevice::ReadOnly))
         return {};
-    const QByteArray bytes = utf8Of(file.read(kMostArticleBytes)).value_or(QByteArray());
+    const QByteArray bytes = TextInput().decode(file.read(kMostArticleBytes));
     return QString::fromUtf8(bytes).split(QLatin1Char(detectLineEndingChar(bytes)));
 }
 

@@ -110,7 +110,10 @@ void SituationPane::connectButtons()
         m_confirmedText = m_ui->logsEdit->toPlainText().trimmed();
         parseAndJudge();
     });
-    when(m_ui->otherButton, [this] { setConfirmedLogs(m_alternativeLogs); });
+    when(m_ui->otherButton, [this] {
+        if (m_reading.alternative)
+            setConfirmedLogs(m_reading.alternative->situation);
+    });
     when(m_ui->thirdButton, [this] {
         setConfirmedLogs(withExtraServer(m_logs, m_verdicts->enablingThirdServer->log));
     });
@@ -198,11 +201,10 @@ void SituationPane::parseAndJudge()
     for (QPushButton *button : {m_ui->copyButton, m_ui->exportButton})
         button->setEnabled(reading.ok());
     m_logs = reading ? reading->situation : situation::Situation{};
-    m_alternativeLogs =
-        reading && reading->alternative ? reading->alternative->situation : situation::Situation{};
+    m_reading = reading ? *reading : situation::ParsedSituation{};
     m_isInterpretationUnconfirmed = reading && !reading->doubts.isEmpty() && !isConfirmed;
     m_ui->confirmButton->setVisible(m_isInterpretationUnconfirmed);
-    m_ui->otherButton->setVisible(m_isInterpretationUnconfirmed && !m_alternativeLogs.rows.empty());
+    m_ui->otherButton->setVisible(m_isInterpretationUnconfirmed && m_reading.alternative);
     const QStringList notes = m_isInterpretationUnconfirmed ? reading->doubts + reading->notes
                               : reading                     ? reading->notes
                                                             : QStringList();
@@ -243,6 +245,11 @@ void SituationPane::stopJudging()
 void SituationPane::showVerdicts(std::optional<situation::Verdicts> verdicts,
                                  const QString &fallbackHeadline, const QString &fallbackDetail)
 {
+    if (verdicts && m_isInterpretationUnconfirmed
+        && needsChoiceOfReading(m_reading, *verdicts, kSearchStepsPerKeystroke))
+        return showVerdicts({}, tr("Which reading do you mean?"),
+                            tr("Raft cannot produce the logs as they are drawn here, so you may "
+                               "mean the other reading. Choose one to get the answers."));
     m_verdicts = std::move(verdicts);
     const bool isImpossible = m_verdicts && m_verdicts->isImpossible();
     const bool hasHistory = m_verdicts && m_verdicts->reachability.history;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "formats/situation/situation_text.h"
 #include "gui/exercise/exercise.h"
 #include "sim/situation/verdicts.h"
 
@@ -72,7 +73,7 @@ private:
     /// The logs parsed from the current text; without rows if the text cannot be parsed.
     situation::Situation m_logs;
     /// A second way to read the text, if the parser offers one; otherwise without rows.
-    situation::Situation m_alternativeLogs;
+    situation::ParsedSituation m_reading; ///< Empty if the text cannot be read.
     /// The latest text whose interpretation counts as confirmed, so that the pane does not ask
     /// about it. Either the user has confirmed it, or setConfirmedLogs() has written it. The text
     /// is stored trimmed.

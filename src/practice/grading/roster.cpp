@@ -1,11 +1,11 @@
 #include "practice/grading/roster.h"
 
+#include "formats/input/file_kind.h"
 #include "formats/input/text_input.h"
 #include "practice/assignment.h"
 
 #include <QFile>
 #include <QRegularExpression>
-#include <QStringDecoder>
 
 #include <algorithm>
 #include <array>
@@ -42,6 +42,31 @@ QString sortedNameKey(const QString &name, Accents accents = Accents::Ignore)
     return u' ' + words.join(u' ');
 }
 
+/// Returns each word of `name` as its letters and its sorted accents, in the order of the letters.
+QList<std::pair<QString, QString>> lettersAndAccentsOf(const QString &name)
+{
+    QList<std::pair<QString, QString>> words;
+    for (QString word : normalizedWords(name, Accents::Keep)) {
+        const QString letters = normalizedWords(word).join(QString());
+        word.removeIf([](QChar character) { return !character.isMark(); });
+        std::ranges::sort(word);
+        words.append({letters, word});
+    }
+    std::ranges::sort(words);
+    return words;
+}
+
+/// True if each word of one name has the accents of the other name's word, or only some of them.
+/// Their places in the word do not count, because Vietnamese has both "Hoà" and "Hòa".
+bool haveNoConflictingAccents(const QString &one, const QString &other)
+{
+    return std::ranges::equal(lettersAndAccentsOf(one), lettersAndAccentsOf(other),
+                              [](const auto &left, const auto &right) {
+                                  return std::ranges::includes(left.second, right.second)
+                                         || std::ranges::includes(right.second, left.second);
+                              });
+}
+
 /// Returns a name in the order in which its owner would probably write it. `parts` holds the first
 /// and the last name, or one whole name, which may have the form "Last, First, Jr."
 QString naturalNameOf(QStringList parts)
@@ -65,14 +90,14 @@ std::optional<std::size_t> uniqueStudent(const QMultiHash<QString, std::size_t> 
 
 Result<Roster> Roster::read(const QString &fileName, const QByteArray &bytes)
 {
-    const std::optional<QByteArray> utf8 = utf8Of(bytes);
-    QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
-    QString text = decoder.decode(utf8.value_or(QByteArray()));
-    if (!utf8 || decoder.hasError() || text.contains(QChar()) || text.startsWith(u"{\\rtf"))
+    const auto text = decodeText(fileName, bytes);
+    if (!text && !kindOf(bytes.left(kSniffedBytes)).hasSignature)
+        return text.error();
+    if (!text || text->startsWith(u"{\\rtf"))
         return rosterError(fileName,
                            QStringLiteral("it is not plain text in UTF-8; save it as CSV UTF-8, "
                                           "or with one name per line"));
-    auto table = RosterTable::read(text);
+    auto table = RosterTable::read(*text);
     if (!table)
         return rosterError(fileName, QString::fromStdString(table.error().message));
     Roster roster;
@@ -203,8 +228,15 @@ QString Roster::summary() const
 std::optional<std::size_t> Roster::findStudent(const QString &typed) const
 {
     const QString key = normalizedStudentName(typed);
-    return uniqueStudent(m_studentsByNameOrId,
-                         m_studentsByNameOrId.contains(key) ? key : sortedNameKey(typed));
+    if (m_studentsByNameOrId.contains(key))
+        return uniqueStudent(m_studentsByNameOrId, key);
+    QList<std::size_t> fitting = m_studentsByNameOrId.values(sortedNameKey(typed));
+    fitting.removeIf([&](std::size_t student) {
+        return !haveNoConflictingAccents(typed, m_students[student].name);
+    });
+    if (fitting.size() > 1)
+        fitting.removeIf([&](std::size_t student) { return differsInAccents(typed, student); });
+    return fitting.size() == 1 ? std::optional(fitting.front()) : std::nullopt;
 }
 
 bool Roster::differsInAccents(const QString &typed, std::size_t student) const

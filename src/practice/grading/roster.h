@@ -59,8 +59,8 @@ public:
     [[nodiscard]] QString summary() const;
 
     /// Returns the index of the student whose name (in any word order), number, login or email
-    /// address is `typed`. Returns std::nullopt if no student matches, or if several match equally
-    /// well.
+    /// address is `typed`. An accent may be missing, but not replaced by another. Returns
+    /// std::nullopt if no student matches, or if several match equally well.
     [[nodiscard]] std::optional<std::size_t> findStudent(const QString &typed) const;
     /// True if `typed` is the name of the student with the index `student` only when accents are
     /// ignored.

@@ -239,18 +239,30 @@ qsizetype RosterTable::column(const QString &title) const
 QStringList normalizedWords(const QString &text, Accents accents)
 {
     static const QRegularExpression gap(QStringLiteral("[^\\p{L}\\p{M}\\p{N}]+"));
-    // Han characters are in this list for their variation selectors, which only choose a glyph.
-    constexpr std::array kScriptsWithOptionalMarks{
-        QChar::Script_Latin,  QChar::Script_Greek, QChar::Script_Cyrillic, QChar::Script_Arabic,
-        QChar::Script_Hebrew, QChar::Script_Han,   QChar::Script_Common};
+    constexpr std::array kScriptsWithOptionalMarks{QChar::Script_Latin,    QChar::Script_Greek,
+                                                   QChar::Script_Cyrillic, QChar::Script_Arabic,
+                                                   QChar::Script_Hebrew,   QChar::Script_Common};
+    // Unicode does not decompose these letters. A stroke or a missing dot counts as an accent, and
+    // Romanian's comma below as a cedilla.
+    constexpr std::array<std::pair<char16_t, QStringView>, 9> kSpellings{{{u'ł', u"l\u0337"},
+                                                                          {u'ø', u"o\u0338"},
+                                                                          {u'đ', u"d\u0335"},
+                                                                          {u'ħ', u"h\u0335"},
+                                                                          {u'ı', u"i\u0358"},
+                                                                          {u'ß', u"ss"},
+                                                                          {u'æ', u"ae"},
+                                                                          {u'œ', u"oe"},
+                                                                          {u'\u0326', u"\u0327"}}};
+    QString folded = text.normalized(QString::NormalizationForm_KD).toCaseFolded();
+    for (const auto &[letter, spelling] : kSpellings)
+        folded.replace(QChar(letter), spelling.toString());
     std::u32string kept;
     bool dropsMarks = true;
-    for (const char32_t character :
-         text.normalized(QString::NormalizationForm_KD).toCaseFolded().toStdU32String()) {
+    for (const char32_t character : folded.toStdU32String()) {
         const bool isMark = QChar::isMark(character);
-        if (!isMark)
+        if (!isMark) // The mark after a Han character only chooses its glyph.
             dropsMarks =
-                !QChar::isLetter(character)
+                !QChar::isLetter(character) || QChar::script(character) == QChar::Script_Han
                 || (accents == Accents::Ignore
                     && std::ranges::count(kScriptsWithOptionalMarks, QChar::script(character)) > 0);
         if (!isMark || !dropsMarks)

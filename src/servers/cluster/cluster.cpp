@@ -509,7 +509,7 @@ void Cluster::timeMoved(Instant until)
 /// with.
 void Cluster::keepCheckpoint()
 {
-    if (m_oracle && m_options.timeline && checkpoints().isDue(turns()))
+    if (m_oracle && m_options.timeline && m_options.checkpoints && checkpoints().isDue(turns()))
         addCheckpoint({state(), m_oracle->endpoints()});
 }
 

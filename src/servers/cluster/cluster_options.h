@@ -36,11 +36,12 @@ struct ClusterOptions {
     /// only.
     bool simulated = !kHasRealServers;
     Durability durability = Durability::Full;
-    bool stores = true; ///< If false, the cluster starts without files, as in benchmarks.
-    bool oracle = true; ///< If true, the run is compared with the reference simulation.
-    /// If true, the run's history is kept, so that the user can go back in time. To branch from an
-    /// earlier time, real servers also need `oracle`.
-    bool timeline = true;
+    bool stores = true;   ///< If false, the cluster starts without files, as in benchmarks.
+    bool oracle = true;   ///< If true, the run is compared with the reference simulation.
+    bool timeline = true; ///< If true, the run's history is kept, and its story is told.
+    /// If true, a run with a `timeline` takes checkpoints, so that it can branch from an earlier
+    /// time. Real servers also need `oracle` for that.
+    bool checkpoints = true;
     /// If true, an endpoint that is asked to handle a message first waits until that message has
     /// arrived on its socket. This keeps the run deterministic. Only a test of determinism turns it
     /// off.

@@ -18,7 +18,7 @@ Result<std::unique_ptr<SimulatedCluster>> SimulatedCluster::make(RunSetup setup,
 SimulatedCluster::SimulatedCluster(RunSetup setup, const ClusterOptions &options,
                                    std::shared_ptr<DataFolder> folder)
     : LiveCluster(std::move(folder)), PureEngine(std::move(setup)),
-      m_keepsCheckpoints(options.timeline)
+      m_keepsCheckpoints(options.timeline && options.checkpoints)
 {
     if (options.timeline)
         keepTimeline();
@@ -34,7 +34,7 @@ Result<std::unique_ptr<SimulatedCluster>> SimulatedCluster::branch(const EngineC
 SimulatedCluster::SimulatedCluster(const EngineCheckpoint &from, const ClusterOptions &options,
                                    const Past &past)
     : LiveCluster(nullptr, past.checkpoints.upTo(from.state.place())), PureEngine(from),
-      m_keepsCheckpoints(options.timeline)
+      m_keepsCheckpoints(options.timeline && options.checkpoints)
 {
     if (options.timeline)
         keepTimeline(past.timeline);

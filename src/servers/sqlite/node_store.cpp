@@ -261,7 +261,7 @@ std::optional<MemberList> NodeStore::members() const
     return text ? MemberList::parse(text->toByteArray().toStdString()) : std::nullopt;
 }
 
-/// Earlier versions pass the table over, so the file keeps its version.
+/// Creates the table if it is missing, as it is in stored files of the same version.
 Result<Done> NodeStore::saveMembers(const MemberList &list)
 {
     if (auto done = m_database->run(
@@ -325,7 +325,7 @@ Result<Done> NodeStore::saveVote(Term currentTerm, const std::string &votedFor)
     return Done{};
 }
 
-/// What earlier versions can't read makes the file one that they refuse by its version.
+/// Upgrades the file to the version that has a table for the snapshot.
 Result<Done> NodeStore::beginNewerVersion()
 {
     m_beginning.mayHaveSnapshot = true;

@@ -24,7 +24,8 @@ ClusterState stateOf(const Engine &engine)
             [&engine](NodeId server, Rule rule) { return engine.optionsOf(server).isOff(rule); },
             [&engine](NodeId server) { return engine.lastSavedBy(server); },
             engine.setup().voters,
-            &engine.links()};
+            &engine.links(),
+            [&engine](NodeId client) { return engine.lastAnswerTo(client); }};
 }
 
 ClusterState stateOf(const TraceFold &trace, Instant now)
@@ -32,6 +33,7 @@ ClusterState stateOf(const TraceFold &trace, Instant now)
     ClusterState state{now, trace.names(), trace.servers(), trace.clients()};
     state.firstVoters = trace.firstVoters();
     state.links = &trace.links();
+    state.lastAnswer = [&trace](NodeId client) { return trace.lastAnswerTo(client); };
     state.sentCount = trace.lastId();
     state.inFlightCount = trace.inFlight().size();
     state.inFlight = [&trace] {

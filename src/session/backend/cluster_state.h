@@ -39,6 +39,8 @@ struct ClusterState {
     std::function<Index(NodeId)> lastSaved = {};
     NodeSet firstVoters = {};         ///< The initial voters of the run; empty if they are unknown.
     const LinkTable *links = nullptr; ///< The state of the links; null if it is unknown.
+    /// Returns the last answer that a client has got, or null. It is empty if answers are unknown.
+    std::function<const what::Return *(NodeId)> lastAnswer = {};
 };
 
 [[nodiscard]] ClusterState stateOf(const Engine &engine);

@@ -52,7 +52,7 @@ public:
         if (!m_source->seek(0))
             return cannotRead();
         m_read = 0;
-        m_input = {};
+        m_input = TextInput(u'{');
         m_text.clear();
         m_at = 0;
         return Done{};
@@ -122,7 +122,7 @@ private:
     QByteArray m_begin;
     qint64 m_size = 0; ///< when it was opened; what is added later is not read
     qint64 m_read = 0;
-    TextInput m_input;
+    TextInput m_input{u'{'};
     QByteArray m_text; ///< decoded, and not returned yet from m_at on
     qsizetype m_at = 0;
 };
@@ -153,7 +153,7 @@ bool isTraceFile(const QString &fileName)
     const KnownFile known = kindOf(begin);
     const bool isNamedSo = fileName.endsWith(QStringLiteral(".ndjson"), Qt::CaseInsensitive);
     return known.kind == FileType::Trace || (known.kind != FileType::Scenario && isNamedSo)
-           || TextInput().decode(begin).trimmed().startsWith('{');
+           || TextInput(u'{').decode(begin).trimmed().startsWith('{');
 }
 
 bool isRecordingFile(const QString &fileName)
@@ -162,7 +162,7 @@ bool isRecordingFile(const QString &fileName)
         QStringLiteral("\\A\\s*\\{[^\\n]*\"schema\"\\s*:\\s*\"flotilla-raft/"));
     InputFile file(fileName);
     return file.open(QIODevice::ReadOnly) && !file.isSequential()
-           && header.match(QString::fromUtf8(TextInput().decode(file.read(kSniffedBytes)))).hasMatch();
+           && header.match(QString::fromUtf8(TextInput(u'{').decode(file.read(kSniffedBytes)))).hasMatch();
 }
 
 Result<std::vector<RaftRecording>> loadRecordings(const QStringList &fileNames)

@@ -33,6 +33,7 @@ BuiltInBackend::BuiltInBackend(RunSource source)
 {
     m_source.token.reset();
     m_source.options.isWatched = m_source.isInteractive;
+    m_source.options.checkpoints = m_source.isInteractive;
     m_source.options.timeline =
         m_source.isInteractive || m_source.settings.value(QStringLiteral("story")).toBool();
     connect(&m_fileCheckTimer, &QTimer::timeout, this, &BuiltInBackend::requestFileCheckIfDue);
@@ -207,7 +208,7 @@ Result<Done> BuiltInBackend::setClientPortsOpen(const request::TakeClients &requ
                     if (!m_source.isInteractive && m_servers)
                         Q_EMIT logged(
                             QStringLiteral("%1 has closed a connection: %2. To send a "
-                                           "message, use flotilla-cli client")
+                                           "message, use flotilla-cli client with the key")
                                 .arg(QString::fromStdString(engine()->names().of(server)), why));
                 });
     }

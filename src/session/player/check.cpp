@@ -279,6 +279,24 @@ public:
                 wantsDone ? QStringLiteral("done") : QStringLiteral("pending")};
     }
 
+    Finding at(const condition::ClientGot &what) const
+    {
+        const QString expected = QStringLiteral("value=") + quotedText(what.value);
+        const std::size_t place = what.client.clientPlace();
+        const what::Return *answer = place < m_run.clients.size() && m_run.lastAnswer
+                                         ? m_run.lastAnswer(what.client)
+                                         : nullptr;
+        if (answer == nullptr)
+            return {false, QStringLiteral("no reply yet"), expected};
+        if (answer->outcome != Outcome::Ok)
+            return {false, QStringLiteral("a reply without a result"), expected};
+        const bool isWaiting = !m_run.clients[place].status.done();
+        return {answer->value == what.value,
+                QStringLiteral("value=") + quotedText(answer->value)
+                    + QLatin1StringView(isWaiting ? " (a later command has no reply yet)" : ""),
+                expected};
+    }
+
     Finding at(const condition::Messages &what) const
     {
         const std::uint64_t sent = m_run.sentCount - m_marks.value(what.since, 0);
@@ -481,6 +499,7 @@ bool isRecorded(const Condition &condition)
         return isRecorded(ofLeader->byServer->front());
     const auto *violated = std::get_if<condition::Violated>(&condition.what);
     return !std::holds_alternative<condition::Messages>(condition.what)
+           && !std::holds_alternative<condition::ClientGot>(condition.what)
            && !std::holds_alternative<condition::RuleIs>(condition.what)
            && (!violated || violated->property.empty());
 }

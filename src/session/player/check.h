@@ -26,8 +26,8 @@ struct Finding {
 /// Returns the warning about a `measure` line that has taken no time.
 [[nodiscard]] QString metAtOnceWords(const QString &measure);
 
-/// Whether a recording tells all that the condition asks for; it does not count what was sent, and knows
-/// neither rules nor which property fell.
+/// True if a Timeline has all that the condition asks for. It lacks the count of sent messages, the
+/// clients' answers, the rules, and the names of violated properties.
 [[nodiscard]] bool isRecorded(const Condition &condition);
 
 /// The server that is up, in role Leader and of that term, or of the highest; null: there is none.

@@ -46,10 +46,15 @@ std::string valueWarning(const Action &action)
                      + beginningOf(callText(*call), 80);
 }
 
-Result<ActionResult> applyAndWarn(Backend &backend, Author author, const Action &action)
+Result<ActionResult> applyAndWarn(Backend &backend, Author author, const Action &action,
+                                  bool mayBeIgnored)
 {
-    if (const auto why = backend.engine() ? backend.engine()->whyIgnored(action) : std::nullopt)
+    if (const auto why = backend.engine() ? backend.engine()->whyIgnored(action) : std::nullopt) {
+        if (!mayBeIgnored)
+            return Error{why->message + ". Write \"run until new leader\" after the transfer",
+                         Fault::Refused};
         Q_EMIT backend.logged(QString::fromStdString(why->message));
+    }
     if (const std::string warning = valueWarning(action); backend.engine() && !warning.empty())
         Q_EMIT backend.logged(QString::fromStdString("warning: " + warning));
     return backend.applyAs(author, action);
@@ -195,7 +200,7 @@ Result<bool> Player::play(Backend &backend, Instant until, std::uint64_t &events
 Result<ActionResult> Player::apply(Backend &backend, const line::Do &what) const
 {
     if (!what.leader)
-        return applyAndWarn(backend, m_author, what.action);
+        return applyAndWarn(backend, m_author, what.action, what.mayBeIgnored);
     if (std::holds_alternative<act::Restart>(what.action))
         return restartOfLeaderRefused(backend.state());
     const ServerView *leader = findLeader(backend.state(), *what.leader);
@@ -212,7 +217,7 @@ Result<ActionResult> Player::apply(Backend &backend, const line::Do &what) const
     const Result<Action> &byLeader = what.byLeader[leader->id.value];
     if (!byLeader)
         return Error{leader->name + " leads: " + byLeader.error().message, Fault::Refused};
-    return applyAndWarn(backend, m_author, *byLeader);
+    return applyAndWarn(backend, m_author, *byLeader, what.mayBeIgnored);
 }
 
 Result<bool> Player::playTo(Backend &backend, Instant until, std::uint64_t &events) const

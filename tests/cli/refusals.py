@@ -1,0 +1,68 @@
+#!/usr/bin/env python3
+"""`run` and `situation` do what was meant, or fail. Usage: refusals.py FLOTILLA_CLI."""
+
+import subprocess
+import unittest
+from pathlib import Path
+
+from serve_case import InFolder, call
+
+HEADING = "# A recorded run: playing it gives the same trace, byte for byte.\n"
+
+
+def played(lines: str, *options: str, encoding: str = "utf-8") -> "subprocess.CompletedProcess[str]":
+    Path("s.flotilla").write_text(lines, encoding=encoding)
+    return call("run", "s.flotilla", "--quiet", *options)
+
+
+class Scenarios(InFolder):
+    def test_an_ignored_change_of_members_fails_unless_the_run_is_stored(self) -> None:
+        for change in "reconfig S1 voters=S1,S2", "reconfig leader voters=S1,S2", "learner add S4":
+            lines = f"cluster 4 voters=S1,S2,S3\ntimeout S1\nrun 100ms\ntransfer S1 S2\n{change}\nrun 1s\n"
+            done = played(lines)
+            self.assertEqual(done.returncode, 1)
+            self.assertRegex(done.stderr, ":5: .*handing its leadership.*run until new leader")
+            self.assertEqual(played(HEADING + lines).returncode, 0)
+
+    def test_seeds_refuse_a_reseed(self) -> None:
+        done = played("cluster 3\nreseed 3\nmeasure first until leader\n", "--seeds", "1..5")
+        self.assertEqual((done.returncode, ':2: after "reseed"' in done.stderr), (2, True))
+
+    def test_the_last_answer_of_a_client_can_be_checked(self) -> None:
+        head = 'cluster 3\nclient C1\nclient C2\nexpect not client C1 value=""\ncall C1 put city "São \\"P\\""\nrun until client C1 value=ok\n'
+        read = head + "crash leader\ncall C2 get city\nrun until client C2 done\n"
+        for engine in "pure", "nodes":
+            done = played(read + 'expect client C2 value="São \\"P\\""\nexpect client C1 value="ok"\n', "--engine", engine)
+            self.assertEqual(done.returncode, 0, done.stderr)
+        for lines, words in [(read + 'expect client C2 value="1"', r'got value="São \"P\"", expected value="1"'),
+                             (head + 'expect client C2 value=""', "got no reply yet"),
+                             (head + 'call C1 get city\nexpect client C1 value="x"', "a later command has no reply yet")]:
+            done = played(lines)
+            self.assertEqual((done.returncode, words in done.stderr), (1, True), done.stderr)
+
+    def test_only_a_saved_run_may_have_a_nul_or_lack_its_byte_order_mark(self) -> None:
+        lines = 'cluster 3\nclient C1\nsubmit C1 "%s"\nrun 1s\n'
+        for text, encoding, place in (lines % "a\0b", "utf-8", ":3:13: "), (lines % "a", "utf-16-le", ":1:2: "):
+            done = played(text, encoding=encoding)
+            self.assertEqual(done.returncode, 2)
+            self.assertRegex(done.stderr, place + ".*save it as UTF-8")
+            self.assertEqual(played(HEADING + text, encoding=encoding).returncode, 0)
+
+
+class Tables(InFolder):
+    def test_there_is_no_verdict_if_only_the_other_reading_can_exist(self) -> None:
+        for options in [], ["--json"]:
+            done = call("situation", "-", *options, lines="S1: 1:9 2:4\nS2: 1:9\nS3: 1:9\n")
+            self.assertEqual((done.returncode, done.stdout), (2, ""))
+            self.assertRegex(done.stderr, r"(?s)S1: 1:'9' 2:'4'.*other reading.*S1: 9 4|S1: 9 4.*other reading.*S1: 1:'9' 2:'4'")
+
+    def test_impossible_logs_without_a_possible_reading_get_their_verdict(self) -> None:
+        self.assertEqual(call("situation", "-", lines="S1: 2 1\nS2: 1\nS3: 1\n").returncode, 1)
+
+    def test_numbered_commands_need_their_terms(self) -> None:
+        done = call("situation", "-", lines="A: [1: PUT a=4] [2: PUT b=5]\nB: [1: PUT a=4]\nC: [1: PUT a=4]\n")
+        self.assertEqual((done.returncode, "each is an index. Write the term" in done.stderr), (2, True))
+
+
+if __name__ == "__main__":
+    unittest.main()
