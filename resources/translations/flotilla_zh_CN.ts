@@ -7113,8 +7113,8 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>%1 的回复没有及时到达。</translation>
     </message>
     <message>
-        <source>It has asked %1 in vain before.</source>
-        <translation>它之前询问 %1 没有结果。</translation>
+        <source>It ignores a redirect to %1, which it has tried.</source>
+        <translation>它不理会指向 %1 的重定向，因为已经试过该服务器。</translation>
     </message>
     <message>
         <source>It cannot know that %1 is down.</source>
@@ -11893,6 +11893,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>The numbers before the colons count the entries, so each is an index. Write the term in its place, as in [1:put a] [1:put b].</source>
         <translation>冒号前的数字是条目的序号，因此都是索引。请在该位置写出任期，例如 [1:put a] [1:put b]。</translation>
+    </message>
+    <message>
+        <source>these words may name a server for each column. If so, begin each line below with its index, from 1 on. If not, delete them.</source>
+        <translation>这些词可能是各列对应的服务器名。如果是，请在下面每一行的开头写上它的索引，从 1 开始；如果不是，请删除它们。</translation>
     </message>
 </context>
 <context>

@@ -162,10 +162,11 @@ class Notices(InFolder):
     def test_the_client_refuses_options_and_files_but_sends_any_text_after_two_dashes(self) -> None:
         _, address = self.background("--speed", "20")
         Path("lines").write_text("one\ntwo\n", encoding="utf-8")
-        for text, words in ("--json", "unknown option --json"), ("lines", "< FILE.* put -- before it"):
+        for text, advice in [("--json", "unknown option --json"), ("-5 degrees", '"-5 degrees".* put -- before it'),
+                             ("lines", "< FILE.* put -- before it")]:
             done = call("client", address, text, lines="one\n")
             self.assertEqual((done.returncode, stored()), (2, []))
-            self.assertRegex(done.stderr, words)
+            self.assertRegex(done.stderr, advice)
         texts = ["--json", "--help", "lines", "-5 degrees", "-", "price=12"]
         for words in [*(["--", text] for text in texts), ["city=São Paulo"]]:
             self.assertEqual(call("client", address, *words, lines="unread\n").returncode, 0)

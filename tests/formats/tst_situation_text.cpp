@@ -247,6 +247,10 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("expected");
+        addRow("names above no indexes", "Berlin,Paris,Oslo\n1,1,1\n1,1,2", "each column");
+        addRow("names above a spoilt index", ",Rom,Bern\n#DIV/0!,1,1\n2,1,1\n3,2,", "each column");
+        addRow("a remark in square brackets", "S1: 1 2 [slow]\nS2: 1", "round brackets");
+        addRow("a typo behind a list", "S1: [1, 2] [laeder]\nS2: 1", "leader or crashed");
         addRow("a cell without a term", "S1: [1][2]\nS2: [1][X]", "the term of that entry");
         addRow("marked terms in a sentence", "S1: 1\nS2: 1\nThe third has T1 T1 T2.", "Line 3");
         addRow("a term only in a command", R"(S1: [{"term": 1}, {"data": "put term 9"}])",

@@ -14,6 +14,7 @@
 
 #include <QEventLoop>
 #include <QFileInfo>
+#include <QRegularExpression>
 #include <QTextStream>
 
 namespace flotilla {
@@ -265,6 +266,9 @@ int runClient(const QStringList &arguments)
 {
     const ClientChoices choices;
     CliVerb verb = clientVerb(choices);
+    static const QRegularExpression dashedText(QStringLiteral("-+[^-a-zA-Z].*"));
+    if (const qsizetype at = arguments.mid(0, arguments.indexOf(u"--")).indexOf(dashedText); at >= 0)
+        return fail(verb.wrong(QStringLiteral("\"%1\" begins like an option. To send this text, put -- before it").arg(arguments[at])));
     if (const auto code = verb.start(arguments, "client [options] [HOST:]PORT [--] [\"TEXT\"]"))
         return *code;
     const qsizetype optionsEnd = arguments.indexOf(u"--");

@@ -26,7 +26,8 @@ std::string CaptionWriter::reasonOf(const fact::SentCommand &sent) const
     if (sent.cause == Cause::AnswerTimeout)
         return phrase("News", "No answer came from %1 in time.").arg(name(sent.triedServer));
     if (sent.cause == Cause::NamedLeaderTried)
-        return phrase("News", "It has asked %1 in vain before.").arg(name(sent.triedServer));
+        return phrase("News", "It ignores a redirect to %1, which it has tried.")
+            .arg(name(sent.triedServer));
     switch (sent.obstacle) {
     case Obstacle::Down:
         return phrase("News", "It cannot know that %1 is down.").arg(name(sent.to));

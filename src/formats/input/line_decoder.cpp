@@ -32,10 +32,11 @@ QString InputLine::flawWords() const
                               "this line is damaged; save it as UTF-8");
     case Flaw::EndsInput:
         return QStringLiteral("this line has a NUL, so the input is binary, or UTF-16 without a "
-                              "byte-order mark; save it as UTF-8. The input is left out from %1 on")
-            .arg(skippedLineCount == 0   ? QStringLiteral("this line")
-                 : skippedLineCount == 1 ? QStringLiteral("the line before")
-                                         : QStringLiteral("%1 lines before").arg(skippedLineCount));
+                              "byte-order mark; save it as UTF-8. The rest is left out%1")
+            .arg(skippedLineCount == 0 ? QString()
+                 : skippedLineCount == 1
+                     ? QStringLiteral(", and so is the previous line")
+                     : QStringLiteral(", and so are the previous %1 lines").arg(skippedLineCount));
     }
     return {};
 }

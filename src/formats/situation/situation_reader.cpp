@@ -243,6 +243,11 @@ private:
                               tr("“%1” may be a log, but is not written like one. Write it like "
                                  "“S1: 1 1 2”, or delete the line.")
                                   .arg(shortenedForMessage(m_table.suspectedRow->text))};
+        if (m_table.unreadColumnNames)
+            return TableError{
+                *m_table.unreadColumnNames,
+                tr("these words may name a server for each column. If so, begin "
+                   "each line below with its index, from 1 on. If not, delete them.")};
         if (m_table.secondTableStart)
             return TableError{*m_table.secondTableStart,
                               tr("a second table may begin here. Keep one, or name the servers.")};

@@ -252,7 +252,7 @@ std::optional<Span> logInRemarks(const TableLine &row)
 /// Decides which lines of a text are rows.
 class TableFinder {
 public:
-    TableFinder(const Span &text, TableRules rules)
+    TableFinder(const Span &text, TableRules rules) : m_rules(rules)
     {
         splitLines(text);
         if (rules == TableRules::All)
@@ -286,6 +286,8 @@ public:
                 // No row was found, but this line begins with a word such as "2p". Treat it as a
                 // row, so that the user gets an error about that word.
                 m_table.rows << line.parsed;
+        if (m_rules == TableRules::All)
+            findUnreadColumnNames();
         return std::move(m_table);
     }
 
@@ -373,6 +375,16 @@ private:
             if (line.heading && line.heading->isCertain)
                 return;
         }
+    }
+
+    void findUnreadColumnNames()
+    {
+        if (m_table.rows.isEmpty() || std::ranges::any_of(m_table.rows, &TableLine::hasNameOrRole))
+            return;
+        const Span &first = m_table.rows.front().source;
+        for (const Line &line : std::as_const(m_candidates))
+            if (line.parsed.source.at < first.at && mayNameColumnsOf(line.parsed.source, first))
+                m_table.unreadColumnNames = line.parsed.source;
     }
 
     /// Decides which of the possible headings are real. A line such as "1 2 3" could also be a log.
@@ -665,6 +677,7 @@ private:
     QList<Line> m_candidates;
     std::optional<Heading> m_heading;
     qsizetype m_openBrackets = 0; ///< Counts the unclosed [ and { of the row being read.
+    TableRules m_rules;
     FoundTable m_table;
 };
 

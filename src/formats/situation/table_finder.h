@@ -26,6 +26,8 @@ struct FoundTable {
     std::optional<Span> secondTableStart = {};
     /// The title of the first column, if that was taken for the indexes but may also be a server.
     std::optional<Span> doubtfulCorner = {};
+    /// A skipped line above rows without names, which may name a server for each column.
+    std::optional<Span> unreadColumnNames = {};
 };
 
 /// Finds the table of logs in `text`, which may also contain prose, comment signs, horizontal rules

@@ -328,6 +328,20 @@ std::optional<Heading> headingWithUnknownCorner(const Span &line, const QList<Sp
     return std::nullopt;
 }
 
+bool mayNameColumnsOf(const Span &line, const Span &row)
+{
+    return std::ranges::any_of(QStringView(u"|\t,;"), [&](QChar separator) {
+        QList<Span> titles = cellsOf(line, separator);
+        const bool hasSameCells = titles.size() == cellsOf(row, separator).size();
+        titles.removeIf([](const Span &title) { return title.text.isEmpty(); });
+        return hasSameCells && titles.size() > 1
+               && std::ranges::all_of(titles, [](const Span &title) {
+                      const Heading::Column column{title, kindOfColumn(title.text)};
+                      return column.kind == ColumnKind::Server || mayNameServer(column);
+                  });
+    });
+}
+
 TableLine splitRow(const Span &line, const Heading &heading)
 {
     const bool isAligned = heading.separator == u' ';

@@ -39,6 +39,8 @@ struct Heading {
 /// that count up from 0 or 1.
 [[nodiscard]] std::optional<Heading> headingWithUnknownCorner(const Span &line,
                                                               const QList<Span> &below);
+/// True if `line` has several names and nothing else, in as many separated cells as `row` has.
+[[nodiscard]] bool mayNameColumnsOf(const Span &line, const Span &row);
 /// Parses a server's row according to the columns of `heading`. If the row lacks the heading's
 /// separator, it may be parsed like a row without a heading.
 [[nodiscard]] TableLine splitRow(const Span &line, const Heading &heading);

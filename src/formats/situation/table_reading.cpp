@@ -110,7 +110,7 @@ private:
             Cell cell;
             uint index = next;
             if (auto problem = readEntry(item, cell, index))
-                return commandErrorFor(row, item).value_or(*problem);
+                return specificErrorFor(row, item).value_or(*problem);
             if (index > kHighestIndex || (start && index < next))
                 return errorAtWord(item.fields.back(), tr("the indexes do not count up at “%1”. "
                                                           "Write only the terms."));
@@ -138,9 +138,21 @@ private:
         return std::nullopt;
     }
 
-    /// Returns an error that explains how to write commands, if the unreadable `item` of `row` may
-    /// be part of a command. Otherwise returns std::nullopt.
-    static std::optional<TableError> commandErrorFor(const TableLine &row, const LogToken &item)
+    /// True if the word `item` stands where an entry would, as X does in "[1][X]" and "[1, X]".
+    static bool isCellOf(const TableLine &row, const LogToken &item)
+    {
+        const auto &items = row.items;
+        const auto isBracketed = [](const LogToken &other) { return other.bracket == u'['; };
+        const bool haveOwnBrackets =
+            std::ranges::adjacent_find(items, {}, &LogToken::openingBracketOffset) == items.end();
+        return std::ranges::all_of(items, isBracketed)
+               && (haveOwnBrackets
+                   || item.openingBracketOffset == items.front().openingBracketOffset);
+    }
+
+    /// Returns a more helpful error if the unreadable `item` of `row` may be part of a command, or
+    /// is in brackets like the row's entries. Otherwise returns std::nullopt.
+    static std::optional<TableError> specificErrorFor(const TableLine &row, const LogToken &item)
     {
         static const auto commandWord = caselessPattern(uR"(^(?:\w+|=|←)$)"_s);
         const Span &word = item.fields.front();
@@ -151,6 +163,9 @@ private:
             && row.items.value(&item - row.items.data() - 1).kind == Kind::Command)
             return errorAtWord(word, tr("“%1” is not a term. If it is part of a command, write the "
                                         "command without spaces, as in 1:put_x_1."));
+        if (item.kind == Kind::Word && isCellOf(row, item))
+            return errorAtWord(word, tr("“%1” is not a term. Write the term of that entry in its "
+                                        "place, as a number."));
         return std::nullopt;
     }
 
@@ -176,9 +191,6 @@ private:
         cell.term = term.text.mid(isMarked ? 1 : 0).toUInt(&isTerm);
         if (order.index)
             index = item.fields.value(*order.index).text.toUInt(&isIndex);
-        if (!isTerm && term.text != u"?" && item.bracket == u'[')
-            return errorAtWord(term, tr("“%1” is not a term. Write the term of that entry in its "
-                                        "place, as a number."));
         if (!isTerm && term.text != u"?")
             return errorAtWord(term,
                                tr("“%1” is not a term. Write the terms of the entries, and then "
