@@ -309,7 +309,8 @@ std::string damage(const QString &folder, const RunSetup &setup, bool losesList)
             for (const char *part : {"", "-mark", "-wal", "-shm"})
                 QFile::remove(directory.serverFile(names, id) + QLatin1StringView(part));
         }
-    if (losesList)
+    // A folder with blank files and no list is an interrupted first start, which begins a new run.
+    if (losesList && !directory.holdsNothing())
         QDir(folder).remove(RunDirectory::memberListFileName());
     const auto stored = directory.storedSetup();
     return stored && stored->setup.names().servers == names.servers
