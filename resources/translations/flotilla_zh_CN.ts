@@ -423,6 +423,49 @@
         <source>check quorum</source>
         <translation>多数派检查</translation>
     </message>
+    <message>
+        <source>the client timeout</source>
+        <translation>客户端超时</translation>
+    </message>
+</context>
+<context>
+    <name>Advice</name>
+    <message>
+        <source>entry %1 is committed</source>
+        <translation>条目 %1 已提交</translation>
+    </message>
+    <message>
+        <source>%1 is the leader</source>
+        <translation>%1 成为领导者</translation>
+    </message>
+    <message>
+        <source>%1 has caught up</source>
+        <translation>%1 追上进度</translation>
+    </message>
+    <message>
+        <source>%1 has its reply</source>
+        <translation>%1 得到回复</translation>
+    </message>
+    <message>
+        <source>No action is needed. If nothing else happens, %1 after %2.</source>
+        <translation>不需要操作。如果没有别的事发生，%2 后%1。</translation>
+    </message>
+    <message>
+        <source>If you do this and nothing else happens, %1 after %2:</source>
+        <translation>如果这样做，且没有别的事发生，%2 后%1：</translation>
+    </message>
+    <message>
+        <source>%1 first has to catch up; ask again then.</source>
+        <translation>%1 先要追上进度；到那时再问。</translation>
+    </message>
+    <message>
+        <source>So that %1, try:</source>
+        <translation>要让%1，可以试试：</translation>
+    </message>
+    <message>
+        <source>%1 %2 times</source>
+        <translation>%1（%2 次）</translation>
+    </message>
 </context>
 <context>
     <name>AppendReplyCase</name>
@@ -759,34 +802,6 @@
         <translation>最长等待：%1</translation>
     </message>
     <message>
-        <source>The parent ends before this branch</source>
-        <translation>父分支在此分支开始前已结束</translation>
-    </message>
-    <message>
-        <source>%1 (parent: %2)</source>
-        <translation>%1（父分支：%2）</translation>
-    </message>
-    <message>
-        <source>Compared from %1 to %2 s</source>
-        <translation>比较 %1 至 %2 秒</translation>
-    </message>
-    <message>
-        <source>Not compared:</source>
-        <translation>未比较：</translation>
-    </message>
-    <message>
-        <source>%1, with “%2”</source>
-        <translation>%1，含“%2”</translation>
-    </message>
-    <message>
-        <source>%1:</source>
-        <translation>%1：</translation>
-    </message>
-    <message>
-        <source>“%1” is missing here</source>
-        <translation>此分支缺少“%1”</translation>
-    </message>
-    <message>
         <source>over %1</source>
         <translation>超过 %1</translation>
     </message>
@@ -803,12 +818,8 @@
         <translation>至少 %1</translation>
     </message>
     <message>
-        <source>Only in the parent, “%1” hits a working leader</source>
-        <translation>只在父分支中，“%1”作用于正常工作的领导者</translation>
-    </message>
-    <message>
-        <source>Only here, “%1” hits a working leader</source>
-        <translation>只在此分支中，“%1”作用于正常工作的领导者</translation>
+        <source>%1 is violated at %2 s</source>
+        <translation>%2 秒时违反了%1</translation>
     </message>
 </context>
 <context>
@@ -972,6 +983,10 @@
     <message>
         <source>%1 committed commands</source>
         <translation>%1 条已提交的命令</translation>
+    </message>
+    <message>
+        <source>That includes these settings: %1.</source>
+        <translation>其中包括这些设置：%1。</translation>
     </message>
 </context>
 <context>
@@ -1168,6 +1183,129 @@
     <message>
         <source>commitIndex is hidden.</source>
         <translation>commitIndex 已隐藏。</translation>
+    </message>
+</context>
+<context>
+    <name>ComparisonWords</name>
+    <message>
+        <source>“%1” at %2 s</source>
+        <translation>%2 秒时的“%1”</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>以及另外 %1 个</translation>
+    </message>
+    <message>
+        <source>%1 %</source>
+        <translation>%1 %</translation>
+    </message>
+    <message>
+        <source>better in its bad runs</source>
+        <translation>在较差的运行中更好</translation>
+    </message>
+    <message>
+        <source>worse in its bad runs</source>
+        <translation>在较差的运行中更差</translation>
+    </message>
+    <message>
+        <source>no clear difference</source>
+        <translation>没有明显差别</translation>
+    </message>
+    <message>
+        <source>better</source>
+        <translation>更好</translation>
+    </message>
+    <message>
+        <source>worse</source>
+        <translation>更差</translation>
+    </message>
+    <message>
+        <source>usually better</source>
+        <translation>通常更好</translation>
+    </message>
+    <message>
+        <source>usually worse</source>
+        <translation>通常更差</translation>
+    </message>
+    <message>
+        <source>usually better, but worse in its bad runs</source>
+        <translation>通常更好，但在较差的运行中更差</translation>
+    </message>
+    <message>
+        <source>usually worse, but better in its bad runs</source>
+        <translation>通常更差，但在较差的运行中更好</translation>
+    </message>
+    <message>
+        <source>%1 hit the leader in your run, but does so in only %2 of these runs.</source>
+        <translation>%1在你的运行中作用于领导者，但在这些运行中只有 %2 如此。</translation>
+    </message>
+    <message>
+        <source>%1 hits the leader in %2 of the parent&apos;s runs, and in %3 here.</source>
+        <translation>%1在父分支 %2 的运行中作用于领导者，在此分支中是 %3。</translation>
+    </message>
+    <message>
+        <source>%1 That can be the whole cause of a difference.</source>
+        <translation>%1差别可能完全由此造成。</translation>
+    </message>
+    <message>
+        <source>%1 In your run, it did.</source>
+        <translation>%1在你的运行中，它作用于领导者。</translation>
+    </message>
+    <message>
+        <source>%1 is not possible in %2 of the parent&apos;s runs.</source>
+        <translation>%1在父分支 %2 的运行中无法执行。</translation>
+    </message>
+    <message>
+        <source>%1 is not possible in %2 of the runs here.</source>
+        <translation>%1在此分支 %2 的运行中无法执行。</translation>
+    </message>
+    <message>
+        <source>Further actions of this kind: %1.</source>
+        <translation>此类操作另有 %1 个。</translation>
+    </message>
+    <message>
+        <source>Only here: %1.</source>
+        <translation>只在此分支中：%1。</translation>
+    </message>
+    <message>
+        <source>Only in the parent: %1.</source>
+        <translation>只在父分支中：%1。</translation>
+    </message>
+    <message>
+        <source>The two send other commands, so no wait is compared.</source>
+        <translation>两者发送的命令不同，因此不比较等待时间。</translation>
+    </message>
+    <message>
+        <source>The two have the same actions.</source>
+        <translation>两者的操作相同。</translation>
+    </message>
+    <message>
+        <source>There is no verdict. Other runs have other messages, so they cannot repeat %1. Branch off after that, or cut a link instead.</source>
+        <translation>无法给出结论。其他运行的消息不同，因此无法重复%1。请在那之后创建分支，或改为断开链路。</translation>
+    </message>
+    <message>
+        <source>Without %1:</source>
+        <translation>在没有%1的情况下：</translation>
+    </message>
+    <message>
+        <source>Safety is violated in %1 runs here, and in %2 of the parent.</source>
+        <translation>此分支有 %1 次运行违反安全性质，父分支有 %2 次。</translation>
+    </message>
+    <message>
+        <source>Time without a leader: %1.</source>
+        <translation>没有领导者的时间：%1。</translation>
+    </message>
+    <message>
+        <source>Longest wait: %1.</source>
+        <translation>最长等待：%1。</translation>
+    </message>
+    <message>
+        <source>Some runs still wait at %1 s, and cannot count as better. To compare a longer time, let this branch run on.</source>
+        <translation>有些运行在 %1 秒时仍在等待，不能算作更好。要比较更长的时间，请让此分支继续运行。</translation>
+    </message>
+    <message>
+        <source>External clients cannot try again in these runs, so their waits are left out.</source>
+        <translation>外部客户端在这些运行中无法重试，因此不计它们的等待。</translation>
     </message>
 </context>
 <context>
@@ -1440,6 +1578,10 @@
     <message>
         <source>restart %1: %2, so it may have forgotten a vote or entries that it has acknowledged; rebuild it from the leader instead (rebuild %1)</source>
         <translation>restart %1：%2，所以它可能忘记了投票或已确认的条目；请改为从领导者重建它（rebuild %1）</translation>
+    </message>
+    <message>
+        <source>clientTimeout applies to all clients; remove the servers before it</source>
+        <translation>clientTimeout 作用于所有客户端；请删除它前面的服务器</translation>
     </message>
 </context>
 <context>
@@ -8828,6 +8970,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>%2 refused %1</source>
         <translation>%1 被 %2 拒绝</translation>
     </message>
+    <message>
+        <source>9 of 10 within %1</source>
+        <translation>九成不超过 %1</translation>
+    </message>
 </context>
 <context>
     <name>PictureExport</name>
@@ -13319,37 +13465,49 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>%1 led term %2 and stepped down: it had received no answers from a majority for the longest election timeout</source>
         <translation>%1 曾领导任期 %2 并退位：在最长选举超时的时间内，它没有收到多数派的回复</translation>
     </message>
+    <message>
+        <source>%1 was cut off from the majority</source>
+        <translation>%1 与多数派断开</translation>
+    </message>
+    <message>
+        <source>%1, the leader of term %2, stepped down</source>
+        <translation>任期 %2 的领导者 %1 退位</translation>
+    </message>
+    <message>
+        <source>%1 waited %2 in all for this reply</source>
+        <translation>%1 为这个回复总共等待了 %2</translation>
+    </message>
+    <message>
+        <source>Its last try took %1, with any redirects</source>
+        <translation>它的最后一次尝试（含重定向）用了 %1</translation>
+    </message>
+    <message>
+        <source>%1 further tries failed within %2</source>
+        <translation>另有 %1 次尝试在 %2 内失败</translation>
+    </message>
+    <message>
+        <source>%2 could not name another leader. So %1 paused for %3, and tried %4</source>
+        <translation>%2 无法指出另一个领导者。于是 %1 暂停了 %3，然后尝试 %4</translation>
+    </message>
+    <message>
+        <source>%1 got no reply from %2 for %3, and its timeout expired. So it tried %4</source>
+        <translation>%1 在 %3 内没有收到 %2 的回复，超时到期。于是它尝试 %4</translation>
+    </message>
+    <message>
+        <source>The link between %2 and %1 stopped working</source>
+        <translation>%2 与 %1 之间的链路不再可用</translation>
+    </message>
+    <message>
+        <source>%1 still acted as leader, but had lost its majority</source>
+        <translation>%1 仍以领导者身份工作，但已失去多数派</translation>
+    </message>
+    <message>
+        <source>%1 could not reach a majority: too few voters were running</source>
+        <translation>%1 无法联系到多数派：运行中的投票者太少</translation>
+    </message>
 </context>
 <context>
     <name>WhyNot</name>
-    <message>
-        <source>Restart %1</source>
-        <translation>重启 %1</translation>
-    </message>
-    <message>
-        <source>Resume %1</source>
-        <translation>恢复 %1</translation>
-    </message>
-    <message>
-        <source>Heal the link between %1 and %2</source>
-        <translation>修复 %1 与 %2 之间的链路</translation>
-    </message>
-    <message>
-        <source>Heal all links of %1</source>
-        <translation>修复 %1 的所有链路</translation>
-    </message>
-    <message>
-        <source>Let the election timer of %1 expire</source>
-        <translation>让 %1 的选举计时器到期</translation>
-    </message>
-    <message>
-        <source>Deliver messages automatically</source>
-        <translation>自动送达消息</translation>
-    </message>
-    <message>
-        <source>Deliver all messages, without loss</source>
-        <translation>送达所有消息，不再丢失</translation>
-    </message>
     <message>
         <source>All messages between %1 and %2 are lost</source>
         <translation>%1 与 %2 之间的消息全部丢失</translation>
@@ -13401,10 +13559,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>It is of term %1, but %2 leads term %3. It is committed together with the first committed entry of term %3</source>
         <translation>它属于任期 %1，而 %2 领导任期 %3。它与任期 %3 的第一个已提交条目一起提交</translation>
-    </message>
-    <message>
-        <source>Propose an entry of term %1 to %2</source>
-        <translation>向 %2 提议一个任期 %1 的条目</translation>
     </message>
     <message>
         <source>%1 is a non-voting server, so it cannot become leader</source>
@@ -13487,12 +13641,16 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>%1 一次只发送一条命令，另外 %2 条要等它收到回复后再发送</translation>
     </message>
     <message>
-        <source>Commands that %1 does not have are on their way. Servers that store them first will reject its RequestVote. Let some time pass and ask again</source>
-        <translation>%1 没有的命令正在途中。先存下它们的服务器会拒绝它的 RequestVote。请过一会儿再问</translation>
-    </message>
-    <message>
         <source>Neither the command nor a reply is on its way, so %1 waits for its timer</source>
         <translation>命令和回复都不在途中，所以 %1 在等待自己的计时器</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 到 %2</translation>
+    </message>
+    <message>
+        <source>%1 needs %2 to save a vote, and an election timer expires after %3</source>
+        <translation>%1 持久化一张选票需要 %2，而选举计时器在 %3 后到期</translation>
     </message>
 </context>
 <context>
@@ -15423,6 +15581,14 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>Ask a &amp;question…</source>
         <translation>提问(&amp;Q)…</translation>
     </message>
+    <message>
+        <source>&amp;Compare with its parent</source>
+        <translation>与父分支比较(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Play this branch and the one that it started from 1,000 times each, and judge your change</source>
+        <translation>把此分支和它的父分支各运行 1,000 次，评判你的修改</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::AboutDialog</name>
@@ -15530,6 +15696,33 @@ Free under the MIT licence. Uses Qt (LGPL 3) and SQLite (public domain).</source
     <message>
         <source>Cut it the other way</source>
         <translation>反向断开</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::AdviceBox</name>
+    <message>
+        <source>No action can commit this entry, as long as Raft&apos;s rules hold.</source>
+        <translation>只要 Raft 的规则成立，就没有操作能提交这个条目。</translation>
+    </message>
+    <message>
+        <source>Pause to see what would help.</source>
+        <translation>暂停后可以看到什么操作有帮助。</translation>
+    </message>
+    <message>
+        <source>Trying what would help …</source>
+        <translation>正在尝试什么操作有帮助…</translation>
+    </message>
+    <message>
+        <source>No short way was found.</source>
+        <translation>没有找到简短的办法。</translation>
+    </message>
+    <message>
+        <source>Do all of this</source>
+        <translation>全部执行</translation>
+    </message>
+    <message>
+        <source>Do this</source>
+        <translation>执行</translation>
     </message>
 </context>
 <context>
@@ -16193,6 +16386,53 @@ Double-click: continue this branch</source>
     <message>
         <source>{Step} or {key:Shift+}click plays only one event</source>
         <translation>{Step} 或 {key:Shift+}点击只播放一个事件</translation>
+    </message>
+</context>
+<context>
+    <name>flotilla::ComparisonView</name>
+    <message>
+        <source>Histograms of the time without a leader</source>
+        <translation>没有领导者的时间的直方图</translation>
+    </message>
+    <message>
+        <source>Histograms of the longest wait</source>
+        <translation>最长等待的直方图</translation>
+    </message>
+    <message>
+        <source>This branch lacks your later actions.</source>
+        <translation>此分支缺少你后来的操作。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>1,000 runs each, from %1 to %2 s.</source>
+        <translation>各 1,000 次运行，从 %1 到 %2 秒。</translation>
+    </message>
+    <message>
+        <source>%3 runs so far, from %1 to %2 s.</source>
+        <translation>目前 %3 次运行，从 %1 到 %2 秒。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 had not ended at %3 s</source>
+        <translation>%2 次中有 %1 次在 %3 秒时尚未结束</translation>
+    </message>
+    <message>
+        <source>No leader, parent</source>
+        <translation>没有领导者，父分支</translation>
+    </message>
+    <message>
+        <source>No leader, here</source>
+        <translation>没有领导者，此分支</translation>
+    </message>
+    <message>
+        <source>Longest wait, parent</source>
+        <translation>最长等待，父分支</translation>
+    </message>
+    <message>
+        <source>Longest wait, here</source>
+        <translation>最长等待，此分支</translation>
     </message>
 </context>
 <context>
@@ -17816,6 +18056,10 @@ Double-click: continue this branch</source>
     <message>
         <source>Your change is not compared here. The old leader %1 had not crashed, so an earlier change might prevent this wait. To find out, go back to before your first fault, make the change there, and press “Repeat my later actions”.</source>
         <translation>这里不比较你的更改。原领导者 %1 并未崩溃，所以更早的更改也许能避免这次等待。要弄清楚，请回到第一个故障之前，在那里更改，然后点击“重复我的后续操作”。</translation>
+    </message>
+    <message>
+        <source>All these runs have the setting that you changed in this branch. To judge it, press “Compare with its parent” in Branches.</source>
+        <translation>这些运行都带有你在此分支中修改的设置。要评判它，请在“分支”中按“与父分支比较”。</translation>
     </message>
 </context>
 <context>
@@ -21236,8 +21480,20 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>心跳间隔(&amp;B)</translation>
     </message>
     <message>
-        <source>A change takes effect at once. A new timeout restarts the election timers.</source>
-        <translation>修改立即生效。新的超时时间会重置选举计时器。</translation>
+        <source>Client timeout</source>
+        <translation>客户端超时</translation>
+    </message>
+    <message>
+        <source>How long each client waits for a reply before it tries another server</source>
+        <translation>每个客户端等待回复多久之后才尝试另一台服务器</translation>
+    </message>
+    <message>
+        <source>The clients have different timeouts. The field shows the longest.</source>
+        <translation>各客户端的超时不同。这里显示最长的一个。</translation>
+    </message>
+    <message>
+        <source>A change takes effect at once. A new election timeout restarts the timers.</source>
+        <translation>修改立即生效。新的选举超时会重置计时器。</translation>
     </message>
 </context>
 <context>
@@ -21623,14 +21879,6 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>把这些步骤保存为 GIF，结束于违反安全性的那一刻</translation>
     </message>
     <message>
-        <source>%1 %2 times</source>
-        <translation>%1（%2 次）</translation>
-    </message>
-    <message>
-        <source>1,000 other runs from the same cause, each with other random timeouts and delays. Click a bar to watch one of its runs.</source>
-        <translation>从同一起因开始的另外 1,000 次运行，每次的随机超时和延迟都不同。点击一根柱子，观看其中的一次运行。</translation>
-    </message>
-    <message>
         <source>Watch the longest</source>
         <translation>观看最长的一次</translation>
     </message>
@@ -21646,24 +21894,16 @@ Here is a short run of three servers that always decide as you did.</source>
         <source>This panel explains each step. To ask about a server, message, client, log entry or event, select it and choose “Why?” (%1).</source>
         <translation>此面板解释每一步。要询问服务器、消息、客户端、日志条目或事件，请选中它并选择“为什么？”（%1）。</translation>
     </message>
+    <message>
+        <source>1,000 other runs from the cause at %1 s on, each with other random timeouts and delays. Click a bar to watch one of its runs.</source>
+        <translation>从 %1 秒时的起因开始的另外 1,000 次运行，每次的随机超时和延迟都不同。点击一根柱子，观看其中的一次运行。</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::WhyWords</name>
     <message>
-        <source>No action can achieve this in the current state.</source>
-        <translation>在当前状态下，没有操作能做到这一点。</translation>
-    </message>
-    <message>
-        <source>No action is needed. Let time run.</source>
-        <translation>不需要操作。让时间继续即可。</translation>
-    </message>
-    <message>
         <source>Why is %1 not the leader?</source>
         <translation>为什么 %1 不是领导者？</translation>
-    </message>
-    <message>
-        <source>To make %1 the leader, try:</source>
-        <translation>要让 %1 成为领导者，可以试试：</translation>
     </message>
     <message>
         <source>Why is %1 down?</source>
@@ -21686,10 +21926,6 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>为什么 %1 还没有得到回复？</translation>
     </message>
     <message>
-        <source>To get %1 its reply, try:</source>
-        <translation>要让 %1 得到回复，可以试试：</translation>
-    </message>
-    <message>
         <source>Why does it send the command to this server?</source>
         <translation>为什么它把命令发给这台服务器？</translation>
     </message>
@@ -21700,10 +21936,6 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>Why was this message sent? %1 to %2: %3</source>
         <translation>为什么发送这条消息？%1 到 %2：%3</translation>
-    </message>
-    <message>
-        <source>To commit entry %1, try:</source>
-        <translation>要提交条目 %1，可以试试：</translation>
     </message>
     <message>
         <source>Why?</source>
@@ -21776,6 +22008,14 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>How does %1 know?</source>
         <translation>%1 是怎么知道的？</translation>
+    </message>
+    <message>
+        <source>Why did it take so long?</source>
+        <translation>为什么用了这么久？</translation>
+    </message>
+    <message>
+        <source>How did the last try succeed?</source>
+        <translation>最后一次尝试是怎样成功的？</translation>
     </message>
 </context>
 <context>

@@ -50,6 +50,9 @@ struct RaftOptions {
     bool snapshotCatchUp = true;
     /// A removed server learns of its removal and starts no more elections.
     bool quietWhenRemoved = true;
+    /// Overrides ClientOptions::timeout of all built-in clients. The value is the same for all
+    /// servers, which ignore it. It is here so that it is stored and compared like their options.
+    std::optional<Duration> clientTimeout = {};
     RuleSet broken = {}; ///< the rules that are off
 
     /// True if a rule is off. noop=off is another name of rule.noop=off.

@@ -129,6 +129,7 @@ std::optional<std::string> EtcdCluster::whyUnsupported(const OptionsChange &chan
         {change.membership == Membership::Joint, "etcd changes one member at a time"},
         {change.joinTimeout.has_value(), "etcd does not wait for a new member"},
         {change.quietWhenRemoved == false, "a removed etcd member ends"},
+        {change.clientTimeout.has_value(), "a client waits until its member answers"},
         {change.invariants == false, "the safety properties are always checked"},
         {!change.rulesOff.empty(), "etcd's rules cannot be disabled"}};
     for (const auto &[applies, why] : reasons)

@@ -273,6 +273,7 @@ std::string settingNoun(const std::string &name)
         {"joinTimeout", phrase("Action", "the wait for a new voter")},
         {"snapshotCatchUp", phrase("Action", "catching up after a snapshot")},
         {"quietWhenRemoved", phrase("Action", "telling servers of their removal")},
+        {"clientTimeout", phrase("Action", "the client timeout")},
         {"invariants", phrase("Action", "the safety checks")},
         {"delay", phrase("Action", "the delay")},
         {"loss", phrase("Action", "the share of lost messages")},

@@ -5,7 +5,6 @@
 #include "explain/story.h"
 #include "explain/tally.h"
 #include "explain/violation_words.h"
-#include "explain/way_there.h"
 #include "model/check/broken_rules.h"
 #include "model/committed.h"
 #include "model/text/phrases.h"
@@ -215,7 +214,7 @@ private:
             || std::ranges::any_of(m_view.inFlight, isItsVote))
             return false;
         return voter.status.votedFor ? voter.status.votedFor != candidate.id
-                                     : !wouldVoteFor(voter, candidate);
+                                     : !isAtLeastAsUpToDate(candidate.log, voter.log);
     }
 
     [[nodiscard]] bool isRefusedByTooMany(const ServerView &candidate) const

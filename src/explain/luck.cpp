@@ -2,6 +2,7 @@
 
 #include "explain/action_words.h"
 #include "explain/message_words.h"
+#include "model/action_kinds.h"
 #include "model/story/run_story.h"
 #include "model/text/phrases.h"
 #include "model/working_leader.h"
@@ -182,8 +183,7 @@ std::string repeatedActionWords(const Wait &wait, std::span<const RecordedAction
 {
     const RecordedAction *last = nullptr;
     for (const RecordedAction &done : repeated)
-        if (done.at > wait.from && !std::holds_alternative<act::Submit>(done.action)
-            && !std::holds_alternative<act::Propose>(done.action))
+        if (done.at > wait.from && kindOf(done.action) != ActionKind::Command)
             last = &done;
     if (last == nullptr)
         return {};

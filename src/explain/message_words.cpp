@@ -104,6 +104,13 @@ std::string listWords(NodeSet servers, const Names &names)
     return listWords(items);
 }
 
+std::string capitalised(std::string words)
+{
+    if (!words.empty() && words.front() >= 'a' && words.front() <= 'z')
+        words.front() = static_cast<char>(words.front() - 'a' + 'A');
+    return words;
+}
+
 std::string asSentence(std::string clause)
 {
     // Names of servers and of variables keep their spelling.

@@ -30,6 +30,8 @@ namespace flotilla {
 [[nodiscard]] std::string listWords(NodeSet servers, const Names &names);
 /// Returns the clause with a full stop, and with a capital letter if it begins with a plain word.
 [[nodiscard]] std::string asSentence(std::string clause);
+/// Returns `words` with a capital first letter. They must not begin with a name.
+[[nodiscard]] std::string capitalised(std::string words);
 /// Joins two sentences, of which either may be empty.
 [[nodiscard]] std::string followedBy(const std::string &first, const std::string &second);
 

@@ -36,6 +36,7 @@ struct OptionsChange {
     std::optional<Duration> joinTimeout;
     std::optional<bool> snapshotCatchUp;
     std::optional<bool> quietWhenRemoved;
+    std::optional<Duration> clientTimeout;
     std::optional<bool> invariants;
     RuleSet rulesOff = {};
     RuleSet rulesOn = {};
@@ -78,15 +79,16 @@ void forEachOption(const Visit &visit, bool withExtensions = true)
         forEachExtension(visit);
     visit("snapshotCatchUp", &OptionsChange::snapshotCatchUp, &RaftOptions::snapshotCatchUp);
     visit("quietWhenRemoved", &OptionsChange::quietWhenRemoved, &RaftOptions::quietWhenRemoved);
+    visit("clientTimeout", &OptionsChange::clientTimeout, &RaftOptions::clientTimeout);
 }
 
 /// Some traits of a link changed, the others as they were.
 struct TraitsChange {
-    std::optional<std::pair<Duration, Duration>> delay;
-    std::optional<double> loss;
-    std::optional<double> dup;
-    std::optional<double> reorder;
-    std::optional<bool> longReorder;
+    std::optional<std::pair<Duration, Duration>> delay = {};
+    std::optional<double> loss = {};
+    std::optional<double> dup = {};
+    std::optional<double> reorder = {};
+    std::optional<bool> longReorder = {};
 
     /// Returns the change that gives any link these traits.
     [[nodiscard]] static TraitsChange to(const LinkTraits &traits);

@@ -163,8 +163,9 @@ OutageStatistics outagesBetween(const Timeline &timeline, Instant from, Instant 
             figures.isLongestWaitOngoing = wait.to > to;
         }
         figures.mayWaitGetLonger =
-            !figures.isLongestWaitOngoing && longestOpenWait > Duration{}
-            && (figures.isOutageOngoing || longestOpenWait * 2 >= figures.longestClientWait);
+            !figures.isLongestWaitOngoing
+            && mayBecomeLongest(longestOpenWait, figures.longestClientWait.value_or(Duration{}),
+                                figures.isOutageOngoing);
     };
     const auto &waits = story.answeredWaits();
     const auto endsBefore = [from](const AnsweredClientWait &wait) { return wait.to <= from; };

@@ -58,12 +58,18 @@ struct OutageStatistics {
         false; ///< True if the longest wait had not ended by the end of the range.
     /// True if the range ends in the middle of a time without a working leader.
     bool isOutageOngoing = false;
-    /// True if a shorter wait is open at the end of the range, and may well become the longest:
-    /// no leader works, or it has half that length already.
+    /// True if a shorter wait is open at the end of the range, and mayBecomeLongest().
     bool mayWaitGetLonger = false;
 
     bool operator==(const OutageStatistics &) const = default;
 };
+
+/// True if a wait that has lasted for `open`, and has not ended, may well become longer than the
+/// wait `longest`: no leader works, or it has half that length already.
+[[nodiscard]] inline bool mayBecomeLongest(Duration open, Duration longest, bool isLeaderless)
+{
+    return open > Duration{} && (isLeaderless || open * 2 >= longest);
+}
 
 /// Returns the outage statistics of `timeline` for the time range from `from` to `to`.
 [[nodiscard]] OutageStatistics outagesBetween(const Timeline &timeline, Instant from, Instant to);

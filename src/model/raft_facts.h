@@ -39,6 +39,12 @@ struct LogEnd {
     return endOf(request.lastLogTerm, request.lastLogIndex);
 }
 
+/// True if the "candidate's log is at least as up-to-date as receiver's log" (§5.4.1).
+[[nodiscard]] inline bool isAtLeastAsUpToDate(const Log &candidate, const Log &receiver)
+{
+    return endOf(candidate) >= endOf(receiver);
+}
+
 /// Returns the smallest number of servers that is a majority of `voters` servers.
 [[nodiscard]] constexpr std::size_t majorityOf(std::size_t voters)
 {

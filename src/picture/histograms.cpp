@@ -23,7 +23,10 @@ QString statisticsTextOf(const Histograms::Row &row)
             figures << words.arg(lengthWords(*length)).replace(u' ', QChar::Nbsp);
     };
     add(Text::tr("half within %1"), row.distribution.within(500));
-    add(Text::tr("99 of 100 within %1"), row.distribution.within(990));
+    if (row.showsNineOfTen)
+        add(Text::tr("9 of 10 within %1"), row.distribution.within(900));
+    else
+        add(Text::tr("99 of 100 within %1"), row.distribution.within(990));
     if (row.distribution.notReached() > 0)
         figures << row.unfinishedRunsText;
     else

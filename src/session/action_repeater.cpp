@@ -2,8 +2,8 @@
 
 #include "core/key_value.h"
 #include "explain/action_words.h"
+#include "model/action_kinds.h"
 #include "model/text/phrases.h"
-#include "session/action_kinds.h"
 #include "session/backend/engine_backend.h"
 #include "session/branch_diff.h"
 #include "session/click_actions.h"
@@ -111,9 +111,32 @@ ActionRepeater::ActionRepeater(BackendCheckpointPtr parent, const BranchDiff &di
         m_actionsToRepeat.push_back(done);
         m_actionIndexesInParent.push_back(number);
     }
+    prepareActions();
+}
+
+ActionRepeater::ActionRepeater(BackendCheckpointPtr parent, const RunPlace &from, Instant end,
+                               Driver driver)
+    : m_parentCheckpoint(std::move(parent)), m_parentEndState(m_parentCheckpoint->engine->state),
+      m_driver(std::move(driver)), m_endTime(end)
+{
+    for (std::size_t number = from.actions; number < m_parentEndState.recording.size(); ++number) {
+        const RecordedAction &done = m_parentEndState.recording[number];
+        if (std::holds_alternative<act::Reseed>(done.action))
+            continue;
+        m_actionsToRepeat.push_back(done);
+        m_actionIndexesInParent.push_back(number);
+    }
+    prepareActions();
+}
+
+void ActionRepeater::prepareActions()
+{
     m_pendingActions = m_actionsToRepeat;
+    if (m_actionsToRepeat.empty())
+        return;
     const Timeline &past = m_parentCheckpoint->timeline;
-    past.forEachMarked(past.first() + 1, past.end(), Mark::Act, [this](const Moment &moment) {
+    const std::uint64_t earlier = past.lastUpTo(m_actionsToRepeat.front().at - Duration{1});
+    past.forEachMarked(earlier + 1, past.end(), Mark::Act, [this](const Moment &moment) {
         m_parentActionMoments.push_back(moment.number);
     });
 }
@@ -180,9 +203,12 @@ void ActionRepeater::repeatOrdinaryAction(Engine &engine, std::size_t number, Ac
             if (restart->servers.empty() || NodeSet::of(restart->servers).contains(server))
                 m_driver.members().cancelServerStops(only(server));
     if (!apply(engine, action))
-        skip(number, SkipReason::Inapplicable);
-    else if (role)
+        return skip(number, SkipReason::Inapplicable);
+    if (role)
         m_report.roleMismatches.push_back(*role);
+    if (kindOf(action) == ActionKind::Setting)
+        m_report.repeatedSettings.push_back(
+            {engine.now(), actionWords(actionText(action, engine.names()))});
 }
 
 /// Repeats the click "cause a split vote". It is recorded as an optional Deliver of the heartbeats

@@ -1,107 +1,22 @@
 #include "session/branch_comparison.h"
 
+#include "model/branch_point.h"
 #include "model/story/run_story.h"
 #include "model/working_leader.h"
-#include "session/action_kinds.h"
-#include "session/overwriting.h"
+#include "session/action_repeater.h"
+#include "session/session_checkpoint.h"
+#include "sim/exhaustive/crew.h"
+#include "sim/pure_engine.h"
 
 #include <algorithm>
-#include <list>
-#include <string_view>
-#include <vector>
 
 namespace flotilla {
 
 namespace {
 
-/// Returns the text of the command that `action` sends, or nothing if it sends no command.
-std::optional<std::string_view> sentCommandOf(const Action &action)
-{
-    if (const auto *submit = std::get_if<act::Submit>(&action))
-        return submit->text;
-    if (const auto *propose = std::get_if<act::Propose>(&action))
-        return propose->text;
-    if (const Command *external = externalCommandOf(action))
-        return external->text;
-    return std::nullopt;
-}
-
-/// True if `own` sends each command that `parent` sends before `to`, at the same time and in the
-/// same order. The receiver may differ, because Repeat gives a command to the branch's leader.
-bool sendsAllCommandsOf(const Recording &parent, const Recording &own, Instant to)
-{
-    std::size_t next = 0;
-    for (const RecordedAction &theirs : parent) {
-        const auto command = sentCommandOf(theirs.action);
-        if (!command || theirs.at >= to)
-            continue;
-        while (next < own.size()
-               && (own[next].at != theirs.at || sentCommandOf(own[next].action) != command))
-            ++next;
-        if (next++ == own.size())
-            return false;
-    }
-    return true;
-}
-
-/// An action other than a command, prepared for finding its counterpart in another branch.
-struct ComparedAction {
-    Instant at;
-    const Action *action = nullptr;
-    std::string key; ///< Equal for counterparts.
-    /// True for the parts of a membership change. Their times may differ, because they wait for a
-    /// leader or for a commit.
-    bool matchesAtAnyTime = false;
-};
-
-/// True if the action at `index` is the delivery that precedes the aligned timers of a split vote.
-/// Each branch delivers its own heartbeats, so the timers stand for the whole click.
-bool preparesSplitVote(const Recording &all, std::size_t index)
-{
-    const auto *deliver = std::get_if<act::Deliver>(&all[index].action);
-    return deliver != nullptr && !deliver->match.ids.empty() && index + 1 < all.size()
-           && all[index + 1].at == all[index].at && alignsAllTimers(all[index + 1].action);
-}
-
-/// Returns the actions of `branch` before `end`, without commands and the clients that send them.
-std::list<ComparedAction> comparedActionsOf(const BranchFacts &branch, Instant end)
-{
-    const Recording &all = *branch.actions;
-    std::list<ComparedAction> compared;
-    NodeSet voters = branch.timeline.firstVoters();
-    NodeSet removed;
-    for (std::size_t i = 0; i < all.size() && all[i].at < end; ++i) {
-        const Action &action = all[i].action;
-        if (sentCommandOf(action) || std::holds_alternative<act::AddClient>(action)
-            || preparesSplitVote(all, i))
-            continue;
-        ComparedAction one{all[i].at, &action, actionText(action, branch.timeline.names())};
-        if (const auto *reconfig = std::get_if<act::Reconfig>(&action)) {
-            const NodeSet wanted = NodeSet::of(reconfig->voters);
-            removed = (removed | voters) - wanted;
-            voters = wanted;
-            one.key = "voters " + branch.timeline.names().of(voters, ",");
-            one.matchesAtAnyTime = true;
-        } else if (const auto *learner = std::get_if<act::Learner>(&action)) {
-            if (learner->how == act::Learner::How::Promote)
-                voters.insert(learner->server);
-            removed = learner->how == act::Learner::How::Remove ? removed | only(learner->server)
-                                                                : removed - only(learner->server);
-            one.matchesAtAnyTime = true;
-        } else if (const auto *crash = std::get_if<act::Crash>(&action)) {
-            one.matchesAtAnyTime = removed.contains(crash->server);
-        }
-        compared.push_back(std::move(one));
-    }
-    return compared;
-}
-
-/// True if `action` is aimed at `server`. A partition is aimed at its minorities, and a change of
-/// voters at the servers that it leaves out.
+/// True if `action` is aimed at `server`. A partition is aimed at its minorities.
 bool isAimedAt(const Action &action, NodeId server)
 {
-    if (const auto *reconfig = std::get_if<act::Reconfig>(&action))
-        return std::ranges::count(reconfig->voters, server) == 0;
     const std::vector<NodeId> named = namedIn(action);
     if (const auto *partition = std::get_if<act::Partition>(&action))
         return std::ranges::any_of(partition->groups, [&](const std::vector<NodeId> &group) {
@@ -112,113 +27,237 @@ bool isAimedAt(const Action &action, NodeId server)
     return std::ranges::count(named, server) > 0;
 }
 
-/// True if `one` is aimed at a server that was the working leader at its time. Several reigns can
-/// touch that instant, for example if a leader is elected and crashed at once. A repair does not
-/// count: whether its server still leads is a result of the change under test.
-bool concernsLeader(const ComparedAction &one, const Timeline &timeline)
+/// True if `done` is a fault that is aimed at one of `leaders`.
+bool hitsOneOf(const RecordedAction &done, NodeSet leaders)
 {
-    if (isRepair(*one.action))
-        return false;
+    return kindOf(done.action) == ActionKind::Fault
+           && !leaders.where([&](NodeId id) { return isAimedAt(done.action, id); }).empty();
+}
+
+/// Returns the servers that were the working leader at the time `at`. Several reigns can touch one
+/// instant, for example if a leader is elected and crashed at once.
+NodeSet leadersAt(Instant at, const Timeline &timeline)
+{
     const auto &reigns = timeline.story().reigns();
     const std::size_t earlier =
-        reigns.countWhile([&](const Reign &reign) { return reign.from < one.at; });
-    for (std::size_t i = earlier > 0 ? earlier - 1 : 0;
-         i < reigns.size() && reigns[i].from <= one.at; ++i)
-        if (reigns[i].isLed() && isAimedAt(*one.action, reigns[i].leader))
-            return true;
-    return false;
+        reigns.countWhile([&](const Reign &reign) { return reign.from < at; });
+    NodeSet leaders;
+    for (std::size_t i = earlier > 0 ? earlier - 1 : 0; i < reigns.size() && reigns[i].from <= at;
+         ++i)
+        if (reigns[i].isLed())
+            leaders.insert(reigns[i].leader);
+    return leaders;
 }
 
-/// Removes the counterpart of the parent's action `theirs` from `own`, and returns it.
-std::optional<ComparedAction> takeCounterpart(std::list<ComparedAction> &own,
-                                              const ComparedAction &theirs)
-{
-    if (targetsSingleMessages(*theirs.action))
-        return std::nullopt; // The same ids stand for other messages in each branch.
-    const auto found = std::ranges::find_if(own, [&](const ComparedAction &one) {
-        return (one.at == theirs.at || (one.matchesAtAnyTime && theirs.matchesAtAnyTime))
-               && one.key == theirs.key;
-    });
-    if (found == own.end())
-        return std::nullopt;
-    ComparedAction counterpart = std::move(*found);
-    own.erase(found);
-    return counterpart;
-}
+/// The actions of one branch after the parting.
+struct LaterActions {
+    /// The times and texts of the commands. The receiver is left out, because Repeat gives an
+    /// external client's command to the leader of the branch.
+    std::multiset<TimedLine> commands;
+    std::vector<BranchComparison::ComparedAction> others;
+    /// For each of `others`, a key that is equal for the same action in another branch.
+    std::vector<TimedLine> keys;
+    bool hasExternalCommands = false;
+};
 
-/// True if `one` is a fault, and `branch` began with it.
-bool isOpeningFault(const ComparedAction &one, const BranchFacts &branch)
+/// Returns a text that is equal for the same part of a membership change in any branch. Such a part
+/// has no fixed time, because it waits for a leader or for a commit. Returns nothing for other
+/// actions.
+std::optional<std::string> memberChangeKeyOf(const RecordedAction &done, const Timeline &timeline)
 {
-    // A split vote can be named after the delivery that prepares it.
-    return one.at == branch.parting && causesFault(*one.action)
-           && (one.key == branch.cause.toStdString() || alignsAllTimers(*one.action));
-}
-
-/// Returns a comparison without figures.
-BranchComparison comparedRangeOf(const BranchFacts &branch, const BranchFacts &parent)
-{
-    using enum BranchComparison::Cut::Reason;
-    BranchComparison range{std::max(branch.parting, std::min(branch.end, parent.end))};
-    std::list<ComparedAction> unmatched = comparedActionsOf(branch, range.to);
-    std::list<ComparedAction> parents = comparedActionsOf(parent, range.to);
-    // Skip the past that both share.
-    while (!parents.empty() && !unmatched.empty() && parents.front().at <= branch.parting
-           && parents.front().at == unmatched.front().at
-           && parents.front().key == unmatched.front().key) {
-        parents.pop_front();
-        unmatched.pop_front();
+    const Names &names = timeline.names();
+    if (const auto *crash = std::get_if<act::Crash>(&done.action)) {
+        const ClusterView after = timeline.at(timeline.lastUpTo(done.at));
+        if (removedServersAmong(after.servers).contains(crash->server))
+            return actionText(done.action, names);
+    } else if (const auto *reconfig = std::get_if<act::Reconfig>(&done.action)) {
+        return "voters " + names.of(NodeSet::of(reconfig->voters), ",");
+    } else if (std::holds_alternative<act::Learner>(done.action)) {
+        return actionText(done.action, names);
     }
-    const std::string cause = branch.cause.toStdString();
-    const bool mayOmit =
-        branch.isUndo || (!unmatched.empty() && isOpeningFault(unmatched.front(), branch));
-    for (const ComparedAction &theirs : parents) {
-        const std::string line = actionText(*theirs.action, parent.timeline.names());
-        const auto cutBy = [&](BranchComparison::Cut::Reason reason) {
-            range.to = std::max(branch.parting, theirs.at);
-            range.cut = {reason, line};
-            return range;
-        };
-        if (const auto own = takeCounterpart(unmatched, theirs)) {
-            const bool hitsParentsLeader = concernsLeader(theirs, parent.timeline);
-            if (hitsParentsLeader != concernsLeader(*own, branch.timeline))
-                return cutBy(hitsParentsLeader ? LeaderOnlyInParent : LeaderOnlyInBranch);
+    return std::nullopt;
+}
+
+LaterActions laterActionsOf(const BackendCheckpoint &end, std::size_t first)
+{
+    LaterActions later;
+    const EngineState &state = end.engine->state;
+    for (std::size_t i = first; i < state.recording.size(); ++i) {
+        const RecordedAction &done = state.recording[i];
+        // An action on single messages is part of a click that ActionRepeater builds anew, or else
+        // the trials report it as unrepeatable.
+        if (std::holds_alternative<act::Reseed>(done.action) || targetsSingleMessages(done.action))
             continue;
+        const ActionKind kind = kindOf(done.action);
+        const Command *external = externalCommandOf(done.action);
+        const TimedLine line{done.at, external != nullptr ? external->text
+                                                          : actionText(done.action, state.names)};
+        later.hasExternalCommands = later.hasExternalCommands || external != nullptr;
+        if (kind == ActionKind::Command) {
+            later.commands.insert(line);
+        } else if (const auto key = memberChangeKeyOf(done, end.timeline)) {
+            later.others.push_back({line});
+            later.keys.emplace_back(Instant::never(), *key);
+        } else {
+            later.others.push_back(
+                {line, kind, false, hitsOneOf(done, leadersAt(done.at, end.timeline))});
+            later.keys.push_back(line);
         }
-        if (std::ranges::any_of(unmatched, [&](const ComparedAction &own) {
-                return own.at <= theirs.at && overwritesSetting(*theirs.action, *own.action);
-            }))
-            continue;
-        const bool isUndone = branch.isUndo && theirs.at == branch.parting && line == cause;
-        if (!mayOmit || !range.omittedAction.empty() || theirs.at < branch.parting
-            || !(isUndone || causesFault(*theirs.action)))
-            return cutBy(Missing);
-        range.omittedAction = line;
     }
-    return range;
+    return later;
+}
+
+void markSharedActions(LaterActions &own, const LaterActions &other)
+{
+    std::multiset<TimedLine> unmatched(other.keys.begin(), other.keys.end());
+    for (std::size_t i = 0; i < own.others.size(); ++i)
+        own.others[i].isShared = !unmatched.extract(own.keys[i]).empty();
+}
+
+/// Measures one rerun. It must see the engine after each event and each action.
+class RerunMeter {
+public:
+    RerunMeter(const Engine &engine, const std::vector<Instant> &waitingSince)
+        : m_seenAt(engine.now()), m_seenActions(engine.recording().size()),
+          m_earlierViolations(engine.violations().size())
+    {
+        for (const ClientView &client : engine.clients())
+            m_commands.push_back({client.status.op, waitingSince[client.id.clientPlace()]});
+        observe(engine);
+    }
+
+    void observe(const Engine &engine)
+    {
+        if (engine.now() > m_seenAt)
+            m_leadersOfInstant = m_leader;
+        if (m_leader.empty())
+            m_timeWithoutLeader = m_timeWithoutLeader + (engine.now() - m_seenAt);
+        m_seenAt = engine.now();
+        for (; m_seenActions < engine.recording().size(); ++m_seenActions)
+            if (const RecordedAction &done = engine.recording()[m_seenActions];
+                hitsOneOf(done, m_leadersOfInstant))
+                m_leaderHits.emplace(done.at, actionText(done.action, engine.names()));
+        const ServerView *leader =
+            workingLeaderAmong(engine.servers(), engine.links(), engine.options());
+        m_leader = leader != nullptr ? only(leader->id) : NodeSet();
+        m_leadersOfInstant = m_leadersOfInstant | m_leader;
+        m_hasViolation = engine.violations().size() > m_earlierViolations;
+        observeClients(engine);
+    }
+
+    void addTo(BranchTrials &trials) const
+    {
+        Duration openWait;
+        for (const OpenCommand &command : m_commands)
+            if (!command.sent.isNever())
+                openWait = std::max(openWait, m_seenAt - command.sent);
+        const bool isLeaderless = m_leader.empty();
+        ++trials.runs;
+        trials.timeWithoutLeader.add(m_timeWithoutLeader, isLeaderless);
+        trials.longestWait.add(std::max(m_longestWait, openWait),
+                               mayBecomeLongest(openWait, m_longestWait, isLeaderless));
+        trials.violatedRuns += m_hasViolation ? 1 : 0;
+        for (const TimedLine &fault : m_leaderHits)
+            ++trials.leaderHits[fault];
+    }
+
+private:
+    struct OpenCommand {
+        std::uint64_t op = 0;
+        Instant sent = Instant::never(); ///< Never if the command has its reply.
+    };
+
+    void observeClients(const Engine &engine)
+    {
+        m_commands.resize(engine.clients().size());
+        for (const ClientView &client : engine.clients()) {
+            OpenCommand &known = m_commands[client.id.clientPlace()];
+            const ClientStatus &status = client.status;
+            if (!known.sent.isNever() && (!status.open || status.op != known.op))
+                m_longestWait =
+                    std::max(m_longestWait, m_seenAt - std::exchange(known.sent, Instant::never()));
+            if (status.open && status.op != known.op && !engine.isOutside(client.id))
+                known = {status.op, m_seenAt};
+        }
+    }
+
+    Instant m_seenAt;
+    std::size_t m_seenActions;
+    std::size_t m_earlierViolations;
+    NodeSet m_leader;           ///< Holds the working leader; empty if there is none.
+    NodeSet m_leadersOfInstant; ///< The servers that have been the working leader at m_seenAt.
+    std::vector<OpenCommand> m_commands; ///< Indexed like the clients.
+    Duration m_timeWithoutLeader;
+    Duration m_longestWait; ///< Among the waits that have ended.
+    std::set<TimedLine> m_leaderHits;
+    bool m_hasViolation = false;
+};
+
+void addSkippedActions(const RepeatReport &report, BranchTrials &trials)
+{
+    std::set<TimedLine> refused;
+    for (const auto &[reason, actions] : report.skipped)
+        for (const RepeatReport::DescribedAction &action : actions)
+            (reason == RepeatReport::SkipReason::TargetsMessage ? trials.unrepeatable : refused)
+                .emplace(action.at, action.words);
+    for (const TimedLine &action : refused)
+        ++trials.refusals[action];
 }
 
 } // namespace
 
-BranchComparison compareBranches(const BranchFacts &branch, const BranchFacts &parent)
+BranchComparison::BranchComparison(SessionCheckpointPtr start, BackendCheckpointPtr parent,
+                                   BackendCheckpointPtr branch)
+    : m_start(std::move(start)), m_parent(std::move(parent)), m_branch(std::move(branch)),
+      m_to(std::max(m_parent->engine->state.now, m_branch->engine->state.now))
 {
-    BranchComparison result = comparedRangeOf(branch, parent);
-    result.own = outagesBetween(branch.timeline, branch.parting, result.to);
-    const OutageStatistics theirs = outagesBetween(parent.timeline, branch.parting, result.to);
-    if (!result.cut || result.own.timeWithoutLeader + theirs.timeWithoutLeader > Duration{})
-        result.parent = theirs;
-    result.hasParentsCommands = sendsAllCommandsOf(*parent.actions, *branch.actions, result.to);
-    return result;
+    const EngineState &state = m_start->backend->engine->state;
+    LaterActions parents = laterActionsOf(*m_parent, state.recording.size());
+    LaterActions own = laterActionsOf(*m_branch, state.recording.size());
+    markSharedActions(parents, own);
+    markSharedActions(own, parents);
+    m_parentActions = std::move(parents.others);
+    m_branchActions = std::move(own.others);
+    m_hasSameCommands = parents.commands == own.commands;
+    m_hasExternalCommands = parents.hasExternalCommands || own.hasExternalCommands;
+
+    const Timeline &timeline = m_branch->timeline;
+    const std::uint64_t moment =
+        pointOf(timeline, m_branch->engine->state.recording.size(), state.place()).moment;
+    for (const ClientView &client : state.clients) {
+        const bool waits = client.status.open && !state.isOutside.test(client.id.clientPlace());
+        const auto wait = waits ? waitForAnswer(timeline, moment, client.id) : std::nullopt;
+        m_waitingSince.push_back(wait ? wait->from : waits ? state.now : Instant::never());
+    }
 }
 
-void describeLeader(BranchFacts &branch, const ClusterView &view)
+void BranchComparison::play(Side side, std::size_t first, std::size_t count, BranchTrials &trials,
+                            const Reruns::StopPredicate &isStopped) const
 {
-    // A server that is cut off can have a higher term than the leader that works.
-    const ServerView *working = connectedLeaderAmong(view.servers, view.links);
-    branch.term = working != nullptr ? working->status.currentTerm : highestTermOf(view.servers);
-    branch.leader.clear();
-    for (const ServerView &server : view.servers)
-        if (server.leads() && server.status.currentTerm == branch.term)
-            branch.leader = QString::fromStdString(server.name);
+    const EngineCheckpoint &start = *m_start->backend->engine;
+    std::vector<std::optional<std::pair<RerunMeter, RepeatReport>>> results(count);
+    search::Crew(0).run(count, [&](std::size_t i) {
+        if (isStopped && isStopped())
+            return;
+        PureEngine engine(start);
+        if (!engine.start())
+            return;
+        reseedForRerun(engine, start.state, first + i);
+        ActionRepeater repeater(side == Side::Parent ? m_parent : m_branch, start.state.place(),
+                                m_to, m_start->driver);
+        RerunMeter meter(engine, m_waitingSince);
+        for (bool goesOn = true; goesOn && !(isStopped && isStopped());) {
+            goesOn = repeater.playNext(engine);
+            meter.observe(engine);
+        }
+        results[i].emplace(std::move(meter), repeater.report());
+    });
+    for (const auto &result : results) {
+        if (!result)
+            continue;
+        result->first.addTo(trials);
+        addSkippedActions(result->second, trials);
+    }
 }
 
 } // namespace flotilla

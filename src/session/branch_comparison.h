@@ -1,53 +1,86 @@
 #pragma once
 
-#include "model/durations.h"
-#include "servers/data_folder/branches.h"
+#include "model/action_kinds.h"
+#include "model/figure_verdict.h"
+#include "session/scripted_branch.h"
+#include "sim/random/reruns.h"
 
-#include <optional>
+#include <map>
+#include <set>
 #include <string>
+#include <utility>
+#include <vector>
 
 namespace flotilla {
 
-/// The figures of a branch and of its parent, for the time range in which both met the same faults.
-/// The range begins where the branch leaves its parent.
-struct BranchComparison {
-    /// The action of the parent that ends the range before either branch ends.
-    struct Cut {
-        enum class Reason {
-            Missing, ///< The branch lacks the action, or a match cannot be told.
-            LeaderOnlyInParent,
-            LeaderOnlyInBranch,
-        };
+struct BackendCheckpoint;
 
-        Reason reason = Reason::Missing;
-        std::string action; ///< The action, in the scenario language.
-    };
+/// Identifies an action in any run: its time, and its text.
+using TimedLine = std::pair<Instant, std::string>;
 
-    Instant to;                  ///< The end of the range, which may be empty.
-    std::optional<Cut> cut = {}; ///< Empty if the range lasts until one of the branches ends.
-    /// The parent's action whose absence is part of the change under test, in the scenario
-    /// language; "" if there is none in the range.
-    std::string omittedAction = {};
-    OutageStatistics own = {};
-    /// Empty if the range was cut, and both branches had a working leader throughout. Equal figures
-    /// would then suggest that the change has no effect, although nothing has tested it.
-    std::optional<OutageStatistics> parent = {};
-    /// False if the branch lacks a command that the parent sent before `to`. The clients' waits are
-    /// not comparable then.
-    bool hasParentsCommands = false;
+/// What the reruns of one branch have shown.
+struct BranchTrials {
+    std::size_t runs = 0;
+    FigureSamples timeWithoutLeader;
+    FigureSamples longestWait;    ///< Covers the built-in clients, since only they try again.
+    std::size_t violatedRuns = 0; ///< The runs with a new safety violation.
+    /// For each fault, the number of runs in which it was aimed at the working leader. The key has
+    /// the action in the scenario language.
+    std::map<TimedLine, std::size_t> leaderHits;
+    /// For each action, the number of runs in which it was not possible. The key has the action in
+    /// the user's words, as the next member does.
+    std::map<TimedLine, std::size_t> refusals;
+    /// The actions on single messages, which could not be repeated.
+    std::set<TimedLine> unrepeatable;
 };
 
-/// Compares `branch` with its `parent`. Both need their `actions` and their `timeline`.
+/// Compares a branch with its parent over many runs. Both are played from the place where they part
+/// to the later of their ends, each with its own actions, and under the same seeds.
 ///
-/// The range ends at the parent's first action, other than a command, that the branch lacks, or
-/// that concerns the working leader in only one of the two. The change under test ends nothing. It
-/// consists of the actions that the branch adds, and the settings that it overrides. If the branch
-/// began with a fault or an Undo, it also includes the parent's first fault that the branch lacks,
-/// or the undone action if that comes first.
-[[nodiscard]] BranchComparison compareBranches(const BranchFacts &branch,
-                                               const BranchFacts &parent);
+/// The object is immutable, so any thread may use it.
+class BranchComparison {
+public:
+    enum class Side { Parent, Branch };
 
-/// Sets the leader and the term of `branch` from `view`, the state at the branch's end.
-void describeLeader(BranchFacts &branch, const ClusterView &view);
+    /// An action after the parting, other than a command or an action on single messages.
+    struct ComparedAction {
+        TimedLine line; ///< Has the action in the scenario language.
+        ActionKind kind = ActionKind::Other;
+        bool isShared = false;  ///< True if the other side has it too.
+        bool hitLeader = false; ///< True for a fault that hit the working leader in the user's run.
+    };
+
+    /// `start` is the state at the parting. `parent` and `branch` are the ends of the two branches.
+    BranchComparison(SessionCheckpointPtr start, std::shared_ptr<const BackendCheckpoint> parent,
+                     std::shared_ptr<const BackendCheckpoint> branch);
+
+    [[nodiscard]] Instant from() const { return placeOfCheckpoint(*m_start).at; }
+    [[nodiscard]] Instant to() const { return m_to; }
+    [[nodiscard]] const std::vector<ComparedAction> &actionsOf(Side side) const
+    {
+        return side == Side::Parent ? m_parentActions : m_branchActions;
+    }
+    /// True if both sides send the same commands at the same times. Otherwise their longest waits
+    /// are not comparable.
+    [[nodiscard]] bool hasSameCommands() const { return m_hasSameCommands; }
+    [[nodiscard]] bool hasExternalCommands() const { return m_hasExternalCommands; }
+
+    /// Plays `count` reruns of `side` on all cores, and adds them to `trials`. Their numbers, which
+    /// select their seeds, begin with `first`.
+    void play(Side side, std::size_t first, std::size_t count, BranchTrials &trials,
+              const Reruns::StopPredicate &isStopped = {}) const;
+
+private:
+    SessionCheckpointPtr m_start;
+    std::shared_ptr<const BackendCheckpoint> m_parent;
+    std::shared_ptr<const BackendCheckpoint> m_branch;
+    Instant m_to;
+    std::vector<ComparedAction> m_parentActions;
+    std::vector<ComparedAction> m_branchActions;
+    /// For each client with an open command at the parting, when it first sent that command.
+    std::vector<Instant> m_waitingSince;
+    bool m_hasSameCommands = false;
+    bool m_hasExternalCommands = false;
+};
 
 } // namespace flotilla

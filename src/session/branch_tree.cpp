@@ -1,7 +1,7 @@
 #include "session/branch_tree.h"
 
 #include "core/invariant.h"
-#include "session/branch_comparison.h"
+#include "session/branch_leader.h"
 #include "session/overwriting.h"
 
 #include <algorithm>
@@ -17,7 +17,6 @@ void tellEnd(BranchFacts &branch, const BackendCheckpoint &end)
     const Timeline &timeline = end.timeline;
     if (end.engine) {
         const EngineState &state = end.engine->state;
-        branch.actions = std::make_shared<const Recording>(state.recording);
         branch.causeReplacement = causeReplacementOf(branch, state.recording, state.names);
     }
     const ClusterView view = timeline.at(timeline.end() - 1);

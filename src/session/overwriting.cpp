@@ -1,6 +1,6 @@
 #include "session/overwriting.h"
 
-#include "session/action_kinds.h"
+#include "model/action_kinds.h"
 
 #include <algorithm>
 
@@ -75,14 +75,6 @@ bool overwritesOnLinks(const Action &later, const Action &change)
            && setDifferentValues(link->change, own->change);
 }
 
-bool changesSetting(const Action &action)
-{
-    using std::holds_alternative;
-    return !causesFault(action)
-           && (holds_alternative<act::Set>(action) || holds_alternative<act::Disk>(action)
-               || holds_alternative<act::Net>(action) || holds_alternative<act::NetLink>(action));
-}
-
 } // namespace
 
 bool overwritesSetting(const Action &later, const Action &change)
@@ -102,7 +94,8 @@ std::optional<QString> causeReplacementOf(const BranchFacts &branch, const Recor
     std::vector<std::size_t> settings; // The cause, and the later settings of the same instant.
     for (std::size_t i = firstPlaceAt(branch.parting, actions).actions;
          i < actions.size() && actions[i].at == branch.parting; ++i)
-        if (changesSetting(actions[i].action) && (!settings.empty() || lineOf(i) == branch.cause))
+        if (kindOf(actions[i].action) == ActionKind::Setting
+            && (!settings.empty() || lineOf(i) == branch.cause))
             settings.push_back(i);
     const auto isInForce = [&](std::size_t index) {
         for (std::size_t later = index + 1; later < actions.size(); ++later)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "session/branch_comparison.h"
 #include "session/branch_diff.h"
 #include "session/branch_tree.h"
 #include "session/run_switch.h"
@@ -46,6 +47,13 @@ public:
     /// autopilot.
     [[nodiscard]] Result<SessionCheckpoint> stateAt(const RunPlace &place, Backend &backend,
                                                     const Driver &driver) const;
+
+    /// Prepares to compare the current branch with its parent. Requires parentEndCheckpoint().
+    [[nodiscard]] Result<BranchComparisonPtr> comparisonWithParent(Backend &backend,
+                                                                   const Driver &driver) const;
+    /// True if one of the first `actionCount` actions of `live` is a setting that the parent branch
+    /// lacks.
+    [[nodiscard]] bool hasOwnSettingAmong(std::size_t actionCount, const Engine &live) const;
 
     /// Makes a click undoable by adding its first action, and clears the Redo stack.
     void addAction(UserAction action);

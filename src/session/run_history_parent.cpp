@@ -4,6 +4,8 @@
 #include "session/action_repeater.h"
 #include "session/run_history.h"
 
+#include <algorithm>
+
 namespace flotilla {
 
 namespace {
@@ -47,6 +49,31 @@ BranchArrival RunHistory::arrivalFromChildBranch(int child, const Engine &live) 
     const BranchDiff diff(*m_branches.left(child)->backend, live);
     const RunPlace began = beginningOfChild(*branches()->find(child), diff, live);
     return {pointOf(live.timeline(), live.recording().size(), began), diff.leftBehind()};
+}
+
+Result<BranchComparisonPtr> RunHistory::comparisonWithParent(Backend &backend,
+                                                             const Driver &driver) const
+{
+    const BackendCheckpointPtr parent = parentEndCheckpoint();
+    const Engine &live = *backend.engine();
+    auto start = stateAt(beginningOfChild(currentBranch(), BranchDiff(*parent, live), live),
+                         backend, driver);
+    const auto end = start ? backend.checkpoint({}) : start.error();
+    if (!end)
+        return end.error();
+    return std::make_shared<const BranchComparison>(
+        std::make_shared<const SessionCheckpoint>(*std::move(start)), parent, *end);
+}
+
+bool RunHistory::hasOwnSettingAmong(std::size_t actionCount, const Engine &live) const
+{
+    const BackendCheckpointPtr parent = parentEndCheckpoint();
+    if (!parent)
+        return false;
+    const BranchDiff diff(*parent, live);
+    return std::ranges::any_of(diff.liveOnlyActionIndexes(), [&](std::size_t index) {
+        return index < actionCount && kindOf(live.recording()[index].action) == ActionKind::Setting;
+    });
 }
 
 Result<RunSwitch> RunHistory::planRepeat(Backend &backend, const Driver &driver,

@@ -7,12 +7,16 @@
 
 namespace flotilla {
 
+class BranchComparison;
+using BranchComparisonPtr = std::shared_ptr<const BranchComparison>;
 struct SessionCheckpoint;
 using SessionCheckpointPtr = std::shared_ptr<const SessionCheckpoint>;
 
 /// Returns the engine's state in `from`, which a search can continue from. Returns null without
 /// Capabilities::repeats.
 [[nodiscard]] std::shared_ptr<const EngineCheckpoint> engineStateOf(const SessionCheckpoint &from);
+/// Returns the place of the run at which `checkpoint` was taken. It must have an engine's state.
+[[nodiscard]] RunPlace placeOfCheckpoint(const SessionCheckpoint &checkpoint);
 
 /// Describes a new branch that starts at `from`. Its script is played up to `playTo` before the
 /// window shows the branch.
@@ -29,6 +33,8 @@ struct SessionReruns {
     SessionCheckpointPtr from;
     Reruns reruns;
     Names names;
+    /// True if the branch has changed a setting before the wait, and its parent has not.
+    bool followsOwnSetting = false;
 
     /// Returns rerun number `run` as a branch, to be shown from just after the start of the wait.
     [[nodiscard]] ScriptedBranch branch(const RerunSettings &with, std::size_t run,

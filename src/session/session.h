@@ -155,6 +155,9 @@ public:
     /// Prepares to replay `wait`, a wait for a leader or a reply in the current branch, with other
     /// random values. Emits rerunsPrepared() if the wait can be replayed.
     void prepareReruns(const Wait &wait);
+    /// Prepares to compare the current branch with its parent, and emits comparisonPrepared(). Does
+    /// nothing without a parent, or without Capabilities::repeats.
+    void prepareComparison();
     /// Starts a new branch, and plays the script of `branch` in it up to ScriptedBranch::playTo.
     /// This needs Capabilities::repeats.
     void playBranch(const ScriptedBranch &branch);
@@ -186,6 +189,7 @@ Q_SIGNALS:
     void reached(flotilla::Instant at, flotilla::Duration after);
     void checkpointTaken(const flotilla::SessionCheckpointPtr &checkpoint);
     void rerunsPrepared(const flotilla::SessionReruns &reruns);
+    void comparisonPrepared(const flotilla::BranchComparisonPtr &comparison);
     /// Emitted with a message for the user, such as why a request was refused, or a warning of the
     /// back end.
     void refused(const QString &message);

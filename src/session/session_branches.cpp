@@ -142,11 +142,11 @@ void Session::prepareReruns(const Wait &wait)
             return; // The wait cannot be replayed, or is not in the current timeline.
         const Recording &done = run.backend->engine()->recording();
         RunPlace start = placeOf(timeline, done.size(), {wait.cause, wait.from});
-        // If the wait began with a submitted command, start the reruns just before that Submit
-        // action. The action sends the first message, and thereby draws its random delay.
+        // If the wait began with an action that sends a command, start the reruns just before
+        // it. The action sends the first message, and thereby draws its random delay.
         const bool isSent = wait.client.isClient() && start.actions > 0
                             && timeline.moment(wait.cause).marks.contains(Mark::Act)
-                            && std::holds_alternative<act::Submit>(done[start.actions - 1].action);
+                            && kindOf(done[start.actions - 1].action) == ActionKind::Command;
         if (isSent)
             start.turnsFirst = done[--start.actions].turnsFirst;
         auto from = run.history.stateAt(start, *run.backend, run.driver);
@@ -162,8 +162,21 @@ void Session::prepareReruns(const Wait &wait)
                 reruns.areSettingsUnchanged = false;
             else if (!std::holds_alternative<act::Reseed>(done[i].action))
                 reruns.actions.push_back(done[i]);
-        Q_EMIT rerunsPrepared({std::make_shared<const SessionCheckpoint>(*std::move(from)), reruns,
-                               timeline.names()});
+        Q_EMIT rerunsPrepared(
+            {std::make_shared<const SessionCheckpoint>(*std::move(from)), reruns, timeline.names(),
+             run.history.hasOwnSettingAmong(start.actions, *run.backend->engine())});
+    });
+}
+
+void Session::prepareComparison()
+{
+    postForCurrentRun([this](SessionRun &run) {
+        if (!run.history.parentEndCheckpoint())
+            return;
+        const auto comparison = run.history.comparisonWithParent(*run.backend, run.driver);
+        if (!comparison)
+            return reportRefusal(comparison.error());
+        Q_EMIT comparisonPrepared(*comparison);
     });
 }
 
@@ -266,6 +279,11 @@ void Session::goBackToMark(int mark)
         if (const auto plan = run.history.planBranchAtMark(mark))
             switchTo(run, *plan);
     });
+}
+
+RunPlace placeOfCheckpoint(const SessionCheckpoint &checkpoint)
+{
+    return checkpoint.backend->engine->state.place();
 }
 
 CheckpointPtr engineStateOf(const SessionCheckpoint &from)

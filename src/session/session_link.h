@@ -110,6 +110,7 @@ Q_SIGNALS:
                          bool plays);
     void checkpointRequested();
     void rerunsRequested(const flotilla::Wait &wait);
+    void comparisonRequested();
     void playBranchRequested(const flotilla::ScriptedBranch &branch);
     void goToBranchRequested(int id);
     void parentRequested();
@@ -142,6 +143,7 @@ Q_SIGNALS:
     void reached(flotilla::Instant at, flotilla::Duration after);
     void checkpointTaken(const flotilla::SessionCheckpointPtr &checkpoint);
     void rerunsPrepared(const flotilla::SessionReruns &reruns);
+    void comparisonPrepared(const flotilla::BranchComparisonPtr &comparison);
     void refused(const QString &message);
     void taskNeedsAction();
     void nothingRepeated(const flotilla::RepeatReport &report);

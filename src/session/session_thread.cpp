@@ -65,6 +65,7 @@ void SessionThread::serve(SessionLink &link)
     pass(&SessionLink::branchRequested, &Session::branchAt);
     pass(&SessionLink::checkpointRequested, &Session::takeCheckpoint);
     pass(&SessionLink::rerunsRequested, &Session::prepareReruns);
+    pass(&SessionLink::comparisonRequested, &Session::prepareComparison);
     pass(&SessionLink::playBranchRequested, &Session::playBranch);
     pass(&SessionLink::goToBranchRequested, &Session::goToBranch);
     pass(&SessionLink::parentRequested, &Session::returnToParent);
@@ -92,6 +93,7 @@ void SessionThread::serve(SessionLink &link)
     show(&Session::recorded, &SessionLink::recorded);
     show(&Session::checkpointTaken, &SessionLink::checkpointTaken);
     show(&Session::rerunsPrepared, &SessionLink::rerunsPrepared);
+    show(&Session::comparisonPrepared, &SessionLink::comparisonPrepared);
     show(&Session::openingProgressed, &SessionLink::openingProgressed);
     show(&Session::syncAnswered, &SessionLink::handleSyncAnswer);
     link.enableSyncRequests();

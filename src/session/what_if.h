@@ -48,6 +48,7 @@ struct RepeatReport {
     };
 
     std::size_t repeatedCount = 0;
+    std::vector<DescribedAction> repeatedSettings; ///< The repeated actions that are settings.
     std::map<SkipReason, std::vector<DescribedAction>> skipped;
     /// The repeated membership changes that had to wait, with the times at which a leader accepted
     /// them.

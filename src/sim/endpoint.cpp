@@ -111,6 +111,10 @@ void Endpoint::takeInput(EndpointInput &input, Instant at, Turns &turns)
                            client->addServer(learn.server);
                        nothing();
                    },
+                   [&](SetClientTimeout &set) {
+                       std::get<Client>(m_core).setTimeout(set.timeout);
+                       nothing();
+                   },
                    [&](DoubtAcknowledgements &) {
                        std::get<Raft>(m_core).doubtAcknowledgements();
                        nothing();

@@ -49,6 +49,11 @@ struct LearnServer {
     NodeId server;
 };
 
+/// A client gets another timeout; see Client::setTimeout().
+struct SetClientTimeout {
+    Duration timeout;
+};
+
 /// A server's disk gets other options.
 struct SetDisk {
     DiskOptions options;
@@ -67,7 +72,7 @@ struct KeepRounds {              ///< as of Raft::keepRoundsOf()
 using EndpointInput =
     std::variant<Propose, StandNow, HeartbeatNow, SetElectionTimer, Configure, Saved, TransferTo,
                  CompactNow, ChangeMembers, Submit, Asked, Received, ShiftClock, LearnServer,
-                 SetDisk, DoubtAcknowledgements, KeepRounds, UseSeed>;
+                 SetDisk, DoubtAcknowledgements, KeepRounds, UseSeed, SetClientTimeout>;
 
 /// One frame that a grant names. On sockets its bytes come from the inbox; here stands the message
 /// where there are none.

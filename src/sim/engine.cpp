@@ -156,13 +156,15 @@ EndpointStart Engine::serverStart(NodeId id, Preset preset, bool first) const
 EndpointStart Engine::clientStart(NodeId id) const
 {
     const ClientView &client = m_run.clients[id.clientPlace()];
+    ClientOptions options = clientOptionsOf(id);
+    options.timeout = m_run.setup.options.clientTimeout.value_or(options.timeout);
     return {id,
             m_run.now,
             Duration{},
             m_run.counters[id.value],
             true,
             ClientStart{client.name, m_run.names.serverIds(), client.status.server,
-                        firstOpOf(client.name), clientOptionsOf(id)}};
+                        firstOpOf(client.name), options}};
 }
 
 /// A client of a name that an earlier run knew goes on in its session: an operation number is never

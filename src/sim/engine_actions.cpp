@@ -143,6 +143,9 @@ std::optional<Error> Engine::whyNot(const Action &action) const
     return std::visit(
         Overload{
             [&](const act::Set &a) -> Why {
+                if (a.change.clientTimeout && !a.servers.empty())
+                    return Error{phrase("Engine", "clientTimeout applies to all clients; remove "
+                                                  "the servers before it")};
                 for (const NodeId id : a.servers.empty() ? m_run.names.serverIds() : a.servers) {
                     RaftOptions options = m_run.options[id.value];
                     a.change.applyTo(options);
@@ -262,6 +265,10 @@ Result<Done> Engine::apply(const act::Set &set)
         if (auto done = server.up ? input(id, Configure{options}) : Done{}; !done)
             return done;
     }
+    if (const auto timeout = set.change.clientTimeout)
+        for (const ClientView &client : m_run.clients)
+            if (auto done = input(client.id, SetClientTimeout{*timeout}); !done)
+                return done;
     return Done{};
 }
 

@@ -1,6 +1,9 @@
 #include "gui/panels/branches_model.h"
+#include "gui/panels/luck_view.h"
+#include "gui/panels/why/why_panel.h"
 #include "gui/story_teller.h"
 #include "gui/window/side_panel.h"
+#include "model/option_text.h"
 
 #include <QStandardPaths>
 #include <QTreeView>
@@ -23,6 +26,12 @@ constexpr const char *kTwoOutages =
 /// S3 is the first leader of this run.
 constexpr const char *kOneCrash = "cluster 5 seed=12\nclient C1\nat 1s\ncrash S3\n"
                                   "at 1500ms\ncall C1 put x 1\nat 2s\n";
+/// S2 returns twice with a high term.
+constexpr const char *kFlapping =
+    "cluster 5 seed=12\nclient C1\nat 1s\ncall C1 put x 1\n"
+    "at 1500ms\nisolate S2\ncall C1 put x 2\nat 2200ms\nheal S2\nat 2260ms\ncall C1 put x 3\n"
+    "at 3s\nisolate S2\ncall C1 put x 4\nat 3700ms\nheal S2\nat 3760ms\ncall C1 put x 5\nat 6s\n";
+constexpr int kComparisonMillis = 120'000;
 
 Action switching(std::optional<bool> OptionsChange::*option, bool isOn)
 {
@@ -33,7 +42,7 @@ Action switching(std::optional<bool> OptionsChange::*option, bool isOn)
 
 } // namespace
 
-/// A row of the panel Branches claims only what its two runs show.
+/// A row of the panel Branches claims only what its run shows, and a comparison what many runs show.
 class TestBranchFigures : public QObject {
     Q_OBJECT
 
@@ -51,32 +60,107 @@ private Q_SLOTS:
 
     void aSettingGetsNoCreditForMissingFaults()
     {
-        branch(kTwoOutages, 2200, switching(&OptionsChange::checkQuorum, true));
-        m_user->playFor(Duration::seconds(18));
-        QTRY_COMPARE(figures(),
-                     u"Compared from 2.200 to 4.000 s:\n“cut all links of S2” is missing "
-                     u"here\nNo leader: 0 ms\nLongest wait: none");
-        QVERIFY(m_user->textOf("branchesHint").contains(u"single runs"));
+        branch(kOneCrash, 800, switching(&OptionsChange::checkQuorum, true));
+        m_user->playFor(Duration::seconds(1));
+        QTRY_COMPARE(figures(), u"No leader: 0 ms\nLongest wait: none");
+        compare();
+        QCOMPARE(m_user->textOf("comparisonDifferences"),
+                 u"Only here: “turn on check quorum” at 0.800 s.\n"
+                 u"Only in the parent: “crash S3” at 1.000 s.\n"
+                 u"Their commands differ, so no wait is compared.");
+        QCOMPARE(verdict(), u"Without “crash S3” at 1.000 s:\nTime without a leader: better.");
+        StoryTeller::clickOn(m_user->part("comparisonRepeatButton"), {5, 5});
+        QTRY_COMPARE_WITH_TIMEOUT(verdict(),
+                                  u"Time without a leader: no clear difference.\n"
+                                  u"Longest wait: no clear difference.",
+                                  kComparisonMillis);
+        QVERIFY(m_user->part("comparisonRepeatButton") == nullptr);
+        Q_EMIT m_user->link().goToBranchRequested(1);
+        QTRY_VERIFY(tree()->isVisible());
     }
 
-    void aFaultThatHitsAnotherRoleEndsTheRangeAlsoAfterReopening()
+    void aFaultThatHitsOtherRolesIsNamedAlsoAfterReopening()
     {
-        branch(kTwoOutages, 2200, switching(&OptionsChange::checkQuorum, true));
+        branch(kTwoOutages, 2200, switching(&OptionsChange::preVote, true));
         m_user->command(CommandId::RepeatActions);
-        const QString expected = QStringLiteral(
-            "Compared from 2.200 to 15.000 s:\n"
-            "Only in the parent, “pause S1” hits a working leader\n"
-            "No leader: 1.66 s (parent: 1.21 s)\nLongest wait: 1.63 s (parent: 1.24 s)");
-        QTRY_COMPARE(figures(), expected);
-        m_user->window().resize(1366, 1000); // All rows show their figures.
-        // The row has five lines, and that of the original run has four.
-        QTRY_VERIFY(4 * tree()->sizeHintForIndex(row(2)).height()
-                    <= 5 * tree()->sizeHintForIndex(row(1)).height());
-        Q_EMIT m_user->link().goToBranchRequested(1);
-        QTRY_VERIFY(row(1).data(BranchesModel::IsCurrentRole).toBool());
-        QCOMPARE(figures(), expected);
         reopen();
-        QTRY_COMPARE(figures(), expected);
+        compare();
+        const QRegularExpression shares(
+            QStringLiteral("^“pause S1” at 15.000 s hits the leader in [45]\\d.% of the parent's "
+                           "runs, and in 0.% here. That can be the whole cause"));
+        QVERIFY2(m_user->textOf("comparisonCaveats").contains(shares),
+                 qPrintable(m_user->textOf("comparisonCaveats")));
+    }
+
+    void eachFigureGetsItsVerdict_data()
+    {
+        QTest::addColumn<QByteArray>("setting");
+        QTest::addColumn<QString>("expected");
+        QTest::newRow("a cure") << QByteArray("preVote=on") << "better";
+        QTest::newRow("a trade") << QByteArray("electionTimeout=600ms..1200ms")
+                                 << "usually better, but worse in its bad runs";
+        QTest::newRow("noise") << QByteArray("heartbeat=51ms") << "no clear difference";
+    }
+    void eachFigureGetsItsVerdict()
+    {
+        QFETCH(QByteArray, setting);
+        QFETCH(QString, expected);
+        act::Set set;
+        readOption(set.change, setting.split('=')[0].toStdString(),
+                   setting.split('=')[1].toStdString());
+        branch(kFlapping, 1430, set);
+        m_user->command(CommandId::RepeatActions);
+        compare();
+        QCOMPARE(verdict().section(u'\n', -1), QStringLiteral("Longest wait: %1.").arg(expected));
+    }
+
+    void aWaitWithoutEndIsTheWorseOne()
+    {
+        branch("cluster 3 seed=12\nclient C1\nat 1s\ncall C1 put x 1\nat 1500ms\n"
+               "disk S1 delay=400ms\nat 2s\ncrash S2\ncall C1 append y a\nat 3s\nrestart S2\n"
+               "at 3500ms\ncrash S3\ncall C1 append y b\nat 8s\n",
+               3100, act::Transfer{Names::serverId(2), Names::serverId(1)});
+        m_user->command(CommandId::RepeatActions);
+        compare();
+        QCOMPARE(verdict(), u"Time without a leader: better.\nLongest wait: better.");
+    }
+
+    void anActionOnASingleMessageGetsNoVerdict()
+    {
+        branch("cluster 5 seed=12\nat 1s\nheartbeat S3\ndrop from=S3 max=1\nat 2s\n", 800,
+               switching(&OptionsChange::preVote, true));
+        m_user->command(CommandId::CompareBranch);
+        QTRY_VERIFY(verdict().startsWith(u"There is no verdict."));
+        QVERIFY2(verdict().contains(u"from S3” at 1.000 s"), qPrintable(verdict()));
+    }
+
+    void aViolationShowsInTheRowAndInTheVerdict()
+    {
+        act::Set set;
+        readOption(set.change, "rule.sessions", "off");
+        branch("cluster 3 seed=12\nclient C1 at=S3\ntimeout S3\nat 1s\ndisk S1 S2 delay=700ms\n"
+               "call C1 append y a\nat 4s\n",
+               900, set);
+        m_user->command(CommandId::RepeatActions);
+        QVERIFY(
+            m_user->notice().contains(u"settings: “set the disk delay to 700 ms on S1 and S2”"));
+        m_user->window().side().choose(CommandId::ShowBranches);
+        QTRY_VERIFY(
+            row(2).data(BranchesModel::ViolationRole).toString().contains(u"is violated at"));
+        QCOMPARE(row(1).data(BranchesModel::ViolationRole).toString(), QString());
+        compare();
+        QVERIFY2(verdict().startsWith(u"Safety is violated in"), qPrintable(verdict()));
+    }
+
+    void luckPointsToTheComparisonAfterASetting()
+    {
+        branch(kOneCrash, 800, switching(&OptionsChange::preVote, true));
+        m_user->command(CommandId::RepeatActions);
+        m_user->window().cursor().toPresent();
+        const Snapshot &live = m_user->live();
+        Q_EMIT m_user->link().luckRequested(*waitForLeader(live.timeline, live.moment()));
+        const auto *luck = m_user->window().side().whyPanel()->findChild<LuckView *>();
+        QTRY_VERIFY(luck->histograms().words().contains(u"Compare with its parent"));
     }
 
     void figuresThatTheEndOfTheRangeCutsAreNotFinal()
@@ -97,22 +181,6 @@ private Q_SLOTS:
         branch(kOneCrash, 800, act::Isolate{Names::serverId(0)});
         m_user->playFor(Duration::seconds(2));
         QTRY_VERIFY(row(2).data(BranchesModel::WordsRole).toString().endsWith(u"S3 leads term 1"));
-    }
-
-    void aCureShows()
-    {
-        branch(kTwoOutages, 2200, switching(&OptionsChange::preVote, true));
-        m_user->command(CommandId::RepeatActions);
-        QTRY_VERIFY(figures().contains(u"\nNo leader: 0 ms (parent: 1.21 s)\n"));
-    }
-
-    void aReplacedFaultIsNamedAndAMissingCommandHidesTheWait()
-    {
-        branch(kOneCrash, 800, act::Crash{Names::serverId(0)});
-        m_user->playFor(Duration::seconds(2));
-        QTRY_VERIFY(
-            figures().startsWith(u"Compared from 0.800 to 2.000 s\nNo leader: 0 ms (parent"));
-        QVERIFY(figures().endsWith(u", with “crash S3”)\nLongest wait: none"));
     }
 
     void theNameDropsASettingThatIsTakenBack()
@@ -142,6 +210,14 @@ private:
         m_user->window().cursor().lookAt(Instant{} + Duration::millis(millis));
         m_user->act(change);
     }
+    /// Compares the current branch with its parent, and waits for all runs.
+    void compare()
+    {
+        m_user->command(CommandId::CompareBranch);
+        QTRY_VERIFY_WITH_TIMEOUT(m_user->textOf("comparisonTitle").startsWith(u"1,000 runs each"),
+                                 kComparisonMillis);
+    }
+    [[nodiscard]] QString verdict() const { return m_user->textOf("comparisonVerdict"); }
     /// Opens another run, and then the folder of the present one.
     void reopen()
     {

@@ -101,7 +101,7 @@ private Q_SLOTS:
         QVERIFY(view().servers[0].up);
     }
 
-    void aBranchIsComparedWithItsParentOverTheTimeThatBothHave()
+    void aRowHasTheFiguresOfItsOwnBranch()
     {
         const auto figures = [this](int id) {
             return row(id).data(BranchesModel::FiguresRole).toStringList();
@@ -125,10 +125,8 @@ private Q_SLOTS:
         while (view().now <= commonEnd)
             runTo(CommandId::RunToElection);
         QTRY_COMPARE(figures(2),
-                     QStringList({QStringLiteral("Compared from 0.000 to %1 s").arg(clockWords(commonEnd)),
-                                  QStringLiteral("No leader: over %1 (parent: %2)")
-                                      .arg(words(commonEnd), words(parentEnd)),
-                                  QStringLiteral("Longest wait: none (parent: none)")}));
+                     QStringList({QStringLiteral("No leader: over ") + words(view().now),
+                                  QStringLiteral("Longest wait: none")}));
     }
 
     /// No event is handled between the actions, so the window still shows the first branch.

@@ -22,7 +22,8 @@ class TestFields : public QObject {
         const char *text;   ///< A text that each of these fields accepts.
     };
     static constexpr Form kForms[] = {
-        {CommandId::ShowTiming, "timeoutMinBox timeoutMaxBox heartbeatBox compactAfterBox", "90"},
+        {CommandId::ShowTiming,
+         "timeoutMinBox timeoutMaxBox heartbeatBox clientTimeoutBox compactAfterBox", "90"},
         {CommandId::ShowNetwork, "latencyMinBox latencyMaxBox lossBox dupBox reorderBox", "12"},
         {CommandId::Autopilot, "rateBox seedBox", "3"},
         {CommandId::FindEvent, "textEdit", "S1 is"},

@@ -35,7 +35,7 @@ constexpr const char *kCommandNames =
     "LessonAnswer LessonRestart OpenAssignment ExportProgress ImportProgress CommandPalette "
     "CheatSheet FirstSteps Manual ScenarioLanguage TraceFormat About GiveCommand CopyMermaid "
     "AddClient DiskDelay CutLinkOtherWay EditLink NextStep PreviousStep BackToParent "
-    "RepeatActions FindEvent";
+    "RepeatActions FindEvent CompareBranch";
 
 /// A word of `look`, and the widget that its button has to show; "" if it is about the stage.
 struct Look {

@@ -167,6 +167,7 @@ private:
         if (m_user->live().acts == before.acts)
             return;
         ++m_repeats;
+        compare();
         QCOMPARE(toldCount(QStringLiteral("later")),
                  static_cast<qsizetype>(m_user->live().acts - before.acts));
         if (m_user->notice().contains(u"Bookmarks left behind"))
@@ -175,6 +176,18 @@ private:
             return;
         m_user->command(CommandId::UndoAct);
         QVERIFY(m_user->live().runHash == before.runHash && m_user->live().acts == before.acts);
+    }
+
+    /// Leaves the comparison as soon as it has bars. It must not change the run.
+    void compare()
+    {
+        const std::uint64_t hash = m_user->live().runHash;
+        m_user->command(CommandId::CompareBranch);
+        QTRY_VERIFY(m_user->textOf("comparisonTitle")
+                        .contains(QRegularExpression(QStringLiteral("^[1-9]"))));
+        QVERIFY(!m_user->textOf("comparisonDifferences").isEmpty());
+        QVERIFY(m_user->pressButton(QStringLiteral("Close")));
+        QCOMPARE(m_user->live().runHash, hash);
     }
 
     void copyBookmarks()

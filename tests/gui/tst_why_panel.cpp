@@ -175,62 +175,21 @@ private Q_SLOTS:
         QVERIFY(painted(m_run->view(), options) != painted(m_run->view(), {}));
     }
 
-    void offersTheActsThatAreMissing()
+    void offersUntriedRepairsForServersThatCannotBeSimulated()
     {
-        perform(*m_run, act::Crash{S3});
-        perform(*m_run, act::Crash{S4});
-        perform(*m_run, act::Crash{S5});
+        for (const NodeId server : {S3, S4, S5})
+            perform(*m_run, act::Crash{server});
         perform(*m_run, act::Propose{S2, "waits"});
-        m_link.show(snapshotOf(*m_run));
-        m_selection->choose(S2);
+        Snapshot snapshot = snapshotOf(*m_run);
+        snapshot.can.repeats = false;
+        m_link.show(snapshot);
         m_selection->takeUp(EntryHit{S2, m_run->server(S2).log.lastIndex()});
         m_selection->ask();
-        QVERIFY(title().contains(QStringLiteral("not committed")));
-        QSignalSpy acts(&m_link, &SessionLink::actionRequested);
-        // One way or the other a third server has to be reached.
-        std::size_t pressed = 0;
-        for (; !buttons().isEmpty() && pressed < 5; ++pressed) {
-            buttons().first()->click();
-            perform(*m_run, acts.last()[0].value<Action>());
-            runFor(*m_run, Duration::millis(1));
-            m_link.show(snapshotOf(*m_run));
-        }
-        QVERIFY(pressed >= 1 && pressed < 5);
-        runFor(*m_run, Duration::millis(300));
-        m_link.show(snapshotOf(*m_run));
-        QCOMPARE(title(), QStringLiteral("Why is entry 4 of S2 committed?"));
-    }
-
-    void offersARepeatedActionOnce()
-    {
-        perform(*m_run, act::Crash{S5});
-        for (int i = 0; i < 3; ++i)
-            perform(*m_run, act::Timeout{S3});
-        runFor(*m_run, Duration::millis(1));
-        m_link.show(snapshotOf(*m_run));
-        m_selection->point(S4);
-        m_selection->ask();
-        QStringList texts;
-        for (const QPushButton *button : buttons())
-            texts << button->text();
-        QVERIFY2(texts.removeDuplicates() == 0 && !texts.filter(QStringLiteral(" times")).isEmpty(),
-                 qPrintable(title() + texts.join(u';')));
-    }
-
-    /// The past stays as it is.
-    void doesNothingInThePast()
-    {
-        perform(*m_run, act::Crash{S3});
-        perform(*m_run, act::Crash{S4});
-        perform(*m_run, act::Crash{S5});
-        perform(*m_run, act::Propose{S2, "waits"});
-        Snapshot past = snapshotOf(*m_run);
-        past.past = past.timeline.moment(past.timeline.end() - 1);
-        m_link.show(past);
-        m_selection->takeUp(EntryHit{S2, m_run->server(S2).log.lastIndex()});
-        m_selection->ask();
-        QVERIFY(!buttons().isEmpty());
-        QVERIFY(!buttons().first()->isEnabled());
+        const auto *sentence = m_panel->findChild<QLabel *>(QStringLiteral("adviceSentence"));
+        QVERIFY(sentence->isVisible() && sentence->text().endsWith(u"try:"));
+        snapshot.can.takes = [](const Action &) { return false; };
+        m_link.show(snapshot);
+        QVERIFY(!sentence->isVisible() && row(0).contains(u"it needs 3"));
     }
 
     void tellsOfALineOfWhatHappened()
@@ -261,15 +220,6 @@ private:
     [[nodiscard]] QString row(int number) const
     {
         return list()->model()->index(number, 0).data().toString();
-    }
-    /// Those that can be seen.
-    [[nodiscard]] QList<QPushButton *> buttons() const
-    {
-        QList<QPushButton *> shown;
-        for (auto *button : m_panel->findChildren<QPushButton *>(QStringLiteral("remedyButton")))
-            if (!button->isHidden())
-                shown.append(button);
-        return shown;
     }
 
     std::unique_ptr<QWidget> m_window;

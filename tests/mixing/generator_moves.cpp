@@ -393,6 +393,8 @@ void Generator::lookAround()
                              "entry.2", m_measures % 2 == 0 ? "circle" : "luck"})})});
     if (!engine().clients().empty())
         add({"expect not client", engine().clients().back().name, "value=\"never written\""});
+    if (m_focus != Focus::Hazards && engine().recording().size() % 4 == 1)
+        add({"set clientTimeout=" + oneOf({"65ms", "200ms", "700ms"})});
     if (engine().recording().size() % 3 == 0) {
         add({"say \"A question\""});
         add({"ask \"Who?\"", oneOf({R"("a" right="b" because="why")", "server state=Leader",

@@ -7,6 +7,7 @@
 #include "model/check/broken_rules.h"
 #include "model/past.h"
 #include "model/story/run_story.h"
+#include "model/working_leader.h"
 
 #include <QTest>
 
@@ -133,6 +134,45 @@ const Claims<About> &claims()
          [](const Found &m, About t) {
              return t.view.links.traits(t.server(m.captured(1)).id, t.server(m.captured(2)).id).loss
                     == 1;
+         }},
+        {"(\\S+) (?:(was cut off from the)|could not reach a) majority.*",
+         [](const Found &m, About t) {
+             return t.view.reach(t.id(m.captured(1))) != Reach::Majority
+                    && t.view.isMajority(runningAmong(t.view.servers)) == m.hasCaptured(2);
+         }},
+        {"(\\S+), the leader of term (\\d+), stepped down",
+         [](const Found &m, About t) {
+             const ServerView was = t.timeline->at(t.moment - 1).servers[t.who.value];
+             return was.leads() && was.status.currentTerm.value == m.captured(2).toUInt()
+                    && !t.leads(m.captured(1), m.captured(2));
+         }},
+        // The whole wait of a client
+        {"(\\S+) waited .* in all for this reply",
+         [](const Found &m, About t) { return t.passes<ClientReply>({}, m.captured(1)); }},
+        {"(?:Its last try took|\\d+ further tries failed within) .*",
+         [](const Found &, About t) {
+             return t.who.isClient() && t.timeline->moment(t.moment).marks.contains(Mark::Timer);
+         }},
+        {"(?:(\\S+) got no reply from (\\S+) for .*|(\\S+) could not name another leader\\. So "
+         "(\\S+) paused .*) tried (\\S+)",
+         [](const Found &m, About t) {
+             const NodeId client = t.id(m.captured(1) + m.captured(4));
+             return t.timeline->at(t.moment - 1).client(client)->status.server
+                        == t.id(m.captured(2) + m.captured(3))
+                    && t.view.client(client)->status.server == t.id(m.captured(5));
+         }},
+        {"The link between (\\S+) and (\\S+) stopped working",
+         [](const Found &m, About t) {
+             const NodeId client = t.id(m.captured(1));
+             const NodeId server = t.id(m.captured(2));
+             return !carriesMessages(t.view.links, client, server)
+                    || !carriesMessages(t.view.links, server, client);
+         }},
+        {"(\\S+) still acted as leader, but had lost its majority",
+         [](const Found &m, About t) {
+             return t.server(m.captured(1)).leads()
+                    && connectedLeaderAmong(t.view.servers, t.view.links)
+                           != &t.server(m.captured(1));
          }},
         // Disks
         {"(\\S+) began to save .*?, which takes .*? ms\\. (?:(Its disk blocks it)|A message "
@@ -480,8 +520,10 @@ std::vector<WhySubject> questions(const ClusterView &view)
     }
     for (const MessageView &flying : view.inFlight)
         all.emplace_back(why::Letter{flying.id});
-    for (const ClientView &client : view.clients)
+    for (const ClientView &client : view.clients) {
         all.emplace_back(why::Client{client.id});
+        all.emplace_back(why::WholeWait{client.id});
+    }
     return all;
 }
 

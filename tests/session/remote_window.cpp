@@ -83,17 +83,19 @@ public:
         std::cout << '\n' << std::flush;
     }
 
-    /// Prints the current branch's id, and then each branch with its id, name and actions.
+    /// Prints the current branch's id, and then each branch with its id, name and actions. An action
+    /// is given by its time, its server and the number of its last event in the trace.
     void listBranches()
     {
-        const Engine &engine = *m_session.backend()->engine();
         std::cout << live().branches->current;
         for (const BranchFacts &branch : live().branches->all) {
             const bool isCurrent = branch.id == live().branches->current;
-            const Recording &actions = isCurrent ? engine.recording() : *branch.actions;
+            const Timeline &timeline = isCurrent ? live().timeline : branch.timeline;
             std::cout << '\t' << branch.id << '|' << branch.name.toStdString();
-            for (std::size_t i = 0; i < actions.size(); ++i)
-                std::cout << '|' << actionText(actions[i].action, engine.names());
+            timeline.forEachMarked(0, timeline.end(), Mark::Act, [&](const Moment &action) {
+                std::cout << '|' << action.at.micros << ' ' << action.who.value << ' '
+                          << timeline.moment(action.number).seq;
+            });
         }
         std::cout << '\n' << std::flush;
     }

@@ -1,3 +1,4 @@
+#include "core/hash.h"
 #include "formats/scenario/parser.h"
 #include "formats/scenario/recording.h"
 #include "session/branch_comparison.h"
@@ -39,154 +40,135 @@ struct ComparedRun : test::Watched {
             session.act(actions[i].action);
     }
     void repeat() { session.repeatLaterActions({engine().timeline().end() - 1, engine().now()}); }
+
+    [[nodiscard]] BranchComparisonPtr comparison()
+    {
+        BranchComparisonPtr prepared;
+        const QObject context;
+        QObject::connect(&session, &Session::comparisonPrepared, &context,
+                         [&](const BranchComparisonPtr &one) { prepared = one; });
+        session.prepareComparison();
+        return prepared;
+    }
 };
 
-/// Returns the facts of a branch that has played `lines`, and has left its parent at 500 ms.
-BranchFacts branchOf(const QByteArray &lines, const QString &cause = {})
+using Side = BranchComparison::Side;
+
+BranchTrials trialsOf(const BranchComparison &comparison, Side side, std::size_t count,
+                      std::size_t first = 0)
 {
-    const ComparedRun run(lines + "\nat 5s\n");
-    BranchFacts facts;
-    facts.isUndo = cause.startsWith(u"undo ");
-    facts.cause = facts.isUndo ? cause.mid(5) : cause;
-    facts.parting = Instant{500'000};
-    facts.end = run.engine().now();
-    facts.timeline = run.engine().timeline();
-    facts.actions = std::make_shared<const Recording>(run.engine().recording());
-    return facts;
+    BranchTrials trials;
+    comparison.play(side, first, count, trials);
+    return trials;
 }
 
-QString summaryOf(const BranchComparison &compared)
+FigureSamples samplesOf(std::initializer_list<std::tuple<int, int, bool>> groups)
 {
-    const QStringList reasons{QStringLiteral("missing"), QStringLiteral("parent's leader"),
-                              QStringLiteral("own leader")};
-    QStringList parts{QString::number(compared.to.micros / 1000)};
-    if (compared.cut)
-        parts << reasons[static_cast<int>(compared.cut->reason)] + QStringLiteral(": ")
-                     + QString::fromStdString(compared.cut->action);
-    if (!compared.omittedAction.empty())
-        parts << QStringLiteral("omits ") + QString::fromStdString(compared.omittedAction);
-    if (compared.cut && compared.own.isOutageOngoing && compared.parent
-        && compared.parent->isOutageOngoing)
-        parts << QStringLiteral("within outages");
-    if (!compared.parent)
-        parts << QStringLiteral("no figures");
-    if (!compared.hasParentsCommands)
-        parts << QStringLiteral("no waits");
-    return parts.join(u", ");
+    FigureSamples samples;
+    for (const auto &[runs, millis, isOpen] : groups)
+        for (int run = 0; run < runs; ++run)
+            samples.add(Duration::millis(millis), isOpen);
+    return samples;
+}
+
+/// Returns the lines of a run with two random outages, which begin after 500 ms.
+QByteArray randomOutages(std::uint64_t seed)
+{
+    const std::array<std::pair<const char *, const char *>, 4> faults{
+        {{"crash S%1", "restart S%1"},
+         {"pause S%1", "resume S%1"},
+         {"isolate S%1", "heal"},
+         {"net loss=0.%1", "net loss=0"}}};
+    QString lines;
+    for (std::uint64_t outage = 0; outage < 2; ++outage) {
+        const auto &[fault, repair] = faults.at(hashOf(seed, outage, 1) % faults.size());
+        const std::uint64_t begin = 600 + outage * 900;
+        lines +=
+            QStringLiteral("at %1ms\n%2\ncall C1 put order 17\nat %3ms\n%4\n")
+                .arg(QString::number(begin), QLatin1StringView(fault),
+                     QString::number(begin + 100 + hashOf(seed, outage, 2) % 700),
+                     QLatin1StringView(repair))
+                .replace(QStringLiteral("%1"), QString::number(1 + hashOf(seed, outage, 3) % 5));
+    }
+    return lines.toUtf8() + "at 3500ms\n";
 }
 
 } // namespace
 
-/// A branch is compared with its parent only while both meet the same faults.
+/// A branch and its parent are judged by many runs, in which each plays its own actions.
 class TestBranchComparison : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void theRangeFollowsFromTheTwoRecordings_data()
+    void aDifferenceNeedsATenthAndEnoughRuns()
     {
-        QTest::addColumn<QString>("parent");
-        QTest::addColumn<QString>("cause");
-        QTest::addColumn<QString>("later");
-        QTest::addColumn<QString>("expected");
-        const char *setting = "set preVote=on";
-        const char *transfer = "transfer S3 S1";
-        QTest::newRow("a missing fault") << "at 1s\ncrash S3" << setting << ""
-                                         << "1000, missing: crash S3, no figures";
-        QTest::newRow("the same fault") << "at 1s\ncrash S3" << setting << "at 1s\ncrash S3"
-                                        << "5000";
-        QTest::newRow("a fault at another time")
-            << "at 1s\ncrash S3" << setting << "at 2s\ncrash S3"
-            << "1000, missing: crash S3, no figures";
-        QTest::newRow("an outage before the cut")
-            << "at 1s\ncrash S3\nat 3s\nrestart S3" << setting << "at 1s\ncrash S3"
-            << "3000, missing: restart S3";
-        QTest::newRow("a cut within an outage")
-            << "at 1s\ncrash S3\nat 1050ms\ncrash S2" << setting << "at 1s\ncrash S3"
-            << "1050, missing: crash S2, within outages";
-        const char *stall = "at 1s\npause S3\nat 1500ms\nresume S3";
-        QTest::newRow("a leader that only the branch keeps through its pause")
-            << stall << "set electionTimeout=1s..2s" << stall << "5000";
-        QTest::newRow("the parent's leader") << "at 1s\npause S3" << transfer << "at 1s\npause S3"
-                                             << "1000, parent's leader: pause S3";
-        QTest::newRow("the branch's leader") << "at 1s\npause S1" << transfer << "at 1s\npause S1"
-                                             << "1000, own leader: pause S1";
-        QTest::newRow("a follower in both") << "at 1s\npause S2" << transfer << "at 1s\npause S2"
-                                            << "5000";
-        const char *apart = "at 1s\npartition {S1 S2} {S3 S4 S5}";
-        QTest::newRow("one leader in the minority")
-            << apart << transfer << apart << "1000, own leader: partition {S1 S2} {S3 S4 S5}";
-        const char *together = "at 1s\npartition {S1 S3} {S2 S4 S5}";
-        QTest::newRow("both leaders in the minority") << together << transfer << together << "5000";
-        QTest::newRow("an added fault") << "" << setting << "at 1s\ncrash S3"
-                                        << "5000";
-        QTest::newRow("an overridden setting") << "at 1s\nset preVote=off" << setting << ""
-                                               << "5000";
-        QTest::newRow("a setting that is overridden too late")
-            << "at 1s\nset heartbeat=20ms" << setting << "at 4s\nset heartbeat=30ms"
-            << "1000, missing: set heartbeat=20ms, no figures";
-        QTest::newRow("one fault in place of another") << "at 1s\ncrash S3\nat 3s\ncrash S2"
-                                                       << "crash S1"
-                                                       << ""
-                                                       << "3000, missing: crash S2, omits crash S3";
-        QTest::newRow("a fault that follows the setting")
-            << "at 1s\ncrash S3" << setting << "crash S1"
-            << "1000, missing: crash S3, no figures";
-        QTest::newRow("a repair is no fault") << "at 400ms\ncrash S2\nat 1s\nrestart S2"
-                                              << "crash S1"
-                                              << ""
-                                              << "1000, missing: restart S2, no figures";
-        QTest::newRow("an undone fault") << "at 500ms\ncrash S3"
-                                         << "undo crash S3"
-                                         << ""
-                                         << "5000, omits crash S3";
-        QTest::newRow("an undone setting") << "at 500ms\nset preVote=on\nat 1s\ncrash S3"
-                                           << "undo set preVote=on"
-                                           << ""
-                                           << "1000, missing: crash S3, omits set preVote=on, "
-                                              "no figures";
-        QTest::newRow("a missing command") << "at 1s\ncall C1 put x 1" << setting << ""
-                                           << "5000, no waits";
-        QTest::newRow("a missing command after the range")
-            << "at 1s\ncrash S3\ncall C1 put x 1" << setting << ""
-            << "1000, missing: crash S3, no figures";
-        const char *drop = "at 1s\nheartbeat S3\ndrop from=S3 max=1";
-        QTest::newRow("single messages")
-            << drop << setting << drop << "1000, missing: drop from=S3 max=1, no figures";
-        QTest::newRow("other voters")
-            << "at 1s\nreconfig S3 voters=S1,S2,S3,S4" << setting
-            << "at 1s\nreconfig S3 voters=S1,S2,S3,S5"
-            << "1000, missing: reconfig S3 voters=S1,S2,S3,S4, no figures";
-    }
-    void theRangeFollowsFromTheTwoRecordings()
-    {
-        QFETCH(QString, parent);
-        QFETCH(QString, cause);
-        QFETCH(QString, later);
-        QFETCH(QString, expected);
-        const QString past =
-            parent.startsWith(u"at 400ms") ? parent.section(u'\n', 0, 1) : QString();
-        const QStringList own{past, QStringLiteral("at 500ms"),
-                              cause.startsWith(u"undo ") ? QString() : cause, later};
-        QCOMPARE(summaryOf(compareBranches(branchOf(own.join(u'\n').toUtf8(), cause),
-                                           branchOf(parent.toUtf8()))),
-                 expected);
+        using enum FigureVerdict::Trend;
+        const FigureSamples parent = samplesOf({{1000, 100, false}});
+        QCOMPARE(verdictOn(samplesOf({{1000, 92, false}}), parent), FigureVerdict());
+        QCOMPARE(verdictOn(samplesOf({{1000, 90, false}}), parent),
+                 (FigureVerdict{Better, Better}));
+        QCOMPARE(verdictOn(samplesOf({{520, 10, false}, {480, 100, false}}), parent),
+                 FigureVerdict());
+        QCOMPARE(verdictOn(samplesOf({{800, 10, false}, {200, 900, false}}), parent),
+                 (FigureVerdict{Better, Worse}));
+        // A wait that has not ended can be worse, but never better.
+        QCOMPARE(verdictOn(samplesOf({{1000, 10, true}}), parent), FigureVerdict());
+        QCOMPARE(verdictOn(samplesOf({{1000, 200, true}}), parent), (FigureVerdict{Worse, Worse}));
     }
 
-    /// An Undo in the parent can reach back before the branch.
-    void aParentWithAnotherPastIsNotCompared()
+    /// FLOTILLA_SEQUENCES sets the number of generated runs.
+    void aBranchDoesNotDifferFromItself()
     {
-        const BranchFacts branch = branchOf("at 500ms\ncrash S1", QStringLiteral("crash S1"));
-        QCOMPARE(summaryOf(compareBranches(branch, branchOf("at 400ms\ncrash S3"))),
-                 u"500, missing: crash S3, no figures");
+        const int runs = std::max(2, qEnvironmentVariableIntValue("FLOTILLA_SEQUENCES"));
+        int alarms = 0;
+        for (int seed = 1; seed <= runs; ++seed) {
+            ComparedRun run(randomOutages(static_cast<std::uint64_t>(seed)));
+            run.branchWith(seed % 2 == 0 ? "set heartbeat=51ms" : "set checkQuorum=on");
+            run.repeat();
+            const BranchComparisonPtr comparison = run.comparison();
+            const BranchTrials one = trialsOf(*comparison, Side::Branch, kRerunCount);
+            const BranchTrials other =
+                trialsOf(*comparison, Side::Branch, kRerunCount, kRerunCount);
+            QVERIFY(one.longestWait.finished() != other.longestWait.finished());
+            if (verdictOn(one.longestWait, other.longestWait) != FigureVerdict()
+                || verdictOn(one.timeWithoutLeader, other.timeWithoutLeader) != FigureVerdict())
+                ++alarms;
+        }
+        qInfo("%d false alarms in %d runs", alarms, runs);
+        QVERIFY(alarms * 100 <= runs * 3);
     }
 
-    void theActionsThatRepeatAdaptsStillMatch_data()
+    /// The rerun with a seed is the run that has `reseed` with that seed at the parting.
+    void aRerunMeasuresWhatItsTimelineShows()
     {
-        QTest::addColumn<QString>("parent");
-        QTest::addColumn<QString>("change");
-        QTest::newRow("a removal, and the stop of that server")
-            << "at 2s\nreconfig S3 voters=S1,S2,S3,S4\nat 2035586us\nstep 1\ncrash S5\n"
-            << "transfer S3 S1";
+        const QByteArray later =
+            "at 600ms\ncrash S3\nat 900ms\ncall C1 put b 2\nreseed 99\nat 3s\n";
+        const QByteArray earlier = "at 495ms\ncall C1 put a 1\nat 500ms\n";
+        ComparedRun run(earlier + later);
+        run.branchWith("set clientTimeout=80ms");
+        const BranchTrials trials = trialsOf(*run.comparison(), Side::Parent, 5);
+        for (std::size_t i = 0; i < trials.runs; ++i) {
+            const ComparedRun same(earlier + "reseed " + QByteArray::number(qulonglong{i + 1})
+                                   + '\n' + QByteArray(later).replace("reseed 99\n", ""));
+            const OutageStatistics shown =
+                outagesBetween(same.engine().timeline(), Instant{500'000}, same.engine().now());
+            QCOMPARE(trials.timeWithoutLeader.finished()[i], shown.timeWithoutLeader);
+            QCOMPARE(trials.longestWait.finished()[i], shown.longestClientWait);
+        }
+    }
+
+    void countsTheRunsInWhichAnActionIsImpossible()
+    {
+        ComparedRun run("at 600ms\ncrash S3\nat 2s\npropose S4 \"late\"\nat 3s\n");
+        run.branchWith("set preVote=on");
+        const BranchTrials trials = trialsOf(*run.comparison(), Side::Parent, 100);
+        QCOMPARE(trials.leaderHits.at({Instant{600'000}, "crash S3"}), std::size_t{100});
+        QCOMPARE(trials.refusals.size(), std::size_t{1});
+        QVERIFY(trials.refusals.begin()->second > 50 && trials.refusals.begin()->second < 100);
+    }
+
+    void clicksThatRepeatAdaptsAreRepeatedInEachRun()
+    {
         QByteArray splitVote = "at 1s\nheartbeat S3\ncrash S3\n";
         const ComparedRun crashed(splitVote);
         const auto click = splitVoteActions(crashed.engine().view(), crashed.engine().options());
@@ -194,18 +176,22 @@ private Q_SLOTS:
         for (const Action &action : *click)
             splitVote +=
                 QByteArray::fromStdString(actionText(action, crashed.engine().names()) + '\n');
-        QTest::newRow("a split vote") << QString::fromUtf8(splitVote) << "set heartbeat=40ms";
-    }
-    void theActionsThatRepeatAdaptsStillMatch()
-    {
-        QFETCH(QString, parent);
-        QFETCH(QString, change);
-        ComparedRun run(parent.toUtf8() + "at 5s\n");
-        run.branchWith(change.toUtf8());
-        run.repeat();
-        run.session.goToBranch(1);
-        const Branches &all = *run.last.branches;
-        QCOMPARE(summaryOf(compareBranches(*all.find(2), *all.find(1))), u"5000");
+        const QByteArray removal =
+            "at 2s\nreconfig S3 voters=S1,S2,S3,S4\nat 2035586us\nstep 1\ncrash S5\n";
+        for (const auto &[parent, change] :
+             {std::pair(splitVote, "set heartbeat=40ms"), std::pair(removal, "transfer S3 S1")}) {
+            ComparedRun run(parent + "at 5s\n");
+            run.branchWith(change);
+            run.repeat();
+            const BranchComparisonPtr comparison = run.comparison();
+            for (const Side side : {Side::Parent, Side::Branch}) {
+                const BranchTrials trials = trialsOf(*comparison, side, 20);
+                QVERIFY(trials.unrepeatable.empty() && trials.refusals.empty());
+                for (const BranchComparison::ComparedAction &action : comparison->actionsOf(side))
+                    QVERIFY2(action.isShared || action.line.second == change,
+                             action.line.second.c_str());
+            }
+        }
     }
 
     void aNameStatesOnlyASettingThatIsInForce_data()

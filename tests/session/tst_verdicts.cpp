@@ -1,5 +1,4 @@
 #include "explain/violation_words.h"
-#include "explain/way_there.h"
 #include "formats/play.h"
 #include "formats/trace/trace_check.h"
 #include "formats/trace/trace_import.h"
@@ -138,18 +137,6 @@ private Q_SLOTS:
         QCOMPARE(played.refusal + played.failure, QString());
         QTEST(beginnings(played.engine->unchecked()), "byRun");
         QTEST(beginnings(checkTrace(std::string_view(played.trace))->unchecked), "byCheck");
-    }
-
-    /// S1 and one more server are enough here, although there are four voters.
-    void suggestsAMajorityOfAJointConfiguration()
-    {
-        const test::Played played =
-            test::play(withLearners("", "crash S3\ncrash S4\nreconfig S1 voters=S1,S2,S4\n"));
-        QCOMPARE(played.refusal + played.failure, QString());
-        QVERIFY(played.engine->members().isJoint());
-        const auto way =
-            wayTo(played.engine->view(), {[](const ServerView &) { return true; }, {}});
-        QVERIFY(way && way->acts.empty());
     }
 
 private:

@@ -7,13 +7,6 @@ namespace flotilla {
 
 namespace {
 
-std::string capitalised(std::string words)
-{
-    if (!words.empty() && words.front() >= 'a' && words.front() <= 'z')
-        words.front() = static_cast<char>(words.front() - 'a' + 'A');
-    return words;
-}
-
 std::string readModeWords(const std::string &way)
 {
     if (way == "lease")

@@ -39,6 +39,11 @@ struct Standing {
 struct Client {
     NodeId client;
 };
+/// Where the time went between the first sending of a client's last command and its reply. The
+/// explanation is empty if the first try succeeded, and no fault held it up.
+struct WholeWait {
+    NodeId client;
+};
 /// Why a server saves, and why its messages wait.
 struct Saving {
     NodeId server;
@@ -47,7 +52,7 @@ struct Saving {
 } // namespace why
 
 using WhySubject = std::variant<why::Commit, why::Letter, why::CurrentTerm, why::Standing,
-                                why::Client, why::Saving, why::FirstCommit>;
+                                why::Client, why::Saving, why::FirstCommit, why::WholeWait>;
 
 /// One step of a chain of causes.
 struct WhyStep {

@@ -5,8 +5,8 @@
 #include "explain/majorities.h"
 #include "explain/message_words.h"
 #include "explain/tally.h"
-#include "explain/way_there.h"
 #include "model/committed.h"
+#include "model/durations.h"
 #include "model/text/phrases.h"
 #include "model/working_leader.h"
 
@@ -15,37 +15,6 @@
 namespace flotilla {
 
 namespace {
-
-/// A button's words.
-std::string words(const Action &action, const Names &names)
-{
-    return std::visit(
-        Overload{
-            [&](const act::Restart &restart) {
-                return phrase("WhyNot", "Restart %1").arg(names.of(restart.servers.front()));
-            },
-            [&](const act::Resume &resume) {
-                return phrase("WhyNot", "Resume %1").arg(names.of(resume.server));
-            },
-            [&](const act::SetLink &link) {
-                return phrase("WhyNot", "Heal the link between %1 and %2")
-                    .arg(names.of(link.from), names.of(link.to));
-            },
-            [&](const act::Heal &heal) {
-                return phrase("WhyNot", "Heal all links of %1").arg(names.of(*heal.server));
-            },
-            [&](const act::Timeout &timeout) {
-                return phrase("WhyNot", "Let the election timer of %1 expire")
-                    .arg(names.of(timeout.server));
-            },
-            [](const act::Net &net) -> std::string {
-                return net.change.loss ? phrase("WhyNot", "Deliver all messages, without loss")
-                                       : phrase("WhyNot", "Deliver messages automatically");
-            },
-            [&](const auto &other) { return actionText(other, names); },
-        },
-        action);
-}
 
 /// True if the open command of `client` is neither on its way, nor being answered, nor pending at
 /// the leader. The command or its reply was dropped, or the command was rejected.
@@ -104,7 +73,9 @@ private:
         if (m_view.links.isManual())
             say(phrase("WhyNot", "Messages are held until you deliver them"), "");
     }
-    void offer(const std::optional<WayThere> &way);
+    void saySlowSave(const ServerView &server);
+    /// Returns true if a committed entry excludes the entry of `holder` at `index`.
+    bool sayRivalCommit(const ServerView &holder, Index index);
     /// Returns "3", or "both majorities".
     [[nodiscard]] static std::string neededWords(const std::vector<Tally> &tallies)
     {
@@ -121,10 +92,9 @@ private:
 void Asking::sayObstacles(NodeId around)
 {
     m_view.voters.forEach([&](NodeId peer) {
-        const Obstacles there = obstaclesTo(m_view, around, peer);
-        if (there.down)
-            say(phrase("WhyNot", "%1 is down").arg(name(peer)), "§5.5");
         const ServerView &server = *m_view.server(peer);
+        if (!server.up)
+            say(phrase("WhyNot", "%1 is down").arg(name(peer)), "§5.5");
         if (server.isDamaged())
             say(phrase("WhyNot", "%1 is damaged: %2")
                     .arg(name(peer), fileDamageWords(server.disk->damage)),
@@ -136,11 +106,31 @@ void Asking::sayObstacles(NodeId around)
                     .arg(name(peer),
                          newContentWords(server.disk->saved, server.disk->save->content)),
                 "Figure 2");
-        if (there.paused)
+        saySlowSave(server);
+        if (server.up && server.paused)
             say(phrase("WhyNot", "%1 is paused").arg(name(peer)), "");
         if (peer != around)
             sayLink(around, peer);
     });
+}
+
+/// Names a disk that can keep elections from ending, unless a leader works.
+void Asking::saySlowSave(const ServerView &server)
+{
+    const RaftOptions &options = optionsIn(m_options, server.id);
+    if (!server.up || !server.disk || !isStall(server.disk->options.delayMax, options)
+        || workingLeaderAmong(m_view.servers, m_view.links, m_options) != nullptr)
+        return;
+    const auto rangeWords = [](Duration least, Duration most) {
+        return least == most
+                   ? durationWords(most)
+                   : phrase("WhyNot", "%1 to %2").arg(durationWords(least), durationWords(most));
+    };
+    say(phrase("WhyNot", "Each save of %1 takes %2, and an election timer expires after %3")
+            .arg(server.name,
+                 rangeWords(server.disk->options.delayMin, server.disk->options.delayMax),
+                 rangeWords(options.electionTimeoutMin, options.electionTimeoutMax)),
+        "§5.6");
 }
 
 void Asking::sayLink(NodeId one, NodeId other)
@@ -148,8 +138,14 @@ void Asking::sayLink(NodeId one, NodeId other)
     const LinkTable &links = m_view.links;
     const bool there = carriesMessages(links, one, other);
     const bool back = carriesMessages(links, other, one);
-    if (!links.isUp(one, other) || !links.isUp(other, one))
+    const bool isCutThere = !links.isUp(one, other);
+    const bool isCutBack = !links.isUp(other, one);
+    if (isCutThere && isCutBack)
         say(phrase("WhyNot", "The link between %1 and %2 is cut").arg(name(one), name(other)), "");
+    else if (isCutThere || isCutBack)
+        say(phrase("WhyNot", "The link from %1 to %2 is cut")
+                .arg(name(isCutThere ? one : other), name(isCutThere ? other : one)),
+            "");
     else if (!there && !back)
         say(phrase("WhyNot", "All messages between %1 and %2 are lost").arg(name(one), name(other)),
             "");
@@ -161,19 +157,9 @@ void Asking::sayLink(NodeId one, NodeId other)
 
 void Asking::sayRefusals(const ServerView &candidate)
 {
-    std::vector<NodeId> unsure;
-    for (const ServerView &voter : m_view.servers)
-        if (voter.voter && voter.id != candidate.id && wouldVoteFor(voter, candidate)
-            && !willVoteFor(m_view, voter, candidate))
-            unsure.push_back(voter.id);
-    if (!unsure.empty())
-        say(phrase("WhyNot",
-                   "Commands that %1 does not have are on their way. Servers that store them first "
-                   "will reject its RequestVote. Let some time pass and ask again")
-                .arg(name(candidate.id)),
-            "§5.4.1");
     for (const ServerView &voter : m_view.servers) {
-        if (!voter.voter || voter.id == candidate.id || wouldVoteFor(voter, candidate))
+        if (!voter.voter || voter.id == candidate.id
+            || isAtLeastAsUpToDate(candidate.log, voter.log))
             continue;
         if (voter.log.lastTerm() != candidate.log.lastTerm())
             say(phrase("WhyNot", "%1 would reject a RequestVote from %2: the last entry of %1 has "
@@ -208,20 +194,27 @@ void Asking::sayMissingConfirmations(const ServerView &leader, NodeSet holders, 
             "§5.3");
 }
 
-void Asking::offer(const std::optional<WayThere> &way)
+bool Asking::sayRivalCommit(const ServerView &holder, Index index)
 {
-    m_told.isHopeless = !way;
-    if (!way)
-        return;
-    for (const Action &action : way->acts)
-        m_told.remedies.push_back({action, words(action, m_names)});
+    for (const ServerView &server : m_view.servers) {
+        // A hash covers all entries up to its index, so an earlier difference counts too.
+        const Index at = std::min(index, server.status.commitIndex);
+        if (!server.log.has(at) || !holder.log.has(at)
+            || server.log.hashAt(at) == holder.log.hashAt(at))
+            continue;
+        say(phrase("WhyNot", "Another entry is committed at index %1: the one of term %3 on "
+                             "%2. So this entry will be deleted")
+                .arg(numeral(at), name(server.id), numeral(server.log.termAt(at))),
+            "§5.4.3");
+        return true;
+    }
+    return false;
 }
 
 WhyNot Asking::ask(const why::Uncommitted &entry)
 {
     const ServerView *holder = m_view.server(entry.server);
     if (!holder || !holder->log.has(entry.index)) {
-        m_told.isHopeless = true;
         say(phrase("WhyNot", "%1 has no entry %2").arg(name(entry.server), numeral(entry.index)),
             "");
         return m_told;
@@ -235,21 +228,12 @@ WhyNot Asking::ask(const why::Uncommitted &entry)
     const auto has = [&](const ServerView &server) {
         return server.log.hashAt(entry.index) == hash;
     };
-    NodeSet holders;
-    for (const ServerView &server : m_view.servers) {
-        if (server.voter && has(server))
-            holders.insert(server.id);
-        if (server.status.commitIndex >= entry.index && server.log.has(entry.index)
-            && !has(server)) {
-            say(phrase("WhyNot", "Another entry is committed at index %1: the one of term %3 on "
-                                 "%2. So this entry will be deleted")
-                    .arg(numeral(entry.index), name(server.id),
-                         numeral(server.log.termAt(entry.index))),
-                "§5.4.3");
-            m_told.isHopeless = true;
-            return m_told;
-        }
+    if (sayRivalCommit(*holder, entry.index)) {
+        m_told.isImpossible = std::ranges::all_of(m_options, &RuleSet::empty, &RaftOptions::broken);
+        return m_told;
     }
+    m_told.goal = goal::Commit{entry.index, term};
+    const NodeSet holders = m_view.voters.where([&](NodeId id) { return has(*m_view.server(id)); });
     if (m_view.members.isJoint())
         say(phrase("WhyNot", "The members are changing. So the entry needs a majority of the old "
                              "voters and one of the new voters")
@@ -282,16 +266,6 @@ WhyNot Asking::ask(const why::Uncommitted &entry)
     sayObstacles(around);
     if (!leader || !has(*leader))
         sayRefusals(*holder);
-    const auto way = wayTo(m_view, {has, std::nullopt, false});
-    offer(way);
-    const bool isOlder = way && leader && way->leader == leader->id
-                         && leader->log.lastTerm() != leader->status.currentTerm;
-    if (isOlder) {
-        const Action propose = act::Propose{leader->id, "go on"};
-        m_told.remedies.push_back(
-            {propose, phrase("WhyNot", "Propose an entry of term %1 to %2")
-                          .arg(numeral(leader->status.currentTerm), name(leader->id))});
-    }
     return m_told;
 }
 
@@ -299,7 +273,6 @@ WhyNot Asking::ask(const why::Unelected &asked)
 {
     const ServerView *server = m_view.server(asked.server);
     if (!server || !server->voter) {
-        m_told.isHopeless = true;
         say(phrase("WhyNot", "%1 is a non-voting server, so it cannot become leader")
                 .arg(name(asked.server)),
             "§5.2");
@@ -344,8 +317,7 @@ WhyNot Asking::ask(const why::Unelected &asked)
     sayManual();
     sayObstacles(asked.server);
     sayRefusals(*server);
-    offer(wayTo(m_view, {[&](const ServerView &one) { return one.id == asked.server; },
-                         std::nullopt, false}));
+    m_told.goal = goal::Lead{asked.server};
     return m_told;
 }
 
@@ -400,7 +372,7 @@ WhyNot Asking::ask(const why::Waiting &asked)
     sayManual();
     sayObstacles(leader ? leader->id : server);
     sayLink(asked.client, leader ? leader->id : server);
-    offer(wayTo(m_view, {[](const ServerView &) { return true; }, asked.client, true}));
+    m_told.goal = goal::Reply{asked.client, client->status.op};
     return m_told;
 }
 

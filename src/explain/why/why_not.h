@@ -1,9 +1,10 @@
 #pragma once
 
-#include "model/action.h"
+#include "explain/why/advice.h"
 #include "model/view.h"
 #include "model/working_leader.h"
 
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -37,24 +38,16 @@ struct Missing {
     std::string section; ///< of the paper; "" where it has nothing to say
 };
 
-/// One thing to be done about it.
-struct Remedy {
-    Action action;
-    std::string text; ///< for a button: "Restart S3"
-};
-
-/// What is missing for something to come about, and the fewest acts after which it does, in the order
-/// in which they are to be done. Once they are done time has to run.
+/// The obstacles to something that has not happened.
 struct WhyNot {
     std::vector<Missing> missing;
-    std::vector<Remedy> remedies;
-    bool isHopeless = false; ///< whatever is done now, it does not come about
-    bool isSo = false;       ///< it has come about: nothing is missing
+    /// The goal to seek advice for. Empty if it has been reached, or if no short way can exist.
+    std::optional<AdviceGoal> goal;
+    bool isImpossible = false; ///< True if Raft's rules prove that it will never happen.
+    bool isSo = false;         ///< True if it has happened; `missing` is empty then.
 };
 
-/// A pure function of what can be seen at one instant. It knows the rules of Raft, not what the
-/// network will lose, and not options: a new leader is taken to append a no-op. Costs
-/// O(servers² log servers), and a look into each log.
+/// Finds the obstacles that `view` shows. Costs O(servers²), and a look into each log.
 [[nodiscard]] WhyNot whyNot(const ClusterView &view, const Names &names,
                             const WhyNotSubject &subject, ServerOptions options = {});
 

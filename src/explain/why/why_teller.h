@@ -27,6 +27,7 @@ public:
     void tell(std::uint64_t moment, const why::Standing &subject);
     void tell(std::uint64_t moment, const why::Client &subject);
     void tell(std::uint64_t moment, const why::Saving &subject);
+    void tell(std::uint64_t moment, const why::WholeWait &subject);
 
     /// All of it.
     [[nodiscard]] Explanation finish() { return {std::move(m_steps)}; }
@@ -71,6 +72,12 @@ private:
     void votedFor(At at, NodeId voter, NodeId candidate, Term term, std::size_t leadsTo);
     void stood(At at, NodeId candidate, Term term, std::size_t leadsTo);
     void silenceOf(At at, const ServerView &waiting, std::size_t leadsTo);
+    /// Tells that the links of `waiting` have kept it from a majority since its timer was set.
+    /// Returns false if they have not.
+    bool cutOffFromMajority(At at, const ServerView &waiting, std::size_t leadsTo);
+    /// Tells of the message with a higher term that has deposed the last working leader before
+    /// `at`. Adds nothing if a leader works, or if the last one was lost in another way.
+    void stepDownBefore(At at, std::size_t leadsTo);
     void elected(At at, NodeId leader, std::size_t leadsTo);
     [[nodiscard]] NodeSet votesFor(At elected, NodeId leader, const Configuration &members);
     /// The vote for a candidate that arrived in a moment.
@@ -100,6 +107,13 @@ private:
                           std::size_t leadsTo);
     void lost(At at, const Passage &passage, std::size_t leadsTo);
     void sent(At at, const Passage &passage, std::size_t leadsTo);
+
+    // why_wait.cpp (§8)
+    /// Tells of the try that ended when the timer of `client` expired in the moment `expiry`.
+    void expiredTry(At expiry, NodeId client, std::size_t leadsTo);
+    /// Tells what kept the server that `client` asks at `at` from replying. Returns false if the
+    /// state at `at` shows no such obstacle.
+    bool obstacleToReply(At at, NodeId client, std::size_t leadsTo);
 
     // why_disk.cpp (Figure 2, State). Those that return false have found no cause in a disk.
     /// The save in progress. Returns its step; leadsTo if there is no save.

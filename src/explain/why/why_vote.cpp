@@ -1,6 +1,7 @@
 #include "explain/message_words.h"
 #include "explain/tally.h"
 #include "explain/why/why_teller.h"
+#include "model/story/run_story.h"
 #include "model/text/phrases.h"
 #include "model/time_text.h"
 #include "model/working_leader.h"
@@ -243,6 +244,9 @@ void WhyTeller::silenceOf(At at, const ServerView &waiting, std::size_t leadsTo)
         return;
     silenceOfDisks(at, waiting, leadsTo);
     if (!waiting.leader) {
+        if (cutOffFromMajority(at, waiting, leadsTo))
+            return;
+        stepDownBefore(at, leadsTo);
         // Without timers to explain a split vote, the answer goes on with the loss of the last leader.
         const At since = !waiting.timer.due.isNever()
                              ? m_past.first()
@@ -294,6 +298,50 @@ void WhyTeller::silenceOf(At at, const ServerView &waiting, std::size_t leadsTo)
     else if (options.checkQuorum && !then.leader && then.status.role == Role::Follower
              && then.status.currentTerm == waiting.status.currentTerm)
         follows(at, leader, leadsTo); // it has stepped down
+    else
+        stepDownBefore(at, leadsTo);
+}
+
+bool WhyTeller::cutOffFromMajority(At at, const ServerView &waiting, std::size_t leadsTo)
+{
+    const auto isCutOff = [id = waiting.id](const ClusterView &view) {
+        return view.server(id) != nullptr && view.reach(id) != Reach::Majority;
+    };
+    if (!isCutOff(m_past.view(at)) && !waiting.timer.due.isNever())
+        at = std::min(at, m_past.timeline().lastUpTo(waiting.timer.set));
+    if (!isCutOff(m_past.view(at)))
+        return false;
+    const At since = m_past.since(at, isCutOff);
+    const ClusterView &then = m_past.view(since);
+    add(since, waiting.id,
+        (then.isMajority(runningAmong(then.servers))
+             ? phrase("Why", "%1 was cut off from the majority")
+             : phrase("Why", "%1 could not reach a majority: too few voters were running"))
+            .arg(name(waiting.id)),
+        "", leadsTo);
+    return true;
+}
+
+void WhyTeller::stepDownBefore(At at, std::size_t leadsTo)
+{
+    const RunStory &story = m_past.timeline().story();
+    const std::size_t vacancy = story.reigns().size() > 0 ? story.reignIndexAt(at) : 0;
+    if (vacancy == 0 || story.reigns()[vacancy].isLed())
+        return;
+    const Reign &last = story.reigns()[vacancy - 1];
+    const auto hasHigherTerm = [&](const ClusterView &view) {
+        return serverIn(view, last.leader).status.currentTerm > last.term;
+    };
+    if (!last.isLed() || !hasHigherTerm(m_past.view(at)))
+        return;
+    const At since = m_past.since(at, hasHigherTerm);
+    if (since == m_past.first() || !before(since, last.leader).leads())
+        return;
+    const std::size_t step = add(since, last.leader,
+                                 phrase("Why", "%1, the leader of term %2, stepped down")
+                                     .arg(name(last.leader), numeral(last.term)),
+                                 "§5.1", leadsTo);
+    inTerm(since, last.leader, step);
 }
 
 /// "If votes received from majority of servers: become leader" (Figure 2, Candidates, §5.2).

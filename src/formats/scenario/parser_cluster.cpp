@@ -81,6 +81,7 @@ std::vector<Parser::Option> Parser::raftOptions(OptionsChange &change)
         {QStringLiteral("keepEntries"), countInto(change.keepEntries, 0)},
         {QStringLiteral("chunk"), countInto(change.chunk, 1, kMaxCommandBytes)},
         {QStringLiteral("persist"), enumInto(change.persist, "implicit or explicit")},
+        {QStringLiteral("clientTimeout"), into(change.clientTimeout, &Parser::timerDuration)},
         {QStringLiteral("invariants"), onOffInto(change.invariants)},
     };
     for (std::size_t i = 0; i < kRules; ++i)
@@ -293,11 +294,11 @@ Parser::Reading Parser::readSet()
     const int column = columnHere();
     if (!readOptions(QStringLiteral("set"), options))
         return std::nullopt;
-    if (change.invariants && !servers->empty())
+    if ((change.invariants || change.clientTimeout) && !servers->empty())
         return complain(
             column,
-            QStringLiteral(
-                "\"invariants\" applies to the whole cluster: remove the servers before it"));
+            QStringLiteral("\"%1\" applies to the whole cluster: remove the servers before it")
+                .arg(QLatin1StringView(change.invariants ? "invariants" : "clientTimeout")));
     m_setup.seed = seed.value_or(m_setup.seed);
     if (!m_begun && !m_hasCreated)
         return setOptions(*servers, change) ? Reading(line::SetUp{change}) : std::nullopt;

@@ -69,6 +69,7 @@ std::string serverLines(const RunSetup &setup)
         if (server.options == setup.options)
             continue;
         OptionsChange change = OptionsChange::to(server.options, usesExtensions(setup));
+        change.clientTimeout.reset(); // Only the cluster line may have it.
         // The rules that this server keeps though the cluster breaks them.
         change.rulesOn = setup.options.broken;
         server.options.broken.forEach([&](Rule rule) { change.rulesOn.erase(rule); });

@@ -28,8 +28,8 @@ void showPossibleCommands(const Commands &commands, const Capabilities &can)
     show(can.takes(act::Rebuild{}), {RebuildServer});
     show(can.takes(act::Reconfig{}), {AddServer, RemoveServer});
     show(can.takes(act::AddClient{}), {AddClient});
-    show(can.repeats,
-         {FindRun, MendRules, CommandId::Autopilot, UndoAct, RedoAct, BackToParent, RepeatActions});
+    show(can.repeats, {FindRun, MendRules, CommandId::Autopilot, UndoAct, RedoAct, BackToParent,
+                       RepeatActions, CompareBranch});
     show(can.clock != Capabilities::Clock::Wall,
          {CommandId::RunUntil, RunToChosen, Slower, Faster, SaveRun, ShowSpacetime, CopyMermaid});
     show(!can.isRealTime(), {Follow, ShowDisk});

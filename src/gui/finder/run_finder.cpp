@@ -1,8 +1,8 @@
 #include "gui/finder/run_finder.h"
 
 #include "explain/violation_words.h"
+#include "gui/base/safety_words.h"
 #include "gui/files/run_opener.h"
-#include "gui/panels/rules/safety_words.h"
 #include "gui/time/time_cursor.h"
 #include "model/check/broken_rules.h"
 #include "session/player/staged_run.h"

@@ -116,6 +116,7 @@ enum class CommandId {
     DeleteBranch,
     BackToParent,
     RepeatActions,
+    CompareBranch,
     Bookmark,
     KeepMark,
     BackToMark,

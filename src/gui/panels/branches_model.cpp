@@ -3,7 +3,7 @@
 #include "gui/base/words.h"
 #include "gui/panels/branch_figures.h"
 #include "gui/widgets/plain_tip.h"
-#include "session/branch_comparison.h"
+#include "session/branch_leader.h"
 
 #include <QLocale>
 #include <QScopedValueRollback>
@@ -17,7 +17,6 @@ BranchFacts livedNow(BranchFacts facts, const Snapshot &live)
 {
     const ClusterView &view = *live.view;
     facts.timeline = live.timeline;
-    facts.actions = live.actions;
     facts.end = view.now;
     facts.committed = highestCommitOf(view.servers);
     describeLeader(facts, view);
@@ -55,12 +54,10 @@ void BranchesModel::show(const BranchesPtr &branches, const Snapshot &live)
         build(*m_branches);
     }
     const BranchFacts current = livedNow(*m_branches->find(m_branches->current), live);
-    write(current, m_branches->parent(), true);
+    write(current, true);
     for (const BranchFacts &other : m_branches->all)
-        if (other.parent == current.id) // The time range that they share may have grown.
-            write(other, &current, false);
-        else if (isNew && other.id != current.id)
-            write(other, m_branches->find(other.parent), false);
+        if (isNew && other.id != current.id)
+            write(other, false);
 }
 
 void BranchesModel::build(const Branches &branches)
@@ -75,7 +72,7 @@ void BranchesModel::build(const Branches &branches)
 }
 
 /// Only what differs, since every change is told to who reads screens.
-void BranchesModel::write(const BranchFacts &branch, const BranchFacts *parent, bool isCurrent)
+void BranchesModel::write(const BranchFacts &branch, bool isCurrent)
 {
     QStandardItem *item = itemFromIndex(indexOf(branch.id));
     const auto set = [item](const QVariant &value, int role) {
@@ -90,14 +87,17 @@ void BranchesModel::write(const BranchFacts &branch, const BranchFacts *parent, 
     const QString brief = span + QStringLiteral(" · ") + leader;
     const QString line = brief + QStringLiteral(" · ")
                          + tr("%1 committed").arg(QLocale().toString(branch.committed.value));
-    const QStringList figures = branchFigureLines(branch, parent);
-    const QString all = (QStringList{line} + figures).join(u'\n');
+    const QStringList figures = branchFigureLines(branch);
+    const QString violation = branchViolationLine(branch);
+    const QStringList details = violation.isEmpty() ? figures : QStringList{violation} + figures;
+    const QString all = (QStringList{line} + details).join(u'\n');
+    set(violation, ViolationRole);
     set(title, Qt::DisplayRole);
     set(figures, FiguresRole);
     set(brief, WordsRole);
     set(isCurrent, IsCurrentRole);
     set(tr("%1: %2").arg(title, line), Qt::AccessibleTextRole);
-    set(figures.join(u'\n'), Qt::AccessibleDescriptionRole);
+    set(details.join(u'\n'), Qt::AccessibleDescriptionRole);
     set(plainTip(isCurrent ? tr("%1\n%2").arg(title, all)
                            : tr("%1\n%2\nDouble-click: continue this branch").arg(title, all)),
         Qt::ToolTipRole);

@@ -11,7 +11,7 @@ class BranchesModel : public QStandardItemModel {
     Q_OBJECT
 
 public:
-    enum Role { IdRole = Qt::UserRole, WordsRole, IsCurrentRole, FiguresRole };
+    enum Role { IdRole = Qt::UserRole, WordsRole, IsCurrentRole, FiguresRole, ViolationRole };
 
     explicit BranchesModel(QObject *parent);
 
@@ -26,7 +26,7 @@ Q_SIGNALS:
 
 private:
     void build(const Branches &branches);
-    void write(const BranchFacts &branch, const BranchFacts *parent, bool isCurrent);
+    void write(const BranchFacts &branch, bool isCurrent);
 
     BranchesPtr m_branches;
     bool m_isWriting = false;

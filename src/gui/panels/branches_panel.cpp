@@ -1,6 +1,7 @@
 #include "gui/panels/branches_panel.h"
 
 #include "gui/panels/branches_model.h"
+#include "gui/panels/comparison_view.h"
 #include "gui/widgets/row_delegate.h"
 #include "gui/widgets/set_up.h"
 
@@ -16,26 +17,21 @@ namespace {
 constexpr int kWideRow = 60;
 /// Below this height, in font sizes, the figures of all branches would hide too many rows.
 constexpr int kLowPanel = 38;
-/// A row has room for so many lines below the state of its branch.
-constexpr qsizetype kMostFigureLines = 3;
 
 /// Returns the title of a branch, its state, and its figures. A wide row has the figures in one line.
 /// In a panel that is low and narrow, only the current branch has room for them.
-/// If the figures say why their range ends, they take the line of the state, so no row gets taller.
 Row describeBranch(const QModelIndex &index, bool isWide, bool isLow)
 {
     using enum RowPart::Ink;
     Row row{{{index.data().toString(), Plain, index.data(BranchesModel::IsCurrentRole).toBool()}},
             {{index.data(BranchesModel::WordsRole).toString(), Quiet}}};
-    QStringList figures = index.data(BranchesModel::FiguresRole).toStringList();
+    if (const QString violation = index.data(BranchesModel::ViolationRole).toString();
+        !violation.isEmpty())
+        row.further.push_back({violation, Alarm});
+    const QStringList figures = index.data(BranchesModel::FiguresRole).toStringList();
     if (figures.isEmpty()
         || (isLow && !isWide && !index.data(BranchesModel::IsCurrentRole).toBool()))
         return row;
-    if (figures.size() > kMostFigureLines) {
-        row.secondLine.front().text = figures.takeFirst();
-        if (isWide)
-            row.secondLine.front().text += u' ' + figures.takeFirst();
-    }
     for (const QString &line : isWide ? QStringList{figures.join(QStringLiteral(" · "))} : figures)
         row.further.push_back({line, Quiet});
     return row;
@@ -45,7 +41,9 @@ Row describeBranch(const QModelIndex &index, bool isWide, bool isLow)
 
 BranchesPanel::BranchesPanel(SessionLink *link, Selection *selection, Commands *commands,
                              QWidget *parent)
-    : Panel(link, selection, commands, parent), m_model(new BranchesModel(this)),
+    : Panel(link, selection, commands, parent), m_list(new QWidget(this)),
+      m_comparison(new ComparisonView(link, (*commands)[CommandId::RepeatActions], this)),
+      m_model(new BranchesModel(this)),
       m_delegate(new RowDelegate(
           RowDelegate::Lines::Two,
           [this](const QModelIndex &index) { return describeBranch(index, m_isWide, m_isLow); }, this)),
@@ -74,12 +72,17 @@ BranchesPanel::BranchesPanel(SessionLink *link, Selection *selection, Commands *
     QAction *remove = this->commands()[CommandId::DeleteBranch];
     for (QAction *action : {go, rename, remove})
         m_tree->addAction(action);
-    auto *column = columnIn(this);
+    auto *pages = columnIn(this);
+    pages->addWidget(m_list);
+    pages->addWidget(m_comparison);
+    m_comparison->hide();
+    auto *column = columnIn(m_list);
     m_tree->setMinimumHeight(1); // it can scroll, and the buttons cannot
     column->addWidget(m_tree, 1);
     column->addLayout(m_foot);
     m_foot->addWidget(m_hint);
-    for (const CommandId command : {CommandId::RepeatActions, CommandId::BackToParent}) {
+    for (const CommandId command :
+         {CommandId::RepeatActions, CommandId::CompareBranch, CommandId::BackToParent}) {
         QToolButton *button = commandButton(this->commands()[command], m_whatIf);
         button->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
         button->setMinimumWidth(1);
@@ -102,7 +105,18 @@ BranchesPanel::BranchesPanel(SessionLink *link, Selection *selection, Commands *
         m_tree->edit(m_tree->currentIndex());
     });
     connect(m_model, &BranchesModel::renamed, link, &SessionLink::nameBranchRequested);
+    commands->when(CommandId::CompareBranch, this, [this] { showComparison(true); });
+    connect(m_comparison, &ComparisonView::closeRequested, this, [this] { showComparison(false); });
     updateCommands();
+}
+
+void BranchesPanel::showComparison(bool isShown)
+{
+    const bool hadFocus = isAncestorOf(window()->focusWidget());
+    m_list->setHidden(isShown);
+    m_comparison->setVisible(isShown);
+    if (hadFocus)
+        (isShown ? static_cast<QWidget *>(m_comparison) : m_tree)->setFocus(Qt::OtherFocusReason);
 }
 
 void BranchesPanel::beginRun()
@@ -189,13 +203,14 @@ QString BranchesPanel::hintText(bool isBrief) const
     if (!m_branches || m_branches->all.size() == 1)
         return tr("To start a branch, go back in the timeline and act there, for example "
                   "crash a server. The original run stays as a branch of its own.");
-    const QString caution = tr("These are single runs, so a difference can be luck.");
+    const QString caution = tr("These single runs cover different times. To judge a change, compare many runs.");
     return isBrief ? caution : caution + u' ' + tr("Double-click a branch to continue it.");
 }
 
 void BranchesPanel::setTheme(const Theme &theme)
 {
     m_delegate->setTheme(theme);
+    m_comparison->setTheme(theme);
     m_tree->doItemsLayout();
 }
 

@@ -8,6 +8,7 @@ class QTreeView;
 
 namespace flotilla {
 
+class ComparisonView;
 class RowDelegate;
 class BranchesModel;
 
@@ -29,6 +30,7 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
+    void showComparison(bool isShown);
     void fitIndentation();
     void arrangeFoot();
     void showCurrentBranch();
@@ -36,6 +38,8 @@ private:
     [[nodiscard]] QString hintText(bool isBrief) const;
     [[nodiscard]] int markedId() const;
 
+    QWidget *m_list;              ///< The tree and its foot.
+    ComparisonView *m_comparison; ///< Takes the place of m_list while it is open.
     BranchesModel *m_model;
     RowDelegate *m_delegate;
     QTreeView *m_tree;

@@ -3,25 +3,19 @@
 #include "explain/luck.h"
 #include "gui/base/background.h"
 #include "gui/base/words.h"
-#include "gui/widgets/plain_tip.h"
-
-#include <QMouseEvent>
-#include <QPainter>
-#include <QToolTip>
 
 #include <algorithm>
-#include <cmath>
 #include <tuple>
 #include <utility>
 
 namespace flotilla {
 
-constexpr std::size_t kFirstLuckBatch = 8;
-constexpr std::size_t kLargestLuckBatch = 125;
-
-LuckView::LuckView(SessionLink *session, QWidget *parent) : QWidget(parent), m_session(session)
+LuckView::LuckView(SessionLink *session, QWidget *parent)
+    : HistogramView(parent), m_session(session)
 {
-    setMouseTracking(true);
+    setBarAction([this](Histograms::Bar bar) {
+        playRunAsBranch(m_rerunSeries[bar.row], histograms().medianRunOf(bar));
+    });
     setAccessibleName(tr("Histograms of the other runs"));
     connect(session, &SessionLink::rerunsPrepared, this, &LuckView::handleRerunsPrepared);
     connect(session, &SessionLink::textsChanged, this, &LuckView::addSeriesForShownSettings);
@@ -118,27 +112,23 @@ void LuckView::addSeries(RerunSettings settings)
     if (m_rerunSeries.size() == 3)
         m_rerunSeries.erase(m_rerunSeries.begin() + 1);
     m_rerunSeries.push_back({std::move(settings), {}});
-    m_hoveredBar.reset();
     rebuildHistograms(); // Rebuild now, so that a click cannot hit a bar of the removed series.
 }
 
-/// Starts the next batch of reruns in the background, for the series with the fewest samples. The
-/// first batches are small, so that the first bars appear quickly. Does nothing if the view is
-/// hidden, a batch is pending, or all series are complete.
+/// Starts the next batch of reruns in the background, for the series with the fewest samples.
+/// Does nothing if the view is hidden, a batch is pending, or all series are complete.
 void LuckView::startRerunBatch()
 {
     const auto next = std::ranges::min_element(
         m_rerunSeries, {}, [](const RerunSeries &series) { return series.samples.size(); });
     if (!isVisible() || m_isBatchPending || next == m_rerunSeries.end()
-        || next->samples.size() == kRunsPerHistogram)
+        || next->samples.size() == kRerunCount)
         return;
     m_isBatchPending = true;
     m_batchWatcher.setFuture(
         inBackground<RerunSeries>([reruns = m_rerunInput.reruns, series = *next](auto &promise) {
             const std::size_t done = series.samples.size();
-            const std::size_t count = std::min(std::clamp(done, kFirstLuckBatch, kLargestLuckBatch),
-                                               kRunsPerHistogram - done);
-            const Samples more = reruns.play(series.settings, done, count,
+            const Samples more = reruns.play(series.settings, done, nextRerunBatchSize(done),
                                              [&promise] { return promise.isCanceled(); });
             RerunSeries longer = series;
             longer.samples.insert(longer.samples.end(), more.begin(), more.end());
@@ -193,7 +183,7 @@ Histograms::Row LuckView::histogramRowOf(const RerunSeries &series) const
                                    lengthWords(first.electionTimeoutMax));
     if (!isOwn)
         row.title = tr("%1, from %2 on").arg(row.title, clockText(reruns.wait.from));
-    if (series.samples.size() < kRunsPerHistogram)
+    if (series.samples.size() < kRerunCount)
         row.title =
             tr("%1 (%2 runs so far)").arg(row.title, QString::number(series.samples.size()));
     row.unfinishedRunsText = tr("%1 of %2 did not end within %3")
@@ -222,6 +212,10 @@ Histograms::Row LuckView::histogramRowOf(const RerunSeries &series) const
                "make the change there, and press “Repeat my later actions”.")
                 .arg(m_survivingLeaderName)
             + QStringLiteral("\n\n"));
+    else if (m_rerunInput.followsOwnSetting)
+        row.title.prepend(tr("All these runs have the setting that you changed in this branch. To "
+                             "judge it, press “Compare with its parent” in Branches.")
+                          + QStringLiteral("\n\n"));
     return row;
 }
 
@@ -232,10 +226,7 @@ void LuckView::rebuildHistograms()
     for (const RerunSeries &series : m_rerunSeries)
         rows.push_back(histogramRowOf(series));
     const qreal barHeight = rows.size() > 2 ? 3.5 : rows.size() > 1 ? 6 : 10;
-    m_histograms = {std::move(rows), static_cast<qreal>(width()), barHeight, m_theme};
-    setFixedHeight(static_cast<int>(std::ceil(m_histograms.height())));
-    setAccessibleDescription(m_histograms.words());
-    update();
+    setRows(std::move(rows), barHeight);
 }
 
 void LuckView::playLongest()
@@ -264,24 +255,6 @@ void LuckView::playRunAsBranch(const RerunSeries &series, std::optional<std::siz
     Q_EMIT m_session->playRequested();
 }
 
-void LuckView::setTheme(const Theme &theme)
-{
-    m_theme = theme;
-    rebuildHistograms();
-}
-
-void LuckView::paintEvent(QPaintEvent * /*event*/)
-{
-    QPainter painter(this);
-    m_histograms.paint(painter, m_hoveredBar);
-}
-
-void LuckView::resizeEvent(QResizeEvent *event)
-{
-    if (event->size().width() != event->oldSize().width())
-        rebuildHistograms();
-}
-
 void LuckView::showEvent(QShowEvent * /*event*/)
 {
     startRerunBatch();
@@ -290,24 +263,6 @@ void LuckView::showEvent(QShowEvent * /*event*/)
 void LuckView::hideEvent(QHideEvent * /*event*/)
 {
     cancelRerunBatch();
-}
-
-bool LuckView::event(QEvent *event)
-{
-    const QEvent::Type type = event->type();
-    const auto *mouse = dynamic_cast<QMouseEvent *>(event);
-    if (mouse == nullptr && type != QEvent::Leave)
-        return QWidget::event(event);
-    const auto bar = mouse != nullptr ? m_histograms.barAt(mouse->position()) : std::nullopt;
-    if (std::exchange(m_hoveredBar, bar) != bar) {
-        setCursor(bar ? Qt::PointingHandCursor : Qt::ArrowCursor);
-        QToolTip::showText(QCursor::pos(), bar ? plainTip(m_histograms.wordsOf(*bar)) : QString(),
-                           this);
-        update();
-    }
-    if (bar && type == QEvent::MouseButtonPress && mouse->button() == Qt::LeftButton)
-        playRunAsBranch(m_rerunSeries[bar->row], m_histograms.medianRunOf(*bar));
-    return true;
 }
 
 } // namespace flotilla

@@ -1,10 +1,9 @@
 #pragma once
 
-#include "picture/histograms.h"
+#include "gui/widgets/histogram_view.h"
 #include "session/session_link.h"
 
 #include <QFutureWatcher>
-#include <QWidget>
 
 #include <optional>
 #include <vector>
@@ -18,12 +17,10 @@ namespace flotilla {
 /// When the user changes a setting such as the election timeout, another histogram is added, unless
 /// the change might have prevented the wait. At most three histograms are kept. Reruns are computed
 /// only while the view is visible.
-class LuckView : public QWidget {
+class LuckView : public HistogramView {
     Q_OBJECT
 
 public:
-    static constexpr std::size_t kRunsPerHistogram = 1000;
-
     LuckView(SessionLink *session, QWidget *parent);
     ~LuckView() override;
 
@@ -41,19 +38,14 @@ public:
     /// limit, or whose client gave up, counts as the longest. Does nothing if that histogram has no
     /// reruns yet.
     void playLongest();
-    void setTheme(const Theme &theme);
-    [[nodiscard]] const Histograms &histograms() const { return m_histograms; }
 
 Q_SIGNALS:
     /// Emitted by forget(), which is also called when the session switches to another run.
     void forgotten();
 
 protected:
-    void paintEvent(QPaintEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
-    bool event(QEvent *event) override;
 
 private:
     /// The reruns with one set of settings, which make up one histogram.
@@ -73,7 +65,6 @@ private:
     void playRunAsBranch(const RerunSeries &series, std::optional<std::size_t> run);
 
     SessionLink *m_session;
-    Theme m_theme = Theme::light();
     std::optional<Wait> m_examinedWait;
     /// A sentence about why the user's wait took as long as it did; empty if no reason is known.
     QString m_waitLengthExplanation;
@@ -91,8 +82,6 @@ private:
     bool m_showsVerdict = true;
     /// True from the start of a batch until its result is handled or the batch is cancelled.
     bool m_isBatchPending = false;
-    Histograms m_histograms{{}, 0, 0, m_theme};
-    std::optional<Histograms::Bar> m_hoveredBar;
 };
 
 } // namespace flotilla

@@ -12,7 +12,8 @@ namespace {
 bool isSameTiming(const RaftOptions &a, const RaftOptions &b)
 {
     return a.electionTimeoutMin == b.electionTimeoutMin
-           && a.electionTimeoutMax == b.electionTimeoutMax && a.heartbeat == b.heartbeat;
+           && a.electionTimeoutMax == b.electionTimeoutMax && a.heartbeat == b.heartbeat
+           && a.clientTimeout == b.clientTimeout;
 }
 
 /// Returns the timing of several servers: their shortest and longest timeout, their slowest heartbeat.
@@ -38,7 +39,8 @@ TimingPanel::TimingPanel(SessionLink *link, Selection *selection, Commands *comm
     m_extensions = new ExtensionRows(m_ui->form);
     connect(m_extensions, &ExtensionRows::changed, this, &TimingPanel::set);
     keepInOrder(m_ui->timeoutMinBox, m_ui->timeoutMaxBox);
-    for (FigureBox *box : {m_ui->timeoutMinBox, m_ui->timeoutMaxBox, m_ui->heartbeatBox})
+    for (FigureBox *box :
+         {m_ui->timeoutMinBox, m_ui->timeoutMaxBox, m_ui->heartbeatBox, m_ui->clientTimeoutBox})
         m_rest.watch(box);
     connect(&m_rest, &EditRest::settled, this, &TimingPanel::change);
     connect(m_ui->scopeBox, &QComboBox::activated, this, [this] {
@@ -115,6 +117,8 @@ void TimingPanel::showOptions()
     m_ui->timeoutMinBox->show(m_shown.electionTimeoutMin);
     m_ui->timeoutMaxBox->show(m_shown.electionTimeoutMax);
     m_ui->heartbeatBox->show(m_shown.heartbeat);
+    m_ui->clientTimeoutBox->show(*m_shown.clientTimeout);
+    m_ui->clientTimeoutBox->setEnabled(m_ui->scopeBox->currentIndex() <= 0);
     m_rest.forget(); // nobody turned them
     showWords();
 }
@@ -128,7 +132,10 @@ void TimingPanel::showWords()
     if (m_ui->scopeBox->currentIndex() <= 0 && !std::ranges::all_of(m_options, isLikeFirst))
         notes << tr("The servers have different settings. The fields show the shortest and the "
                     "longest timeout. A change here applies to all servers.");
-    notes << tr("A change takes effect at once. A new timeout restarts the election timers.");
+    if (const auto timeouts = clientTimeouts();
+        std::ranges::min(timeouts) != std::ranges::max(timeouts))
+        notes << tr("The clients have different timeouts. The field shows the longest.");
+    notes << tr("A change takes effect at once. A new election timeout restarts the timers.");
     m_ui->note->setText(notes.join(QLatin1Char(' ')));
 }
 
@@ -141,7 +148,9 @@ void TimingPanel::change()
         change.electionTimeout = timeout;
     if (m_ui->heartbeatBox->duration() != m_shown.heartbeat)
         change.heartbeat = m_ui->heartbeatBox->duration();
-    if (!m_options.empty() && (change.electionTimeout || change.heartbeat))
+    if (m_ui->clientTimeoutBox->duration() != m_shown.clientTimeout)
+        change.clientTimeout = m_ui->clientTimeoutBox->duration();
+    if (!m_options.empty() && (change.electionTimeout || change.heartbeat || change.clientTimeout))
         set(change);
 }
 
@@ -156,7 +165,17 @@ void TimingPanel::set(const OptionsChange &change)
 RaftOptions TimingPanel::shownOptions() const
 {
     const int place = m_ui->scopeBox->currentIndex() - 1;
-    return place < 0 ? joined(m_options) : m_options[static_cast<std::size_t>(place)];
+    RaftOptions options = place < 0 ? joined(m_options) : m_options[static_cast<std::size_t>(place)];
+    options.clientTimeout = std::ranges::max(clientTimeouts());
+    return options;
+}
+
+std::vector<Duration> TimingPanel::clientTimeouts() const
+{
+    const std::optional<Duration> forAll = m_options.front().clientTimeout;
+    if (forAll || shown().clientTimeouts.empty())
+        return {forAll.value_or(kClientPatience)};
+    return shown().clientTimeouts;
 }
 
 } // namespace flotilla

@@ -13,7 +13,8 @@ namespace Ui {
 class TimingPanel;
 }
 
-/// Election timeouts and heartbeats, and the extensions of Raft, of all servers or of one.
+/// Election timeouts and heartbeats, and the extensions of Raft, of all servers or of one. Also the
+/// timeout of the clients.
 class TimingPanel : public Panel {
     Q_OBJECT
 
@@ -35,6 +36,8 @@ private:
     void set(const OptionsChange &change);
     /// Of the servers that are shown: all, or one.
     [[nodiscard]] RaftOptions shownOptions() const;
+    /// Returns the timeouts that the built-in clients use, or else that of the next new client.
+    [[nodiscard]] std::vector<Duration> clientTimeouts() const;
 
     std::unique_ptr<Ui::TimingPanel> m_ui;
     ExtensionRows *m_extensions;

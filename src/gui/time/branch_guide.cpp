@@ -137,7 +137,7 @@ void BranchGuide::showWithReturnButton(const QString &text, const Snapshot &live
                 [this, id = parent.id] { Q_EMIT m_session->goToBranchRequested(id); });
 }
 
-/// Enables or disables the commands BackToParent and RepeatActions, and updates the notice about a
+/// Enables or disables the commands that need a parent branch, and updates the notice about a
 /// new branch. That notice counts the client commands that only the parent branch has committed.
 /// The count drops if the new branch commits a command that was in flight when the branches parted.
 void BranchGuide::updateCommandsAndNotice()
@@ -147,6 +147,7 @@ void BranchGuide::updateCommandsAndNotice()
     if (!live.branches || live.branches->parent() == nullptr)
         obstacle = tr("go back in time and act there first");
     m_commands->allow(CommandId::BackToParent, obstacle);
+    m_commands->allow(CommandId::CompareBranch, obstacle);
     if (obstacle.isEmpty() && !live.hasLaterActions)
         obstacle = live.hasUnplayedScript ? tr("a script is playing")
                                           : tr("none comes after this branch's last action");

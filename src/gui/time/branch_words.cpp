@@ -49,16 +49,16 @@ QString roleNounOf(Role role)
     return seeksVotes(role) ? BranchWords::tr("a candidate") : BranchWords::tr("a follower");
 }
 
-/// Lists the first few `actions` with their times, followed by the number of remaining actions.
-QString namedActionsWords(const std::vector<RepeatReport::DescribedAction> &actions)
+/// Lists at most `mostNamed` of `actions` with their times, followed by the number of the others.
+QString namedActionsWords(const std::vector<RepeatReport::DescribedAction> &actions,
+                          std::size_t mostNamed = 3)
 {
-    constexpr std::size_t kMostNamed = 3;
     QStringList words;
-    for (std::size_t i = 0; i < std::min(actions.size(), kMostNamed); ++i)
+    for (std::size_t i = 0; i < std::min(actions.size(), mostNamed); ++i)
         words << BranchWords::tr("“%1” at %2 s")
                      .arg(QString::fromStdString(actions[i].words), clockWords(actions[i].at));
-    if (actions.size() > kMostNamed)
-        words << BranchWords::tr("and %1 more").arg(actions.size() - kMostNamed);
+    if (actions.size() > mostNamed)
+        words << BranchWords::tr("and %1 more").arg(actions.size() - mostNamed);
     return words.join(u", ");
 }
 
@@ -147,6 +147,10 @@ QString repeatReportWords(const RepeatReport &report)
                 report.repeatedCount,
                 BranchWords::tr("1 later action is repeated, and is on the timeline."),
                 BranchWords::tr("%1 later actions are repeated, and are on the timeline."))};
+    constexpr std::size_t kMostNamedSettings = 10;
+    if (!report.repeatedSettings.empty())
+        lines << BranchWords::tr("That includes these settings: %1.")
+                     .arg(namedActionsWords(report.repeatedSettings, kMostNamedSettings));
     lines << singularOrPluralWords(
         report.uncommittedExternalWriteCount,
         BranchWords::tr("1 command of an external client is not committed here. "

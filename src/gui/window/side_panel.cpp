@@ -117,6 +117,7 @@ SidePanel::SidePanel(SessionLink *link, Selection *selection, Commands *commands
     commands->when(CommandId::Why, this, [selection] { selection->ask(); });
     connect(selection, &Selection::asked, this, [this] { showPanel(ShowWhy); });
     connect(link, &SessionLink::luckRequested, this, [this] { showPanel(ShowWhy); });
+    commands->when(CompareBranch, this, [this] { choose(ShowBranches); });
     commands->when(Inspect, this, [this] { showPanel(ShowWhy); });
     commands->when(FindEvent, this, [this] {
         choose(ShowFeed);

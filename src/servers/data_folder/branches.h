@@ -30,8 +30,6 @@ struct BranchFacts {
     int own = 0;
     /// The branch as it was left; empty if it has never been left. Not stored.
     Timeline timeline = {};
-    /// The actions of the branch as it was left; null if its back end records none. Not stored.
-    std::shared_ptr<const Recording> actions = {};
     /// Has a value if `cause` is a setting that the branch no longer has. The value is the setting
     /// that names the branch instead, in the scenario language, or "" if there is none. Not stored.
     std::optional<QString> causeReplacement = {};

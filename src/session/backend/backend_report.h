@@ -131,6 +131,9 @@ struct BackendReport {
     std::vector<std::pair<NodeId, NodeId>> heldLinks;
     /// The clients that represent external programs. They send only those programs' commands.
     std::vector<NodeId> externalClientIds;
+    /// The timeouts with which the built-in clients were created. RaftOptions::clientTimeout
+    /// overrides them.
+    std::vector<Duration> clientTimeouts;
     RealParts real;
     Observations observations;
     /// Says why the servers of an interactive run cannot use their files; "" if there is no such

@@ -255,6 +255,8 @@ void BuiltInBackend::report(BackendReport &report)
     for (const ClientView &client : servers.clients())
         if (servers.isOutside(client.id))
             report.externalClientIds.push_back(client.id);
+        else
+            report.clientTimeouts.push_back(servers.clientOptionsOf(client.id).timeout);
     report.violations = servers.violations();
     report.unchecked = servers.unchecked();
     report.determinism = cluster.determinism();

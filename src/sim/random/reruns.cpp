@@ -118,6 +118,28 @@ private:
 
 } // namespace
 
+std::size_t nextRerunBatchSize(std::size_t done)
+{
+    constexpr std::size_t kFirstBatch = 2;
+    constexpr std::size_t kLargestBatch = 125;
+    return std::min(std::clamp(done, kFirstBatch, kLargestBatch), kRerunCount - done);
+}
+
+Duration waitingLimitFor(const RaftOptions &options)
+{
+    return std::max(Duration::seconds(10), options.electionTimeoutMax * 10);
+}
+
+void reseedForRerun(Engine &engine, const EngineState &start, std::size_t runNumber)
+{
+    // The original run's own seed would repeat that run, so a far larger seed takes its place.
+    constexpr std::uint64_t kSpareSeedOffset = 1'000'000;
+    const std::uint64_t seed = runNumber + 1;
+    (void)engine.act(act::Reseed{seed == engine.currentSeed() ? kSpareSeedOffset + seed : seed});
+    for (const RecordedAction &timers : activeTimerActions(start))
+        (void)engine.act(timers.action);
+}
+
 bool replayNextStep(Engine &engine, std::span<const RecordedAction> &pending, Instant end,
                     const std::function<void(const RecordedAction &)> &act)
 {
@@ -149,6 +171,11 @@ std::vector<Action> RerunSettings::actionsToChangeTo(const RerunSettings &other)
         if (changed != servers[i])
             changes.emplace_back(std::move(set));
     }
+    act::Set clients;
+    setIfChanged(clients.change.clientTimeout, servers.front().clientTimeout,
+                 other.servers.front().clientTimeout);
+    if (clients.change.clientTimeout)
+        changes.emplace_back(clients);
     act::Net net;
     setIfChanged(net.change.delay, std::pair(links.delayMin, links.delayMax),
                  std::pair(other.links.delayMin, other.links.delayMax));
@@ -163,8 +190,8 @@ std::vector<Action> RerunSettings::actionsToChangeTo(const RerunSettings &other)
 
 Duration Reruns::timeLimit(const RerunSettings &newSettings) const
 {
-    return std::max({Duration::seconds(10), wait.end ? wait.length * 2 : Duration{},
-                     newSettings.servers.front().electionTimeoutMax * 10});
+    return std::max(waitingLimitFor(newSettings.servers.front()),
+                    wait.end ? wait.length * 2 : Duration{});
 }
 
 bool Reruns::areComparableToOriginal() const
@@ -186,12 +213,7 @@ std::optional<Duration> Reruns::play(Engine &engine, const RerunSettings &newSet
     // refuse a recorded action; the rerun then goes on without it.
     for (const Action &change : settings.actionsToChangeTo(newSettings))
         (void)engine.act(change);
-    // The original run's own seed would repeat that run, so a far larger seed takes its place.
-    constexpr std::uint64_t kSpareSeedOffset = 1'000'000;
-    const std::uint64_t seed = runNumber + 1;
-    (void)engine.act(act::Reseed{seed == engine.currentSeed() ? kSpareSeedOffset + seed : seed});
-    for (const RecordedAction &timers : activeTimerActions(startCheckpoint->state))
-        (void)engine.act(timers.action);
+    reseedForRerun(engine, startCheckpoint->state, runNumber);
     const std::function act = [&](const RecordedAction &done) { (void)engine.act(done.action); };
     if (startsBeforeTriggeringAction)
         act(actions.front());

@@ -14,6 +14,20 @@ namespace flotilla {
 
 class Engine;
 struct EngineCheckpoint;
+struct EngineState;
+
+/// The number of reruns behind one histogram.
+inline constexpr std::size_t kRerunCount = 1000;
+/// Returns how many reruns to play next, if `done` are finished. The first batches are small, so
+/// that the first bars appear quickly.
+[[nodiscard]] std::size_t nextRerunBatchSize(std::size_t done);
+
+/// Returns how long a simulation waits for an event, such as an election, before it gives up.
+[[nodiscard]] Duration waitingLimitFor(const RaftOptions &options);
+
+/// Gives `engine` the random values of rerun `runNumber`, counted from 0. `engine` must be in the
+/// state `start`. Election timers that an action has aligned or spread are set like that again.
+void reseedForRerun(Engine &engine, const EngineState &start, std::size_t runNumber);
 
 /// Advances `engine` by one step while replaying the recorded actions of another run at their
 /// original times. Handles the next event or, if an action is due first, removes that action from

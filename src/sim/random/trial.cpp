@@ -203,7 +203,8 @@ Duration patienceForAnswers(const RunSetup &setup, const std::vector<ServerView>
     std::int64_t longest = 0;
     for (const ServerView &server : servers)
         longest = std::max(longest, std::int64_t{server.log.lastIndex().value});
-    return patience(setup) + kClientPatience * 10 + setup.options.heartbeat * (2 * longest);
+    return patience(setup) + setup.options.clientTimeout.value_or(kClientPatience) * 10
+           + setup.options.heartbeat * (2 * longest);
 }
 
 std::optional<Finding> tryPlan(const Plan &plan, Counts &counts, const std::atomic<bool> &stop)

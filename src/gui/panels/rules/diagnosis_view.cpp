@@ -1,6 +1,6 @@
 #include "gui/panels/rules/diagnosis_view.h"
 
-#include "gui/panels/rules/safety_words.h"
+#include "gui/base/safety_words.h"
 #include "model/diagnosis.h"
 #include "model/text/plain_text.h"
 #include "own_raft/finding_words.h"

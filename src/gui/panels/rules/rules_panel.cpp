@@ -1,11 +1,11 @@
 #include "gui/panels/rules/rules_panel.h"
 
 #include "explain/rule_words.h"
+#include "gui/base/safety_words.h"
 #include "gui/input/command_table.h"
 #include "gui/panels/rules/claim_delegate.h"
 #include "gui/panels/rules/claim_model.h"
 #include "gui/panels/rules/safety_panel.h"
-#include "gui/panels/rules/safety_words.h"
 #include "gui/widgets/set_up.h"
 
 #include <QLabel>

@@ -2,11 +2,11 @@
 
 #include "explain/disk_facts.h"
 #include "explain/violation_words.h"
+#include "gui/base/safety_words.h"
 #include "gui/base/words.h"
 #include "gui/panels/rules/claim_delegate.h"
 #include "gui/panels/rules/claim_model.h"
 #include "gui/panels/rules/diagnosis_view.h"
-#include "gui/panels/rules/safety_words.h"
 #include "gui/widgets/reader_name.h"
 #include "gui/widgets/set_up.h"
 #include "model/check/broken_rules.h"

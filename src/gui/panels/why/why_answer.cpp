@@ -3,8 +3,8 @@
 #include "explain/message_words.h"
 #include "explain/story.h"
 #include "explain/violation_words.h"
+#include "gui/base/safety_words.h"
 #include "gui/base/words.h"
-#include "gui/panels/rules/safety_words.h"
 #include "gui/panels/why/why_computer.h"
 #include "model/committed.h"
 
@@ -63,7 +63,7 @@ private:
     }
     void cause(const EventHit &event);
     /// What is missing; false: it has come about.
-    bool missing(const WhyNotSubject &subject, const QString &heading, const QString &remedyTitle);
+    bool missing(const WhyNotSubject &subject, const QString &heading = {});
     [[nodiscard]] QString name(NodeId id) const { return nameOf(m_view, id); }
 
     const Timeline &m_timeline;
@@ -89,8 +89,7 @@ void Answering::addSteps(const std::vector<WhyStep> &steps)
     ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
 }
 
-bool Answering::missing(const WhyNotSubject &subject, const QString &heading,
-                        const QString &remedyTitle)
+bool Answering::missing(const WhyNotSubject &subject, const QString &heading)
 {
     WhyNot not_ = whyNot(m_view, m_timeline.names(), subject, m_timeline.options(m_moment));
     if (not_.isSo)
@@ -99,12 +98,9 @@ bool Answering::missing(const WhyNotSubject &subject, const QString &heading,
         addLine(WhyLine::Kind::Heading, heading);
     for (const Missing &one : not_.missing)
         addLine(WhyLine::Kind::Missing, told(one.text), paperSectionWords(one.section));
-    m_answer.remedies = std::move(not_.remedies);
+    m_answer.goal = not_.goal;
+    m_answer.isImpossible = not_.isImpossible;
     m_answer.isOpen = true;
-    m_answer.remedyTitle =
-        not_.isHopeless ? WhyWords::tr("No action can achieve this in the current state.")
-        : m_answer.remedies.empty() ? WhyWords::tr("No action is needed. Let time run.")
-                                    : remedyTitle;
     return true;
 }
 
@@ -118,8 +114,7 @@ void Answering::server(NodeId who)
         addLine(WhyLine::Kind::Heading, WhyWords::tr("Why does %1 wait for its disk?").arg(name(who)));
         because(m_moment, why::Saving{who});
     }
-    missing(why::Unelected{who}, WhyWords::tr("Why is %1 not the leader?").arg(name(who)),
-            WhyWords::tr("To make %1 the leader, try:").arg(name(who)));
+    missing(why::Unelected{who}, WhyWords::tr("Why is %1 not the leader?").arg(name(who)));
 }
 
 void Answering::standing(std::uint64_t moment, const ServerView &server)
@@ -154,11 +149,17 @@ void Answering::client(NodeId who)
     }
     if (client->status.open) {
         m_answer.title = WhyWords::tr("Why has %1 no reply yet?").arg(name(who));
-        missing(why::Waiting{who}, {}, WhyWords::tr("To get %1 its reply, try:").arg(name(who)));
+        missing(why::Waiting{who});
         addLine(WhyLine::Kind::Heading,
                 WhyWords::tr("Why does it send the command to this server?"));
     } else {
         m_answer.title = WhyWords::tr("Why did %1 get this reply?").arg(name(who));
+        if (const auto wait = explain(m_timeline, m_moment, why::WholeWait{who}).steps;
+            !wait.empty()) {
+            addLine(WhyLine::Kind::Heading, WhyWords::tr("Why did it take so long?"));
+            addSteps(wait);
+            addLine(WhyLine::Kind::Heading, WhyWords::tr("How did the last try succeed?"));
+        }
     }
     because(m_moment, why::Client{who});
     if (!m_answer.lines.isEmpty() && m_answer.lines.last().kind == WhyLine::Kind::Heading)
@@ -192,10 +193,9 @@ void Answering::answer(const EntryHit &entry)
         return knows == m_view.servers.end() ? void() : answer(EntryHit{knows->id, entry.index});
     }
     if (!isCommitted(m_view, *server, entry.index)) {
-        m_answer.title = WhyWords::tr("Why is entry %1 of %2 not committed?")
-                             .arg(index, name(entry.server));
-        missing(why::Uncommitted{entry.server, entry.index}, {},
-                WhyWords::tr("To commit entry %1, try:").arg(index));
+        m_answer.title =
+            WhyWords::tr("Why is entry %1 of %2 not committed?").arg(index, name(entry.server));
+        missing(why::Uncommitted{entry.server, entry.index});
         m_answer.lit.argument = argumentOfEntry(m_timeline, m_moment, entry.server, entry.index);
         return;
     }
@@ -285,11 +285,6 @@ WhyAnswer answerWhy(const Snapshot &snapshot, const WhyHit &question)
     if (!isBlind)
         std::visit([&](const auto &of) { answering.answer(of); }, question);
     WhyAnswer answer = answering.finish();
-    if (!std::all_of(answer.remedies.begin(), answer.remedies.end(),
-                     [&](const Remedy &remedy) { return snapshot.can.takes(remedy.action); })) {
-        answer.remedies.clear();
-        answer.remedyTitle.clear();
-    }
     if (answer.title.isEmpty())
         answer.title = WhyWords::tr("Why?");
     if (answer.lines.isEmpty())

@@ -32,8 +32,8 @@ struct WhyLine {
 struct WhyAnswer {
     QString title;
     QList<WhyLine> lines;
-    QString remedyTitle; ///< "" where there is nothing to be done
-    std::vector<Remedy> remedies;
+    std::optional<AdviceGoal> goal; ///< See WhyNot::goal.
+    bool isImpossible = false; ///< See WhyNot::isImpossible.
     Lit lit;
     /// What is still missing: to be asked anew as time goes on.
     bool isOpen = false;

@@ -4,6 +4,7 @@
 #include "gui/base/words.h"
 #include "gui/input/key_bindings.h"
 #include "gui/panels/luck_view.h"
+#include "gui/panels/why/advice_box.h"
 #include "gui/panels/why/inspector_panel.h"
 #include "gui/panels/why/why_delegate.h"
 #include "gui/panels/why/why_model.h"
@@ -39,11 +40,12 @@ QString spokenAnswer(const WhyAnswer &answer)
 WhyPanel::WhyPanel(SessionLink *link, Selection *selection, Commands *commands, QWidget *parent)
     : Panel(link, selection, commands, parent), m_causes(new QWidget(this)),
       m_title(new QLabel(this)), m_list(new QListView(this)), m_model(new WhyModel(this)),
-      m_delegate(new WhyDelegate(this)), m_remedyTitle(new QLabel(this)),
-      m_buttons(new QVBoxLayout), m_export(new QPushButton(tr("Export as animation"), this)),
+      m_delegate(new WhyDelegate(this)), m_advice(new AdviceBox(link, this)),
+      m_export(new QPushButton(tr("Export as animation"), this)),
       m_inspector(new InspectorPanel(link, selection, commands, this)),
       m_luckButton(new AnswerButton({}, true, this)), m_luckPage(new QWidget(this)),
-      m_luckTitle(new QLabel(this)), m_luck(new LuckView(link, this))
+      m_luckTitle(new QLabel(this)), m_luckMethod(new QLabel(this)),
+      m_luck(new LuckView(link, this))
 {
     auto *whole = columnIn(this);
     whole->addWidget(m_causes, 1);
@@ -52,15 +54,10 @@ WhyPanel::WhyPanel(SessionLink *link, Selection *selection, Commands *commands, 
     auto *column = columnIn(m_causes);
     setUpPlainLabel(m_title, "whyTitle");
     makeTabStop(m_title);
-    setUpPlainLabel(m_remedyTitle, "remedyTitle");
     m_title->hide();
-    m_remedyTitle->hide();
-    m_buttons->setContentsMargins(12, 0, 12, 8);
-    m_buttons->setSpacing(4);
     column->addWidget(m_title);
     column->addWidget(m_list, 1);
-    column->addWidget(m_remedyTitle);
-    column->addLayout(m_buttons);
+    column->addWidget(m_advice);
     m_export->setObjectName(QStringLiteral("exportStoryButton"));
     m_export->setToolTip(tr("Save these steps as a GIF that ends on the violation"));
     m_export->hide();
@@ -131,15 +128,13 @@ void WhyPanel::setUpList()
 
 void WhyPanel::setUpLuck()
 {
-    auto *how = new QLabel(tr("1,000 other runs from the same cause, each with other random "
-                              "timeouts and delays. Click a bar to watch one of its runs."));
     auto *area = new QScrollArea;
     area->setFrameShape(QFrame::NoFrame);
     area->setWidgetResizable(true);
     area->setWidget(new QWidget);
     auto *content = new QVBoxLayout(area->widget());
     content->setSpacing(12);
-    for (QLabel *label : {m_luckTitle, how}) {
+    for (QLabel *label : {m_luckTitle, m_luckMethod}) {
         label->setWordWrap(true);
         content->addWidget(label);
     }
@@ -177,6 +172,9 @@ void WhyPanel::askLuck(const Wait &wait)
 {
     m_luck->ask(wait);
     m_luckTitle->setText(luckQuestion(wait));
+    m_luckMethod->setText(tr("1,000 other runs from the cause at %1 s on, each with other random "
+                             "timeouts and delays. Click a bar to watch one of its runs.")
+                              .arg(clockWords(wait.from)));
     m_luckPage->show();
     shareRoom();
 }
@@ -215,7 +213,6 @@ void WhyPanel::ask(const WhyHit &question)
 
 void WhyPanel::showSnapshot(const Snapshot &snapshot)
 {
-    const bool wasPast = std::exchange(m_wasPast, snapshot.past.has_value());
     if (const std::size_t told = m_violationsTold; snapshot.violations.size() > told) {
         m_violationsTold = snapshot.violations.size();
         const Violation &first = snapshot.violations[told];
@@ -233,8 +230,7 @@ void WhyPanel::showSnapshot(const Snapshot &snapshot)
     if (m_isAsked || followsStep()
         || (m_answer.isOpen && !snapshot.past && shown().moment() != m_answeredAt))
         answer();
-    else if (wasPast != snapshot.past.has_value())
-        offerRemedies();
+    m_advice->refresh();
     showTitle();
     offerLuck();
     if (litNow() != m_lit)
@@ -312,46 +308,13 @@ void WhyPanel::answer()
 
 void WhyPanel::show(WhyAnswer answer)
 {
-    const bool same =
-        std::ranges::equal(answer.remedies, m_answer.remedies, {}, &Remedy::text, &Remedy::text)
-        && answer.remedyTitle == m_answer.remedyTitle;
     m_answer = std::move(answer);
     showTitle();
     m_model->show(m_answer.lines);
     shareRoom();
     m_export->setVisible(m_answer.story.has_value());
     light();
-    if (!same || m_answer.remedies.empty())
-        offerRemedies();
-}
-
-/// A past instant stays as it is: its acts are shown and can't be done.
-void WhyPanel::offerRemedies()
-{
-    m_remedyTitle->setText(m_answer.remedyTitle);
-    m_remedyTitle->setVisible(!m_answer.remedyTitle.isEmpty());
-    while (QLayoutItem *item = m_buttons->takeAt(0)) {
-        item->widget()->hide();
-        item->widget()->deleteLater();
-        delete item;
-    }
-    const auto &remedies = m_answer.remedies;
-    for (std::size_t next = 0; next < remedies.size();) {
-        const bool isFirst = next == 0;
-        const std::string &words = remedies[next].text;
-        std::vector<Action> same; // a repeated action has one button
-        for (; next < remedies.size() && remedies[next].text == words; ++next)
-            same.push_back(remedies[next].action);
-        const QString text = QString::fromStdString(words);
-        auto *button = new QPushButton(
-            same.size() == 1 ? text : tr("%1 %2 times").arg(text, QString::number(same.size())),
-            this);
-        button->setObjectName(QStringLiteral("remedyButton"));
-        button->setEnabled(isFirst && !shown().past);
-        connect(button, &QPushButton::clicked, this, [this, same] { session().actAll(same); });
-        m_buttons->addWidget(button);
-        button->show();
-    }
+    m_advice->setGoal(m_answer.goal, m_answer.isImpossible);
 }
 
 void WhyPanel::goTo(const QModelIndex &index)
@@ -372,7 +335,7 @@ void WhyPanel::setTheme(const Theme &theme)
     m_title->setFont(theme.font(theme.nameSize(), true));
     m_luckTitle->setFont(theme.font(theme.nameSize(), true));
     m_luck->setTheme(theme);
-    m_remedyTitle->setFont(theme.font(theme.readingSize()));
+    m_advice->setTheme(theme);
     m_list->doItemsLayout();
 }
 

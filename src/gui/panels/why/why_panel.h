@@ -9,10 +9,10 @@ class QLabel;
 class QListView;
 class QModelIndex;
 class QPushButton;
-class QVBoxLayout;
 
 namespace flotilla {
 
+class AdviceBox;
 class AnswerButton;
 class InspectorPanel;
 class LuckView;
@@ -59,7 +59,6 @@ private:
     void light();
     void shareRoom();
     void show(WhyAnswer answer);
-    void offerRemedies();
     void goTo(const QModelIndex &index);
 
     QWidget *m_causes; ///< all but the inspector
@@ -67,14 +66,14 @@ private:
     QListView *m_list;
     WhyModel *m_model;
     WhyDelegate *m_delegate;
-    QLabel *m_remedyTitle;
-    QVBoxLayout *m_buttons;
+    AdviceBox *m_advice;
     QPushButton *m_export;
     InspectorPanel *m_inspector;
     AnswerButton *m_luckButton;
     std::optional<Wait> m_offered; ///< by that button
     QWidget *m_luckPage;           ///< takes the place of all others
     QLabel *m_luckTitle;
+    QLabel *m_luckMethod;
     LuckView *m_luck;
 
     WhyHit m_question;
@@ -87,7 +86,6 @@ private:
     WhyAnswer m_answer;
     Place m_askedPlace; ///< of the question, also if it has been answered again since
     Lit m_lit;          ///< by this panel
-    bool m_wasPast = false;
     bool m_hadSelection = false;
     bool m_hasStepped = false; ///< since the inspector was unfolded
     bool m_isInspecting = false;

@@ -1,6 +1,6 @@
 #include "explain/telling/news.h"
 #include "explain/telling/step_checks.h"
-#include "gui/panels/rules/safety_words.h"
+#include "gui/base/safety_words.h"
 #include "gui/panels/why/why_answer.h"
 #include "gui/panels/why/why_computer.h"
 #include "model/committed.h"

@@ -1,10 +1,21 @@
 #pragma once
 
-// Classifies recorded actions, for repeating them in another branch and for comparing branches.
+// Classifies actions, for repeating them in other runs and for comparing runs.
 
 #include "model/action.h"
 
 namespace flotilla {
+
+/// What an action means for the cluster.
+enum class ActionKind {
+    Command, ///< A client, an external client or the user gives the cluster a command.
+    Fault,   ///< Disturbs the cluster. Blocking the disk of a server and holding messages count.
+    Repair,  ///< Ends a fault.
+    Setting, ///< Changes options of the servers, the clients, the disks or the network.
+    Other,   ///< For example a transfer, a membership change or the delivery of a held message.
+};
+
+[[nodiscard]] ActionKind kindOf(const Action &action);
 
 /// True if `action` injects a server's message, or selects messages in flight by id or with a
 /// maximum count. Such an action cannot be repeated as it was recorded, because another branch has
@@ -16,12 +27,5 @@ namespace flotilla {
 
 /// True if `action` lets all election timers expire together, which provokes a split vote.
 [[nodiscard]] bool alignsAllTimers(const Action &action);
-
-/// True if `action` disturbs the cluster. Repairs, commands, membership changes and settings are no
-/// faults, but stalling the disk of a server and holding all messages are.
-[[nodiscard]] bool causesFault(const Action &action);
-
-/// True if `action` restarts or resumes servers, or heals links.
-[[nodiscard]] bool isRepair(const Action &action);
 
 } // namespace flotilla

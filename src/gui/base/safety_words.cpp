@@ -1,4 +1,4 @@
-#include "gui/panels/rules/safety_words.h"
+#include "gui/base/safety_words.h"
 
 #include "explain/violation_words.h"
 #include "sim/random/trial.h"

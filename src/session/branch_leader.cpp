@@ -1,0 +1,18 @@
+#include "session/branch_leader.h"
+
+#include "model/working_leader.h"
+
+namespace flotilla {
+
+void describeLeader(BranchFacts &branch, const ClusterView &view)
+{
+    // A server that is cut off can have a higher term than the leader that works.
+    const ServerView *working = connectedLeaderAmong(view.servers, view.links);
+    branch.term = working != nullptr ? working->status.currentTerm : highestTermOf(view.servers);
+    branch.leader.clear();
+    for (const ServerView &server : view.servers)
+        if (server.leads() && server.status.currentTerm == branch.term)
+            branch.leader = QString::fromStdString(server.name);
+}
+
+} // namespace flotilla
