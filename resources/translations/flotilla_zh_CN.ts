@@ -1272,7 +1272,7 @@
         <translation>只在父分支中：%1。</translation>
     </message>
     <message>
-        <source>The two send other commands, so no wait is compared.</source>
+        <source>Their commands differ, so no wait is compared.</source>
         <translation>两者发送的命令不同，因此不比较等待时间。</translation>
     </message>
     <message>
@@ -1306,6 +1306,10 @@
     <message>
         <source>External clients cannot try again in these runs, so their waits are left out.</source>
         <translation>外部客户端在这些运行中无法重试，因此不计它们的等待。</translation>
+    </message>
+    <message>
+        <source>The waits are those of your commands, at their times. Other commands may wait longer.</source>
+        <translation>这些等待时间属于你的命令，且取决于它们的发送时刻。其他命令可能等得更久。</translation>
     </message>
 </context>
 <context>
@@ -8176,6 +8180,18 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>To send two at once, add a client (right-click), and select it.</source>
         <translation>要同时发送两条，请添加客户端（右键点击）并选中它。</translation>
     </message>
+    <message>
+        <source>%1 sends heartbeats.</source>
+        <translation>%1 发送心跳。</translation>
+    </message>
+    <message>
+        <source>%1 is asked for a snapshot.</source>
+        <translation>%1 被要求生成快照。</translation>
+    </message>
+    <message>
+        <source>The run goes on with other random values.</source>
+        <translation>运行以另外的随机值继续。</translation>
+    </message>
 </context>
 <context>
     <name>OpeningWords</name>
@@ -8222,6 +8238,25 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>First bookmark</source>
         <translation>第一个书签</translation>
+    </message>
+</context>
+<context>
+    <name>Orders</name>
+    <message>
+        <source>crash all servers; crash all; crash everything; crash the cluster; stop all servers</source>
+        <translation>崩溃所有服务器; 让所有服务器崩溃; crash all servers</translation>
+    </message>
+    <message>
+        <source>make server the leader; transfer leadership to server; elect server</source>
+        <translation>让 server 成为领导者; 转移领导权给 server; make server the leader</translation>
+    </message>
+    <message>
+        <source>slow server; slow down server; make server slow</source>
+        <translation>慢服务器; 让 server 变慢; slow server</translation>
+    </message>
+    <message>
+        <source>remove server</source>
+        <translation>移除服务器; remove server</translation>
     </message>
 </context>
 <context>
@@ -13649,8 +13684,12 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>%1 到 %2</translation>
     </message>
     <message>
-        <source>%1 needs %2 to save a vote, and an election timer expires after %3</source>
-        <translation>%1 持久化一张选票需要 %2，而选举计时器在 %3 后到期</translation>
+        <source>Each save of %1 takes %2, and an election timer expires after %3</source>
+        <translation>%1 每次持久化需要 %2，而选举计时器在 %3 后到期</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 is cut</source>
+        <translation>从 %1 到 %2 的链路已断开</translation>
     </message>
 </context>
 <context>
@@ -15589,6 +15628,14 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>Play this branch and the one that it started from 1,000 times each, and judge your change</source>
         <translation>把此分支和它的父分支各运行 1,000 次，评判你的修改</translation>
     </message>
+    <message>
+        <source>Crash, and lose its &amp;messages in flight</source>
+        <translation>崩溃，并丢失它在途中的消息(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Crash the selected server, and drop all its messages that have not arrived yet</source>
+        <translation>让选中的服务器崩溃，并丢弃它所有尚未送达的消息</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::AboutDialog</name>
@@ -16030,8 +16077,8 @@ Double-click: continue this branch</source>
         <translation>双击一个分支即可继续运行它。</translation>
     </message>
     <message>
-        <source>These are single runs, so a difference can be luck.</source>
-        <translation>这些都是单次运行，差异可能只是运气。</translation>
+        <source>These single runs cover different times. To judge a change, compare many runs.</source>
+        <translation>这些单次运行的时间范围不同。要评判一项修改，请比较多次运行。</translation>
     </message>
 </context>
 <context>
@@ -18243,8 +18290,8 @@ Double-click: continue this branch</source>
         <translation>所有消息都被扣留。</translation>
     </message>
     <message>
-        <source>Time has stopped: press Play or Step.</source>
-        <translation>时间已停止：请按“播放”或“单步”。</translation>
+        <source>Paused: press Play or Step.</source>
+        <translation>已暂停：请按“播放”或“单步”。</translation>
     </message>
 </context>
 <context>
@@ -21183,10 +21230,6 @@ Here is a short run of three servers that always decide as you did.</source>
         <translation>点击服务器使其崩溃</translation>
     </message>
     <message>
-        <source>{Step} or {key:Shift+}click on Step plays only this event</source>
-        <translation>{Step} 或 {key:Shift+}点击“单步”只播放这一个事件</translation>
-    </message>
-    <message>
         <source>Click an entry to ask about it</source>
         <translation>点击条目查看原因</translation>
     </message>
@@ -21197,6 +21240,14 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>{Step} plays a single event</source>
         <translation>{Step} 播放单个事件</translation>
+    </message>
+    <message>
+        <source>Click a crashed server to restart it</source>
+        <translation>点击已崩溃的服务器可重启它</translation>
+    </message>
+    <message>
+        <source>{Step} or {key:Shift+}click on Step plays only the next event</source>
+        <translation>{Step} 或 {key:Shift+}点击“单步”只播放下一个事件</translation>
     </message>
 </context>
 <context>

@@ -78,7 +78,7 @@ MainWindow::MainWindow(RunBook book, Begin begin, QWidget *parent)
             new BranchGuide(m_session, m_commands, m_bookmarks, branchBar), &BranchGuide::setCramped);
     connectProblemLog();
     new EtcdCommands(m_session, m_commands, m_selection, m_opener, this);
-    new HelpCommands(m_commands, m_opener, this);
+    new HelpCommands(m_session, m_commands, m_selection, m_opener, this);
     offerPanelOptions(m_side, m_commands, m_selection);
     for (const FigureBox *box : findChildren<FigureBox *>())
         connect(box, &FigureBox::refused, m_session,

@@ -104,10 +104,11 @@ void paintMoving(QPainter &painter, const ClusterView &view, Instant at, const T
         room.take(sign.box);
         above.push_back(sign.box);
     }
+    std::ranges::move(placeServerNotes(drawing, room), std::back_inserter(labels));
+    std::vector<Label> ports = placePorts(drawing, room);
     std::ranges::move(drawSets(drawing, room), std::back_inserter(labels));
     for (const Label &label : labels)
         above.push_back(label.box);
-    std::vector<Label> ports = placePorts(drawing, room);
     for (const MessagePlace &one : places) // a command's text matters more than a port
         if (const Message &message = *view.inFlight[one.index].message;
             message.from.isClient() || message.to.isClient())

@@ -14,14 +14,16 @@ namespace flotilla {
 
 namespace {
 
-/// The maximum width of a tag's box without its padding, in multiples of its font size.
-constexpr qreal kWidestTag = 5.8;
+// Widths, in multiples of a tag's font size.
+constexpr qreal kTagPadding = 0.6;
+/// A tag's box may be this wide even on a short link. See MessageSizes::widest for long links.
+constexpr qreal kWidestTagOnShortLink = 6.4;
 /// A tag lists two entries only if the estimated width of their text is at most this many times the
 /// font size. A wider tag could cover the whole link between two neighbouring servers.
 constexpr qreal kWidestEntryPair = 4.9;
 
 /// Returns a text such as "x=1" or "x=1, x=2". For more entries, or two that are too wide, the text
-/// names only the last entry: "… x=3".
+/// names only the last command: "… x=3".
 QString entryTagText(const ClusterView &view, const AppendEntries &request, const Log &log)
 {
     const std::size_t count = request.entries.size();
@@ -30,10 +32,13 @@ QString entryTagText(const ClusterView &view, const AppendEntries &request, cons
     };
     if (count == 1)
         return textOf(0);
-    const QString both = textOf(0) + QStringLiteral(", ") + textOf(1);
-    return count == 2 && roughWidthOf(both) <= kWidestEntryPair
-               ? both
-               : kEarlierEntries.toString() + textOf(count - 1);
+    QString both = textOf(0) + QStringLiteral(", ") + textOf(1);
+    if (count == 2 && roughWidthOf(both) <= kWidestEntryPair)
+        return both;
+    std::size_t named = count - 1;
+    while (named > 0 && !request.entries[named].command)
+        --named;
+    return kEarlierEntries.toString() + textOf(named);
 }
 
 /// Returns the triangular pointer of a box centred at (0, 0). The first vertex is the tip.
@@ -48,7 +53,18 @@ QPolygonF tagPointerOf(QSizeF size, QPointF heading)
                       root - side + heading * half * 0.3});
 }
 
+qreal tagFontSizeIn(const ClusterLayout &layout)
+{
+    return std::round(
+        std::max(8.0, std::min(layout.readingSize * 0.92, layout.message.across * 1.4)));
+}
+
 } // namespace
+
+qreal EntryTag::usualWidthIn(const ClusterLayout &layout)
+{
+    return kWidestTagOnShortLink * tagFontSizeIn(layout);
+}
 
 EntryTag EntryTag::of(const ClusterLayout &layout, const ClusterView &view, const Message &message)
 {
@@ -59,9 +75,11 @@ EntryTag EntryTag::of(const ClusterLayout &layout, const ClusterView &view, cons
         return {};
     EntryTag tag;
     tag.text = entryTagText(view, *request, sender->log);
-    tag.type =
-        std::round(std::max(8.0, std::min(layout.readingSize * 0.92, layout.message.across * 1.4)));
-    tag.size = QSizeF(std::clamp(roughWidthOf(tag.text), 1.0, kWidestTag) + 0.6, 1.5) * tag.type;
+    tag.type = tagFontSizeIn(layout);
+    const qreal widest = std::max(usualWidthIn(layout), layout.message.widest);
+    tag.size =
+        QSizeF(std::min((std::max(roughWidthOf(tag.text), 1.0) + kTagPadding) * tag.type, widest),
+               1.5 * tag.type);
     return tag;
 }
 

@@ -8,7 +8,7 @@
 
 namespace flotilla {
 
-/// The prefix of a tag's text if the tag names only the last of several entries.
+/// The prefix of a tag's text if the tag names only one of several entries.
 inline constexpr QStringView kEarlierEntries = u"… ";
 
 struct ClusterLayout;
@@ -22,6 +22,8 @@ struct EntryTag {
 
     [[nodiscard]] static EntryTag of(const ClusterLayout &layout, const ClusterView &view,
                                      const Message &message);
+    /// Returns the width of a tag with a long text, unless the links have room for more.
+    [[nodiscard]] static qreal usualWidthIn(const ClusterLayout &layout);
     [[nodiscard]] QPainterPath outline(QPointF centre, QPointF heading) const;
     /// Returns the bounding rectangle of the box and its pointer.
     [[nodiscard]] QRectF bounds(QPointF centre, QPointF heading) const;

@@ -33,6 +33,69 @@ Error brokenOff()
             Fault::Refused};
 }
 
+constexpr Telling kFilmTelling{.isForOthers = true};
+/// The least factor for the size of type on a film's stage, which is then laid out as under F5.
+constexpr qreal kFilmTypeScale = 1.5;
+
+/// Returns the number of frames in which time moves, but at most one more than a film may have.
+std::size_t framesAtConstantPace(const Film &film)
+{
+    const double seconds = double((film.to - film.from).micros) / 1e6 / film.pace;
+    return static_cast<std::size_t>(std::clamp<double>(
+        std::floor(seconds * film.framesPerSecond + 1e-9) + 1, 0, Film::kMostFrames + 1));
+}
+
+/// Returns the number of frames for which time stands at `bookmark`; 0 if the film lacks it.
+std::size_t framesOfBookmark(const Film &film, const Film::Bookmark &bookmark)
+{
+    constexpr double kSecondsToLook = 1;
+    const Instant at = bookmark.point.at;
+    constexpr Duration kSlack = Duration::millis(1); // Users type the rounded times that they see.
+    if (!film.isStage || at + kSlack < film.from || at > film.to + kSlack)
+        return 0;
+    const double seconds = readingSeconds(bookmark.caption.toStdString(), {}) + kSecondsToLook;
+    return static_cast<std::size_t>(std::ceil(seconds * film.framesPerSecond));
+}
+
+std::vector<Film::Shot> shotsAtConstantPace(const Film &film)
+{
+    const double seconds = 1.0 / film.framesPerSecond;
+    std::vector<Film::Shot> all(framesAtConstantPace(film));
+    for (int frame = 0; Film::Shot & shot : all) {
+        shot.at = std::min(film.to,
+                           film.from + Duration{std::llround(frame++ * seconds * film.pace * 1e6)});
+        shot.moment = film.timeline.lastUpTo(shot.at);
+        if (film.pace <= kFastestTold)
+            shot.news =
+                newsAt(film.timeline, placeInPlay(film.timeline, shot.moment, shot.at), kFilmTelling);
+    }
+    return all;
+}
+
+std::vector<Film::Shot> shotsInSteps(const Film &film)
+{
+    const Timeline &timeline = film.timeline;
+    const Instant end = std::min(film.to, timeline.frontier());
+    const std::size_t steps = timeline.story().stepsUpTo(timeline.lastUpTo(end));
+    // The steps of the first instant are a part of the film.
+    std::uint64_t moment = timeline.lastUpTo(film.from - Duration{1});
+    StepClock clock;
+    clock.jumpTo(timeline, placeAfter(timeline, moment, film.from));
+    std::vector<Film::Shot> all;
+    const auto isOver = [&] {
+        return !all.empty() && all.back().at >= end && clock.steps() >= steps && clock.readingLeft() <= 0;
+    };
+    for (Instant now = film.from; std::ssize(all) <= Film::kMostFrames && !isOver();) {
+        if (!clock.isUnderWay())
+            clock.aimWithin(timeline, moment, now, end, Gait::Play);
+        clock.pass(all.empty() ? 0 : 1.0 / film.framesPerSecond);
+        now = clock.now();
+        moment = clock.momentIn(timeline, moment);
+        all.push_back({moment, now, clock.news(timeline, kFilmTelling)});
+    }
+    return all;
+}
+
 /// Draws its frames one after the other.
 class Projector {
 public:
@@ -68,16 +131,23 @@ private:
         });
         content.headline =
             withNews(headlineOf(view, timeline.options(moment), violations, &timeline), shot.news);
+        if (!shot.bookmark.isEmpty())
+            content.headline = withBookmark(std::move(content.headline), shot.bookmark.toStdString());
         content.corner = Text::tr("%1 s").arg(QString::fromStdString(inSeconds(view.now - Instant{}, 3)));
         content.hasDiagramKey = m_film.diagram.has_value();
-        const StageLayout layout =
-            stageLayoutOf(view, rect(), m_film.theme, {m_film.wishes, content.hasDiagramKey});
+        Theme theme = m_film.theme;
+        if (!m_film.diagram)
+            theme.scale = std::max(theme.scale, kFilmTypeScale);
+        const StageLayout layout = stageLayoutOf(view, rect(), theme,
+                                                 {.wishes = m_film.wishes,
+                                                  .hasFooter = content.hasDiagramKey,
+                                                  .isPresented = !m_film.diagram});
         std::optional<Diagram> diagram;
         if (m_film.diagram)
             content.diagram = &diagram.emplace(
                 m_diagrams.make({timeline, moment, view.now, false, *m_film.diagram}, layout.body,
                                 layout.em, m_film.theme));
-        m_stage.paint(painter, view, m_film.theme, layout, content);
+        m_stage.paint(painter, view, theme, layout, content);
     }
 
     void paintServers(QPainter &painter, const ClusterView &view)
@@ -175,41 +245,28 @@ int Film::frames() const
 {
     if (pace == 0)
         return static_cast<int>(shots().size());
-    const double seconds = double((to - from).micros) / 1e6 / pace;
-    const double count = std::floor(seconds * framesPerSecond + 1e-9) + 1;
-    return count > kMostFrames ? kMostFrames + 1 : static_cast<int>(count);
+    std::size_t count = framesAtConstantPace(*this);
+    for (const Bookmark &bookmark : bookmarks)
+        count += framesOfBookmark(*this, bookmark);
+    return static_cast<int>(std::min<std::size_t>(count, kMostFrames + 1));
 }
 
 std::vector<Film::Shot> Film::shots() const
 {
-    const double seconds = 1.0 / framesPerSecond;
-    std::vector<Shot> all;
-    if (pace > 0) {
-        for (int frame = 0; frame < frames(); ++frame) {
-            const Instant at =
-                std::min(to, from + Duration{std::llround(frame * seconds * pace * 1e6)});
-            const std::uint64_t moment = timeline.lastUpTo(at);
-            all.push_back({moment, at, pace > kFastestTold ? News() : newsAt(timeline, moment, at)});
-        }
-        return all;
-    }
-    const Instant end = std::min(to, timeline.frontier());
-    const std::uint64_t last = timeline.lastUpTo(end);
-    const std::size_t steps = timeline.story().stepsUpTo(last);
-    // The steps of the first instant are a part of the film.
-    std::uint64_t moment = timeline.lastUpTo(from - Duration{1});
-    StepClock clock;
-    clock.jumpTo(timeline, placeAfter(timeline, moment, from));
-    const auto isOver = [&] {
-        return !all.empty() && all.back().at >= end && clock.steps() >= steps && clock.readingLeft() <= 0;
-    };
-    for (Instant now = from; std::ssize(all) <= kMostFrames && !isOver();) {
-        if (!clock.isUnderWay())
-            clock.aimWithin(timeline, moment, now, end, Gait::Play);
-        clock.pass(all.empty() ? 0 : seconds);
-        now = clock.now();
-        moment = clock.momentIn(timeline, moment);
-        all.push_back({moment, now, clock.news(timeline)});
+    std::vector<Shot> all = pace > 0 ? shotsAtConstantPace(*this) : shotsInSteps(*this);
+    std::size_t next = 0;
+    for (const Bookmark &bookmark : bookmarks) {
+        const std::size_t count = framesOfBookmark(*this, bookmark);
+        if (count == 0 || std::ssize(all) > kMostFrames)
+            continue;
+        const auto [moment, at] = bookmark.point;
+        while (next < all.size() && isClearlyBefore({all[next].moment, all[next].at}, bookmark.point))
+            ++next;
+        all.insert(all.begin() + static_cast<std::ptrdiff_t>(next), count,
+                   {moment, at,
+                    newsSoFar(newsAt(timeline, moment, at, kFilmTelling), timeline, moment, kFilmTelling),
+                    bookmark.caption.simplified()});
+        next += count;
     }
     return all;
 }

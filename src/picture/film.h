@@ -2,6 +2,7 @@
 
 #include "core/result.h"
 #include "explain/telling/news.h"
+#include "model/branch_point.h"
 #include "model/timeline.h"
 #include "model/violation.h"
 #include "picture/diagram/diagram.h"
@@ -37,10 +38,18 @@ struct Film {
     double pace = 0.02;       ///< virtual time a time; 0: step by step, at the normal pace
     int framesPerSecond = 25; ///< 1 to 50
 
+    struct Bookmark {
+        BranchPoint point;
+        QString caption;
+    };
+    /// In the order of the run. With isStage, time stands at each until its caption can be read.
+    std::vector<Bookmark> bookmarks;
+
     struct Shot {
         std::uint64_t moment = 0;
         Instant at;
         News news;
+        QString bookmark = {}; ///< The caption of the bookmark at which time stands, or "".
     };
     /// Returns what each frame shows. If there are too many, it stops after kMostFrames + 1.
     [[nodiscard]] std::vector<Shot> shots() const;

@@ -21,7 +21,7 @@ QRectF boxOf(const ClusterLayout &layout, const Message &message, const MessageP
     if (!place.tag.text.isEmpty())
         return boxAround(place.centre, place.tag.size);
     const MessageSizes &sizes = layout.message;
-    QSizeF size = sizes.capsule;
+    QSizeF size = capsuleOf(layout, message);
     if (!message.from.isClient()) {
         const qreal x = std::abs(place.heading.x());
         const qreal y = std::abs(place.heading.y());

@@ -1,12 +1,15 @@
 #include "picture/layout.h"
 
 #include "picture/geometry.h"
+#include "picture/lettering.h"
+#include "picture/stage/stage_words.h"
 
 #include <QtMath>
 
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <numbers>
 
 namespace flotilla {
 
@@ -55,8 +58,9 @@ void putAt(MessagePlace &place, QPointF centre, const ClusterLayout &layout, con
     const MessageSizes &sizes = layout.message;
     place.centre = centre;
     place.figure = {centre, place.heading, sizes.along + 1.3, sizes.across + 1};
+    const QSizeF capsule = capsuleOf(layout, *flight.message);
     if (isCommand)
-        place.figure = {centre, {1, 0}, sizes.capsule.width() / 2, sizes.capsule.height() / 2};
+        place.figure = TurnedBox::of(boxAround(centre, capsule));
     if (!place.tag.text.isEmpty())
         place.figure = TurnedBox::of(place.tag.bounds(centre, place.heading));
     if (place.stacked < 2)
@@ -66,16 +70,29 @@ void putAt(MessagePlace &place, QPointF centre, const ClusterLayout &layout, con
     place.count.setSize({height * (1 + 0.5 * digits), height});
     const QPointF way = flight.arrives ? rightOf(place.heading) : -place.heading;
     const qreal rim =
-        isCommand ? reach(sizes.capsule, way) : std::max(sizes.along, reach(place.tag.size, way));
+        isCommand ? reach(capsule, way) : std::max(sizes.along, reach(place.tag.size, way));
     place.count.moveCenter(centre + way * (rim + reach(place.count.size(), way)));
 }
 
-/// Returns the part of a lane on which a message with a wide tag stays clear of both servers.
-Lane laneForTag(const Lane &lane, const MessagePlace &place, const MessageSizes &sizes)
+/// Returns the part of its lane on which a message with a wide text stays clear of both endpoints.
+Lane laneForText(const ClusterLayout &layout, const Message &message, const MessagePlace &place)
 {
-    const qreal more =
-        std::clamp(reach(place.tag.size, place.heading) - sizes.along, 0.0, lane.length() * 0.3);
+    const Lane lane = layout.laneOf(message.from, message.to);
+    const qreal excess = message.from.isClient()
+                             ? reach(capsuleOf(layout, message) - layout.message.capsule, place.heading)
+                             : reach(place.tag.size, place.heading) - layout.message.along;
+    const qreal more = std::clamp(excess, 0.0, lane.length() * 0.3);
     return {lane.p1() + place.heading * more, lane.p2() - place.heading * more};
+}
+
+/// Returns the width for the tag of a message that is `away` pixels from its sender's centre. A tag
+/// grows in steps while it leaves the tags on the neighbouring links behind.
+qreal tagWidthAt(qreal away, const EntryTag &tag, const ClusterLayout &layout)
+{
+    const qreal apart = 2 * away * qSin(std::numbers::pi / 2 / static_cast<qreal>(layout.servers.size()));
+    const qreal step = tag.type * 3;
+    return std::min(tag.size.width(),
+                    std::max(EntryTag::usualWidthIn(layout), std::floor(apart / step) * step));
 }
 
 /// Puts a stack at the first free place in its receiver's half: on its lane, else beside it.
@@ -140,12 +157,14 @@ MessagePlace placeMessage(const ClusterLayout &layout, const ClusterView &view, 
     place.heading = headingOf(layout.centreOf(to) - layout.centreOf(from));
     place.tag = EntryTag::of(layout, view, *flight.message);
     place.hasText = from.isClient() || !place.tag.text.isEmpty();
-    const Lane lane = laneForTag(layout.laneOf(from, to), place, layout.message);
+    const Lane lane = laneForText(layout, *flight.message, place);
     if (flight.arrives && stacked < 2) {
         const Instant start = flight.sent + flight.delay; // it stands still for its delay
-        putAt(place,
-              messagePosition(lane, start, *flight.arrives, std::max(at, start + flight.flown)),
-              layout, flight);
+        const QPointF centre =
+            messagePosition(lane, start, *flight.arrives, std::max(at, start + flight.flown));
+        if (!place.tag.text.isEmpty())
+            place.tag.size.setWidth(tagWidthAt(distance(layout.centreOf(from), centre), place.tag, layout));
+        putAt(place, centre, layout, flight);
     } else {
         place.waits = true;
         place.stacked = stacked;
@@ -257,6 +276,19 @@ QPointF shareOf(const QRectF &rect, QPointF point)
     };
     return {share(point.x(), rect.left(), rect.width()),
             share(point.y(), rect.top(), rect.height())};
+}
+
+QSizeF capsuleOf(const ClusterLayout &layout, const Message &request)
+{
+    QSizeF size = layout.message.capsule;
+    const auto *body = std::get_if<ClientRequest>(&request.body);
+    // A command may have to pass between two servers, beside the middle of their gap.
+    const qreal widest = layout.message.widest - layout.readingSize * 1.5;
+    if (body == nullptr || !body->command || widest <= size.width())
+        return size;
+    const qreal whole = (roughWidthOf(wholeCommandText(body->command->text)) + 0.6) * layout.readingSize * 0.92;
+    size.setWidth(std::clamp(whole, size.width(), widest));
+    return size;
 }
 
 QPointF messagePosition(const Lane &lane, Instant sent, Instant arrives, Instant at)

@@ -35,7 +35,10 @@ using Lane = QLineF;
 struct MessageSizes {
     qreal along = 0;
     qreal across = 0;
-    QSizeF capsule; ///< a client's command, always level; the whole of it
+    QSizeF capsule; ///< The least size of a client's command, which is always level.
+    /// The width up to which a message may grow to show its text, in pixels. It is less than a
+    /// message's least width where links are short.
+    qreal widest = 0;
     bool operator==(const MessageSizes &) const = default;
 };
 
@@ -122,6 +125,8 @@ struct MessagePlace {
     QRectF count; ///< the place for that number; null for a single message, or without room
 };
 
+/// Returns the size of the capsule that shows the command of `request`, a client's message.
+[[nodiscard]] QSizeF capsuleOf(const ClusterLayout &layout, const Message &request);
 /// Along its lane in proportion to the virtual time between sending and arrival.
 [[nodiscard]] QPointF messagePosition(const Lane &lane, Instant sent, Instant arrives, Instant at);
 /// All messages in flight, in the order of the view; those of endpoints that are not in the layout

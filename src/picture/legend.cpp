@@ -4,6 +4,8 @@
 #include "picture/stage/stage_parts.h"
 #include "picture/text.h"
 
+#include <algorithm>
+
 namespace flotilla {
 
 namespace {
@@ -64,7 +66,8 @@ void drawLegendSign(const Drawing &drawing, LegendItem item, QPointF at)
     switch (item) {
     case LegendItem::Committed:
     case LegendItem::Uncommitted:
-        return drawEntryShape(drawing, cell, Term{}, item == LegendItem::Committed);
+        return drawEntryShape(drawing, cell, std::max(Term{1}, drawing.view.history.committed.lastTerm()),
+                              item == LegendItem::Committed);
     case LegendItem::EntryTerm:
         drawEntryShape(drawing, cell, Term{1}, true);
         return drawing.lettering.draw(at, QStringLiteral("1"), {em * 0.8, true},

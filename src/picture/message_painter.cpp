@@ -94,7 +94,7 @@ struct FigureText {
         const auto *request = std::get_if<ClientRequest>(&message.body);
         if (request == nullptr)
             return ofTag(drawing, tag);
-        const QSizeF size = drawing.layout.message.capsule;
+        const QSizeF size = capsuleOf(drawing.layout, message);
         const Lettering::Type type{drawing.layout.readingSize * 0.92};
         const QString text =
             request->command ? wholeCommandText(request->command->text) : QString();
@@ -380,7 +380,7 @@ private:
 
     [[nodiscard]] QSizeF capsuleSize() const
     {
-        return m_figure.isBare ? QSizeF(2.2, 1.4) * m_half : m_drawing.layout.message.capsule;
+        return m_figure.isBare ? QSizeF(2.2, 1.4) * m_half : capsuleOf(m_drawing.layout, m_message);
     }
 
     void drawBody(const ClientRequest &)

@@ -35,8 +35,13 @@ void Session::setPlaying(bool playing)
     if (std::exchange(m_isPlaying, playing) == playing)
         return;
     const double seconds = m_pacer.restart();
-    if (m_run)
-        m_run->stepClock.read(seconds * m_pacer.stepSpeedFactor());
+    if (!m_run)
+        return;
+    m_run->stepClock.read(seconds * m_pacer.stepSpeedFactor());
+    if (!playing && m_run->stepClock.isUnderWay()) {
+        const Timeline past = m_run->backend->timeline();
+        m_run->stepClock.showBegunStep(past, {past.end() - 1, m_run->now()});
+    }
 }
 
 void Session::play()

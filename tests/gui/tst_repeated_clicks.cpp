@@ -112,11 +112,11 @@ private:
     void makeMove()
     {
         using enum CommandId;
-        constexpr std::array kMoves{
-            AddServer,          RemoveServer,    RemoveServer, AlignTimers,
-            GiveCommand,        ToggleServer,    BringAllBack, BringAllBack,
-            RestartLeader,      IsolateServer,   HealAll,      PauseServer,
-            TransferLeadership, SubmitSomething, SlowDisk,     TakeSnapshot};
+        constexpr std::array kMoves{AddServer,          RemoveServer,    RemoveServer, AlignTimers,
+                                    GiveCommand,        ToggleServer,    BringAllBack, BringAllBack,
+                                    RestartLeader,      IsolateServer,   HealAll,      PauseServer,
+                                    TransferLeadership, SubmitSomething, SlowDisk,     TakeSnapshot,
+                                    CrashWithMessages};
         const CommandId move = kMoves.at(m_random() % kMoves.size());
         const ClusterView &view = m_user->view();
         const NodeId any = Names::serverId(m_random() % view.servers.size());

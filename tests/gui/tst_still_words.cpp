@@ -34,15 +34,16 @@ private Q_SLOTS:
         QCOMPARE(currentRow().title, m_user->headline());
     }
 
-    void playTellsTheWholeStepButItsExportAndItsPauseDoNot()
+    void playTellsAStepOnlyWithItsLastFact()
     {
-        m_user->openText("cluster 5 seed=12\nat 158ms\n");
-        Q_EMIT m_user->link().speedRequested(1e-6);
+        m_user->openText("cluster 5 seed=12\nat 153ms\n");
+        const QString before = m_user->headline();
         m_user->command(CommandId::PlayPause);
-        QTRY_COMPARE(m_user->headline(), u"The others vote for S3.");
-        QVERIFY(exported().contains("S2 votes for S3."));
+        QTRY_VERIFY(m_user->view().now > kFirstVote);
+        const auto votes = [this] { return exported().count("voted S3"); };
+        QVERIFY(m_user->headline() == before || votes() == 4);
         m_user->command(CommandId::PlayPause);
-        QTRY_COMPARE(m_user->headline(), u"S2 votes for S3.");
+        QTRY_VERIFY(m_user->headline() != before); // A pause tells the facts so far.
         QCOMPARE(currentRow().title, m_user->headline());
     }
 

@@ -168,8 +168,10 @@ private Q_SLOTS:
                                                                writer.engine().place())))
                             .ok());
                 const std::uint64_t moment = soFar.timeline().end() - 1;
-                const News playing = newsAt(whole, moment, at);
+                News playing = newsAt(whole, moment, at);
                 const News still = newsSoFar(playing, whole, moment);
+                if (playing.isStep)
+                    playing = newsOf(whole.story().step(playing.steps - 1), whole);
                 const News known =
                     newsSoFar(newsAt(soFar.timeline(), moment, at), soFar.timeline(), moment);
                 QCOMPARE(QString::fromStdString(still.title + still.detail),

@@ -45,6 +45,41 @@ private Q_SLOTS:
         QVERIFY(view.server(leader)->leads());
         QCOMPARE(argumentOfState(view, &film.timeline).groups.size(), std::size_t{1});
     }
+
+    void timeStandsAtABookmarkAndNobodyIsAddressed()
+    {
+        const NodeId leader = Names::serverId(0);
+        PureEngine engine(test::clusterOf(3));
+        engine.keepTimeline();
+        QVERIFY(engine.start().ok());
+        QVERIFY(engine.act(act::Timeout{leader}).ok());
+        QVERIFY(engine.run(Instant{200'000}).ok());
+        Match sent;
+        sent.from = {leader};
+        for (const Action &action : std::initializer_list<Action>{
+                 act::Heartbeat{leader}, act::Reseed{7}, act::Net{false, {.loss = 0.01}},
+                 act::Propose{leader, "Pay Maria"}, act::Crash{leader}, act::Drop{sent}})
+            QVERIFY(engine.act(action, Author::User).ok());
+        Film film;
+        const QString caption = QStringLiteral("The leader dies before any follower has the write");
+        film.bookmarks = {{{engine.timeline().end() - 1, engine.now()}, caption}};
+        QVERIFY(engine.run(Instant{300'000}).ok());
+        film.timeline = engine.timeline();
+        film.to = film.timeline.frontier();
+        film.isStage = true;
+        for (const double pace : {0.0, 0.02, 1.0}) {
+            film.pace = pace;
+            const std::vector<Film::Shot> shots = film.shots();
+            QCOMPARE(film.frames(), std::ssize(shots));
+            QVERIFY(std::ranges::is_sorted(shots, {}, &Film::Shot::at));
+            const auto frames = std::ranges::count(shots, caption, &Film::Shot::bookmark);
+            QVERIFY(frames * 17 >= caption.size() * film.framesPerSecond);
+            for (const Film::Shot &shot : shots) {
+                QVERIFY(shot.bookmark.isEmpty() || shot.at == Instant{200'000});
+                QVERIFY2(!shot.news.title.starts_with("You"), shot.news.title.c_str());
+            }
+        }
+    }
 };
 
 QTEST_MAIN(TestFilmSteps)

@@ -115,9 +115,10 @@ QRectF textInRow(const DrawnStage &stage, NodeId server, const QString &text)
 /// True if a message is drawn as wide as its text needs, and without it.
 bool isBlankSlab(const MessagePlace &message, const DrawnStage &stage)
 {
-    const QRectF wide = message.tag.text.isEmpty()
-                            ? boxAround(message.centre, stage.circle.message.capsule)
-                            : message.tag.outline(message.centre, message.heading).boundingRect();
+    const QRectF wide =
+        message.tag.text.isEmpty()
+            ? boxAround(message.centre, QSizeF(message.figure.along, message.figure.across) * 2)
+            : message.tag.outline(message.centre, message.heading).boundingRect();
     const auto isSlab = [&](const Ink &ink) {
         return distance(ink.box.topLeft(), wide.topLeft()) < 0.1
                && distance(ink.box.bottomRight(), wide.bottomRight()) < 0.1;
@@ -183,6 +184,83 @@ private Q_SLOTS:
         StageContent exercise;
         exercise.marks.hidesRoles = true;
         QCOMPARE(roles(5, exercise), QString());
+    }
+
+    void namesHaveOneSizeAndRolesStandAboveThem()
+    {
+        RunSetup setup = StageRun::setupOf(3, 1);
+        const QStringList names{QStringLiteral("Frankfurt"), QStringLiteral("Rio"),
+                                QStringLiteral("Dublin")};
+        for (std::size_t i = 0; i < 3; ++i)
+            setup.servers[i].name = names[static_cast<qsizetype>(i)].toStdString();
+        const DrawnStage stage = drawnStageOf(StageRun(setup).view());
+        std::set<qreal> sizes;
+        int rolesAbove = 0;
+        for (const ServerPlace &server : stage.circle.servers)
+            for (const Ink &ink : stage.inks) {
+                if (distance(ink.box.center(), server.centre) > stage.circle.discRadius)
+                    continue;
+                if (ink.text == server.name)
+                    sizes.insert(ink.fontSize);
+                if (ink.text == u"leader" || ink.text == u"follower")
+                    rolesAbove += ink.box.bottom() < server.centre.y() ? 1 : 0;
+            }
+        QCOMPARE(sizes.size(), 1U);
+        QCOMPARE(rolesAbove, 3);
+    }
+
+    void aMessageHasRoomToMoveInAPresentation()
+    {
+        Theme theme = Theme::light(pinnedFont());
+        theme.scale = 1.5;
+        for (const QSizeF size : {QSizeF(1366, 590), QSizeF(1366, 625), QSizeF(1920, 880)})
+            for (const std::size_t servers : {3U, 4U, 5U}) {
+                StageRun run(servers);
+                run.act(act::Propose{run.leader(), "Pay Maria 100 euros for the tickets"});
+                const ClusterView view = run.view();
+                const StageLayout layout =
+                    stageLayoutOf(view, {{}, size}, theme,
+                                  {.wishes = {}, .hasFooter = true, .isPresented = true});
+                const ClusterLayout &circle = layout.circle;
+                const qreal label = placeMessages(circle, view, view.now).back().tag.size.width();
+                const qreal link = distance(circle.servers[0].centre, circle.servers[1].centre)
+                                   - 2 * circle.discRadius;
+                QVERIFY(layout.em >= 17 && label > 5 * layout.em);
+                QVERIFY(link + 0.01 >= label * (servers == 3 ? 1.5 : 1));
+            }
+    }
+
+    void aLongLinkShowsMoreOfACommand()
+    {
+        StageRun run(3);
+        run.act(act::Propose{run.leader(), "Pay Maria 100 euros"});
+        run.run(4);
+        const DrawnStage stage = drawnStageOf(run.view(), {}, {1480, 900});
+        QCOMPARE(std::ranges::count_if(stage.inks,
+                                       [&](const Ink &ink) {
+                                           return ink.text == u"\"Pay Maria 100 euros\""
+                                                  && stage.circle.rect.contains(ink.box);
+                                       }),
+                 2);
+    }
+
+    void aNarrowCommandDiffersFromANoOp()
+    {
+        StageRun run(5);
+        for (int i = 0; i < 7; ++i)
+            run.commit("Book room " + std::to_string(i) + " for the Monday review");
+        const ClusterView view = run.view();
+        const DrawnStage stage = drawnStageOf(view);
+        const LogColumns columns(stage.table, view, {});
+        QCOMPARE(columns.find(Index{2})->kind, LogColumn::Kind::Narrow);
+        for (const NodeId row : {run.leader(), NodeId{}}) {
+            const auto inksIn = [&](Index at) {
+                const QRectF cell = columns.cell(row, *columns.find(at));
+                return std::ranges::count_if(
+                    stage.inks, [&](const Ink &ink) { return cell.contains(ink.box); });
+            };
+            QVERIFY(inksIn(Index{2}) > inksIn(Index{1}));
+        }
     }
 
     void theLabelsOfAPartitionCoverNoMessage()

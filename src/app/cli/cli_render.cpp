@@ -227,6 +227,7 @@ struct Source {
     Timeline timeline;
     int code = 0;
     std::vector<Violation> violations;
+    std::vector<Film::Bookmark> bookmarks = {};
 };
 
 Result<Source> playScenario(const RenderOptions &options)
@@ -244,10 +245,14 @@ Result<Source> playScenario(const RenderOptions &options)
     if (const QString &named = script->engine.name; !named.isEmpty() && named != kBuiltInEngine)
         complain("the scenario names the engine " + named.toStdString()
                  + ", but the picture shows simulated servers; render a trace to see that engine");
-    const auto [ending, played] = playScript(*std::move(script), engine);
+    std::vector<Film::Bookmark> bookmarks;
+    const auto [ending, played] = playScript(*std::move(script), engine, [&](const Statement &line) {
+        if (const auto *bookmark = line.as<line::Bookmark>())
+            bookmarks.push_back({{engine.timeline().end() - 1, engine.now()}, bookmark->text});
+    });
     if (!played)
         say(stderr, played.error().message);
-    return Source{engine.timeline(), exitCode(ending), engine.violations()};
+    return Source{engine.timeline(), exitCode(ending), engine.violations(), std::move(bookmarks)};
 }
 
 Result<Source> readTrace(const RenderOptions &options)
@@ -344,6 +349,7 @@ int runRender(const QStringList &arguments)
     if (!source)
         return fail(source.error());
     options->film.violations = std::move(source->violations);
+    options->film.bookmarks = std::move(source->bookmarks);
     if (const auto drawn = draw(*options, std::move(source->timeline)); !drawn)
         return fail(drawn.error());
     return source->code;

@@ -82,6 +82,13 @@ News scriptedActionNews(const ActionLine &line)
         return {phrase("News", "A made-up %2 reaches %1.").arg(line.word(0), line.word(1))};
     if (line.verb == "persist")
         return {phrase("News", "%1 saves its state.").arg(line.word(0))};
+    // The next three get a step only if the user has done them, so only a GIF shows these words.
+    if (line.verb == "heartbeat")
+        return {phrase("Notice", "%1 sends heartbeats.").arg(line.word(0))};
+    if (line.verb == "compact")
+        return {phrase("Notice", "%1 is asked for a snapshot.").arg(line.word(0))};
+    if (line.verb == "reseed")
+        return {phrase("Notice", "The run goes on with other random values.")};
     if (line.verb == "wipe")
         return {phrase("News", "Saved state is damaged on %1.").arg(line.word(0))};
     if (line.verb == "reconfig" || line.verb == "learner")
@@ -138,7 +145,8 @@ News CaptionWriter::droppedMessagesCaption(const fact::GenericAction &last) cons
                            : phrase("News", "%1 messages").arg(numeral(all.messageCount));
     if (all.sender.isServer())
         what = phrase("News", "%1 from %2").arg(what, name(all.sender));
-    const bool isYours = all.isByUser || m_captionOptions.isScriptYours;
+    const bool isYours =
+        (all.isByUser || m_captionOptions.isScriptYours) && !m_captionOptions.isForOthers;
     News news{(isYours ? phrase("News", "You drop %1.") : phrase("News", "The network drops %1."))
                   .arg(what)};
     if (all.isSenderDown && all.sender.isServer())
@@ -155,7 +163,8 @@ News CaptionWriter::captionFor(const fact::GenericAction &acted) const
     const std::string &text =
         acted.textWithoutUnchangedOptions.empty() ? acted.text : acted.textWithoutUnchangedOptions;
     const ActionLine line(text);
-    News news = acted.isByUser        ? newsOfAction(text)
+    const bool isYours = acted.isByUser && !m_captionOptions.isForOthers;
+    News news = isYours               ? newsOfAction(text)
                 : acted.keepsSettings ? keptSettingsNews(line)
                                       : scriptedActionNews(line);
     if (std::string effect = actionEffectWords(acted, line); !effect.empty())

@@ -45,7 +45,11 @@ News newsOf(const StoryStep &step, const Timeline &timeline, Telling captionOpti
 
 News newsAt(const Timeline &timeline, std::uint64_t moment, Instant now, Telling captionOptions)
 {
-    const StoryPlace place = placeAfter(timeline, moment, now);
+    return newsAt(timeline, placeAfter(timeline, moment, now), captionOptions);
+}
+
+News newsAt(const Timeline &timeline, const StoryPlace &place, Telling captionOptions)
+{
     const auto step = stepShownAt(timeline, place);
     return step ? newsOf(*step, timeline, captionOptions) : News{.steps = place.steps};
 }
@@ -168,6 +172,13 @@ std::vector<std::string> commandTextsOf(const StoryStep &step)
     for (const StoryFact &one : step.facts)
         std::visit([&]<typename Body>(const Body &body) { Body::fields(body, take); }, one.body);
     return messages;
+}
+
+Headline withBookmark(Headline headline, std::string caption)
+{
+    headline.detail = std::exchange(headline.title, std::move(caption)) + ' ' + headline.detail;
+    headline.flag = Headline::Flag::Title;
+    return headline;
 }
 
 Headline withNews(Headline headline, const News &news)

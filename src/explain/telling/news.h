@@ -10,6 +10,7 @@
 
 namespace flotilla {
 
+struct StoryPlace;
 struct StoryStep;
 
 /// A caption: what happened in a step of a run and why, or a notice such as "Undone: …". Both texts
@@ -44,15 +45,20 @@ struct Telling {
     /// timeout was forced. The caption of an election also omits why the new leader cannot commit
     /// an older term's entry, because the lesson explains that.
     bool isLesson = false;
+    /// True if the reader has not acted in the run, as with a GIF. No caption then says "You".
+    bool isForOthers = false;
 
     bool operator==(const Telling &) const = default;
 };
 
 [[nodiscard]] News newsOf(const StoryStep &step, const Timeline &timeline,
                           Telling captionOptions = {});
-/// Returns the caption of the last step that has begun by `moment`. The title is empty if that step
-/// is no longer shown at the time `now` (see stepShownAt()).
+/// Returns the caption of the last step that has begun by `moment`, as stepShownAt() has it. The
+/// title is empty if that step is no longer shown at the time `now`.
 [[nodiscard]] News newsAt(const Timeline &timeline, std::uint64_t moment, Instant now,
+                          Telling captionOptions = {});
+/// Returns the caption of the last step that counts as shown at `place`.
+[[nodiscard]] News newsAt(const Timeline &timeline, const StoryPlace &place,
                           Telling captionOptions = {});
 /// Returns `news` for a view that is paused at `moment`: the caption leaves out the facts of its
 /// step that happen later. Its title is empty if the step has not begun by then. A caption that
@@ -88,5 +94,7 @@ struct Telling {
 /// Returns `headline` with its texts replaced by those of `news`, unless `news` has no title. The
 /// headline of a violation is kept, unless News::precedesViolation is set.
 [[nodiscard]] Headline withNews(Headline headline, const News &news);
+/// Returns `headline` with a bookmark's caption as its title. The old title moves to the detail.
+[[nodiscard]] Headline withBookmark(Headline headline, std::string caption);
 
 } // namespace flotilla

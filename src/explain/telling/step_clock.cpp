@@ -101,29 +101,29 @@ void StepClock::forgetAim()
 {
     m_moveTarget.reset();
     m_nextHeadline.reset();
-    m_isShownStepFinal = false;
 }
 
-/// Rebuilds the shown caption from `ahead`, a timeline that may extend beyond the playback
-/// position. The caption may have been made before further servers joined its step. The update is
-/// done at most once after each forgetAim().
-void StepClock::updateShownStep(const Timeline &ahead)
+void StepClock::showBegunStep(const Timeline &timeline, const BranchPoint &point)
 {
-    if (std::exchange(m_isShownStepFinal, true) || !m_shownHeadline.step
-        || m_shownHeadline.steps > ahead.story().stepCount())
+    const RunStory &story = timeline.story();
+    if (story.stepsUpTo(point.moment) != steps() + 1 || (m_moveTarget && m_moveTarget->fastForward))
         return;
-    StoryStep whole = ahead.story().step(m_shownHeadline.steps - 1);
-    whole.failedTries = m_shownHeadline.step->failedTries;
-    if (HeadlineText text = headlineTextOf(ahead, std::move(whole));
-        newsOf(*text.step, ahead) != newsOf(*m_shownHeadline.step, ahead))
-        show(std::move(text));
+    // Several steps can share one instant, and playback may rest at an earlier one of them.
+    if (StoryStep step = story.step(steps()); step.first().at + Duration{1} < point.at)
+        show(headlineTextOf(timeline, stepAsKnownAt(timeline, std::move(step), point.moment)));
 }
 
 std::optional<StepClock::HeadlineText> StepClock::headlineTextAt(const Timeline &ahead,
                                                                  const StepEnd &end) const
 {
-    if (end.text == StepEnd::Text::TellsStep)
-        return headlineTextOf(ahead, ahead.story().step(end.place.steps - 1));
+    if (end.text == StepEnd::Text::TellsStep) {
+        StoryStep step = ahead.story().step(end.place.steps - 1);
+        if (!step.first().as<fact::FailedRetries>())
+            step = stepAsKnownAt(ahead, std::move(step), end.place.moment);
+        if (m_shownHeadline.step && newsOf(step, ahead) == newsOf(*m_shownHeadline.step, ahead))
+            return std::nullopt;
+        return headlineTextOf(ahead, std::move(step));
+    }
     const bool tellsState =
         end.text == StepEnd::Text::TellsState || end.text == StepEnd::Text::TellsPage;
     if (!tellsState || (!m_shownHeadline.step && m_shownHeadline.notice.title.empty()))
@@ -169,7 +169,6 @@ StepEnd StepClock::endAdjustedForFastForwards(const Timeline &ahead, StoryPlace 
 void StepClock::aim(const Timeline &ahead, Instant from, const StepEnd &end, Gait gait,
                     double maxSpeed)
 {
-    updateShownStep(ahead);
     const Duration distance = std::max(end.place.at - from, Duration{});
     m_nextHeadline = headlineTextAt(ahead, end);
     m_moveTarget = end;
@@ -205,10 +204,13 @@ void StepClock::aimWithin(const Timeline &timeline, std::uint64_t moment, Instan
         if (!end || end->place.steps > told
             || (end->place.steps == told && end->text == StepEnd::Text::TellsState))
             end = stepEndAtLessonPage(timeline, *pacing.page);
-    } else if (!end || end->headlineChangesAt > until
-               || (gait == Gait::Play && end->place.at > until)) {
-        end = StepEnd{{std::max(moment, timeline.lastUpTo(until)), until, steps()},
-                      StepEnd::Text::StaysUntilRead};
+    } else if (!end || end->place.at > until) {
+        const BranchPoint limit{std::max(moment, timeline.lastUpTo(until)), until};
+        const auto cut = end ? endBefore(timeline, place, *end, limit) : std::nullopt;
+        if (gait == Gait::Play || !cut)
+            end = cut;
+        if (!end)
+            end = StepEnd{{limit.moment, until, steps()}, StepEnd::Text::StaysUntilRead};
     }
     end = endAdjustedForFastForwards(timeline, place, *end, gait, pacing.fastForwards);
     if (m_showsEachMoment && gait == Gait::Play && moment + 1 < end->place.moment)

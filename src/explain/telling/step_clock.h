@@ -38,9 +38,11 @@ public:
     /// Discards the planned movement, shows the caption of `fastForward`, and counts all steps up
     /// to its end as shown.
     void jumpTo(const Timeline &timeline, const FastForward &fastForward);
-    /// Discards the planned movement. Call it when the future of the run has changed; the next
-    /// aim() may then correct the caption.
+    /// Discards the planned movement. Call it when the future of the run has changed.
     void forgetAim();
+    /// Call this when playback pauses at `point`. If the next step has begun by then, the headline
+    /// takes its caption, with the facts so far. The planned movement stays.
+    void showBegunStep(const Timeline &timeline, const BranchPoint &point);
 
     /// Returns where a movement from `from` to `end` should stop, given the current or next
     /// fast-forward. The first case that applies decides:
@@ -111,14 +113,11 @@ private:
                                                              const StepEnd &end) const;
     void show(HeadlineText text);
     void showFastForward(const FastForward &fastForward);
-    void updateShownStep(const Timeline &ahead);
 
     HeadlineText m_shownHeadline;
     std::optional<HeadlineText> m_nextHeadline;
     /// The position of a lesson's next page. Captions leave out the facts after it.
     std::optional<BranchPoint> m_nextLessonPagePoint;
-    /// True if updateShownStep() has run since the last forgetAim().
-    bool m_isShownStepFinal = false;
     bool m_showsEachMoment = false;
     double m_readingSecondsLeft = 0;
 

@@ -77,21 +77,21 @@ std::optional<StoryStep> lastStepOf(const Timeline &timeline, StoryPlace place)
     return place.steps > 0 ? stepNumbered(timeline, place.steps - 1) : std::nullopt;
 }
 
-/// Returns the end of the movement that shows `step`. Step moves to the step's last fact. Play
-/// stops after the facts that share the time of its first fact, so that the result of the next step
-/// does not appear early. The end is never before `from`.
+/// Returns the end of the movement that shows `step`. The caption appears with the step's last
+/// fact, so that it is never ahead of the picture. Only a summary of failed retries appears at
+/// once, and Play then stops after the facts of that time. The end is never before `from`.
 StepEnd endForStep(const Timeline &timeline, const StoryStep &step, StoryPlace from, Gait gait)
 {
+    const bool isSummary = step.first().as<fact::FailedRetries>() != nullptr;
     const StoryFact *last = &step.first();
     for (const StoryFact &one : step.facts)
-        last = gait == Gait::Step || one.at == step.first().at ? &one : last;
+        last = !isSummary || gait == Gait::Step || one.at == step.first().at ? &one : last;
     const std::uint64_t moment = std::max(from.moment, last->moment);
     const Instant at = std::max(from.at, timeline.moment(moment).at);
-    const Instant headlineChangesAt =
-        std::min(at, timeline.moment(std::max(from.moment, step.first().moment)).at);
+    const Instant begin = timeline.moment(std::max(from.moment, step.first().moment)).at;
     return {{moment, at, step.number + 1},
             StepEnd::Text::TellsStep,
-            headlineChangesAt,
+            isSummary ? std::min(at, begin) : at,
             step.number + 1 < timeline.story().stepCount()
                 || timeline.frontier() - step.last().at >= kStepStaysOpenFor};
 }
@@ -111,6 +111,15 @@ bool hasCaptionedFactAt(const Timeline &timeline, std::uint64_t moment)
 StoryPlace placeAfter(const Timeline &timeline, std::uint64_t moment, Instant at)
 {
     return {moment, at, timeline.story().stepsUpTo(moment)};
+}
+
+StoryPlace placeInPlay(const Timeline &timeline, std::uint64_t moment, Instant at)
+{
+    StoryPlace place = placeAfter(timeline, moment, at);
+    if (const auto step = lastStepOf(timeline, place);
+        step && !isSummaryStep(step) && step->last().moment > moment)
+        --place.steps;
+    return place;
 }
 
 StoryPlace endOfStep(const Timeline &timeline, std::size_t number)
@@ -142,18 +151,18 @@ std::optional<StoryStep> stepShownAt(const Timeline &timeline, StoryPlace place)
         step->last().moment == place.moment && timeline.moment(place.moment).at >= place.at;
     if (place.at - step->last().at >= kStepStaysOpenFor && !isRightAfter)
         return std::nullopt;
-    if (step->first().as<fact::Committed>())
-        return stepAsKnownAt(timeline, *std::move(step), place.moment);
-    return step;
+    return stepAsKnownAt(timeline, *std::move(step), place.moment);
 }
 
 std::optional<StepEnd> nextStepEnd(const Timeline &timeline, StoryPlace from, Gait gait,
                                    IdleHeartbeatPacing rounds, bool showsStep)
 {
     const auto shown = lastStepOf(timeline, from);
-    if (gait == Gait::Step && showsStep && shown && shown->last().moment > from.moment) {
+    if ((gait == Gait::Step || !isSummaryStep(shown)) && showsStep && shown
+        && shown->last().moment > from.moment) {
         StepEnd rest = endForStep(timeline, *shown, from, gait);
-        rest.text = StepEnd::Text::Stays;
+        if (isSummaryStep(shown))
+            rest.text = StepEnd::Text::Stays;
         return rest;
     }
     const auto next = stepNumbered(timeline, from.steps);
@@ -206,7 +215,7 @@ std::size_t stepsBeforePage(const Timeline &timeline, const BranchPoint &page)
 std::optional<StepEnd> endBefore(const Timeline &timeline, StoryPlace from, StepEnd end,
                                  const BranchPoint &limit)
 {
-    const bool isBefore = end.text == StepEnd::Text::TellsStep
+    const bool isBefore = end.text == StepEnd::Text::TellsStep && end.place.steps > from.steps
                               ? end.place.steps <= timeline.story().stepsUpTo(limit.moment)
                               : end.place.at < limit.at;
     if (!isBefore)

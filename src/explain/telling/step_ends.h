@@ -64,9 +64,9 @@ struct StepEnd {
     std::optional<FastForward> fastForward = {};
 };
 
-/// The playback mode. Play moves from the first fact of one step to the first fact of the next.
-/// Step moves from the end of one step to the end of the next. Between steps, a movement may also
-/// end at a heartbeat round of an idle leader.
+/// The playback mode. Both move from the end of one step to the end of the next, but Play passes
+/// the rest of a summary of failed retries. Between steps, a movement may also end at a heartbeat
+/// round of an idle leader.
 enum class Gait { Play, Step };
 /// How playback treats the heartbeat rounds of an idle leader during a long gap between steps: a
 /// movement either ends at the next round, or may pass many rounds.
@@ -80,6 +80,9 @@ inline constexpr std::uint64_t kMostIdleMomentsSearched = 2000;
 /// Returns the position right after `moment`, with all steps that have begun by then counted as
 /// shown.
 [[nodiscard]] StoryPlace placeAfter(const Timeline &timeline, std::uint64_t moment, Instant at);
+/// Works like placeAfter(), but a step counts as shown only with its last fact. A summary of failed
+/// retries counts at once.
+[[nodiscard]] StoryPlace placeInPlay(const Timeline &timeline, std::uint64_t moment, Instant at);
 /// Returns the position at which the step `number` is complete, or the start of the timeline if the
 /// step ended before it. `number` must be less than RunStory::stepCount().
 [[nodiscard]] StoryPlace endOfStep(const Timeline &timeline, std::size_t number);
@@ -91,12 +94,12 @@ inline constexpr std::uint64_t kMostIdleMomentsSearched = 2000;
 /// if the last step's caption has expired, so that the headline describes the cluster state. A
 /// summary of failed retries does not expire.
 ///
-/// If the step begins with a commit, its facts after `place` are left out.
+/// Any other step lacks its facts after `place`.
 [[nodiscard]] std::optional<StoryStep> stepShownAt(const Timeline &timeline, StoryPlace place);
 
 /// Returns the first StepEnd after `from`, or nullopt if it finds neither a step nor a heartbeat
-/// round to stop at. `showsStep` is true if the headline shows the last step's caption; Step then
-/// plays the rest of that step first.
+/// round to stop at. `showsStep` is true if the headline shows the last step's caption; the rest of
+/// that step then comes first.
 [[nodiscard]] std::optional<StepEnd> nextStepEnd(const Timeline &timeline, StoryPlace from,
                                                  Gait gait, IdleHeartbeatPacing rounds,
                                                  bool showsStep = true);
@@ -109,7 +112,7 @@ inline constexpr std::uint64_t kMostIdleMomentsSearched = 2000;
 /// Returns the number of steps whose captions are shown before a lesson's page. If the last step is
 /// a violation at the time of the page, it is not counted, so that the page can describe it.
 [[nodiscard]] std::size_t stepsBeforePage(const Timeline &timeline, const BranchPoint &page);
-/// Returns `end`, cut off at `limit`, or nullopt if `end` is too late. An end that shows a step's
+/// Returns `end`, cut off at `limit`, or nullopt if `end` is too late. An end that shows a new step's
 /// caption is too late if that step has not begun by `limit`. Any other end is too late unless its
 /// time is before `limit`.
 [[nodiscard]] std::optional<StepEnd> endBefore(const Timeline &timeline, StoryPlace from,

@@ -266,6 +266,11 @@ void Acts::connectServer()
         });
     };
     when(CommandId::ToggleServer, [this](const ServerView &s) { crashOrRestart(s); });
+    when(CommandId::CrashWithMessages, [this](const ServerView &s) {
+        Match sent; // It has no ids, so Repeat can apply it in another branch.
+        sent.from = {s.id};
+        m_session->actAll({act::Crash{s.id}, act::Drop{sent}});
+    });
     when(CommandId::RebuildServer, [this](const ServerView &s) { act(act::Rebuild{s.id}); });
     when(CommandId::PauseServer, [this](const ServerView &s) {
         if (s.paused)
@@ -435,6 +440,7 @@ void Acts::update()
     const bool awake = chosen && chosen->up && !chosen->paused && !chosen->isBlocked();
     on(CommandId::ToggleServer).setEnabled(chosen);
     on(CommandId::ToggleServer).setText(!chosen || chosen->up ? tr("&Crash") : tr("Rest&art"));
+    on(CommandId::CrashWithMessages).setEnabled(chosen && chosen->up);
     on(CommandId::RebuildServer).setEnabled(chosen && !chosen->up && leads);
     on(CommandId::PauseServer).setEnabled(chosen && chosen->up);
     on(CommandId::PauseServer).setText(!chosen || !chosen->paused ? tr("&Pause") : tr("R&esume"));

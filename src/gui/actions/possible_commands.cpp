@@ -29,7 +29,7 @@ void showPossibleCommands(const Commands &commands, const Capabilities &can)
     show(can.takes(act::Reconfig{}), {AddServer, RemoveServer});
     show(can.takes(act::AddClient{}), {AddClient});
     show(can.repeats, {FindRun, MendRules, CommandId::Autopilot, UndoAct, RedoAct, BackToParent,
-                       RepeatActions, CompareBranch});
+                       RepeatActions, CompareBranch, CrashWithMessages});
     show(can.clock != Capabilities::Clock::Wall,
          {CommandId::RunUntil, RunToChosen, Slower, Faster, SaveRun, ShowSpacetime, CopyMermaid});
     show(!can.isRealTime(), {Follow, ShowDisk});

@@ -8,9 +8,9 @@ std::initializer_list<CommandId> commandsFor(const Hit &what)
 {
     using enum CommandId;
     static constexpr std::initializer_list<CommandId> kServer = {
-        ToggleServer, PauseServer,   TimeOutServer, TransferLeadership,
-        TakeSnapshot, IsolateServer, HealServer,    SubmitHere,
-        RemoveServer, Inspect,       Why,           RunToChosen,
+        ToggleServer,  CrashWithMessages, PauseServer, TimeOutServer, TransferLeadership, TakeSnapshot,
+        IsolateServer, HealServer,        SubmitHere,  RemoveServer,  Inspect,            Why,
+        RunToChosen,
     };
     static constexpr std::initializer_list<CommandId> kClient = {SubmitCommand, Inspect, Why};
     static constexpr std::initializer_list<CommandId> kEntry = {Why, Inspect, DamageEntry};

@@ -96,14 +96,20 @@ QStringList actWords(const ClusterView &view, const Hit &what, bool byKeyboard)
     return acts;
 }
 
-QStringList hintsForNothingPointedAt(bool namesNextEvent, bool showsEntries)
+QStringList hintsForNothingPointedAt(const ClusterView &view, bool namesNextEvent, bool showsEntries,
+                                     bool knowsSingleEvents)
 {
-    const QString crash = Strip::tr("Click a server to crash it");
-    if (namesNextEvent)
-        return {withKeys(Strip::tr("{Step} or {key:Shift+}click on Step plays only this event")), crash};
-    if (!showsEntries)
-        return {crash, withKeys(Strip::tr("{Step} plays a single event"))};
-    return {crash, Strip::tr("Click an entry to ask about it"), Strip::tr("Right-click for more")};
+    const NodeSet up = view.voters.where([&](NodeId id) { return view.server(id)->up; });
+    QStringList hints{view.voters.empty() || view.isMajority(up)
+                          ? Strip::tr("Click a server to crash it")
+                          : Strip::tr("Click a crashed server to restart it")};
+    if (!knowsSingleEvents && namesNextEvent)
+        hints << withKeys(Strip::tr("{Step} or {key:Shift+}click on Step plays only the next event"));
+    else if (!knowsSingleEvents && !showsEntries)
+        hints << withKeys(Strip::tr("{Step} plays a single event"));
+    else if (showsEntries)
+        hints << Strip::tr("Click an entry to ask about it") << Strip::tr("Right-click for more");
+    return hints;
 }
 
 void markHit(PaintOptions &options, const Hit &what, bool isFocus)

@@ -16,8 +16,10 @@ namespace flotilla {
 /// How to do that, and how to get at the rest: "Enter: crash S3", "Menu: more"; the first matter most.
 [[nodiscard]] QStringList actWords(const ClusterView &view, const Hit &what, bool byKeyboard);
 /// Returns the hints below the stage while nothing is pointed at, the most important one first.
-/// `namesNextEvent` is true if the line above them announces the next event.
-[[nodiscard]] QStringList hintsForNothingPointedAt(bool namesNextEvent, bool showsEntries);
+/// `namesNextEvent` is true if the line above them announces the next event. `knowsSingleEvents` is
+/// true once the user has played a single event.
+[[nodiscard]] QStringList hintsForNothingPointedAt(const ClusterView &view, bool namesNextEvent,
+                                                   bool showsEntries, bool knowsSingleEvents);
 
 /// Marks this thing as pointed at, or as focused by the keyboard.
 void markHit(PaintOptions &options, const Hit &what, bool isFocus);

@@ -53,6 +53,10 @@ void ClusterCanvas::setCommands(const Commands *commands)
     commands->when(CommandId::ZoomIn, this, &ClusterCanvas::zoomIn);
     commands->when(CommandId::ZoomOut, this, &ClusterCanvas::zoomOut);
     commands->when(CommandId::ZoomToFit, this, &ClusterCanvas::zoomToFit);
+    commands->when(CommandId::Step, this, [this] {
+        m_knowsSingleEvents = true;
+        update(footRect());
+    });
 }
 
 void ClusterCanvas::setTheme(const Theme &theme)
@@ -563,7 +567,8 @@ StageFoot::Words ClusterCanvas::footWords() const
     else if (!told.isEmpty() && !m_menu && (isByKeyboard() || !(m_selection->pointed() == Hit())))
         acts = actWords(*m_view, m_selection->current(), isByKeyboard());
     else if (!matters && !m_options.isPresented)
-        acts = hintsForNothingPointedAt(namesNextEvent, hasBegun && m_stage.hasLogs);
+        acts = hintsForNothingPointedAt(*m_view, namesNextEvent, hasBegun && m_stage.hasLogs,
+                                        m_knowsSingleEvents);
     if (m_warnsOfBranch && !m_diagram && !std::holds_alternative<EntryHit>(m_selection->pointed()))
         acts.insert(told.isEmpty() || acts.isEmpty() ? 0 : 1, tr("Acting here starts a branch"));
     return {text, matters, acts};

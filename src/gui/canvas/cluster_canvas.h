@@ -127,6 +127,8 @@ public:
     [[nodiscard]] const StageOptions &options() const { return m_options; }
     /// What is to be said of what is under the mouse or chosen.
     [[nodiscard]] QString inspection() const { return wordsOf(m_selection->current()); }
+    /// Returns the texts below the stage. There must be a view.
+    [[nodiscard]] StageFoot::Words footWords() const;
     [[nodiscard]] QString wordsOf(const Hit &what) const;
     /// Returns what a click on it does, such as "crash S3"; "" if it does nothing.
     [[nodiscard]] QString pressWordsOf(const Hit &what) const;
@@ -197,7 +199,6 @@ private:
     void paintDragged(QPainter &painter) const;
     /// Schedules the painting of all that differs from the view before.
     void updateSince(const ClusterView &before);
-    [[nodiscard]] StageFoot::Words footWords() const;
     [[nodiscard]] QRect footRect() const;
     [[nodiscard]] PaintOptions paintOptions() const;
     /// Whether keys act on what is chosen, and show so.
@@ -238,6 +239,7 @@ private:
     std::vector<QRectF> m_paintedButtons; ///< as in PaintOptions
     bool m_unpainted = false; ///< a view was set that is not on the screen yet
     bool m_isPast = false;
+    bool m_knowsSingleEvents = false; ///< True once the user has played a single event.
     bool m_warnsOfBranch = false;
     bool m_hidesOutcome = false;
     bool m_isReadOnly = false;

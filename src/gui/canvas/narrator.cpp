@@ -63,7 +63,7 @@ QString paceNoteOf(const Snapshot &snapshot)
     if (holdsAllMessages(snapshot))
         return Narrator::tr("All messages are held.");
     if (!snapshot.playing)
-        return Narrator::tr("Time has stopped: press Play or Step.");
+        return Narrator::tr("Paused: press Play or Step.");
     return snapshot.hurries ? Narrator::tr("Fast forward") : QString();
 }
 
@@ -142,9 +142,7 @@ void Narrator::showSnapshot(const Snapshot &snapshot,
         m_bookmarkCaptionAtUndo = news.isUndo ? bookmark : QString();
     if (!bookmark.isEmpty()) {
         if (!snapshot.playing && !m_baseHeadline.isBroken && bookmark != m_bookmarkCaptionAtUndo) {
-            m_baseHeadline.detail = std::exchange(m_baseHeadline.title, bookmark.toStdString())
-                                    + ' ' + m_baseHeadline.detail;
-            m_baseHeadline.flag = Headline::Flag::Title;
+            m_baseHeadline = withBookmark(std::move(m_baseHeadline), bookmark.toStdString());
         } else if (!snapshot.isChoosing) {
             pace = bookmark;
             m_baseHeadline.flag = Headline::Flag::PaceNote;

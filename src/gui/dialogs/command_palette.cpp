@@ -4,6 +4,7 @@
 #include "gui/dialogs/palette_delegate.h"
 #include "gui/input/commands.h"
 #include "gui/input/key_texts.h"
+#include "gui/search/orders.h"
 #include "gui/widgets/set_up.h"
 
 #include <QApplication>
@@ -18,6 +19,7 @@
 
 #include <algorithm>
 #include <initializer_list>
+#include <utility>
 
 namespace flotilla {
 
@@ -37,8 +39,8 @@ QString answerHtml(const Article &answer)
 
 } // namespace
 
-CommandPalette::CommandPalette(const Commands *commands, QWidget *window)
-    : QFrame(window), m_commands(commands), m_line(new QLineEdit(this)),
+CommandPalette::CommandPalette(const Commands *commands, Selection *selection, QWidget *window)
+    : QFrame(window), m_commands(commands), m_selection(selection), m_line(new QLineEdit(this)),
       m_note(new QLabel(this)), m_list(new QListView(this)), m_answer(new QLabel(this)),
       m_show(new QPushButton(tr("Show me"), this)), m_model(new QStandardItemModel(this))
 {
@@ -90,11 +92,12 @@ CommandPalette::CommandPalette(const Commands *commands, QWidget *window)
     hide();
 }
 
-void CommandPalette::open(const QRect &over)
+void CommandPalette::open(const QRect &over, const QStringList &serverNames)
 {
     if (!isVisible())
         m_focusBefore = QApplication::focusWidget();
     m_over = over;
+    m_serverNames = serverNames;
     if (!m_search)
         m_search.emplace();
     m_search->update(m_commands->listed());
@@ -110,7 +113,7 @@ void CommandPalette::filter(const QString &typed)
     if (!m_search)
         return;
     m_model->clear();
-    m_found = m_search->find(typed);
+    m_found = rowsFor(typed);
     const bool isFound = !m_found.isEmpty();
     m_note->setText(
         isFound ? tr("Closest answers:")
@@ -126,10 +129,34 @@ void CommandPalette::filter(const QString &typed)
     showAnswer(m_list->currentIndex());
 }
 
+QList<SearchRow> CommandPalette::rowsFor(const QString &typed)
+{
+    if (const qsizetype named = serverNamedIn(typed, m_serverNames); named >= 0) {
+        m_chosenBefore = m_chosenBefore.value_or(m_selection->chosen());
+        m_selection->point({});
+        m_selection->choose(Names::serverId(static_cast<std::size_t>(named)));
+        if (QList<SearchRow> rows = m_search->find(typed, m_serverNames); rows.value(0).isOrdered)
+            return rows;
+    }
+    restoreSelection();
+    return m_search->find(typed);
+}
+
+void CommandPalette::restoreSelection()
+{
+    if (const auto before = std::exchange(m_chosenBefore, std::nullopt); before && m_selection)
+        m_selection->choose(*before);
+}
+
+void CommandPalette::hideEvent(QHideEvent *)
+{
+    restoreSelection();
+}
+
 void CommandPalette::showFound()
 {
     QList<QStandardItem *> items;
-    for (const auto &[article, command, isByName] : m_found) {
+    for (const auto &[article, command, isByName, isOrdered] : m_found) {
         auto *item = new QStandardItem(article.title);
         QStringList said{article.title};
         if (QAction *action = command.action) {
@@ -193,6 +220,7 @@ void CommandPalette::run(const QModelIndex &index)
     const Article article = m_found.value(index.row()).article;
     const auto action = index.data(PaletteDelegate::kActionRole).value<QPointer<QAction>>();
     if (action && action->isEnabled()) {
+        m_chosenBefore.reset(); // The command acts on the selection that its row has shown.
         giveWay();
         action->trigger();
     } else if (article.kind == Article::Kind::Section) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "gui/base/selection.h"
 #include "gui/input/commands.h"
 #include "gui/search/window_search.h"
 
@@ -22,10 +23,10 @@ class CommandPalette : public QFrame {
     Q_OBJECT
 
 public:
-    CommandPalette(const Commands *commands, QWidget *window);
+    CommandPalette(const Commands *commands, Selection *selection, QWidget *window);
 
-    /// Over this part of the window.
-    void open(const QRect &over);
+    /// Opens over this part of the window. A query may name one of `serverNames`.
+    void open(const QRect &over, const QStringList &serverNames);
 
 Q_SIGNALS:
     void answerChosen(const QString &file);
@@ -33,9 +34,13 @@ Q_SIGNALS:
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
 
 private:
     void filter(const QString &typed);
+    /// Searches for `typed`. An order that names a server selects it, so that its command applies.
+    [[nodiscard]] QList<SearchRow> rowsFor(const QString &typed);
+    void restoreSelection();
     void showFound();
     void showAnswer(const QModelIndex &index);
     void run(const QModelIndex &index);
@@ -43,6 +48,9 @@ private:
     void fit();
 
     const Commands *m_commands;
+    QPointer<Selection> m_selection;
+    /// What was selected before an order selected its server; empty if no order has done so.
+    std::optional<Hit> m_chosenBefore;
     QLineEdit *m_line;
     QLabel *m_note;
     QListView *m_list;
@@ -53,6 +61,7 @@ private:
     QList<SearchRow> m_found;          ///< by row
     QPointer<QWidget> m_focusBefore;
     QRect m_over;
+    QStringList m_serverNames;
 };
 
 } // namespace flotilla

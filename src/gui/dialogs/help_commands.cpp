@@ -7,6 +7,7 @@
 #include "gui/files/run_opener.h"
 #include "gui/input/commands.h"
 #include "gui/input/key_bindings.h"
+#include "session/session_link.h"
 
 #include <QMainWindow>
 
@@ -14,12 +15,18 @@
 
 namespace flotilla {
 
-HelpCommands::HelpCommands(Commands *commands, RunOpener *opener, QMainWindow *window)
+HelpCommands::HelpCommands(const SessionLink *session, Commands *commands, Selection *selection,
+                           RunOpener *opener, QMainWindow *window)
     : QObject(window), m_commands(commands), m_window(window)
 {
-    auto *palette = new CommandPalette(commands, window);
-    commands->when(CommandId::CommandPalette, this,
-                   [palette, window] { palette->open(window->centralWidget()->geometry()); });
+    auto *palette = new CommandPalette(commands, selection, window);
+    commands->when(CommandId::CommandPalette, this, [palette, session, window] {
+        QStringList serverNames;
+        if (const auto &view = session->shown().view)
+            for (const ServerView &server : view->servers)
+                serverNames << QString::fromStdString(server.name);
+        palette->open(window->centralWidget()->geometry(), serverNames);
+    });
     connect(palette, &CommandPalette::sectionChosen, this, &HelpCommands::openManual);
     connect(palette, &CommandPalette::answerChosen, opener, [opener](const QString &file) {
         auto run = loadScenario(file, 1);

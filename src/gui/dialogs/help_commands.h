@@ -11,13 +11,16 @@ class CheatSheet;
 class Commands;
 class Manual;
 class RunOpener;
+class Selection;
+class SessionLink;
 
 /// The commands of the Help menu: search, keys, manual, About.
 class HelpCommands : public QObject {
     Q_OBJECT
 
 public:
-    HelpCommands(Commands *commands, RunOpener *opener, QMainWindow *window);
+    HelpCommands(const SessionLink *session, Commands *commands, Selection *selection,
+                 RunOpener *opener, QMainWindow *window);
 
 private:
     void switchSheet();

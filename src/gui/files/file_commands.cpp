@@ -155,6 +155,7 @@ void FileCommands::showSnapshot(const Snapshot &snapshot)
     m_servers = snapshot.view ? snapshot.view->servers.size() : 0;
     m_timeline = snapshot.timeline;
     m_violations = snapshot.violations;
+    m_shownBookmarks = snapshot.bookmarks;
     m_speed = snapshot.playsSteps() ? 0 : snapshot.speed;
     m_repeats = snapshot.can.repeats;
     m_isTrace = !snapshot.traceFile.isEmpty();
@@ -466,6 +467,9 @@ Film FileCommands::wholeFilm() const
     Film film;
     film.timeline = m_timeline;
     film.violations = m_violations;
+    for (const ShownBookmark &bookmark : m_shownBookmarks)
+        if (bookmark.place)
+            film.bookmarks.push_back({bookmark.place->point(), bookmark.mark.caption});
     film.theme = picture.theme;
     film.size = picture.size;
     film.wishes = picture.wishes;

@@ -98,6 +98,7 @@ private:
     QPointer<FilmDialog> m_filmDialog; ///< while it is open
     Timeline m_timeline;
     std::vector<Violation> m_violations;
+    ShownBookmarks m_shownBookmarks;
     std::size_t m_servers = 0; ///< 0: there is no run
     double m_speed = 0.02;
     bool m_isTrace = false;           ///< and no run is shown

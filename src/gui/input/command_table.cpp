@@ -107,6 +107,9 @@ constexpr std::array<CommandSpec, kCommands> kCommandSpecs{{
 
     {COMMAND(ToggleServer), Menu::Selection, 1, "", false, SAYS("&Crash or restart"),
      SAYS("Crash the selected server, or restart it if it is down")},
+    {COMMAND(CrashWithMessages), Menu::Selection, 1, "", false,
+     SAYS("Crash, and lose its &messages in flight"),
+     SAYS("Crash the selected server, and drop all its messages that have not arrived yet")},
     {COMMAND(RebuildServer), Menu::Selection, 1, "", false, SAYS("Rebuild &from the leader"),
      SAYS("For a server whose file is lost: it starts with the leader's log, if it cannot have "
           "voted since")},
@@ -385,10 +388,10 @@ bool isInMenuBar(CommandId command)
     using enum CommandId;
     // clang-format off
     constexpr CommandId kInMenuBar[] = {
-        NewCluster, NewEtcd, OpenFile, PreviousRun, SaveRun, CopyLink, ExportPicture, ExportFilm,
-        Preferences, Quit,
-        CrashLeader, BringAllBack, Partition, HealAll, AlignTimers, Autopilot, AddServer, RemoveServer,
-        UndoAct, RedoAct,
+        NewCluster, NewEtcd, OpenFile, PreviousRun, SaveRun, CopyLink, ExportPicture, CopyPicture,
+        ExportFilm, Preferences, Quit,
+        CrashLeader, CutAllPower, BringAllBack, Partition, HealAll, AlignTimers, Autopilot, AddServer,
+        RemoveServer, UndoAct, RedoAct,
         PlayPause, NextStep, PreviousStep, Step, RunUntil, Bookmark, KeepMark, BackToMark, Slower, Faster,
         ShowSpacetime, HidePanel, FullScreen, Present,
         Lessons, Questions, Puzzles, OwnLogs, EditLogs,

@@ -64,6 +64,7 @@ enum class CommandId {
     RedoAct,
     // Selection
     ToggleServer,
+    CrashWithMessages,
     RebuildServer,
     PauseServer,
     TimeOutServer,

@@ -25,6 +25,7 @@ public:
 
     void add(const QList<Article> &articles);
     [[nodiscard]] const QList<Article> &articles() const { return m_articles; }
+    [[nodiscard]] const Vocabulary &vocabulary() const { return m_vocabulary; }
     /// Returns the best matches, best first. The last word of `query` may be incomplete.
     [[nodiscard]] QList<Match> find(const QString &query) const;
 

@@ -1,6 +1,7 @@
 #include "gui/search/window_search.h"
 
 #include "gui/search/fuzzy.h"
+#include "gui/search/orders.h"
 
 #include <QAction>
 
@@ -98,8 +99,8 @@ QList<SearchRow> WindowSearch::fuzzyMatchCommands(const QString &query) const
 /// Lists the results for a non-blank `query` in three groups. First come the fuzzily matching
 /// commands in whose name each word of `query` begins a word. The matches from the full-text index
 /// follow, and then the remaining commands that match fuzzily. putBestAnswerFirst() may then move
-/// one answer to the front.
-QList<SearchRow> WindowSearch::find(const QString &query) const
+/// one answer to the front, unless `query` is an order.
+QList<SearchRow> WindowSearch::find(const QString &query, const QStringList &serverNames) const
 {
     const QList<Article> &articles = m_fullIndex.articles();
     const QList<SearchRow> fitting = fuzzyMatchCommands(query);
@@ -117,6 +118,10 @@ QList<SearchRow> WindowSearch::find(const QString &query) const
         if (result.command.action == nullptr || std::ranges::none_of(found, isSame))
             found.append(result);
     };
+    for (const ListedCommand &command : m_commands)
+        if (isOrderFor(*command.action, query, serverNames, m_fullIndex.vocabulary()))
+            take({searchRowOfCommand(command).article, command, true, true});
+    const bool isOrder = !found.isEmpty();
     const QStringList words = Vocabulary::wordsOf(query);
     for (const SearchRow &result : fitting)
         if (matchesWordPrefixes(words, result.article.title))
@@ -136,7 +141,8 @@ QList<SearchRow> WindowSearch::find(const QString &query) const
     }
     for (const SearchRow &result : fitting)
         take(result);
-    putBestAnswerFirst(found, query);
+    if (!isOrder)
+        putBestAnswerFirst(found, query);
     return found;
 }
 

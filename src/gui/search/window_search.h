@@ -16,6 +16,7 @@ struct SearchRow {
     /// True if the row is a command that was found by its name or its menu's name, without the
     /// full-text index.
     bool isByName = false;
+    bool isOrdered = false; ///< True if the query is an order for this command.
 };
 
 /// Searches answers, lessons, commands, options and the manual with one query.
@@ -26,8 +27,9 @@ public:
     /// Rebuilds the index with the window's current `commands`, and reads the user's answers again.
     void update(const QList<ListedCommand> &commands);
     /// Returns the results for `query`, best first. An empty query returns all answers and
-    /// commands.
-    [[nodiscard]] QList<SearchRow> find(const QString &query) const;
+    /// commands. If `query` is an order, which may name one of `serverNames`, its command is first.
+    [[nodiscard]] QList<SearchRow> find(const QString &query,
+                                        const QStringList &serverNames = {}) const;
 
 private:
     [[nodiscard]] QList<SearchRow> fuzzyMatchCommands(const QString &query) const;

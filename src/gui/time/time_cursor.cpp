@@ -119,7 +119,8 @@ Snapshot TimeCursor::asSeen(const Snapshot &present) const
 
 void TimeCursor::show(std::uint64_t number, Instant at, News news)
 {
-    jumpTo(placeAfter(m_timeline, number, std::max(at, m_timeline.moment(number).at)), std::move(news));
+    const auto placeAt = isPlaying() && !playsSteps() ? placeInPlay : placeAfter;
+    jumpTo(placeAt(m_timeline, number, std::max(at, m_timeline.moment(number).at)), std::move(news));
 }
 
 void TimeCursor::jumpTo(StoryPlace place, News news)
@@ -406,6 +407,9 @@ void TimeCursor::pause()
     if (!isPlaying())
         return;
     m_timer.stop();
+    m_clock.showBegunStep(m_timeline, {moment(), instant()});
+    if (m_past)
+        m_past->news = m_clock.news(m_timeline, m_how);
     Q_EMIT moved();
 }
 

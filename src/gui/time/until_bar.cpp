@@ -3,10 +3,12 @@
 #include "gui/widgets/speech.h"
 #include "ui_until_bar.h"
 
+#include <QAbstractItemView>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QSettings>
 #include <QStyle>
+#include <QStyledItemDelegate>
 
 #include <algorithm>
 #include <cmath>
@@ -25,6 +27,19 @@ QStringList kept()
 {
     return QSettings().value(kKeptConditionsKey).toStringList();
 }
+
+/// Shows an example of the list by its meaning. The field gets the condition itself.
+class MeaningDelegate : public QStyledItemDelegate {
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+protected:
+    void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
+    {
+        QStyledItemDelegate::initStyleOption(option, index);
+        option->text = index.data(Qt::AccessibleTextRole).toString();
+    }
+};
 
 /// Conditions that a newcomer may want, with what they mean.
 QList<std::pair<QString, QString>> examples(const ClusterView &view)
@@ -67,6 +82,7 @@ UntilBar::UntilBar(QWidget *parent) : QFrame(parent), m_ui(std::make_unique<Ui::
 {
     m_ui->setupUi(this);
     makeTabStop(m_ui->wordsLabel);
+    m_ui->conditionBox->setItemDelegate(new MeaningDelegate(this));
     m_ui->conditionBox->setCompleter(nullptr); // it would take the longer word at Enter
     connect(m_ui->conditionBox->lineEdit(), &QLineEdit::returnPressed, this, &UntilBar::ask);
     connect(m_ui->conditionBox, &QComboBox::currentTextChanged, this, &UntilBar::showHint);
@@ -105,9 +121,12 @@ void UntilBar::fill(const ClusterView &view)
         const auto known = std::ranges::find(all, condition, &std::pair<QString, QString>::first);
         const QString meaning = known == all.end() ? QString() : known->second;
         box->addItem(condition, meaning);
-        box->setItemData(box->count() - 1, meaning, Qt::ToolTipRole);
-        box->setItemData(box->count() - 1, meaning, Qt::AccessibleDescriptionRole);
+        box->setItemData(box->count() - 1, condition, Qt::ToolTipRole);
+        box->setItemData(box->count() - 1, meaning.isEmpty() ? condition : meaning,
+                         Qt::AccessibleTextRole);
     }
+    const int margin = 2 * fontMetrics().height();
+    box->view()->setMinimumWidth(std::min(box->view()->sizeHintForColumn(0) + margin, window()->width()));
     box->setCurrentText(typed.isEmpty() ? conditions.front() : typed);
     showHint();
 }

@@ -140,7 +140,7 @@ bool Chronicler::isPartOfCrash(const fact::GenericAction &acted) const
 bool Chronicler::isWorthAStep(const fact::GenericAction &acted) const
 {
     const StoryMemory::LastStep &lastStep = memory().lastStep;
-    if (isPartOfCrash(acted))
+    if (isPartOfCrash(acted) || (isCurrentActionOneOf<act::Drop>() && acted.messageCount == 0))
         return false;
     if (isCurrentActionOneOf<act::Compact, act::Reconfig, act::Learner>() && m_turnFacts.size() > 1)
         return false; // Another fact describes the effect.

@@ -17,6 +17,11 @@ constexpr qreal kLargestDisc = 4.4;
 /// unit is the radius of a server's disc.
 constexpr qreal kNonMemberSpacing = 2.5;
 constexpr std::size_t kMostClientsWithText = 4;
+/// A disc does not shrink below this radius for the sake of its links, in multiples of the font size.
+constexpr qreal kLeastDiscBesideLinks = 1.75;
+/// The free length of a link should be at least so many times the width of a message.
+constexpr qreal kLinkLengthPerMessage = 1.5;
+constexpr qreal kWidestMessage = 16; ///< In multiples of the font size.
 
 /// Evenly spaced points on a circle of radius 1, in clockwise order, and their bounding box. A
 /// single point lies at the centre.
@@ -44,13 +49,20 @@ struct UnitCircle {
     {
         const auto count = static_cast<qreal>(std::max<std::size_t>(places.size(), 2));
         const qreal apart = std::clamp(4.9 - 0.2 * count, 2.5, isEnlarged ? 3.4 : 4.4);
-        return apart / (2 * qSin(std::numbers::pi / count));
+        return apart / neighbourDistance();
+    }
+
+    [[nodiscard]] qreal neighbourDistance() const
+    {
+        return 2
+               * qSin(std::numbers::pi
+                      / static_cast<qreal>(std::max<std::size_t>(places.size(), 2)));
     }
 };
 
 /// Puts the clients in rows at the bottom. Returns the height that they take, including a gap above
 /// them, or 0 if there are no clients.
-qreal placeClientRows(ClusterLayout &layout, const ClusterView &view, qreal em)
+qreal placeClientRows(ClusterLayout &layout, const ClusterView &view, qreal em, bool isPresented)
 {
     const std::size_t count = view.clients.size();
     if (count == 0)
@@ -59,7 +71,9 @@ qreal placeClientRows(ClusterLayout &layout, const ClusterView &view, qreal em)
     const qreal gap = em * 0.6;
     const qreal share = (rect.width() + gap) / static_cast<qreal>(count) - gap;
     layout.clientsTell = count <= kMostClientsWithText && share >= em * 7;
-    const bool isLow = rect.height() < em * 22;
+    // In a presentation, four or five servers need the height for their links.
+    const bool needsHeight = isPresented && view.servers.size() > 3 && view.servers.size() <= 5;
+    const bool isLow = rect.height() < em * (needsHeight ? 29 : 22);
     const QSizeF size = layout.clientsTell
                             ? QSizeF(std::min(share, em * 24), em * (isLow ? 1.9 : 3.4))
                             : QSizeF(em * 2.9, em * 1.7);
@@ -77,7 +91,8 @@ qreal placeClientRows(ClusterLayout &layout, const ClusterView &view, qreal em)
         layout.clients.push_back(
             {QRectF(QPointF(x, y), size), QString::fromStdString(view.clients[i].name)});
     }
-    return height + em * (isLow ? 0.8 : 2.6);
+    const bool showsCommandsOnTheirWay = isPresented && view.servers.size() <= 5;
+    return height + em * (!isLow ? 2.6 : showsCommandsOnTheirWay ? 2 : 0.8);
 }
 
 void setSizes(ClusterLayout &layout, qreal disc, qreal em)
@@ -93,12 +108,13 @@ void setSizes(ClusterLayout &layout, qreal disc, qreal em)
 
 } // namespace
 
-ClusterLayout circleLayoutOf(const ClusterView &view, const QRectF &rect, qreal em, bool isEnlarged)
+ClusterLayout circleLayoutOf(const ClusterView &view, const QRectF &rect, qreal em, bool isEnlarged,
+                             bool isPresented)
 {
     ClusterLayout layout;
     layout.rect = rect;
     layout.isEnlarged = isEnlarged;
-    const qreal clients = placeClientRows(layout, view, em);
+    const qreal clients = placeClientRows(layout, view, em, isPresented);
     // The margin leaves room for the selection highlight and for badges.
     const qreal margin = std::min(em * 0.5, rect.height() / 40);
     QRectF room = rect.adjusted(margin, margin, -margin, -std::max(margin, clients));
@@ -123,9 +139,23 @@ ClusterLayout circleLayoutOf(const ClusterView &view, const QRectF &rect, qreal 
     while (disc > 2 && radiusFor(disc) < circle.leastRadius(isEnlarged) * disc)
         disc *= 0.98;
     setSizes(layout, disc, em);
+    const std::size_t count = circle.places.size();
+    const qreal messagesPerLink = !isPresented || count > 5 ? 0
+                                  : count <= 3              ? kLinkLengthPerMessage
+                                                            : 1;
+    const auto wantedRadius = [&] {
+        return (messagesPerLink * EntryTag::usualWidthIn(layout) + 2 * disc)
+               / circle.neighbourDistance();
+    };
+    while (radiusFor(disc) < wantedRadius() && disc * 0.98 >= em * kLeastDiscBesideLinks)
+        setSizes(layout, disc *= 0.98, em);
 
-    const qreal radius =
-        std::clamp(radiusFor(disc), 0.0, circle.leastRadius(isEnlarged) * disc * 1.4);
+    // With three servers, the links may grow longer, since no other link crosses them.
+    const qreal spread = circle.leastRadius(isEnlarged) * disc * (count <= 3 ? 1.8 : 1.4);
+    const qreal radius = std::clamp(radiusFor(disc), 0.0, std::max(spread, wantedRadius()));
+    layout.message.widest =
+        std::min((radius * circle.neighbourDistance() - 2 * disc) / kLinkLengthPerMessage,
+                 em * kWidestMessage);
     const QPointF middle =
         room.center() + QPointF(besideWidth(disc) / 2, 0) - (circle.low + circle.high) / 2 * radius;
     std::size_t members = 0;

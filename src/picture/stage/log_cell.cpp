@@ -165,6 +165,21 @@ QRectF drawEarlierTerms(const Drawing &drawing, QRectF box, const LogCell &cell,
     return box;
 }
 
+/// Draws three dots in the lower part of `box`. Returns the part above them.
+QRectF drawHiddenCommandSign(const Drawing &drawing, QRectF box, qreal fontSize, const QColor &ink)
+{
+    const qreal step = std::min(fontSize * 0.3, box.width() / 4);
+    const qreal dot = std::max(0.8, step * 0.32);
+    const qreal spare = std::max(0.0, box.height() - fontSize);
+    const qreal y = box.bottom() - std::max(dot + 1.2, spare * 0.42);
+    drawing.painter.setPen(Qt::NoPen);
+    drawing.painter.setBrush(ink);
+    for (const int place : {-1, 0, 1})
+        drawing.painter.drawEllipse(QPointF(box.center().x() + place * step, y), dot, dot);
+    box.setBottom(y);
+    return box;
+}
+
 void paintLogCell(const Drawing &drawing, QRectF box, const LogCell &cell, qreal fontSize)
 {
     const Theme &theme = drawing.theme;
@@ -191,6 +206,8 @@ void paintLogCell(const Drawing &drawing, QRectF box, const LogCell &cell, qreal
     const bool isTall = isTallCell(box.height(), fontSize);
     const qreal termWidth = lettering.width(term, termType);
     QRectF termBox = box.adjusted(1, 0, -1, 0);
+    if (cell.hidesCommand)
+        termBox = drawHiddenCommandSign(drawing, termBox, fontSize, ink);
     if (cell.isTermLarge && (cell.text.isEmpty() || isTall)) {
         if (!cell.text.isEmpty()) {
             termBox.setHeight(box.height() * 0.62);
@@ -238,8 +255,8 @@ void drawLogCell(const Drawing &drawing, const QRectF &box, const LogCell &cell,
 {
     fontSize = fontSizeOfCell(box, cell, fontSize);
     const int fill = drawing.options.hidesCommits ? 2 : int{cell.isCommitted};
-    std::size_t content =
-        qHashMulti(0, cell.text, cell.isTermLarge, cell.isHalfHeight, cell.isShortened);
+    std::size_t content = qHashMulti(0, cell.text, cell.isTermLarge, cell.isHalfHeight,
+                                     cell.isShortened, cell.hidesCommand);
     for (const Term term : cell.earlierFoldedTerms)
         content = qHashMulti(content, term.value);
     drawStamped(drawing,

@@ -24,6 +24,8 @@ struct LogCell {
     bool isHalfHeight = false;
     /// If true, `text` has already been shortened or wrapped to fit the cell.
     bool isShortened = false;
+    /// If true, the entry has a command, but no room for its text. Three dots tell it from a no-op.
+    bool hidesCommand = false;
 };
 
 /// True if a cell is tall enough to show its term above its text instead of beside it.

@@ -215,6 +215,7 @@ private:
                                                    log.termAt(back));
             }
         }
+        cell.hidesCommand = entry.command && cell.text.isEmpty() && !cell.isTermLarge;
         return cell;
     }
 

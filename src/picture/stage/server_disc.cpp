@@ -192,7 +192,7 @@ private:
                 + 8 * int{m_place.isOutside} + 16 * int{m_server.isDamaged()}
                 + 32 * int{m_server.traits.showsTerm} + 64 * int{m_drawing.layout.isEnlarged},
             status.role, m_term.value, status.votesGranted.bits(), electorate().bits(),
-            qHashMulti(0, m_place.name, m_statusWord, m_roleWord,
+            qHashMulti(0, m_place.name, m_statusWord, m_roleWord, legibleFontSize(),
                        namesIn(m_drawing.layout.servers)));
     }
 
@@ -203,17 +203,19 @@ private:
         const QColor quiet = m_leads || hasChanged() ? ink : m_theme.quietOnTint(m_term);
         const bool seeks = m_server.up && seeksVotes(m_server.status.role);
         const DiscFontSizes sizes = discFontSizesOf(m_hasWords, m_drawing.layout.isEnlarged);
-        const qreal small = std::max(8.0, m_radius * sizes.small);
+        const Lettering::Type nameType = nameFontUpTo(std::max(9.0, m_radius * sizes.name));
+        const qreal small = std::max(
+            8.0, std::min(m_radius * sizes.small, std::max(nameType.pixels, legibleFontSize())));
         const qreal lift = seeks ? 0.13 : 0;
-        // The crown has the place of the other servers' word, so "leader" is below the term.
-        const qreal roleY = m_leads ? sizes.line + 0.28 : -sizes.line;
+        const qreal roleY = m_leads ? 0.14 - sizes.line * 0.94 : -sizes.line;
         const std::optional<Lettering::Type> roleType = roleFontAt(roleY, small * 0.92);
+        // The crown stands above the word "leader", so the leader's lines are lower and closer.
+        const bool isCrowded = m_leads && roleType;
         qreal nameY = m_hasWords ? -0.13 : -0.24;
         if (m_hasWords && (m_leads || !m_statusWord.isEmpty() || roleType))
-            nameY = -0.01;
-        writeName(nameY - lift, {std::max(9.0, m_radius * sizes.name), true},
-                  m_server.up ? ink : m_theme.quiet);
-        const qreal termY = (m_hasWords ? nameY + sizes.line : 0.4) - lift;
+            nameY = isCrowded ? 0.14 : -0.01;
+        writeName(nameY - lift, nameType, m_server.up ? ink : m_theme.quiet);
+        const qreal termY = (m_hasWords ? nameY + sizes.line * (isCrowded ? 0.94 : 1) : 0.4) - lift;
         const QString number = QString::fromStdString(m_server.termText());
         if (m_server.up)
             write(termY, m_hasWords ? Text::tr("term %1").arg(number) : number,
@@ -228,7 +230,9 @@ private:
             write(-sizes.line - lift / 2, m_statusWord, {small * 0.92}, quiet);
         if (roleType)
             m_drawing.lettering.draw(at(roleY), m_roleWord, *roleType, quiet);
-        if (m_leads && m_hasWords)
+        if (isCrowded)
+            drawCrown(m_painter, at(-0.67), m_radius * 0.22, ink);
+        else if (m_leads && m_hasWords)
             drawCrown(m_painter, at(-0.1 - sizes.line), m_radius * 0.26, ink);
         else if (m_leads)
             drawCrown(m_painter, at(-1.12), m_radius * 0.42, m_theme.ink);
@@ -280,29 +284,52 @@ private:
         return std::nullopt;
     }
 
-    /// Draws the server's name, `offsetY` radii below the centre. `offsetY` changes with the
-    /// server's role, but a long name should be shortened the same way in every role. So the width
-    /// to which it is shortened does not depend on `offsetY`.
+    /// Returns the width for a name. A name's position changes with the
+    /// server's role, but a long name should be shortened the same way in every role.
+    [[nodiscard]] qreal nameWidth() const
+    {
+        return m_hasWords ? m_radius * 1.74 : m_radius * 1.54 + 1;
+    }
+
+    /// Returns the font of the server's name, of at most `pixels`. All names of a cluster have the
+    /// size that the longest one allows, but no name becomes hard to read for the sake of another.
+    [[nodiscard]] Lettering::Type nameFontUpTo(qreal pixels) const
+    {
+        const qreal least =
+            m_hasWords ? std::max(9.0, m_radius * 0.27) : std::max(7.0, pixels * 0.5);
+        const auto fitted = [&](const QString &name, qreal size) {
+            while (size > least && !m_drawing.lettering.fits(name, {size, true}, nameWidth()))
+                size = std::max(least, size - 1);
+            return size;
+        };
+        qreal common = pixels;
+        for (const ServerPlace &server : m_drawing.layout.servers)
+            common = fitted(server.name, common);
+        return {fitted(m_place.name, std::max(common, std::min(pixels, legibleFontSize()))), true};
+    }
+    [[nodiscard]] qreal legibleFontSize() const
+    {
+        return std::max(12.0, std::round(m_drawing.layout.readingSize * 0.65));
+    }
+
+    /// Draws the server's name, `offsetY` radii below the centre.
     void writeName(qreal offsetY, Lettering::Type type, const QColor &colour)
     {
         Lettering &lettering = m_drawing.lettering;
-        Lettering::Type small{type.pixels - std::floor(type.pixels - leastFontSizeOf(type)), true};
-        const qreal room = textWidthAt(m_hasWords ? 0.14 : 0.37, type) + 1;
-        if (lettering.fits(m_place.name, small, room))
-            return write(offsetY, m_place.name, type, colour);
-        for (Lettering::Type less = small; --less.pixels >= std::max(7.0, small.pixels * 0.82);)
-            if (lettering.fits(m_place.name, less, room))
-                return lettering.draw(at(offsetY), m_place.name, less, colour);
         const QStringList names = namesIn(m_drawing.layout.servers);
+        // A name in one line reads better than a broken one, also if it is a little smaller.
+        const qreal least = std::clamp(9.0, type.pixels * 0.85, type.pixels);
+        for (Lettering::Type less = type; less.pixels >= least; --less.pixels)
+            if (lettering.fits(m_place.name, less, nameWidth()))
+                return lettering.draw(at(offsetY), m_place.name, less, colour);
         if (!m_hasWords)
             return lettering.draw(at(offsetY),
-                                  lettering.fittedAmong(m_place.name, names, small, room), small,
-                                  colour);
-        small.pixels = std::max(9.0, m_radius * 0.27);
-        const QStringList lines = lettering.inTwoLines(m_place.name, names, small, m_radius * 1.66);
+                                  lettering.fittedAmong(m_place.name, names, type, nameWidth()),
+                                  type, colour);
+        const QStringList lines = lettering.inTwoLines(m_place.name, names, type, m_radius * 1.66);
         for (qsizetype i = 0; i < lines.size(); ++i)
             lettering.draw(at(offsetY + static_cast<qreal>(2 * i + 1 - lines.size()) * 0.145),
-                           lines[i], small, colour);
+                           lines[i], type, colour);
     }
 
     /// Draws a line of text `offsetY` radii below the centre. A text that is too long gets a

@@ -3,13 +3,11 @@
 #include "model/working_leader.h"
 #include "picture/geometry.h"
 #include "picture/marks.h"
-#include "picture/stage/set_shapes.h"
+#include "picture/stage/set_label_placer.h"
 #include "picture/stage/stage_parts.h"
 #include "picture/text.h"
 
 #include <algorithm>
-#include <cmath>
-#include <numbers>
 
 namespace flotilla {
 
@@ -19,17 +17,6 @@ namespace {
 /// majority, is shown by a badge on each of its members. An outline could not show clearly which
 /// servers it excludes.
 constexpr std::size_t kLeastServersForBadges = 9;
-
-/// A set of servers as it is drawn: a shape behind the servers, and a label.
-struct DrawnSet {
-    Argument::Group group;
-    QPainterPath shape;
-    bool isBold = true;
-    /// The set's number, counted from 1, if it is shown by badges on its servers; `shape` is then
-    /// empty. Otherwise 0.
-    int serverSetBadgeNumber = 0;
-    bool isSide = false; ///< True if the set is one side of a partition.
-};
 
 /// Returns the configuration that decides whether one side of a partition has a majority. `side`
 /// holds the running servers of that side. The configuration is normally taken from the most
@@ -127,144 +114,35 @@ Label setBadgeOn(const ClusterLayout &layout, NodeId server, int serverSetBadgeN
     return {boxAround(centre, QSizeF(0.74, 0.74) * radius), {}, {0}, {}, {}, serverSetBadgeNumber};
 }
 
-/// Returns a free box next to a server's disc, facing away from the circle's centre if possible.
-/// Tries the first `directions` of 16 directions, and returns a null rectangle if none is free.
-QRectF placeBeside(const ClusterLayout &layout, const Room &room, NodeId server, QSizeF size,
-                   int directions = 16)
-{
-    const QPointF centre = layout.centreOf(server);
-    const QPointF out = centre - layout.rect.center();
-    const int outwards = qRound(std::atan2(out.y(), out.x()) / (std::numbers::pi / 8));
-    QRectF box({}, size);
-    for (int i = 1; i <= directions; ++i) {
-        const int aside = (i % 2 == 0 ? i : 1 - i) / 2;
-        const qreal angle = (outwards + aside) * std::numbers::pi / 8;
-        const QPointF way(std::cos(angle), std::sin(angle));
-        box.moveCenter(centre + way * layout.discRadius);
-        while (distance(box, centre) < layout.discRadius + 1.5)
-            box.translate(way);
-        if (room.fits(box))
-            return box;
-    }
-    return {};
-}
-
-/// Finds a free position for the label of each set of servers. It prefers positions that are close
-/// to the set, outside other sets, and on the set's side of a partition wall.
-class LabelPlacer {
-public:
-    LabelPlacer(const Drawing &drawing, const std::vector<DrawnSet> &sets, const Room &room)
-        : m_layout(drawing.layout), m_sets(sets), m_room(room),
-          m_walls(wallsBetween(drawing.layout, partitionOf(drawing.view)))
-    {
-    }
-
-    /// Tries positions near `set` for a label of `size`. Returns the chosen box, or a null
-    /// rectangle if none of those positions is free.
-    [[nodiscard]] QRectF place(const DrawnSet &set, QSizeF size) const
-    {
-        // If there is only one set, prefer the outside of the circle, where few messages pass.
-        QRectF best;
-        set.group.servers.forEach([&](NodeId id) {
-            if (m_sets.size() == 1 && best.isNull() && m_layout.has(id))
-                best = placeBeside(m_layout, m_room, id, size, 9);
-        });
-        if (!best.isNull())
-            return best;
-        constexpr int kRings = 12;
-        constexpr int kPlacesPerRing = 16;
-        const QPointF anchor = anchorOf(set);
-        qreal leastCost = kNoRoomCost;
-        for (int ring = 0; ring <= kRings; ++ring) {
-            const qreal away = ring * m_layout.discRadius * 0.4;
-            for (int i = 0; i < (ring == 0 ? 1 : kPlacesPerRing) && away < leastCost; ++i) {
-                const qreal angle = 2 * std::numbers::pi * i / kPlacesPerRing;
-                QRectF box({}, size);
-                box.moveCenter(anchor + QPointF(std::cos(angle), std::sin(angle)) * away);
-                if (const qreal cost = away + costOf(set, box, anchor); cost < leastCost) {
-                    leastCost = cost;
-                    best = box;
-                }
-            }
-        }
-        return best;
-    }
-
-    /// True if a label in `box` would cover a partition wall, or if a wall would run between the
-    /// label and the centre of `set`.
-    [[nodiscard]] bool crossesWall(const DrawnSet &set, const QRectF &box) const
-    {
-        return wallsCrossed(box, anchorOf(set)) > 0;
-    }
-
-private:
-    static constexpr qreal kNoRoomCost = 1e6;
-
-    /// Returns the weighted centre of a set's servers. Servers that are in no other set count
-    /// double.
-    [[nodiscard]] QPointF anchorOf(const DrawnSet &set) const
-    {
-        QPointF sum;
-        qreal weights = 0;
-        set.group.servers.forEach([&](NodeId id) {
-            const auto has = [id](const DrawnSet &one) { return one.group.servers.contains(id); };
-            const qreal weight = std::ranges::count_if(m_sets, has) > 1 ? 1 : 2;
-            if (m_layout.has(id)) {
-                sum += m_layout.centreOf(id) * weight;
-                weights += weight;
-            }
-        });
-        return sum / std::max(weights, 1.0);
-    }
-
-    [[nodiscard]] std::ptrdiff_t wallsCrossed(const QRectF &box, QPointF anchor) const
-    {
-        return std::ranges::count_if(m_walls, [&](const Wall &wall) {
-            return !wall.line.isNull()
-                   && (passes(wall.line, box, 2)
-                       || wall.line.intersects({anchor, box.center()})
-                              == QLineF::BoundedIntersection);
-        });
-    }
-
-    /// True if a message between two servers can pass below `box`. A link that is cut counts too,
-    /// because its undeliverable messages are drawn on it.
-    [[nodiscard]] bool coversLink(const QRectF &box) const
-    {
-        const std::vector<ServerPlace> &servers = m_layout.servers;
-        for (auto from = servers.begin(); from != servers.end(); ++from)
-            for (auto to = servers.begin(); to != from; ++to)
-                if (passes({from->centre, to->centre}, box, m_layout.message.across * 1.5))
-                    return true;
-        return false;
-    }
-
-    [[nodiscard]] qreal costOf(const DrawnSet &set, const QRectF &box, QPointF anchor) const
-    {
-        const qreal radius = m_layout.discRadius;
-        if (!m_room.fits(box))
-            return kNoRoomCost;
-        qreal cost = radius * 6 * static_cast<qreal>(wallsCrossed(box, anchor));
-        // Charge for links only once, however many the label covers. Covering links must stay
-        // cheaper than lying on the wrong side of a wall.
-        if (coversLink(box))
-            cost += radius * 5;
-        for (const DrawnSet &other : m_sets)
-            if (&other != &set && other.shape.contains(box.center()))
-                cost += radius * 2.5;
-        return cost;
-    }
-
-    const ClusterLayout &m_layout;
-    const std::vector<DrawnSet> &m_sets;
-    const Room &m_room;
-    std::vector<Wall> m_walls;
+/// How the shape around a group of servers is drawn. Its label has the same look.
+struct SetLook {
+    QColor tint; ///< Translucent; invalid if the shape is only an outline.
+    QPen edge;
+    bool hasEdge = true; ///< False if only the label gets `edge`, and the shape has no outline.
 };
 
+SetLook lookOfSet(const Drawing &drawing, const Argument::Group &group)
+{
+    const Theme &theme = drawing.theme;
+    const bool isPlain = group.term == Term{};
+    const std::size_t groups = drawing.options.argument.groups.size();
+    // Servers in this term are tinted in its colour, and would vanish in a shape of the same tint.
+    if (!isPlain && !group.isHypothetical && groups == 1)
+        return {{}, QPen(theme.ink, drawing.line(1.8))};
+    QPen edge(mixed(theme.termEdge(group.term), theme.paper, 0.6), drawing.line(1.2));
+    if (group.isHypothetical)
+        edge.setDashPattern({4, 3});
+    // A tinted shape normally needs no outline. Draw one if the theme does not rely on colours, if
+    // there are several groups, or if the group is hypothetical.
+    return {isPlain ? translucent(theme.quiet, 0.12F)
+                    : translucent(theme.termColour(group.term), 0.22F),
+            edge, theme.spellsOut || groups > 1 || group.isHypothetical};
+}
+
 /// Returns the label of `set`, with its position. Tries two lines and smaller fonts until the label
-/// fits; its box is null if it never does. For a side of a partition, it also keeps trying until
-/// the label avoids the walls, and falls back to the first label that fitted.
-Label placedLabelOfSet(const Drawing &drawing, const DrawnSet &set, const LabelPlacer &placer)
+/// is clear of walls, other shapes and links. Otherwise it returns the first label that avoids the
+/// walls, or else the first that fits. Its box is null if it never fits.
+Label placedLabelOfSet(const Drawing &drawing, const DrawnSet &set, const SetLabelPlacer &placer)
 {
     const Theme &theme = drawing.theme;
     const QString line = QString::fromStdString(set.group.label);
@@ -274,19 +152,38 @@ Label placedLabelOfSet(const Drawing &drawing, const DrawnSet &set, const LabelP
                 set.isBold ? theme.ink : theme.quiet,
                 theme.thin,
                 set.serverSetBadgeNumber};
-    Label onWall = label;
-    for (const qreal scale : {1.0, 0.85, 0.7})
+    if (set.serverSetBadgeNumber == 0) {
+        const SetLook look = lookOfSet(drawing, set.group);
+        label.borderColour = look.edge.color();
+        label.isDashed = set.group.isHypothetical;
+        if (look.tint.isValid())
+            label.fill = mixed(look.tint.rgb(), theme.paper, look.tint.alphaF());
+        if (look.tint.isValid() && !set.isBold)
+            label.ink = mixed(theme.ink, theme.quiet, 0.3);
+    }
+    Label fallback = label;
+    bool isFallbackOnWall = true;
+    for (const qreal scale : {1.0, 0.85, 0.7}) {
+        if (scale < 0.8 && !isFallbackOnWall)
+            break; // A free link is not worth so small a font.
         for (const QString &text : {line, inTwoLines(line)}) {
             label.text = text;
             label.type.pixels = std::max(9.0, drawing.layout.readingSize * scale);
             label.box =
-                placer.place(set, labelSize(drawing, text, label.type, set.serverSetBadgeNumber));
-            if (!label.box.isNull() && !(set.isSide && placer.crossesWall(set, label.box)))
+                placer.place(labelSize(drawing, text, label.type, set.serverSetBadgeNumber));
+            if (label.box.isNull())
+                continue;
+            label.tie = placer.tieOf(label.box);
+            if (placer.isClear(label.box))
                 return label;
-            if (onWall.box.isNull())
-                onWall = label;
+            const bool isOnWall = set.isSide && placer.crossesWall(label.box);
+            if (fallback.box.isNull() || (isFallbackOnWall && !isOnWall)) {
+                fallback = label;
+                isFallbackOnWall = isOnWall;
+            }
         }
-    return onWall;
+    }
+    return fallback;
 }
 
 void drawBoxedLabel(const Drawing &drawing, const Label &label)
@@ -299,10 +196,14 @@ void drawBoxedLabel(const Drawing &drawing, const Label &label)
     const qreal round = box.height() / 2 / static_cast<qreal>(lines.size());
     drawStamped(drawing,
                 Stamps::look(Stamps::Figure::Label, qRound(box.width() * 8),
-                             qRound(box.height() * 8), label.borderColour.rgba(), lines.size()),
+                             qRound(box.height() * 8), label.borderColour.rgba(), lines.size(),
+                             label.fill.rgba(), label.isDashed),
                 box.adjusted(-2, -2, 2, 2), [&](const Drawing &on) {
-                    on.painter.setPen(QPen(label.borderColour, on.line(1)));
-                    on.painter.setBrush(on.theme.panel);
+                    QPen border(label.borderColour, on.line(label.fill.isValid() ? 1.4 : 1));
+                    if (label.isDashed)
+                        border.setDashPattern({4, 3});
+                    on.painter.setPen(border);
+                    on.painter.setBrush(label.fill.isValid() ? label.fill : on.theme.panel);
                     on.painter.drawRoundedRect(box, round, round);
                 });
     QPointF at = box.center();
@@ -318,26 +219,24 @@ void drawBoxedLabel(const Drawing &drawing, const Label &label)
     }
 }
 
+/// Draws the line from a label to its shape, with a dot at its end.
+void drawTie(const Drawing &drawing, const Label &label)
+{
+    if (!label.tie)
+        return;
+    const QColor colour = mixed(label.borderColour, drawing.theme.ink, 0.75);
+    drawing.painter.setPen(QPen(colour, drawing.line(1.6)));
+    drawing.painter.drawLine(tieLineOf(label.box, *label.tie));
+    drawing.painter.setPen(Qt::NoPen);
+    drawing.painter.setBrush(colour);
+    drawing.painter.drawEllipse(*label.tie, drawing.line(2.8), drawing.line(2.8));
+}
+
 void drawShapeOf(const Drawing &drawing, const Argument::Group &group, const QPainterPath &shape)
 {
-    const Theme &theme = drawing.theme;
-    const bool isPlain = group.term == Term{};
-    if (!isPlain && !group.isHypothetical && drawing.options.argument.groups.size() == 1) {
-        // Draw only an outline. Servers in this term are tinted in its colour, and would vanish in
-        // a shape of the same tint.
-        drawing.painter.strokePath(shape, QPen(theme.ink, drawing.line(1.8)));
-        return;
-    }
-    QPen edge(mixed(theme.termEdge(group.term), theme.paper, 0.6), drawing.line(1.2));
-    if (group.isHypothetical)
-        edge.setDashPattern({4, 3});
-    // A tinted shape normally needs no outline. Draw one if the theme does not rely on colours, if
-    // there are several groups, or if the group is hypothetical.
-    const bool hasEdge =
-        theme.spellsOut || drawing.options.argument.groups.size() > 1 || group.isHypothetical;
-    drawing.painter.setPen(hasEdge ? edge : QPen(Qt::NoPen));
-    drawing.painter.setBrush(isPlain ? translucent(theme.quiet, 0.12F)
-                                     : translucent(theme.termColour(group.term), 0.22F));
+    const SetLook look = lookOfSet(drawing, group);
+    drawing.painter.setPen(look.hasEdge ? look.edge : QPen(Qt::NoPen));
+    drawing.painter.setBrush(look.tint.isValid() ? QBrush(look.tint) : QBrush());
     drawing.painter.drawPath(shape);
 }
 
@@ -375,7 +274,7 @@ void drawWalls(const Drawing &drawing, const std::vector<Wall> &walls)
             drawing.painter.drawLine(wall.line);
 }
 
-std::vector<Label> drawSets(const Drawing &drawing, Room &room)
+std::vector<Label> placeServerNotes(const Drawing &drawing, Room &room)
 {
     const Theme &theme = drawing.theme;
     const ClusterLayout &layout = drawing.layout;
@@ -385,11 +284,16 @@ std::vector<Label> drawSets(const Drawing &drawing, Room &room)
         room.take(label.box);
         if (!label.box.isNull())
             labels.push_back(label);
-        return !label.box.isNull();
     };
-    const auto addNotes = [&](bool areStressed) {
-        const Lettering::Type type{
-            std::clamp(layout.discRadius * 0.4, 9.0, layout.readingSize * 0.9), true};
+    if (layout.servers.size() >= kLeastServersForBadges)
+        for (const DrawnSet &set : setsOf(drawing))
+            set.group.servers.forEach([&](NodeId id) {
+                if (set.serverSetBadgeNumber > 0 && layout.has(id))
+                    add(setBadgeOn(layout, id, set.serverSetBadgeNumber));
+            });
+    const Lettering::Type type{std::clamp(layout.discRadius * 0.4, 9.0, layout.readingSize * 0.9),
+                               true};
+    for (const bool areStressed : {true, false}) {
         const QColor ink = areStressed && argument.isBroken ? theme.alarm : theme.ink;
         for (const Argument::Note &note : argument.notes)
             if (const QString text = QString::fromStdString(note.text);
@@ -397,22 +301,30 @@ std::vector<Label> drawSets(const Drawing &drawing, Room &room)
                 && !isNoteInsideDisc(drawing, note))
                 add({placeBeside(layout, room, note.server, labelSize(drawing, text, type)), text,
                      type, ink, areStressed ? ink : theme.thin});
-    };
+    }
+    return labels;
+}
+
+std::vector<Label> drawSets(const Drawing &drawing, Room &room)
+{
     const std::vector<DrawnSet> sets = setsOf(drawing);
-    for (const DrawnSet &set : sets)
-        set.group.servers.forEach([&](NodeId id) {
-            if (set.serverSetBadgeNumber > 0 && layout.has(id))
-                add(setBadgeOn(layout, id, set.serverSetBadgeNumber));
-        });
-    addNotes(true);
-    const LabelPlacer placer(drawing, sets, room);
+    if (sets.empty())
+        return {};
+    const std::vector<Wall> walls = wallsBetween(drawing.layout, partitionOf(drawing.view));
+    std::vector<Label> labels;
     for (const DrawnSet &set : sets) {
         if (!set.isSide)
             drawShapeOf(drawing, set.group, set.shape);
-        if (!set.group.label.empty())
-            add(placedLabelOfSet(drawing, set, placer));
+        if (set.group.label.empty())
+            continue;
+        const Label label =
+            placedLabelOfSet(drawing, set, {drawing.layout, room, walls, sets, set});
+        room.take(label.box);
+        if (!label.box.isNull())
+            labels.push_back(label);
     }
-    addNotes(false);
+    for (const Label &label : labels)
+        drawTie(drawing, label);
     return labels;
 }
 

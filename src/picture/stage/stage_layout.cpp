@@ -93,7 +93,7 @@ BodySplit splitBody(const ClusterView &view, const QRectF &circle, const QRectF 
     split.isForLogs = options.isForLogs;
     split.isPresented = options.isPresented;
     const std::size_t servers = view.servers.size();
-    split.circle = circleLayoutOf(view, circle, em, isEnlarged);
+    split.circle = circleLayoutOf(view, circle, em, isEnlarged, options.isPresented);
     split.circle.namesEntries = options.termColumns == 0;
     const bool hasLedger = !options.hidesCommits && options.termColumns == 0;
     split.table = logTableOf(servers, table, em, nameWidth,
@@ -114,7 +114,13 @@ BodySplit bestBodySplit(const ClusterView &view, const QRectF &body, qreal em, q
     std::optional<BodySplit> best;
     const auto offer = [&](const QRectF &circle, const QRectF &table) {
         BodySplit split = splitBody(view, circle, table, em, nameWidth, options, isEnlarged);
-        if (!best || split.sizeScore(em) > best->sizeScore(em) * 1.02)
+        // Three logs leave the table's height unused, so spare width goes to the circle.
+        const bool isCircleFirst =
+            best && view.servers.size() <= 3 && !options.isForLogs && best->sizeScore(em) >= 1;
+        if (!best
+            || (isCircleFirst ? split.table.rect.width() >= em * 48
+                                    && split.circle.rect.width() > best->circle.rect.width()
+                              : split.sizeScore(em) > best->sizeScore(em) * 1.02))
             best = std::move(split);
     };
     const qreal gap = std::min(em * 1.8, body.width() / 40);
@@ -174,16 +180,21 @@ StageLayout layoutForLabelSize(const ClusterView &view, const QRectF &rect, cons
     layout.table = split.table;
     layout.hasLogs = !options.hidesLogs;
     if (options.hidesLogs)
-        layout.circle =
-            circleLayoutOf(view, layout.body.adjusted(0, em, 0, -em), em * 1.15, isEnlarged);
+        layout.circle = circleLayoutOf(view, layout.body.adjusted(0, em, 0, -em), em * 1.15,
+                                       isEnlarged, options.isPresented);
     return layout;
 }
 
 /// True if the servers and the logs are large enough for the layout's font size.
-bool hasRoomForFontSize(const StageLayout &layout)
+bool hasRoomForFontSize(const StageLayout &layout, const StageOptions &options)
 {
+    // In a presentation, few servers give up room to their links. The font shrinks with them, but
+    // only down to this size.
+    constexpr qreal kLeastFontBesideLinks = 17;
     const auto servers = static_cast<qreal>(layout.circle.servers.size());
-    const qreal disc = layout.em * std::clamp(2.75 - servers * 0.15, 1.1, 2.0);
+    qreal disc = layout.em * std::clamp(2.75 - servers * 0.15, 1.1, 2.0);
+    if (options.isPresented && servers <= 5)
+        disc = layout.em * (layout.em > kLeastFontBesideLinks ? 2.4 : 1.75);
     return layout.circle.discRadius >= disc && layout.table.type >= layout.em * 0.9
            && layout.table.rect.width() >= layout.em * 20 && layout.rect.width() >= layout.em * 36;
 }
@@ -197,7 +208,7 @@ StageLayout stageLayoutOf(const ClusterView &view, const QRectF &rect, const The
     const int usual = qRound(labelSizeIn(rect.size(), theme));
     int em = qRound(usual * std::max(theme.scale, 1.0));
     StageLayout layout = layoutForLabelSize(view, rect, theme, options, em);
-    while (em > usual && !hasRoomForFontSize(layout))
+    while (em > usual && !hasRoomForFontSize(layout, options))
         layout = layoutForLabelSize(view, rect, theme, options, --em);
     moveParties(layout.circle, options.wishes.moved);
     return layout;

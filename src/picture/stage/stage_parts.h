@@ -21,6 +21,10 @@ struct Label {
     /// In a large cluster, an explanation shows its sets of servers by badges. This is the number
     /// of the set, counted from 1, whose badge is drawn before the text; 0 for no badge.
     int serverSetBadgeNumber = 0;
+    QColor fill = {}; ///< The colour of the shape that the label belongs to; invalid for none.
+    bool isDashed = false;
+    /// The point on that shape's outline to which a line leads; empty if the label needs no line.
+    std::optional<QPointF> tie = {};
 };
 
 /// The sides of a partition, as they are drawn.
@@ -36,12 +40,15 @@ struct ShownSides {
 };
 [[nodiscard]] ShownSides shownSides(const ClusterView &view, const Argument &argument);
 void drawSides(const Drawing &drawing);
+/// Returns the notes beside servers, and the badges of groups in a large cluster, for drawLabels().
+/// Reserves their space in `room`. A text that does not fit is left out.
+[[nodiscard]] std::vector<Label> placeServerNotes(const Drawing &drawing, Room &room);
 /// Draws the shapes around the groups of servers in PaintOptions::argument, unless the sides of a
 /// partition are shown instead. In a large cluster, a group gets badges on its servers instead of a
 /// shape.
 ///
-/// Returns what is left for drawLabels(): the badges, the labels of the groups or sides, and the
-/// notes beside servers. Reserves their space in `room`. A text that does not fit is left out.
+/// Returns the labels of the groups or sides for drawLabels(), and draws the lines that tie them to
+/// their shapes. Reserves their space in `room`. A text that does not fit is left out.
 [[nodiscard]] std::vector<Label> drawSets(const Drawing &drawing, Room &room);
 /// True if PaintOptions::argument explains a violation with several sets of servers. The messages
 /// in flight are then dimmed.

@@ -232,10 +232,10 @@ Result<Done> Runner::playBefore(std::size_t limit, Backend &backend, Instant unt
     return Done{};
 }
 
-ScriptResult playScript(Script script, Engine &engine)
+ScriptResult playScript(Script script, Engine &engine, Runner::Listener listener)
 {
     EngineBackend backend(engine);
-    Runner runner(std::move(script), backend);
+    Runner runner(std::move(script), backend, 0, std::move(listener));
     std::uint64_t events = kAllEvents;
     auto done = runner.advance(backend, Instant::never(), events);
     return {runner.ending().value_or(Ending::Broken), std::move(done)};

@@ -118,7 +118,7 @@ struct ScriptResult {
     Result<Done> done = Done{};
 };
 /// Plays a whole script on an engine that has started, whichever back end the script names.
-[[nodiscard]] ScriptResult playScript(Script script, Engine &engine);
+[[nodiscard]] ScriptResult playScript(Script script, Engine &engine, Runner::Listener listener = {});
 
 /// In words: `State Machine Safety: S1 and S3 applied …`.
 [[nodiscard]] QString violationText(const Violation &violation);

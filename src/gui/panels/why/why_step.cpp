@@ -65,8 +65,7 @@ WhyAnswer answerOfStep(const Snapshot &snapshot)
     auto checks = ofIdleLeader;
     if (!checks && steps > 0) {
         const StoryStep step = timeline.story().step(steps - 1);
-        checks = checksOf(
-            snapshot.isStill() ? stepAsKnownAt(timeline, step, snapshot.moment()) : step, timeline);
+        checks = checksOf(stepAsKnownAt(timeline, step, snapshot.moment()), timeline);
     }
     if (!checks)
         return {};
