@@ -93,7 +93,7 @@ public:
             const Timeline &timeline = isCurrent ? live().timeline : branch.timeline;
             std::cout << '\t' << branch.id << '|' << branch.name.toStdString();
             timeline.forEachMarked(0, timeline.end(), Mark::Act, [&](const Moment &action) {
-                std::cout << '|' << action.at.micros << ' ' << action.who.value << ' '
+                std::cout << '|' << action.at.micros << ' ' << int{action.who.value} << ' '
                           << timeline.moment(action.number).seq;
             });
         }
