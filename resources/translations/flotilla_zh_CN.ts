@@ -12079,6 +12079,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>these words may name a server for each column. If so, begin each line below with its index, from 1 on. If not, delete them.</source>
         <translation>这些词可能是各列对应的服务器名。如果是，请在下面每一行的开头写上它的索引，从 1 开始；如果不是，请删除它们。</translation>
     </message>
+    <message>
+        <source>these numbers may be servers or indexes. Give the servers names, such as S1.</source>
+        <translation>这些数字可能是服务器，也可能是索引。请为服务器命名，例如 S1。</translation>
+    </message>
 </context>
 <context>
     <name>SplitVote</name>

@@ -88,6 +88,10 @@ private Q_SLOTS:
         addRow("an unknown corner", "Eintrag;S1;S2\n1;1;1\n2;1;3\n3;2;", usual);
         addRow("an unknown corner of two words", "Log Nr.,Berlin,Paris\n1,1,1\n2,1,3\n3,2,",
                cities);
+        addRow("numbered servers", "Node,1,2,3\n1,1,1,2\n2,1,3,", usual);
+        addRow("numbered servers, tabs", "Server\t1\t2\t3\n1\t1\t1\t2\n2\t1\t3\t", usual);
+        addRow("indexes after an empty corner", ",1,2\nS1,1 (x=1),2 (y=2)\nS2,1 (x=1),",
+               "S1: 1:x=1 2:y=2;S2: 1:x=1");
         addRow("a title above logs that count up", "Two short logs\n1 1 2\n2 3",
                "S1: 1 1 2;S2: 2 3");
         addRow("stopped and unreachable", "S1 (Stopped): 1 2\nS2: 1 unreachable\nS3: 1 <- stopped",
@@ -249,6 +253,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("expected");
         addRow("names above no indexes", "Berlin,Paris,Oslo\n1,1,1\n1,1,2", "each column");
         addRow("names above a spoilt index", ",Rom,Bern\n#DIV/0!,1,1\n2,1,1\n3,2,", "each column");
+        addRow("numbers on both sides", ",1,2,3\n1,1,1,2\n2,1,1,\n3,1,,", "servers or indexes");
         addRow("a remark in square brackets", "S1: 1 2 [slow]\nS2: 1", "round brackets");
         addRow("a typo behind a list", "S1: [1, 2] [laeder]\nS2: 1", "leader or crashed");
         addRow("a cell without a term", "S1: [1][2]\nS2: [1][X]", "the term of that entry");

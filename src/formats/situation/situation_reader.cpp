@@ -248,6 +248,10 @@ private:
                 *m_table.unreadColumnNames,
                 tr("these words may name a server for each column. If so, begin "
                    "each line below with its index, from 1 on. If not, delete them.")};
+        if (m_table.doubtfulIndexes)
+            return TableError{*m_table.doubtfulIndexes,
+                              tr("these numbers may be servers or indexes. Give the servers names, "
+                                 "such as S1.")};
         if (m_table.secondTableStart)
             return TableError{*m_table.secondTableStart,
                               tr("a second table may begin here. Keep one, or name the servers.")};

@@ -255,8 +255,10 @@ public:
     TableFinder(const Span &text, TableRules rules) : m_rules(rules)
     {
         splitLines(text);
-        if (rules == TableRules::All)
+        if (rules == TableRules::All) {
             findHeadingWithUnknownCorner();
+            findLabelsOfRows();
+        }
     }
 
     FoundTable find()
@@ -374,6 +376,27 @@ private:
             }
             if (line.heading && line.heading->isCertain)
                 return;
+        }
+    }
+
+    /// Decides about a line of indexes with an empty corner, as in ",1,2,3", by the cell below that
+    /// corner. A name confirms the heading. With a number, the table can be read both ways.
+    void findLabelsOfRows()
+    {
+        for (qsizetype i = 0; i + 1 < m_lines.size(); ++i) {
+            std::optional<Heading> &heading = m_lines[i].heading;
+            if (!heading)
+                continue;
+            heading->allowsNumberedServers = true;
+            if (i > 0 && m_lines[i - 1].confidence != RowConfidence::NotARow)
+                continue;
+            const Span label = cellBeforeIndexes(m_lines[i + 1].parsed.source, *heading);
+            if (heading->isCertain || heading->firstIndex != 1 || label.text.isEmpty())
+                continue;
+            if (label.isNumber())
+                m_table.doubtfulIndexes = m_lines[i].parsed.source;
+            else if (label.text.front().isLetter())
+                heading->isCertain = true;
         }
     }
 

@@ -28,6 +28,8 @@ struct FoundTable {
     std::optional<Span> doubtfulCorner = {};
     /// A skipped line above rows without names, which may name a server for each column.
     std::optional<Span> unreadColumnNames = {};
+    /// A heading of numbers above numbered rows. Either side may number the servers.
+    std::optional<Span> doubtfulIndexes = {};
 };
 
 /// Finds the table of logs in `text`, which may also contain prose, comment signs, horizontal rules

@@ -342,6 +342,16 @@ bool mayNameColumnsOf(const Span &line, const Span &row)
     });
 }
 
+Span cellBeforeIndexes(const Span &row, const Heading &heading)
+{
+    const auto index =
+        std::ranges::find(heading.columns, ColumnKind::Index, &Heading::Column::kind);
+    if (index == heading.columns.end() || heading.separator == u' '
+        || !row.text.contains(heading.separator))
+        return {};
+    return cellsOf(row, heading.separator).value(index - heading.columns.begin() - 1);
+}
+
 TableLine splitRow(const Span &line, const Heading &heading)
 {
     const bool isAligned = heading.separator == u' ';
@@ -375,11 +385,19 @@ TableLine splitRow(const Span &line, const Heading &heading)
                                 && (kind != ColumnKind::Log || i < 2) && !cell.text.contains(u':')
                                 && (kind != ColumnKind::Log || cell.text.front().isLetter());
             const QString text = isName ? cell.text + u':' : cell.text;
-            rest.text.replace(cell.at - line.at, text.size(), text);
+            if (isName && heading.allowsNumberedServers && cell.isNumber())
+                taken.head = cell; // With its colon, it would join the first term, as in "1:1".
+            else
+                rest.text.replace(cell.at - line.at, text.size(), text);
         }
     }
     TableLine row = splitTableLine(rest);
     row.source = line;
+    if (!taken.head.text.isEmpty()) {
+        row.head = taken.head;
+        row.name = serverNameOf(taken.head.text);
+        row.hasColon = true;
+    }
     row.items += taken.items;
     row.values += taken.values;
     row.remarks += taken.remarks;

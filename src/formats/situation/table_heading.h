@@ -22,6 +22,7 @@ struct Heading {
     bool isCertain = false; ///< If false, the line could also be a log such as "1 2 3".
     /// The title of the column of indexes, if it could also be the name of a server.
     std::optional<Span> doubtfulCorner = {};
+    bool allowsNumberedServers = false; ///< True if a bare number can be the name of a server.
 
     [[nodiscard]] qsizetype count(Kind kind) const;
     /// True if the table has a column besides the log that may hold numbers, such as commitIndex or
@@ -41,6 +42,9 @@ struct Heading {
                                                               const QList<Span> &below);
 /// True if `line` has several names and nothing else, in as many separated cells as `row` has.
 [[nodiscard]] bool mayNameColumnsOf(const Span &line, const Span &row);
+/// Returns the cell of `row` that is left of the first index of `heading`. The span is empty if
+/// there is no such cell, or if the cells are separated by spaces.
+[[nodiscard]] Span cellBeforeIndexes(const Span &row, const Heading &heading);
 /// Parses a server's row according to the columns of `heading`. If the row lacks the heading's
 /// separator, it may be parsed like a row without a heading.
 [[nodiscard]] TableLine splitRow(const Span &line, const Heading &heading);

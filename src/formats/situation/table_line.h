@@ -15,6 +15,7 @@ struct Span {
     QString text = {};
 
     [[nodiscard]] qsizetype end() const { return at + text.size(); }
+    [[nodiscard]] bool isNumber() const { return text.toUInt() > 0 || text == u"0"; }
     /// Returns the span of a capture group. `match` must come from matching this span's text.
     [[nodiscard]] Span capturedSpan(const QRegularExpressionMatch &match, int group = 0) const
     {
