@@ -100,7 +100,7 @@ Result<situation::ParsedSituation> readAssignedLogs(const QString &block, LogPar
             AssignedLogsText::tr("write each log in full, and nothing else, before \"end\". %1")
                 .arg(reading->firstAlterationMessage));
     if (const auto inEditor = situation::readSituation(text);
-        reading && inEditor && inEditor->situation != reading->situation)
+        reading && (!inEditor || inEditor->situation != reading->situation))
         reading->doubts = {
             AssignedLogsText::tr("The editor for logs reads these lines differently. "
                                  "Write each like “S1: 1 1 2 crashed”.")};

@@ -170,6 +170,13 @@ private Q_SLOTS:
         QVERIFY(assignment);
         QCOMPARE(assignment->id(), u"0705f7d1ad12");
         QCOMPARE(assignment->warnings.filter(u"reads these lines differently").size(), 3);
+
+        // The editor refuses this table.
+        const auto numbered =
+            Assignment::read({}, bytesOf(ownMaterial("class/own.assignment"))
+                                     + "\nsituation log-possible\n,1,2\n1,1,1\n2,2,2\nend\n");
+        QVERIFY2(numbered, numbered ? "" : numbered.error().message.c_str());
+        QCOMPARE(numbered->warnings.filter(u"reads these lines differently").size(), 1);
     }
 
     void namesThatWereSplitAtTheirMarksKeepTheirHandIns()
