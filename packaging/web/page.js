@@ -18,7 +18,7 @@ function lacking() {
     if (!isSecureContext)
         return words('Flotilla needs a secure connection. Open this page with https:// instead of http://.',
                      'Flotilla 需要安全连接。请用 https:// 而不是 http:// 打开此页面。');
-    if (!window.WebAssembly || !window.DecompressionStream)
+    if (!window.WebAssembly || !window.DecompressionStream || !navigator.locks)
         return words('This browser is too old for Flotilla. Use a current version of Firefox, Chrome, Edge or Safari.',
                      '此浏览器的版本太旧，无法运行 Flotilla。请使用最新版本的 Firefox、Chrome、Edge 或 Safari。');
     if (!crossOriginIsolated && !navigator.serviceWorker)
@@ -126,14 +126,25 @@ async function loadProgram() {
                         {headers: {'Content-Type': 'application/wasm'}});
 }
 
+/**
+ * Returns the arguments that say what to open. The entry in the tab's history remembers what the program showed last.
+ * A link that the visitor follows makes a new entry, and so starts at its beginning.
+ */
+function argumentsOfStart() {
+    const {source, page} = history.state ?? {};
+    if (source)
+        return ['--reload', source, '--reload-page', `${page}`];
+    return location.hash ? [location.href] : [];
+}
+
 /** Returns the program's arguments: what it would be told on a command line. Tests add theirs to the address. */
 function programArguments() {
     const page = location.href.split('#')[0];
     const more = kTest?.split(' ').filter(word => word) ?? [];
     const keyboard = navigator.platform.startsWith('Mac') ? 'mac' : navigator.platform.startsWith('Win') ? 'windows' : 'linux';
     const fonts = kFonts.flatMap(name => ['--font', `/${name}`]);
-    return ['--page', page, '--continue', ...fonts, '--keyboard', keyboard, ...more,
-            ...(location.hash ? [location.href] : [])];
+    const touch = matchMedia('(hover: none) and (pointer: coarse)').matches ? ['--touch'] : [];
+    return ['--page', page, '--continue', ...fonts, '--keyboard', keyboard, ...touch, ...more, ...argumentsOfStart()];
 }
 
 async function start() {
@@ -143,6 +154,7 @@ async function start() {
     const files = openStorage();
     await addScript('flotilla.js');
     let fail;
+    let finishStart;
     const failed = new Promise((_, reject) => { fail = reject; });
     const module = await Promise.race([failed, flotilla_entry({
         qtContainerElements: [element('program')],
@@ -152,6 +164,10 @@ async function start() {
             WebAssembly.instantiateStreaming(program, imports)
                 .then(({instance, module}) => done(instance, module), fail);
         },
+        onReloadTarget(source, page) {
+            history.replaceState({source, page}, '');
+            finishStart();
+        },
         onAbort: why => stop(words(`Flotilla has stopped because of an error: ${why}`, `Flotilla 因错误而停止：${why}`)),
         onExit: () => stop(words('Flotilla has ended.', 'Flotilla 已结束。')),
     })]);
@@ -159,7 +175,7 @@ async function start() {
         window.flotilla = module;
     for (const [name, content] of await fonts)
         module.FS.writeFile(`/${name}`, new Uint8Array(content));
-    await keepFiles(module.FS, await files, tellOfStorage);
+    finishStart = await keepFiles(module.FS, await files, tellOfStorage);
     document.body.classList.add('starts');
     try {
         module.callMain(programArguments());
@@ -171,11 +187,25 @@ async function start() {
     keepForLater().catch(() => {}); // then the page needs a connection next time
 }
 
+/**
+ * Gives Qt a key that no element wants. Qt reads keys from a hidden input, which does not get the focus back after a
+ * click has closed a menu.
+ */
+function forwardStrayKey(event) {
+    const input = document.querySelector('body > input');
+    if (event.target !== document.body || !input)
+        return;
+    input.focus();
+    if (!input.dispatchEvent(new KeyboardEvent(event.type, event)))
+        event.preventDefault();
+}
+
+addEventListener('keydown', forwardStrayKey);
 // With Chromium's file pickers, Qt does not tell whether a file was saved. Without them, it makes a download.
 window.showOpenFilePicker = undefined;
 element('again').onclick = () => location.reload();
 element('storageSeen').onclick = () => tellOfStorage('');
-addEventListener('hashchange', () => location.reload());
+addEventListener('popstate', () => location.reload()); // such as after a link to this page with another ending
 document.documentElement.lang = words('en', 'zh-Hans');
 const lack = lacking();
 if (lack)

@@ -30,92 +30,190 @@ function finished(request) {
     });
 }
 
-/** Returns the time of change of each file in a folder, by path. */
-function timesOfFiles(FS, folder, times = new Map()) {
+const folderOf = path => path.slice(0, path.lastIndexOf('/'));
+
+/** Returns a text that differs after a change of the file. Its time alone has only milliseconds. */
+function stampOf(FS, path) {
+    const {mtime, size, ino} = FS.stat(path);
+    return `${mtime.getTime()} ${size} ${ino}`;
+}
+
+/** Returns the stamp of each file in a folder, by path. */
+function stampsOfFiles(FS, folder, stamps = new Map()) {
     for (const name of FS.readdir(folder)) {
         if (name === '.' || name === '..')
             continue;
         const path = `${folder}/${name}`;
-        const {mode, mtime} = FS.stat(path);
-        if (FS.isDir(mode))
-            timesOfFiles(FS, path, times);
+        if (FS.isDir(FS.stat(path).mode))
+            stampsOfFiles(FS, path, stamps);
         else
-            times.set(path, mtime.getTime());
+            stamps.set(path, stampOf(FS, path));
     }
-    return times;
-}
-
-/** Returns whether a tab is closed. One that is being left or loaded again takes a moment. */
-async function isClosed(tab) {
-    try {
-        return await navigator.locks.request(kOpenTab + tab, {signal: AbortSignal.timeout(1000)}, () => true);
-    } catch {
-        return false;
-    }
-}
-
-async function readFiles(FS, database) {
-    const files = database.transaction('files').objectStore('files');
-    const [paths, stored] = await Promise.all([finished(files.getAllKeys()), finished(files.getAll())]);
-    await Promise.all(paths.map(async (path, i) => {
-        const {content, tab} = stored[i];
-        if (path.endsWith(`/${kLock}`) && await isClosed(tab))
-            return;
-        FS.mkdirTree(path.slice(0, path.lastIndexOf('/')));
-        FS.writeFile(path, content);
-    }));
+    return stamps;
 }
 
 /**
- * Brings back the files of the last visit and stores them again whenever they have changed. Another tab may store its
- * own, so only files that this one has changed or removed are written or removed there.
- *
- * Calls tell(problem) when that changes: 'none' (no storage), 'unread', 'full', 'failed', or '' if all is stored again.
+ * Returns the time for a file that version 0.12.0 or earlier has stored without one. The name of a run's folder says
+ * when the run began, in local time.
+ */
+function timeInPath(path) {
+    const [, day, hour, minute, second] = path.match(/(\d{4}-\d\d-\d\d) (\d\d)-(\d\d)-(\d\d)/) ?? [];
+    return Date.parse(`${day}T${hour}:${minute}:${second}`) || Date.now();
+}
+
+/** Calls `listener` whenever the program is about to change a file. The calls of all threads pass this object. */
+function watchChanges(FS, listener) {
+    for (const name of ['write', 'truncate', 'rename', 'unlink']) {
+        const change = FS[name];
+        FS[name] = (...parameters) => {
+            listener();
+            return change.apply(FS, parameters);
+        };
+    }
+}
+
+/**
+ * Keeps the files under kHome equal to the database, in both directions. Each tab writes only the files that it has
+ * changed, and then tells the other tabs to read them.
+ */
+class StoredFiles {
+    #FS;
+    #database;
+    #tell;
+    #stamps = new Map(); // of the files that the database has too, by path
+    #owners = new Map(); // the tab of each lock file that was read, by path
+    #otherTabs = new BroadcastChannel('flotilla files');
+    #writing = Promise.resolve();
+    #isDue = false;
+    #problem = '';
+
+    /** tell(problem) is called when the result of writing changes: 'full', 'failed', or '' if all is stored again. */
+    constructor(FS, database, tell) {
+        this.#FS = FS;
+        this.#database = database;
+        this.#tell = tell;
+    }
+
+    /** Reads all files, and from then on stores each change at once. */
+    async start() {
+        this.#otherTabs.onmessage = ({data}) => this.#readChanges(data).catch(() => this.#report('failed'));
+        const files = this.#database.transaction('files').objectStore('files');
+        const [paths, records] = await Promise.all([finished(files.getAllKeys()), finished(files.getAll())]);
+        const releases = paths.map((path, i) => this.#restore(path, records[i]));
+        // A tab that is being left or loaded again takes a moment to close.
+        await Promise.race([Promise.all(releases), new Promise(done => setTimeout(done, 1000))]);
+        watchChanges(this.#FS, () => this.#storeSoon());
+    }
+
+    /** Writes the changes so far, and resolves when the database has them or has failed. */
+    store() {
+        this.#isDue = false;
+        const stamps = stampsOfFiles(this.#FS, kHome);
+        const changed = [...stamps.keys()].filter(path => this.#stamps.get(path) !== stamps.get(path));
+        const removed = [...this.#stamps.keys()].filter(path => !stamps.has(path));
+        if (!changed.length && !removed.length)
+            return this.#writing;
+        this.#stamps = stamps;
+        this.#writing = this.#write(changed, removed).then(() => {
+            this.#otherTabs.postMessage([...changed, ...removed]);
+            this.#report('');
+        }, error => {
+            [...changed, ...removed].forEach(path => this.#stamps.set(path, 'not stored'));
+            this.#report(error?.name === 'QuotaExceededError' ? 'full' : 'failed');
+            this.#storeSoon(1000);
+        });
+        return this.#writing;
+    }
+
+    #storeSoon(milliseconds = 0) {
+        if (this.#isDue)
+            return;
+        this.#isDue = true;
+        setTimeout(() => this.store(), milliseconds);
+    }
+
+    #report(problem) {
+        if (problem !== this.#problem)
+            this.#tell(this.#problem = problem);
+    }
+
+    #write(changed, removed) {
+        return new Promise((done, fail) => { // transaction() throws after the visitor has cleared the site's data
+            const transaction = this.#database.transaction('files', 'readwrite');
+            transaction.oncomplete = done;
+            transaction.onabort = () => fail(transaction.error);
+            const files = transaction.objectStore('files');
+            removed.forEach(path => files.delete(path));
+            for (const path of changed)
+                files.put({content: this.#FS.readFile(path), time: this.#FS.stat(path).mtime.getTime(), tab: kTab}, path);
+            transaction.commit(); // without waiting for this page, which may be gone by then
+        });
+    }
+
+    async #readChanges(paths) {
+        const files = this.#database.transaction('files').objectStore('files');
+        const records = await Promise.all(paths.map(path => finished(files.get(path))));
+        paths.forEach((path, i) => (records[i] ? this.#restore(path, records[i]) : this.#forget(path)));
+    }
+
+    /** Creates a file from its record. For a lock file, resolves when its tab is closed and the file is removed. */
+    async #restore(path, {content, time = timeInPath(path), tab}) {
+        this.#FS.mkdirTree(folderOf(path));
+        this.#FS.writeFile(path, content);
+        this.#FS.utime(path, time, time);
+        this.#stamps.set(path, stampOf(this.#FS, path));
+        if (!path.endsWith(`/${kLock}`))
+            return;
+        this.#owners.set(path, tab);
+        await navigator.locks.request(kOpenTab + tab, {mode: 'shared'}, () => {});
+        if (this.#owners.get(path) === tab)
+            this.#forget(path);
+    }
+
+    /** Removes a file from this tab only. Its folder goes too if that is empty then. */
+    #forget(path) {
+        this.#owners.delete(path);
+        if (!this.#stamps.delete(path) || !this.#FS.analyzePath(path).exists)
+            return;
+        this.#FS.unlink(path);
+        if (folderOf(path).includes('/runs/') && this.#FS.readdir(folderOf(path)).length === 2) // . and ..
+            this.#FS.rmdir(folderOf(path));
+    }
+}
+
+/**
+ * Waits until no other tab is starting. Returns a function that lets the next tab start. Call it once the lock file of
+ * this tab's run is stored, or two tabs could continue the same run.
+ */
+function takeTurnToStart() {
+    const kLongestStart = 20_000; // milliseconds; a tab that hangs must not hold the others up
+    return new Promise(granted => {
+        navigator.locks.request('flotilla start', () => new Promise(release => {
+            setTimeout(release, kLongestStart);
+            granted(release);
+        }));
+    });
+}
+
+/**
+ * Brings back the files of earlier visits, and stores them again whenever they change. Calls tell(problem) when that
+ * changes: 'none' (no storage), 'unread', 'full', 'failed', or '' if all is stored again. Returns a function to call
+ * when the program has opened its first run.
  */
 async function keepFiles(FS, database, tell) {
     FS.mkdirTree(kHome);
-    if (!database)
-        return tell('none');
-    try {
-        await readFiles(FS, database);
-    } catch {
-        return tell('unread'); // new files could overwrite the runs that were not read
+    if (!database) {
+        tell('none');
+        return () => {};
     }
-    let stored = timesOfFiles(FS, kHome);
-    let writing = false;
-    let problem = '';
-    const end = now => {
-        writing = false; // a failed write is tried again a second later
-        if (now !== problem)
-            tell(problem = now);
-    };
-    const fail = error => end(error?.name === 'QuotaExceededError' ? 'full' : 'failed');
-    const store = () => {
-        if (writing)
-            return;
-        const times = timesOfFiles(FS, kHome);
-        const changed = [...times].filter(([path, time]) => stored.get(path) !== time);
-        const removed = [...stored.keys()].filter(path => !times.has(path));
-        if (!changed.length && !removed.length)
-            return end('');
-        writing = true;
-        let transaction;
-        try {
-            transaction = database.transaction('files', 'readwrite');
-            const files = transaction.objectStore('files');
-            removed.forEach(path => files.delete(path));
-            changed.forEach(([path]) => files.put({content: FS.readFile(path), tab: kTab}, path));
-        } catch (error) { // such as after the visitor has cleared the site's data
-            transaction?.abort();
-            return fail(error);
-        }
-        transaction.oncomplete = () => {
-            stored = times;
-            end('');
-        };
-        transaction.onabort = () => fail(transaction.error);
-    };
-    setInterval(store, 1000);
-    addEventListener('visibilitychange', store);
-    addEventListener('pagehide', store);
+    const letNextTabStart = await takeTurnToStart();
+    const files = new StoredFiles(FS, database, tell);
+    try {
+        await files.start();
+    } catch {
+        tell('unread'); // nothing is stored, since new files could overwrite the runs that were not read
+        return letNextTabStart;
+    }
+    addEventListener('pagehide', () => files.store());
+    return () => files.store().then(letNextTabStart);
 }

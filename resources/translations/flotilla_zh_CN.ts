@@ -6082,6 +6082,22 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <source>Needs etcd installed</source>
         <translation>需要先安装 etcd</translation>
     </message>
+    <message>
+        <source>right-click</source>
+        <translation>右键点击</translation>
+    </message>
+    <message>
+        <source>long-press</source>
+        <translation>长按</translation>
+    </message>
+    <message>
+        <source>Right-click</source>
+        <translation>右键点击</translation>
+    </message>
+    <message>
+        <source>Long-press</source>
+        <translation>长按</translation>
+    </message>
 </context>
 <context>
     <name>LogPossibleCase</name>
@@ -16252,6 +16268,14 @@ Double-click: continue this branch</source>
         <source>%1 cannot be written: %2. Choose another place.</source>
         <translation>无法写入 %1：%2。请另选一个位置。</translation>
     </message>
+    <message>
+        <source>Saved to %1</source>
+        <translation>已保存到 %1</translation>
+    </message>
+    <message>
+        <source>Downloaded as %1</source>
+        <translation>已下载为 %1</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::ClaimModel</name>
@@ -16542,6 +16566,10 @@ Double-click: continue this branch</source>
     <message>
         <source>Click the line or press {key:Return} to cut there, or draw another line. ← → turn it</source>
         <translation>点击这条线或按 {key:Return} 在此断开，也可以另画一条线。← → 转动它</translation>
+    </message>
+    <message>
+        <source>Tap the line to cut there, or draw another line</source>
+        <translation>轻点这条线即可在此切断，或另画一条线</translation>
     </message>
 </context>
 <context>
@@ -17244,10 +17272,6 @@ Double-click: continue this branch</source>
     <message>
         <source>PDF, one page (*.pdf)</source>
         <translation>PDF，一页 (*.pdf)</translation>
-    </message>
-    <message>
-        <source>Saved to %1</source>
-        <translation>已保存到 %1</translation>
     </message>
     <message>
         <source>Open a scenario, a saved run or a trace</source>
@@ -20480,6 +20504,10 @@ Here is a short run of three servers that always decide as you did.</source>
         <source>Back to “%1”</source>
         <translation>回到“%1”</translation>
     </message>
+    <message>
+        <source>Your last run is open in another window or tab, so this is a new run.</source>
+        <translation>你上次的运行已在另一个窗口或标签页中打开，因此这是一次新的运行。</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::RunUntil</name>
@@ -20808,10 +20836,6 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>PNG (*.png)</source>
         <translation>PNG 图片 (*.png)</translation>
-    </message>
-    <message>
-        <source>Saved to %1</source>
-        <translation>已保存到 %1</translation>
     </message>
     <message>
         <source>Text (*.txt)</source>
@@ -21252,6 +21276,26 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>{Step} or {key:Shift+}click on Step plays only the next event</source>
         <translation>{Step} 或 {key:Shift+}点击“单步”只播放下一个事件</translation>
+    </message>
+    <message>
+        <source>Tap: %1</source>
+        <translation>轻点：%1</translation>
+    </message>
+    <message>
+        <source>Tap: select</source>
+        <translation>轻点：选择</translation>
+    </message>
+    <message>
+        <source>Long press: more</source>
+        <translation>长按：更多</translation>
+    </message>
+    <message>
+        <source>Tap a server to crash it</source>
+        <translation>轻点服务器使其崩溃</translation>
+    </message>
+    <message>
+        <source>Tap a crashed server to restart it</source>
+        <translation>轻点已崩溃的服务器使其重启</translation>
     </message>
 </context>
 <context>

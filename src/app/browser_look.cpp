@@ -1,8 +1,10 @@
+#include <QAbstractButton>
 #include <QAccessible>
 #include <QApplication>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QMetaEnum>
 #include <QWidget>
 
 #include <emscripten/bind.h>
@@ -10,6 +12,12 @@
 #include <string>
 
 namespace {
+
+/// Returns the name of `role` in the enum, such as "ButtonMenu".
+QString roleName(QAccessible::Role role)
+{
+    return QString::fromLatin1(QMetaEnum::fromType<QAccessible::Role>().valueToKey(role));
+}
 
 /// Appends `element` and its visible descendants to `all`, as a screen reader would find them.
 void appendVisibleElements(QJsonArray &all, QAccessibleInterface *element)
@@ -24,6 +32,7 @@ void appendVisibleElements(QJsonArray &all, QAccessibleInterface *element)
         {QStringLiteral("value"), element->text(QAccessible::Value)},
         {QStringLiteral("description"), element->text(QAccessible::Description)},
         {QStringLiteral("enabled"), !element->state().disabled},
+        {QStringLiteral("role"), roleName(element->role())},
         {QStringLiteral("x"), place.center().x()},
         {QStringLiteral("y"), place.center().y()},
         {QStringLiteral("width"), place.width()},
@@ -45,9 +54,30 @@ std::string visibleElements()
     return QJsonDocument(all).toJson(QJsonDocument::Compact).toStdString();
 }
 
+/// Returns all buttons with a menu that exist now, visible or not, as JSON. Some of them are not
+/// in the list of visibleElements(), such as those on the menu bar.
+std::string menuButtons()
+{
+    QJsonArray buttons;
+    for (QWidget *widget : QApplication::allWidgets()) {
+        if (qobject_cast<QAbstractButton *>(widget) == nullptr
+            || QAccessible::queryAccessibleInterface(widget)->role() != QAccessible::ButtonMenu)
+            continue;
+        const QPoint centre = widget->mapToGlobal(widget->rect().center());
+        buttons.append(QJsonObject{
+            {QStringLiteral("name"), widget->objectName()},
+            {QStringLiteral("visible"), widget->isVisible()},
+            {QStringLiteral("x"), centre.x()},
+            {QStringLiteral("y"), centre.y()},
+        });
+    }
+    return QJsonDocument(buttons).toJson(QJsonDocument::Compact).toStdString();
+}
+
 } // namespace
 
 EMSCRIPTEN_BINDINGS(flotilla)
 {
     emscripten::function("look", &visibleElements);
+    emscripten::function("menuButtons", &menuButtons);
 }

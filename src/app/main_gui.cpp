@@ -1,3 +1,4 @@
+#include "app/browser_reload.h"
 #include "app/exact_timers.h"
 #include "app/terminal.h"
 #include "app/window_measure.h"
@@ -10,6 +11,7 @@
 #include "gui/base/problem_log.h"
 #include "gui/files/run_move.h"
 #include "gui/main_window.h"
+#include "gui/window/browser_repairs.h"
 #include "practice/progress.h"
 #include "session/backend/trace_file.h"
 #include "session/session_thread.h"
@@ -122,14 +124,18 @@ Arguments readArguments(const QApplication &app)
     QCommandLineOption page(QStringLiteral("page"), {}, QStringLiteral("URL"), configuredPage());
     QCommandLineOption font(QStringLiteral("font"), {}, QStringLiteral("FILE"));
     QCommandLineOption keys(QStringLiteral("keyboard"), {}, QStringLiteral("mac|windows"));
+    QCommandLineOption touch(QStringLiteral("touch"));
+    QCommandLineOption reload(QStringLiteral("reload"), {}, QStringLiteral("SOURCE"));
+    QCommandLineOption reloadPage(QStringLiteral("reload-page"), {}, QStringLiteral("N"));
     QCommandLineOption firstFrame(QStringLiteral("quit-after-first-frame"));
     QCommandLineOption measure(QStringLiteral("measure"));
     QCommandLineOption measureEtcd(QStringLiteral("measure-etcd"));
     QCommandLineOption play(QStringLiteral("measure-play"));
-    for (QCommandLineOption *option : {&page, &font, &keys, &firstFrame, &measure, &measureEtcd, &play})
+    for (QCommandLineOption *option :
+         {&page, &font, &keys, &touch, &reload, &reloadPage, &firstFrame, &measure, &measureEtcd, &play})
         option->setFlags(QCommandLineOption::HiddenFromHelp);
-    parser.addOptions({nodes, data, resume, simulated, continues, page, font, keys, firstFrame,
-                       measure, measureEtcd, play});
+    parser.addOptions({nodes, data, resume, simulated, continues, page, font, keys, touch,
+                       reload, reloadPage, firstFrame, measure, measureEtcd, play});
     parser.addPositionalArgument(
         QStringLiteral("FILE"),
         QCoreApplication::translate("main", "A scenario, a run's folder, a trace or a link to open."),
@@ -146,6 +152,7 @@ Arguments readArguments(const QApplication &app)
         setKeyboard(Keyboard::Mac);
     else if (parser.value(keys) == u"windows")
         setKeyboard(Keyboard::Windows);
+    setTouchInUse(parser.isSet(touch));
     Arguments arguments;
     arguments.begin.file = pathOrLink(parser.positionalArguments().value(0));
     arguments.begin.dataFolder = parser.value(data);
@@ -159,6 +166,7 @@ Arguments readArguments(const QApplication &app)
     if (parser.isSet(nodes))
         arguments.begin.servers = serverCountIn(parser.value(nodes), arguments.begin);
     arguments.begin.page = parser.value(page);
+    arguments.begin.reloadTarget = {parser.value(reload), parser.value(reloadPage).toUInt()};
     arguments.fonts = parser.values(font);
     arguments.quitAfterFirstFrame = parser.isSet(firstFrame);
     arguments.measure = parser.isSet(measure);
@@ -313,8 +321,10 @@ int main(int argc, char **argv)
         measurePlay(window);
     if (arguments.measureEtcd)
         measureWithEtcd(window);
-#ifdef Q_OS_WASM // the page is its frame
-    window.setWindowFlag(Qt::FramelessWindowHint);
+#ifdef Q_OS_WASM
+    window.setWindowFlag(Qt::FramelessWindowHint); // the page is its frame
+    new BrowserRepairs(&window);
+    reportReloadTargets(window);
     window.showMaximized();
 #else
     window.appear();

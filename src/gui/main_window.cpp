@@ -147,7 +147,9 @@ void MainWindow::showOpened(const Snapshot &snapshot)
     if (!m_opener->showOpened(snapshot))
         return;
     switchTo(snapshot, true);
-    if (!isTypedIn(focusWidget()) && !(snapshot.isLesson() && m_side->lessons()->hasOwnFocus()))
+    const bool isInExercise = m_ui->pages->currentIndex() > 0;
+    if (!isTypedIn(focusWidget()) && !isInExercise
+        && !(snapshot.isLesson() && m_side->lessons()->hasOwnFocus()))
         focusStage();
 }
 
@@ -171,10 +173,8 @@ void MainWindow::switchTo(const Snapshot &live, bool isOtherRun)
     if (isOtherRun && live.view) {
         if (!live.traceFile.isEmpty())
             m_cursor->toBeginning();
-        if (const auto look = m_opener->look(live))
-            m_cursor->lookAt(*look);
-        if (const auto start = m_opener->start())
-            m_cursor->lookAtPoint(*start, {});
+        if (const auto point = m_opener->firstShownPoint(live))
+            m_cursor->showPoint(*point);
     }
     if (live.undoneAt)
         m_cursor->lookAtPoint(*live.undoneAt, live.news);

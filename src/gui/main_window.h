@@ -20,6 +20,7 @@ class DiagramControl;
 class FileCommands;
 class PracticeCommands;
 class Presentation;
+class ReloadTracker;
 class RunFinder;
 class SidePanel;
 class StageController;
@@ -53,6 +54,8 @@ public:
     [[nodiscard]] PracticeCommands &practice() { return *m_practice; }
     /// Shows the window as it was left; at the first start on a small screen it fills the screen.
     void appear();
+    /// Returns a new tracker of this window, which owns it. Call this before the window is shown.
+    [[nodiscard]] ReloadTracker *trackReloadTarget();
 
     // Results of the session:
     void showOpened(const flotilla::Snapshot &snapshot);

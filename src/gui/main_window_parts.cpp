@@ -3,6 +3,7 @@
 #include "gui/main_window.h"
 
 #include "gui/actions/acts.h"
+#include "gui/base/keyboard.h"
 #include "gui/base/words.h"
 #include "gui/canvas/append_buttons.h"
 #include "gui/canvas/cut_tool.h"
@@ -35,7 +36,9 @@
 #include "gui/time/user_choice_watcher.h"
 #include "gui/window/layout_repairs.h"
 #include "gui/window/lesson_commands.h"
+#include "gui/window/menu_opener.h"
 #include "gui/window/presentation.h"
+#include "gui/window/reload_tracker.h"
 #include "gui/window/side_panel.h"
 #include "gui/window/stage_controller.h"
 #include "gui/window/status_line.h"
@@ -61,8 +64,8 @@ void MainWindow::makePanels()
             [this] { m_side->lessons()->open(shelfLessons().front().file); });
     QWidget *foot = m_side->lessons()->foot();
     foot->setParent(m_ui->centre);
-    m_ui->centre->setParts(
-        {m_ui->transportBar, m_ui->canvas, m_ui->tapeBar, m_side->tabs(), m_side, foot});
+    m_ui->centre->setParts({m_ui->transportBar, m_ui->canvas, m_ui->tapeBar, m_side->tabs(), m_side,
+                            foot, m_side->lessons()->home()});
     m_ui->centre->addNotice(new BrokenRulesBar(m_session, m_commands, this));
 }
 
@@ -190,6 +193,7 @@ void MainWindow::makeBookmarks()
 void MainWindow::makeFiles()
 {
     m_opener->setWishesSource([this] { return m_ui->canvas->options().wishes; });
+    connect(m_ui->canvas, &ClusterCanvas::endpointMoved, m_opener, qOverload<>(&RunOpener::note));
     m_files = new FileCommands(
         m_session, m_commands, m_opener, [this] { return picture(); }, this);
     connect(m_acts, &Acts::resizeRequested, m_files, &FileCommands::changeServerCount);
@@ -213,7 +217,9 @@ void MainWindow::makeFiles()
             m_opener->showSnapshot(shown);
     });
     connect(m_session, &SessionLink::textsChanged, m_files, &FileCommands::showSnapshot);
-    connect(m_session, &SessionLink::textsChanged, links, &LinkCommands::showSnapshot);
+    connect(m_session, &SessionLink::textsChanged, links, [this, links](const Snapshot &shown) {
+        links->showSnapshot(shown, m_side->lessons()->shownPage());
+    });
     m_commands->when(CommandId::Quit, this, &QWidget::close);
 
     const auto showTitle = [this] {
@@ -254,7 +260,10 @@ void MainWindow::makeLook()
             [status](int page) { status->setWanted(page == 0); });
     connect(new TouchHandler(this), &TouchHandler::firstTouchDetected, &m_appearance,
             &Appearance::setForFingers);
+    if (isTouchInUse())
+        m_appearance.setForFingers();
     new LayoutRepairs(this);
+    new MenuOpener(this);
     new LookCommands(m_commands, &m_appearance, this);
     m_presentation = new Presentation(m_commands, &m_appearance, m_side, this);
     connect(m_presentation, &Presentation::activeChanged, this, [this](bool isOn) {
@@ -295,6 +304,14 @@ void MainWindow::connectProblemLog()
     m_ui->centre->addNotice(bar);
     bar->tell(MessageBar::Tone::Problem, lines.join(u'\n'), tr("Show the log"),
               [this] { on(CommandId::About).trigger(); });
+}
+
+ReloadTracker *MainWindow::trackReloadTarget()
+{
+    auto *tracker = new ReloadTracker(m_session, m_opener, m_side->lessons(), this);
+    connect(m_practice, &PracticeCommands::editedLogsChanged, tracker,
+            &ReloadTracker::setEditedLogs);
+    return tracker;
 }
 
 void MainWindow::makePractice()

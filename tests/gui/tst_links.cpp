@@ -3,6 +3,7 @@
 #include "gui/main_window.h"
 #include "gui/time/time_cursor.h"
 #include "gui/widgets/message_bar.h"
+#include "gui/window/reload_tracker.h"
 #include "released/released.h"
 #include "session/session_thread.h"
 
@@ -67,6 +68,87 @@ private Q_SLOTS:
         QVERIFY(m_window->cursor().isPast());
         m_window->cursor().toPresent();
         QCOMPARE(view()->now, end.now);
+    }
+
+    /// The last line of such a run is no time, so the link itself has to name the time.
+    void opensAtANewBookmarkWithItsCaption()
+    {
+        lead();
+        const Instant end = view()->now;
+        addBookmark(QStringLiteral("S4 leads; 2 € are due"));
+        open(copied());
+        QTRY_COMPARE(view()->now, end);
+        QVERIFY(!m_window->cursor().isPast());
+        QTRY_COMPARE(headline(), QStringLiteral("S4 leads; 2 € are due"));
+    }
+
+    void opensRightAfterAnAction()
+    {
+        lead();
+        const Instant end = view()->now;
+        crash(0);
+        open(copied());
+        QTRY_COMPARE(view()->now, end);
+        QVERIFY(!view()->servers[0].up);
+    }
+
+    /// Both crashes and the bookmark between them have the same time.
+    void opensBetweenTwoActionsOfOneTime()
+    {
+        lead();
+        crash(0);
+        const BranchPoint between{m_window->cursor().moment(), view()->now};
+        addBookmark(QStringLiteral("One is down"));
+        crash(1);
+        m_window->cursor().showPoint(between);
+        open(copied());
+        QTRY_COMPARE(view()->now, between.at);
+        QVERIFY(!view()->servers[0].up && view()->servers[1].up);
+        QTRY_COMPARE(headline(), QStringLiteral("One is down"));
+    }
+
+    void namesThePageThatTheReaderHasTurnedBackTo()
+    {
+        open(QStringLiteral("#lesson=3&page=3"));
+        QTRY_COMPARE(copied(), m_page + QStringLiteral("#lesson=3&page=3"));
+        action("LessonBack")->trigger();
+        QTRY_COMPARE(copied(), m_page + QStringLiteral("#lesson=3&page=2"));
+    }
+
+    void continuesALinkAfterAReload()
+    {
+        lead();
+        const QString link = copied();
+        open(link);
+        QVERIFY(m_target.source.isEmpty()); // The page opens the link again.
+        crash(2);
+        reload();
+        QVERIFY(!view()->servers[2].up);
+        reload();
+        QVERIFY(!view()->servers[2].up);
+    }
+
+    void continuesALessonAfterAReload()
+    {
+        open(QStringLiteral("#lesson=3&page=3"));
+        QTRY_COMPARE(m_target.page, std::size_t{3});
+        action("LessonBack")->trigger();
+        QTRY_COMPARE(m_target.page, std::size_t{2});
+        reload();
+        QTRY_COMPARE(copied(), m_page + QStringLiteral("#lesson=3&page=2"));
+    }
+
+    void saysWhyASecondWindowStartsAnew()
+    {
+        lead();
+        const auto first = std::move(m_window);
+        const auto firstSession = std::move(m_session);
+        reload();
+        QCOMPARE(view()->now, Instant{});
+        QVERIFY2(bar()->text().contains(u"open in another window"), qPrintable(bar()->text()));
+        open({}, true);
+        QCOMPARE(view()->now, Instant{});
+        QVERIFY2(bar()->text().contains(u"open in another window"), qPrintable(bar()->text()));
     }
 
     void opensALessonAtItsPage()
@@ -161,7 +243,7 @@ private Q_SLOTS:
     }
 
 private:
-    void open(const QString &link, bool continues = false)
+    void open(const QString &link, bool continues = false, const ReloadTarget &target = {})
     {
         cleanup();
         MainWindow::Begin begin;
@@ -169,12 +251,33 @@ private:
         begin.simulated = true;
         begin.continues = continues;
         begin.page = m_page;
+        begin.reloadTarget = target;
         m_window = std::make_unique<MainWindow>(RunBook(m_folder->path()), begin);
+        connect(m_window->trackReloadTarget(), &ReloadTracker::changed, this,
+                [this](const ReloadTarget &changed) { m_target = changed; });
         m_session = std::make_unique<SessionThread>();
         m_session->serve(m_window->session());
         m_window->resize(1400, 900);
         m_window->show();
         QTRY_VERIFY_WITH_TIMEOUT(view() != nullptr, 20'000);
+    }
+    void reload() { open({}, true, ReloadTarget(m_target)); }
+    void crash(std::size_t server)
+    {
+        m_window->session().act(act::Crash{Names::serverId(server)});
+        QTRY_VERIFY(!view()->servers[server].up);
+    }
+    void addBookmark(const QString &caption)
+    {
+        action("Bookmark")->trigger();
+        auto *asks = m_window->findChild<QInputDialog *>();
+        asks->setTextValue(caption);
+        asks->accept();
+    }
+    QString headline()
+    {
+        return QString::fromStdString(
+            m_window->findChild<ClusterCanvas *>(QStringLiteral("canvas"))->headline().title);
     }
     /// Plays until a leader has committed an entry.
     void lead()
@@ -201,6 +304,7 @@ private:
     }
 
     QString m_page;
+    ReloadTarget m_target;
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<MainWindow> m_window;
     std::unique_ptr<SessionThread> m_session;

@@ -20,6 +20,7 @@ const QString kScenarioQueryKey = QStringLiteral("scenario");
 const QString kRunQueryKey = QStringLiteral("run");
 const QString kLogsQueryKey = QStringLiteral("logs");
 const QString kTimeQueryKey = QStringLiteral("at");
+const QString kLaterMomentsQueryKey = QStringLiteral("before");
 
 /// The longest link that parseLink() accepts, in characters. It is above kMostLinkLength, because
 /// users may assemble longer links by hand. The limit bounds the data to decompress.
@@ -83,6 +84,8 @@ QUrlQuery queryFor(const LinkedRun &run)
     query.addQueryItem(kRunQueryKey, QString::fromLatin1(bytes.toBase64(kLinkBase64Options)));
     if (run.at)
         query.addQueryItem(kTimeQueryKey, secondsText(*run.at));
+    if (run.laterMoments > 0)
+        query.addQueryItem(kLaterMomentsQueryKey, QString::number(run.laterMoments));
     return query;
 }
 
@@ -153,7 +156,9 @@ Result<LinkTarget> parseLink(const QString &link)
         auto scenario = unpackLinkText(query.queryItemValue(kRunQueryKey));
         if (!scenario)
             return scenario.error();
-        return LinkTarget(LinkedRun{*std::move(scenario), *at});
+        return LinkTarget(
+            LinkedRun{*std::move(scenario), *at,
+                      positiveNumberInQuery(query, kLaterMomentsQueryKey).value_or(0)});
     }
     if (query.hasQueryItem(kLogsQueryKey)) {
         auto text = unpackLinkText(query.queryItemValue(kLogsQueryKey));

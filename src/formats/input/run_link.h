@@ -26,6 +26,8 @@ struct LinkedBuiltInScenario {
 struct LinkedRun {
     QString scenario;
     std::optional<Instant> at; ///< The time to show; empty if the link names none.
+    /// The number of moments at the time `at` that come after the moment to show.
+    int laterMoments = 0;
     bool operator==(const LinkedRun &) const = default;
 };
 /// A link that contains a table of logs, as text.

@@ -49,9 +49,10 @@ void ApplicationEvents::emitSignalFor(QObject *watched, const QEvent &event)
     if (event.type() == QEvent::KeyPress) {
         const int key = static_cast<const QKeyEvent &>(event).key();
         m_wasTabPressed = key == Qt::Key_Tab || key == Qt::Key_Backtab;
-    } else if (event.type() == QEvent::MouseButtonPress) {
+    } else if (event.type() == QEvent::MouseButtonPress && watched->isWidgetType()) {
         m_wasTabPressed = false;
-        Q_EMIT mousePressed();
+        Q_EMIT mousePressed(static_cast<QWidget *>(watched),
+                            static_cast<const QMouseEvent &>(event));
     } else if (event.type() == QEvent::Show && watched->isWidgetType()) {
         Q_EMIT shown(static_cast<QWidget *>(watched), event.spontaneous());
     } else if (event.type() == QEvent::Hide && watched->isWidgetType()) {

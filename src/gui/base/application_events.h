@@ -4,6 +4,7 @@
 #include <QObject>
 #include <QPointer>
 
+class QMouseEvent;
 class QWidget;
 
 namespace flotilla {
@@ -41,8 +42,9 @@ public:
     [[nodiscard]] bool wasTabPressed() const { return m_wasTabPressed; }
 
 Q_SIGNALS:
-    /// Emitted before a mouse press is delivered, possibly several times for one press.
-    void mousePressed();
+    /// Emitted before a mouse press is delivered to `widget`. If the widget ignores the press, the
+    /// signal is emitted for its parent too.
+    void mousePressed(QWidget *widget, const QMouseEvent &press);
     /// Emitted before `widget` handles its show event. `isSpontaneous` is true if the window system
     /// shows it, for example after its window was minimised.
     void shown(QWidget *widget, bool isSpontaneous);

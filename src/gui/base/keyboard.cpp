@@ -16,6 +16,7 @@ Keyboard keyboardInUse = Keyboard::Windows;
 #else
 Keyboard keyboardInUse = Keyboard::Linux;
 #endif
+bool isPointerAFinger = false;
 
 /// Control+Return, which opens a context menu on a Mac. Qt calls the Mac's Control key Meta, and
 /// its Command key Control.
@@ -72,6 +73,16 @@ QString capOfKey(Qt::Key key)
 Keyboard keyboard()
 {
     return keyboardInUse;
+}
+
+bool isTouchInUse()
+{
+    return isPointerAFinger;
+}
+
+void setTouchInUse(bool isInUse)
+{
+    isPointerAFinger = isInUse;
 }
 
 void setKeyboard(Keyboard kind)

@@ -17,6 +17,11 @@ enum class Keyboard { Linux, Windows, Mac };
 /// it before the window is created.
 void setKeyboard(Keyboard kind);
 
+/// True if the user points with a finger. Hints should then name neither keys nor mouse buttons.
+[[nodiscard]] bool isTouchInUse();
+/// Call this at each press of a finger or a mouse, and at the start if the device has no mouse.
+void setTouchInUse(bool isInUse);
+
 /// Returns the labels of the keys in the first combination of `keys`, such as "Ctrl" and "Z", or
 /// "⌘" and "Z". Returns an empty list for an empty sequence.
 [[nodiscard]] QStringList keyCaps(const QKeySequence &keys);

@@ -1,5 +1,6 @@
 #include "gui/canvas/canvas_strip.h"
 
+#include "gui/base/keyboard.h"
 #include "gui/base/words.h"
 #include "gui/canvas/log_words.h"
 #include "gui/input/key_texts.h"
@@ -81,6 +82,9 @@ QStringList actWords(const ClusterView &view, const Hit &what, bool byKeyboard)
     const auto *endpoint = std::get_if<NodeId>(&what);
     const bool isServer = endpoint && endpoint->isServer();
     const bool isEntry = std::holds_alternative<EntryHit>(what) && !press.isEmpty();
+    if (!byKeyboard && isTouchInUse())
+        return {isServer || isEntry ? Strip::tr("Tap: %1").arg(press) : Strip::tr("Tap: select"),
+                Strip::tr("Long press: more")};
     if (!byKeyboard)
         return {isServer || isEntry ? Strip::tr("Click: %1").arg(press) : Strip::tr("Click: select"),
                 Strip::tr("Right click: more")};
@@ -100,9 +104,13 @@ QStringList hintsForNothingPointedAt(const ClusterView &view, bool namesNextEven
                                      bool knowsSingleEvents)
 {
     const NodeSet up = view.voters.where([&](NodeId id) { return view.server(id)->up; });
-    QStringList hints{view.voters.empty() || view.isMajority(up)
-                          ? Strip::tr("Click a server to crash it")
-                          : Strip::tr("Click a crashed server to restart it")};
+    const bool hasMajority = view.voters.empty() || view.isMajority(up);
+    if (isTouchInUse())
+        return {hasMajority ? Strip::tr("Tap a server to crash it")
+                            : Strip::tr("Tap a crashed server to restart it"),
+                Strip::tr("Long press: more")};
+    QStringList hints{hasMajority ? Strip::tr("Click a server to crash it")
+                                  : Strip::tr("Click a crashed server to restart it")};
     if (!knowsSingleEvents && namesNextEvent)
         hints << withKeys(Strip::tr("{Step} or {key:Shift+}click on Step plays only the next event"));
     else if (!knowsSingleEvents && !showsEntries)

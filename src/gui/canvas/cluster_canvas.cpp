@@ -1,6 +1,7 @@
 #include "gui/canvas/cluster_canvas.h"
 
 #include "gui/base/application_events.h"
+#include "gui/base/keyboard.h"
 #include "gui/canvas/canvas_accessible.h"
 #include "gui/canvas/canvas_announcer.h"
 #include "gui/canvas/log_words.h"
@@ -316,7 +317,7 @@ QRectF ClusterCanvas::ledgerTitleRect() const
 {
     const LogTable &table = m_stage.table;
     if (!m_view || m_diagram || !m_stage.hasLogs || !table.hasLedger || m_options.hidesCommits
-        || m_real.files == RealParts::Files::None)
+        || !m_view->history.ledger.exists() || !m_hasLedgerRows)
         return {};
     const qreal width = letteredWidth(m_theme, QStringLiteral("leader_logs.db"), {table.type, true});
     return m_camera.toWidget(QRectF(table.rect.left() - 3, table.ledgerTitleY - table.type * 0.85,
@@ -561,7 +562,10 @@ StageFoot::Words ClusterCanvas::footWords() const
     else if (!m_pointedWords.isEmpty())
         acts = QStringList{tr("Click: go to that time")};
     else if (m_diagram && told.isEmpty() && !m_options.isPresented)
-        acts = diagramKey() << tr("Left and Right go from event to event");
+        acts = isTouchInUse() ? diagramKey()
+                              : diagramKey() << tr("Left and Right go from event to event");
+    else if (m_isReadOnly && isTouchInUse())
+        acts.clear();
     else if (m_isReadOnly)
         acts = QStringList{isNavigated() ? tr("Arrow keys select") : tr("Left and Right step")};
     else if (!told.isEmpty() && !m_menu && (isByKeyboard() || !(m_selection->pointed() == Hit())))

@@ -69,6 +69,8 @@ public:
     void setHidesOutcome(bool hides);
     /// Sets the ports and the state of the files; they belong to the live view only.
     void setRealParts(const RealParts &real);
+    /// Sets whether the rows of leader_logs.db can be shown, from the file or from a simulation.
+    void setHasLedgerRows(bool hasRows) { m_hasLedgerRows = hasRows; }
     void setLogsShown(bool shown);
     /// Gives the room of the lines below the picture to the picture.
     void setPresenting(bool isPresenting);
@@ -158,6 +160,8 @@ Q_SIGNALS:
     void viewPainted();
     /// Emitted when stage() may have changed.
     void laidOut();
+    /// Emitted when the user has dragged a server or a client to another place.
+    void endpointMoved();
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -246,6 +250,7 @@ private:
     std::optional<CanvasTask> m_task;
     Headline m_headline;
     RealParts m_real;
+    bool m_hasLedgerRows = false;
     QString m_nextWords;
     QString m_hint;
     QString m_pace;

@@ -122,6 +122,8 @@ void ClusterCanvas::mouseReleaseEvent(QMouseEvent *event)
         if (m_task ? !pressWordsOf(press.what).isEmpty() : isFigure && !press.isSecond)
             activate(press.what);
     }
+    if (press.movedBefore != m_options.wishes.moved)
+        Q_EMIT endpointMoved();
     if (!isClick || !std::holds_alternative<MessageHit>(press.what))
         pointAnew();
     update();

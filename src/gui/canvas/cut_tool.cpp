@@ -1,5 +1,6 @@
 #include "gui/canvas/cut_tool.h"
 
+#include "gui/base/keyboard.h"
 #include "gui/base/words.h"
 #include "gui/canvas/canvas_strip.h"
 #include "gui/canvas/cluster_canvas.h"
@@ -161,7 +162,8 @@ void CutTool::paintEvent(QPaintEvent *)
     const QString text =
         (sidesText.isEmpty() ? tr("The line has all servers on one side.") : sidesText)
         + QStringLiteral(" · ")
-        + (m_isUserDrawingLine
+        + (isTouchInUse() ? tr("Tap the line to cut there, or draw another line")
+           : m_isUserDrawingLine
                ? tr("Release the mouse to cut the links; Esc cancels")
                : withKeys(tr("Click the line or press {key:Return} to cut there, or draw "
                              "another line. ← → turn it")));

@@ -114,6 +114,17 @@ Result<Done> FileChooser::save(const QString &file, const QByteArray &content)
     return Done{};
 }
 
+QString FileChooser::savedWords(const QString &file) const
+{
+    return (hasDisk() ? ChooserWords::tr("Saved to %1") : ChooserWords::tr("Downloaded as %1"))
+        .arg(shownName(file));
+}
+
+QString FileChooser::shownName(const QString &file) const
+{
+    return hasDisk() ? QDir::toNativeSeparators(file) : QFileInfo(file).fileName();
+}
+
 void DesktopFileChooser::chooseToRead(const FileDialogOptions &options,
                                       const PathCallback &onChosen)
 {

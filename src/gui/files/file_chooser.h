@@ -51,6 +51,10 @@ public:
     virtual void deliver(const QString &file) = 0;
     /// Writes `content` to `file` atomically, and calls deliver() if that has succeeded.
     [[nodiscard]] Result<Done> save(const QString &file, const QByteArray &content);
+    /// Returns a sentence that tells the user where to find `file` after deliver().
+    [[nodiscard]] QString savedWords(const QString &file) const;
+    /// Returns `file` as the user knows it: its path on a desktop, and its name in a browser.
+    [[nodiscard]] QString shownName(const QString &file) const;
     /// True if files outlive the program and folders can be chosen. False in a browser.
     [[nodiscard]] virtual bool hasDisk() const = 0;
 };

@@ -244,7 +244,7 @@ void FileCommands::openTrace(const QString &file)
 {
     const auto read = std::make_shared<std::shared_ptr<const ImportedTrace>>();
     runErrand(
-        m_window, tr("Reading %1").arg(QDir::toNativeSeparators(file)),
+        m_window, tr("Reading %1").arg(m_chooser->shownName(file)),
         [file, read](const ErrandGoesOn &goOn) -> Result<Done> {
             auto trace = loadTrace(file, goOn);
             if (!trace)
@@ -368,7 +368,7 @@ void FileCommands::saveRecording(const RunRecord &run)
 void FileCommands::saveTrace(const QString &name, const RunRecord &run)
 {
     runErrand(
-        m_window, tr("Writing %1").arg(QDir::toNativeSeparators(name)),
+        m_window, tr("Writing %1").arg(m_chooser->shownName(name)),
         [run, name](const ErrandGoesOn &goOn) { return writeTrace(run, name, goOn); },
         [this, name](const Result<Done> &done) {
             if (!done)
@@ -514,7 +514,7 @@ void FileCommands::chooseFilm(const Film &film, bool isGif)
 void FileCommands::saveFilm(const Film &film, const QString &name)
 {
     runErrand(
-        m_window, tr("Writing %1").arg(QDir::toNativeSeparators(name)),
+        m_window, tr("Writing %1").arg(m_chooser->shownName(name)),
         [film, name](const ErrandGoesOn &goOn) {
             return writeFilm(film, name,
                              [&goOn](int done, int all) { return goOn(double(done) / all); });
@@ -560,7 +560,7 @@ void FileCommands::tellSaved(const QString &file, const QString &lacks)
 {
     m_chooser->deliver(file);
     noteFolder(file);
-    const QString saved = tr("Saved to %1").arg(QDir::toNativeSeparators(file));
+    const QString saved = m_chooser->savedWords(file);
     Q_EMIT told(MessageBar::Tone::Note, lacks.isEmpty() ? saved : saved + u'\n' + lacks.trimmed());
 }
 

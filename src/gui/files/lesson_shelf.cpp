@@ -1,6 +1,7 @@
 #include "gui/files/lesson_shelf.h"
 
 #include "formats/scenario/lexer.h"
+#include "gui/base/keyboard.h"
 #include "gui/input/key_texts.h"
 #include "practice/progress.h"
 #include "session/player/lesson_state.h"
@@ -74,9 +75,16 @@ constexpr QLatin1StringView kOpenLessonKey("lessons/open");
 
 QString lessonText(const QString &text)
 {
-    return text.isEmpty()
-               ? text
-               : withKeys(QCoreApplication::translate("Lesson", text.toUtf8().constData()));
+    if (text.isEmpty())
+        return text;
+    QString said = withKeys(QCoreApplication::translate("Lesson", text.toUtf8().constData()));
+    if (isTouchInUse()) {
+        said.replace(QCoreApplication::translate("LessonShelf", "right-click"),
+                     QCoreApplication::translate("LessonShelf", "long-press"));
+        said.replace(QCoreApplication::translate("LessonShelf", "Right-click"),
+                     QCoreApplication::translate("LessonShelf", "Long-press"));
+    }
+    return said;
 }
 
 QList<ShelfLesson> shelfLessons()

@@ -1,5 +1,6 @@
 #include "gui/files/link_commands.h"
 
+#include "formats/scenario/recording.h"
 #include "formats/situation/situation_text.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/files/run_opener.h"
@@ -16,9 +17,9 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the lesson's number and current page, or nothing if `state` is not a built-in lesson.
-/// Looking up the number reads the files of all built-in lessons.
-std::optional<LinkedLesson> linkedLessonOf(const LessonStatePtr &state)
+/// Returns the link to `page` of a lesson, or nothing if `state` is not a built-in lesson. Looking
+/// up the number reads the files of all built-in lessons.
+std::optional<LinkedLesson> linkedLessonOf(const LessonStatePtr &state, std::size_t page)
 {
     if (!state)
         return std::nullopt;
@@ -26,8 +27,7 @@ std::optional<LinkedLesson> linkedLessonOf(const LessonStatePtr &state)
     const auto lesson = std::ranges::find(lessons, state->file, &ShelfLesson::file);
     if (lesson == lessons.end())
         return std::nullopt;
-    const auto page = static_cast<int>(state->pages.size());
-    return LinkedLesson{lesson->number, std::max(1, page)};
+    return LinkedLesson{lesson->number, std::max(1, static_cast<int>(page))};
 }
 
 } // namespace
@@ -41,22 +41,27 @@ LinkCommands::LinkCommands(Commands *commands, RunOpener *opener, QString linkBa
     commands->when(CommandId::OpenLink, this, &LinkCommands::openLinkDialog);
 }
 
-void LinkCommands::showSnapshot(const Snapshot &snapshot)
+void LinkCommands::showSnapshot(const Snapshot &snapshot, std::size_t lessonPage)
 {
     // A link stores a run's actions, so it needs a run that these actions reproduce. A trace, for
     // example, has only events.
     (*m_commands)[CommandId::CopyLink]->setEnabled(snapshot.view && snapshot.can.repeats);
     m_lesson = snapshot.lesson;
+    m_lessonPage = lessonPage;
     m_shownHistoryTime.reset();
-    if (snapshot.past && snapshot.view)
-        m_shownHistoryTime = snapshot.view->now;
+    m_laterMoments = 0;
+    if (!snapshot.past || !snapshot.view)
+        return;
+    m_shownHistoryTime = snapshot.view->now;
+    m_laterMoments =
+        static_cast<int>(snapshot.timeline.lastUpTo(snapshot.view->now) - snapshot.moment());
 }
 
 void LinkCommands::copyLink()
 {
     if (m_commands->isDiverted(CommandId::CopyLink))
         return;
-    if (const auto lesson = linkedLessonOf(m_lesson))
+    if (const auto lesson = linkedLessonOf(m_lesson, m_lessonPage))
         return copyLinkTo(*lesson);
     m_isAwaitingRecording = true;
     Q_EMIT recordingRequested();
@@ -66,7 +71,7 @@ bool LinkCommands::copyLinkIfRequested(const RunRecord &run)
 {
     if (!std::exchange(m_isAwaitingRecording, false))
         return false;
-    copyLinkTo(LinkedRun{run.scenario, m_shownHistoryTime});
+    copyLinkTo(LinkedRun{run.scenario, m_shownHistoryTime.value_or(run.end.at), m_laterMoments});
     return true;
 }
 
@@ -78,8 +83,9 @@ void LinkCommands::copyLinkTo(const LinkTarget &target)
                                       QString::fromStdString(link.error().message));
     QGuiApplication::clipboard()->setText(*link);
     const QString copied =
-        m_lesson ? tr("The link to this page of the lesson is copied.")
-                 : tr("The link to this run is copied. It has %1 characters.").arg(link->size());
+        std::holds_alternative<LinkedLesson>(target)
+            ? tr("The link to this page of the lesson is copied.")
+            : tr("The link to this run is copied. It has %1 characters.").arg(link->size());
     const QString use = m_linkBaseUrl.isEmpty()
                             ? tr("It opens in the desktop program: paste it into the window.")
                             : tr("It opens in a browser or in the desktop program.");

@@ -17,8 +17,8 @@ class RunOpener;
 struct RunRecord;
 
 /// Implements the commands "Copy link" and "Open link" for runs. In a built-in lesson, a copied
-/// link opens that lesson at the current page. Otherwise it opens the current run, usually at the
-/// shown time.
+/// link opens that lesson at the current page. Otherwise it opens the current run at the shown
+/// time.
 class LinkCommands : public QObject {
     Q_OBJECT
 
@@ -29,7 +29,8 @@ public:
 
     /// Remembers the lesson and the time of `snapshot` for the next link, and enables "Copy link"
     /// if the run is deterministic. `snapshot` is the shown state, which may be in the history.
-    void showSnapshot(const Snapshot &snapshot);
+    /// `lessonPage` is the shown page of its lesson, from 1.
+    void showSnapshot(const Snapshot &snapshot, std::size_t lessonPage);
     /// Completes a pending "Copy link" command: copies a link to `run` to the clipboard, or reports
     /// why no link can be made. Returns false, and does nothing, if no such command is pending.
     [[nodiscard]] bool copyLinkIfRequested(const RunRecord &run);
@@ -50,8 +51,10 @@ private:
     QString m_linkBaseUrl;
     QWidget *m_window;
     LessonStatePtr m_lesson; ///< The lesson of the shown run; null if there is no lesson.
+    std::size_t m_lessonPage = 1;
     /// The shown time while the user looks at the history; empty while the live run is shown.
     std::optional<Instant> m_shownHistoryTime;
+    int m_laterMoments = 0; ///< See LinkedRun::laterMoments.
     bool m_isAwaitingRecording = false;
 };
 

@@ -79,7 +79,15 @@ std::optional<PastRun> RunBook::lastRun() const
     return last.empty() ? std::nullopt : std::optional(std::move(last.front()));
 }
 
-std::vector<PastRun> RunBook::pastRuns(std::size_t most) const
+bool RunBook::isLastRunInUse() const
+{
+    for (const QFileInfo &folder : foldersByLastPlayed())
+        if (const auto run = RunDirectory(folder.filePath()).describe(); run && isWorthKeeping(*run))
+            return !DataFolder::isFree(run->folder);
+    return false;
+}
+
+QFileInfoList RunBook::foldersByLastPlayed() const
 {
     QFileInfoList folders =
         QDir(m_root).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name | QDir::Reversed);
@@ -88,8 +96,13 @@ std::vector<PastRun> RunBook::pastRuns(std::size_t most) const
         return RunDirectory(folder.filePath()).lastPlayed();
     };
     std::ranges::stable_sort(folders, std::greater(), played);
+    return folders;
+}
+
+std::vector<PastRun> RunBook::pastRuns(std::size_t most) const
+{
     std::vector<PastRun> runs;
-    for (const QFileInfo &folder : folders) {
+    for (const QFileInfo &folder : foldersByLastPlayed()) {
         if (runs.size() == most)
             break;
         auto run = RunDirectory(folder.filePath()).describe();

@@ -29,6 +29,8 @@ public:
 
     /// Returns the run that was played last, if any.
     [[nodiscard]] std::optional<PastRun> lastRun() const;
+    /// True if a Flotilla has the run open that was played last. lastRun() skips that run.
+    [[nodiscard]] bool isLastRunInUse() const;
     /// Returns the runs that were played last and that no Flotilla has open, newest first.
     [[nodiscard]] std::vector<PastRun> pastRuns(std::size_t most) const;
     /// A folder for a new run, named after the time of day.
@@ -40,6 +42,9 @@ public:
     void forgetUnlived() const;
 
 private:
+    /// Returns the folders of all runs, beginning with the run that was played last.
+    [[nodiscard]] QFileInfoList foldersByLastPlayed() const;
+
     QString m_root;
     QString m_spared; ///< The folder given to spare(), or "".
     QStringList m_given; ///< folders for new runs, which may not be there yet

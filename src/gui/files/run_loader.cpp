@@ -143,7 +143,10 @@ Result<LoadedRun> loadLinkTarget(const LinkedRun &run)
         return inputError(RunLoader::tr("The link asks for the engine “%1”. A link can use the "
                                         "built-in servers only; ask its author for the file.")
                               .arg(engine.left(80)));
-    return loadParsedScript(*script, title, 1, run.at);
+    auto loaded = loadParsedScript(*script, title, 1, run.at);
+    if (loaded)
+        loaded->plan.laterMoments = run.laterMoments;
+    return loaded;
 }
 
 Result<LoadedRun> loadLinkTarget(const LinkedLogTable &logs)

@@ -1,5 +1,6 @@
 #include "gui/files/run_opener.h"
 
+#include "formats/input/run_link.h"
 #include "gui/base/words.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/time/branch_words.h"
@@ -124,6 +125,8 @@ void RunOpener::openFirst()
 {
     if (!m_begin.file.isEmpty())
         return Q_EMIT fileNamed(m_begin.file);
+    if (openReloadTarget())
+        return;
     m_book.forgetUnlived();
     const bool named = !m_begin.dataFolder.isEmpty();
     if (const auto past = named ? storedRunAt(m_begin.dataFolder) : std::nullopt) {
@@ -140,6 +143,8 @@ void RunOpener::openFirst()
     const QString lesson = named ? QString() : openLesson();
     if (m_begin.continues && !lesson.isEmpty() && openScenario(lesson, lessonPage(lesson)))
         return;
+    if (m_begin.continues && !named && m_book.isLastRunInUse())
+        return openInsteadOfBusyRun();
     if (m_begin.continues && last)
         return openPast(*last);
     LoadedRun plain = loadSetup(plainSetup(m_begin.servers, kUsualSeed));
@@ -152,6 +157,29 @@ void RunOpener::openFirst()
         plain.notice = {MessageBar::Tone::Offer,
                         tr("Your last run is kept: %1.").arg(pastRunWords(*last)),
                         tr("Continue it"), [this, past = *last] { openPast(past); }};
+    open(std::move(plain));
+}
+
+bool RunOpener::openReloadTarget()
+{
+    const auto &[source, page] = m_begin.reloadTarget;
+    if (page > 0)
+        return openScenario(source, page);
+    if (isLink(source))
+        return openLink(source);
+    const auto past = source.isEmpty() ? std::nullopt : storedRunAt(source);
+    if (past && DataFolder::isFree(past->folder))
+        openPast(*past);
+    else if (past)
+        openInsteadOfBusyRun();
+    return past.has_value();
+}
+
+void RunOpener::openInsteadOfBusyRun()
+{
+    LoadedRun plain = loadSetup(plainSetup(m_begin.servers, kUsualSeed));
+    plain.notice = {MessageBar::Tone::Offer,
+                    tr("Your last run is open in another window or tab, so this is a new run.")};
     open(std::move(plain));
 }
 
@@ -458,15 +486,22 @@ void RunOpener::showSnapshot(const Snapshot &snapshot)
     }
 }
 
-/// A lesson about a trace has all its pages at once, so its first page is a time to look at.
-std::optional<Instant> RunOpener::look(const Snapshot &opened) const
+std::optional<BranchPoint> RunOpener::firstShownPoint(const Snapshot &opened) const
 {
-    const auto *fresh = std::get_if<NewRun>(&m_run.source.run);
-    if (!fresh || fresh->firstPage <= 1 || opened.traceFile.isEmpty() || !opened.lesson
-        || opened.lesson->pages.empty())
-        return m_run.plan.look;
-    const auto &pages = opened.lesson->pages;
-    return pages[std::min(fresh->firstPage, pages.size()) - 1].at;
+    std::optional<Instant> at = m_run.plan.look;
+    // A lesson about a trace has all its pages at once, so its first page is a time to look at.
+    if (const auto *fresh = std::get_if<NewRun>(&m_run.source.run);
+        fresh && fresh->firstPage > 1 && !opened.traceFile.isEmpty() && opened.lesson
+        && !opened.lesson->pages.empty())
+        at = opened.lesson->pages[std::min(fresh->firstPage, opened.lesson->pages.size()) - 1].at;
+    const Timeline &timeline = opened.timeline;
+    if (!at || timeline.isEmpty())
+        return m_run.plan.start;
+    std::uint64_t moment = timeline.lastUpTo(*at);
+    for (int later = m_run.plan.laterMoments;
+         later > 0 && moment > timeline.first() && timeline.moment(moment).at == *at; --later)
+        --moment;
+    return BranchPoint{moment, *at};
 }
 
 void RunOpener::tell(const RunNotice &notice)
@@ -534,8 +569,11 @@ void RunOpener::note(const std::vector<RunBookmark> &bookmarks)
     if (isOpening())
         return;
     m_isUnnotedTold = m_isUnnotedTold && bookmarks.size() <= m_run.bookmarks.size();
+    const bool isEdited = !std::ranges::is_permutation(bookmarks, m_run.bookmarks);
     m_run.bookmarks = bookmarks;
     tellUnnoted(directory().setBookmarks(bookmarks));
+    if (isEdited)
+        Q_EMIT bookmarksEdited();
 }
 
 } // namespace flotilla

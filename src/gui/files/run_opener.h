@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "gui/files/opening_notice.h"
+#include "gui/files/reload_target.h"
 #include "gui/files/run_book.h"
 #include "gui/files/run_loader.h"
 #include "picture/layout.h"
@@ -41,6 +42,8 @@ public:
         bool continues = false; ///< without a file: open the last run or lesson where it was left
         QString page = {};      ///< address of the web page that links lead to
         std::size_t servers = 5; ///< of the plain cluster
+        /// What the window showed before a reload of the web page. It overrides `continues`.
+        ReloadTarget reloadTarget = {};
     };
     RunOpener(SessionLink *session, RunBook book, Begin begin, QObject *parent);
 
@@ -51,6 +54,7 @@ public:
     static constexpr QLatin1StringView kDurabilityKey{"durability"};
 
     [[nodiscard]] const RunBook &book() const { return m_book; }
+    [[nodiscard]] const Begin &begin() const { return m_begin; }
     [[nodiscard]] const QString &page() const { return m_begin.page; }
 
     /// Replaces the current run. Returns false, and emits told(), if the run could not be loaded.
@@ -106,10 +110,8 @@ public:
     {
         return m_run.whyUnreachable;
     }
-    /// Returns the time to show of the run that has opened; empty for the usual one.
-    [[nodiscard]] std::optional<Instant> look(const Snapshot &opened) const;
-    /// As in OpeningPlan.
-    [[nodiscard]] const std::optional<BranchPoint> &start() const { return m_run.plan.start; }
+    /// Returns the point to show of the run that has opened; empty for the usual one.
+    [[nodiscard]] std::optional<BranchPoint> firstShownPoint(const Snapshot &opened) const;
     [[nodiscard]] const StoredView &view() const { return m_run.view; }
     /// Sets the function that says where the user has dragged servers and clients.
     void setWishesSource(std::function<LayoutWishes()> source) { m_wishes = std::move(source); }
@@ -142,6 +144,8 @@ Q_SIGNALS:
     void ended();
     /// Emitted when time runs for the first time in this run.
     void begun();
+    /// Emitted when note() has stored other bookmarks than the run had.
+    void bookmarksEdited();
     void firstBookmarkRequested();
     /// Emitted when the notice with this text has become untrue, and `rest` is to replace it.
     void noticeOutdated(const QString &text, const flotilla::RunNotice &rest);
@@ -160,6 +164,10 @@ private:
         bool isOnDisk = false;
     };
 
+    /// Opens Begin::reloadTarget. Returns false if it is empty, or no longer exists.
+    bool openReloadTarget();
+    /// Opens a plain run, and says that the run to continue is open elsewhere.
+    void openInsteadOfBusyRun();
     /// Chooses the folder of a new run. Its notice names the place if that is not Begin::dataFolder.
     void giveFolder(LoadedRun &run);
     /// True if a new run may replace the one in this folder.

@@ -1,6 +1,7 @@
 #include "gui/input/touch_handler.h"
 
 #include "gui/base/application_events.h"
+#include "gui/base/keyboard.h"
 #include "picture/geometry.h"
 
 #include <QAbstractScrollArea>
@@ -103,6 +104,8 @@ void TouchHandler::handleTouchEvent(const QTouchEvent &touch)
 
 bool TouchHandler::handleMouseEvent(QWidget *widget, const QMouseEvent &mouse)
 {
+    if (mouse.type() == QEvent::MouseButtonPress && mouse.spontaneous())
+        setTouchInUse(isByFinger(mouse));
     if (!isByFinger(mouse) || !mouse.spontaneous())
         return false;
     if (mouse.type() == QEvent::MouseButtonPress || mouse.type() == QEvent::MouseButtonDblClick) {

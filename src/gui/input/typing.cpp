@@ -140,7 +140,7 @@ bool Typing::eventFilter(QObject *watched, QEvent *event)
     switch (event->type()) {
     case QEvent::ShortcutOverride:
     case QEvent::KeyPress:
-        setTouchInUse(false);
+        noteTouch(false);
         return false;
     case QEvent::InputMethod: {
         auto &input = *static_cast<QInputMethodEvent *>(event);
@@ -161,8 +161,8 @@ bool Typing::eventFilter(QObject *watched, QEvent *event)
         }
         return false;
     case QEvent::TouchBegin:
-        setTouchInUse(static_cast<QTouchEvent *>(event)->deviceType()
-                      == QInputDevice::DeviceType::TouchScreen);
+        noteTouch(static_cast<QTouchEvent *>(event)->deviceType()
+                  == QInputDevice::DeviceType::TouchScreen);
         return false;
     case QEvent::EnabledChange:
         if (watched == m_field)
@@ -215,7 +215,7 @@ bool Typing::answerInputMethodQuery(QInputMethodQueryEvent &query, const QWidget
 
 /// Records whether the touch screen is in use. While it is, input method queries are not forwarded
 /// to the command field. Otherwise the on-screen keyboard would open and cover the stage.
-void Typing::setTouchInUse(bool isInUse)
+void Typing::noteTouch(bool isInUse)
 {
     if (std::exchange(m_isTouchInUse, isInUse) != isInUse)
         QGuiApplication::inputMethod()->update(Qt::ImEnabled);

@@ -51,7 +51,7 @@ private:
     /// order.
     void showLineBreaksAsSymbols();
     void moveInCommandHistory(int offset);
-    void setTouchInUse(bool isInUse);
+    void noteTouch(bool isInUse);
 
     QLineEdit *m_field;
     const KeyRouter *m_keyRouter;

@@ -17,6 +17,7 @@
 #include <QFileInfo>
 #include <QGuiApplication>
 #include <QHash>
+#include <QMenu>
 #include <QScrollBar>
 #include <QUrl>
 
@@ -101,7 +102,8 @@ DiskPanel::DiskPanel(SessionLink *link, Selection *selection, Commands *commands
     m_ui->diskView->setContextMenuPolicy(Qt::ActionsContextMenu);
     auto *copier = new RowCopier(m_ui->diskView);
     copier->setHeading([this] { return m_table->columns().join(u'\t'); });
-    m_ui->pathButton->addActions({m_ui->openFolder, m_ui->copyPath});
+    m_ui->pathButton->setMenu(new QMenu(m_ui->pathButton));
+    m_ui->pathButton->menu()->addActions({m_ui->openFolder, m_ui->copyPath});
     connect(m_ui->copyPath, &QAction::triggered, this,
             [this] { QGuiApplication::clipboard()->setText(m_ui->pathLabel->text()); });
     // Where there is little room it goes to the rows; the path is then in the chooser's tooltip.

@@ -40,6 +40,7 @@ TerminalPanel::TerminalPanel(SessionLink *link, Selection *selection, Commands *
     m_input->setPlaceholderText(tr("put, get, del, watch or lease"));
     auto *keep = new QToolButton(this);
     keep->setDefaultAction((*commands)[CommandId::KeepMark]);
+    m_restartFromMarkButton->setObjectName(QStringLiteral("goBackToMarkButton"));
     m_restartFromMarkButton->setText(tr("Go back to"));
     m_restartFromMarkButton->setToolTip(
         tr("Restart all members with their data of a mark, in a new branch"));

@@ -1,6 +1,7 @@
 #include "gui/practice/assignment_pane.h"
 
 #include "gui/files/file_chooser.h"
+#include "gui/widgets/padded_row_delegate.h"
 #include "practice/kept_work.h"
 #include "ui_assignment_pane.h"
 
@@ -27,6 +28,7 @@ AssignmentPane::AssignmentPane(practice::Assignment assignment,
       m_fileChooser(FileChooser::make(this))
 {
     m_ui->setupUi(this);
+    m_ui->taskList->setItemDelegate(new PaddedRowDelegate(m_ui->taskList));
     m_ui->exerciseTitle->setText(m_assignment.title);
     m_ui->nameEdit->setText(QSettings().value(kStudentSetting).toString());
     // Queue the connection, because submitName() can move the focus. With a direct call, the same

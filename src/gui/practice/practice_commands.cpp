@@ -158,6 +158,8 @@ std::unique_ptr<Exercise> PracticeCommands::makeLogEditor(const std::optional<QS
                                       "no entry of its own.")};
                 m_runOpener->open(run);
             });
+    connect(pane.get(), &SituationPane::shownTextChanged, this,
+            &PracticeCommands::editedLogsChanged);
     pane->divertFileCommands(*m_commands);
     m_commands->divert(CommandId::PreviousRun, pane.get(), [this] { leave(); });
     return pane;

@@ -64,6 +64,9 @@ public:
 Q_SIGNALS:
     /// Emitted when the window switches to an exercise.
     void practiceEntered();
+    /// Emitted with the text of the log editor when that editor is shown or its text changes, and
+    /// without a text when the editor is hidden.
+    void editedLogsChanged(const std::optional<QString> &text);
 
 private:
     [[nodiscard]] PracticeRoom &room();

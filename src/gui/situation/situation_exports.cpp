@@ -6,7 +6,6 @@
 #include "gui/input/commands.h"
 
 #include <QClipboard>
-#include <QDir>
 #include <QGuiApplication>
 #include <QMenu>
 #include <QMimeData>
@@ -103,9 +102,8 @@ void SituationExports::saveFigure(bool withAnswers)
             const auto saved = exportPicture(picture, file, kLogFigureScale);
             if (saved)
                 self->m_fileChooser->deliver(file);
-            Q_EMIT self->statusReported(saved
-                                            ? tr("Saved to %1").arg(QDir::toNativeSeparators(file))
-                                            : QString::fromStdString(saved.error().message));
+            Q_EMIT self->statusReported(saved ? self->m_fileChooser->savedWords(file)
+                                              : QString::fromStdString(saved.error().message));
         });
 }
 
@@ -123,9 +121,8 @@ void SituationExports::saveText()
             const bool isMarkdown = file.endsWith(u".md", Qt::CaseInsensitive);
             const auto saved = self->m_fileChooser->save(
                 file, (isMarkdown ? markdownOf(logs) : textOf(logs)).toUtf8());
-            Q_EMIT self->statusReported(saved
-                                            ? tr("Saved to %1").arg(QDir::toNativeSeparators(file))
-                                            : QString::fromStdString(saved.error().message));
+            Q_EMIT self->statusReported(saved ? self->m_fileChooser->savedWords(file)
+                                              : QString::fromStdString(saved.error().message));
         });
 }
 

@@ -12,6 +12,7 @@
 #include "ui_situation_pane.h"
 
 #include <QDateTime>
+#include <QHideEvent>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -63,6 +64,8 @@ SituationPane::SituationPane(const std::optional<QString> &text, const QString &
     setFocusProxy(m_stage);
     connect(m_ui->logsEdit, &QPlainTextEdit::textChanged, this, &SituationPane::storeText);
     connect(m_ui->logsEdit, &QPlainTextEdit::textChanged, this, &SituationPane::parseAndJudge);
+    connect(m_ui->logsEdit, &QPlainTextEdit::textChanged, this,
+            [this] { Q_EMIT shownTextChanged(m_ui->logsEdit->toPlainText()); });
     connect(m_stage, &SituationStage::edited, this, &SituationPane::setConfirmedLogs);
     connect(m_stage, &SituationStage::selectionChanged, this, &SituationPane::showSelection);
     connect(m_exports, &SituationExports::statusReported, this, &SituationPane::showNote);
@@ -81,6 +84,19 @@ SituationPane::~SituationPane()
     if (m_storeTextTimer.isActive())
         KeptWork::instance().store();
     delete m_stage.data();
+}
+
+void SituationPane::showEvent(QShowEvent *event)
+{
+    Exercise::showEvent(event);
+    Q_EMIT shownTextChanged(m_ui->logsEdit->toPlainText());
+}
+
+void SituationPane::hideEvent(QHideEvent *event)
+{
+    Exercise::hideEvent(event);
+    if (!event->spontaneous())
+        Q_EMIT shownTextChanged(std::nullopt);
 }
 
 void SituationPane::connectButtons()

@@ -50,6 +50,13 @@ public:
 Q_SIGNALS:
     /// Emitted to request that `scenario` is opened as the user's own run.
     void playRequested(const QString &scenario, const QString &title);
+    /// Emitted with the text when the pane is shown or the text changes, and without a text when
+    /// the pane is hidden.
+    void shownTextChanged(const std::optional<QString> &text);
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
 
 private:
     void connectButtons();

@@ -21,13 +21,13 @@ ShortcutButton::ShortcutButton(const QString &text, QAction *action, QWidget *pa
 
 void ShortcutButton::updateShortcutLabel()
 {
-    const QString key = keyText(m_action->shortcut());
+    const QString key = isTouchInUse() ? QString() : keyText(m_action->shortcut());
     setReaderName(this, key.isEmpty() ? text() : QStringLiteral("%1 (%2)").arg(text(), key));
     setToolTip(m_action->toolTip());
+    m_shortcutLabel->setVisible(!key.isEmpty());
     if (m_shortcutLabel->text() == key)
         return;
     m_shortcutLabel->setText(key);
-    m_shortcutLabel->setVisible(!key.isEmpty());
     updateGeometry();
 }
 

@@ -111,6 +111,8 @@ SidePanel::SidePanel(SessionLink *link, Selection *selection, Commands *commands
     m_moreTab->setObjectName(QStringLiteral("moreTab"));
     m_moreTab->setMenu(m_moreMenu);
     m_moreTab->setPopupMode(QToolButton::InstantPopup);
+    // A screen reader's click would toggle the tab, which is checked only with one of its panels.
+    connect(m_moreTab, &QToolButton::clicked, this, [this] { showPanel(m_shownPanel); });
     commands->when(HidePanel, this,
                    [this](bool hides) { choose(hides ? std::nullopt : std::optional(ShowFeed)); });
     connect(lessons(), &LessonPanel::panelRequested, this, &SidePanel::choose);

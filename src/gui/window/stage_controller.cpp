@@ -83,6 +83,7 @@ void StageController::showFrame(const Snapshot &snapshot)
     if (snapshot.past) // The servers may have had other ports at that time.
         real.ports.clear();
     m_canvas->setRealParts(real);
+    m_canvas->setHasLedgerRows(real.files != RealParts::Files::None || snapshot.can.repeats);
     m_canvas->setReadOnly(!snapshot.can.takes(act::Crash{}));
     m_narrator->showSnapshot(snapshot, m_opener->whyUnreachable());
     const QString question = snapshot.isLesson() ? m_lessonPanel->openQuestion() : QString();

@@ -131,7 +131,7 @@ bool StatusLine::eventFilter(QObject *watched, QEvent *event)
 /// Takes the room that the menus leave. On a phone that is enough for the dot.
 void StatusLine::fit()
 {
-    const QString key = keyText(m_ask->shortcut());
+    const QString key = isTouchInUse() ? QString() : keyText(m_ask->shortcut());
     const auto withKey = [&key](const QString &text) {
         return key.isEmpty() ? text : QStringLiteral("%1 (%2)").arg(text, key);
     };

@@ -144,9 +144,12 @@ void WindowFrame::layOutParts()
     if (isBelow) {
         int below = height() * kSideBelowHeightPercent / 100;
         // While the lesson buttons are shown, give the timeline's height to the area below the
-        // stage. The lesson needs the space, and it has its own button for going back.
-        if (!m_parts.lessonButtons->isHidden())
-            below += std::exchange(timeline, 0);
+        // stage. The lesson needs the space, and it has its own button for going back. On a
+        // phone, a lesson and the list of lessons get at least half of the height.
+        const bool isPhone = width() < fontInfo().pixelSize() * kMinLandscapeEms;
+        if (!m_parts.lessonButtons->isHidden()
+            || (isPhone && m_parts.lessonList->isVisibleTo(this)))
+            below = std::max(below + std::exchange(timeline, 0), isPhone ? height() / 2 : 0);
         const int tabsHeight = m_parts.tabs->sizeHint().height();
         side = sliceOffRow(room, Qt::BottomEdge, isOpen ? below : tabsHeight, 1);
         tabs = sliceOffRow(side, Qt::TopEdge, tabsHeight, 1);

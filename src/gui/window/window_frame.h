@@ -30,6 +30,8 @@ public:
         QWidget *tabs = nullptr;
         QWidget *sidePanel = nullptr;
         QWidget *lessonButtons = nullptr;
+        QWidget *lessonList =
+            nullptr; ///< A descendant of `sidePanel`; the frame does not place it.
     };
 
     explicit WindowFrame(QWidget *parent = nullptr);

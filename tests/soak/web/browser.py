@@ -17,6 +17,11 @@ from server import read_address
 
 PATIENCE = 120.0  # seconds for one condition: two cores draw without a graphics card
 
+# As WebDriver names the keys.
+HOME, END, ENTER, ESC, CTRL, SHIFT = "\ue011", "\ue010", "\ue007", "\ue00c", "\ue009", "\ue008"
+LEFT, UP, RIGHT, DOWN, BACKSPACE = "\ue012", "\ue013", "\ue014", "\ue015", "\ue003"
+RIGHT_BUTTON = 2
+
 CHROMIUM_OPTIONS = [
     "--headless", "--disable-gpu", "--no-first-run", "--disable-sync", "--disable-background-networking",
     "--disable-component-update", *(["--no-sandbox"] if os.geteuid() == 0 else []),
@@ -132,6 +137,18 @@ class Browser:
     def open(self, address: str) -> None:
         self.call("browsingContext.navigate", context=self._page, url=address, wait="complete")
 
+    def reload(self) -> None:
+        self.call("browsingContext.reload", context=self._page, wait="complete")
+
+    def new_tab(self) -> str:
+        """Opens an empty tab in a window of its own, so that it keeps drawing, and returns its id."""
+        return str(self.call("browsingContext.create", type="window")["context"])
+
+    def turn_to(self, tab: str) -> str:
+        """Directs all further calls to a tab, and returns the id of the tab that had them."""
+        before, self._page = str(self._page), tab
+        return before
+
     def run(self, script: str) -> Any:
         """Returns the value of a JavaScript expression, or what it promises: anything that JSON can hold."""
         target = {"context": self._page}
@@ -153,12 +170,14 @@ class Browser:
                 f"{self.name}: no {what} in {PATIENCE:.0f} s; see {file}\n{last}"
             ) from None
 
-    def click(self, x: float, y: float, pointer: str = "mouse") -> None:
-        moves = [
-            {"type": "pointerMove", "x": round(x), "y": round(y)},
-            {"type": "pointerDown", "button": 0},
-            {"type": "pointerUp", "button": 0},
-        ]
+    def click(self, x: float, y: float, pointer: str = "mouse", button: int = 0) -> None:
+        self.drag([(x, y)], pointer, button)
+
+    def drag(self, way: list[tuple[float, float]], pointer: str = "mouse", button: int = 0) -> None:
+        """Presses a button at the first point, and releases it at the last."""
+        moves: list[dict[str, object]] = [{"type": "pointerMove", "x": round(x), "y": round(y)} for x, y in way]
+        moves.insert(1, {"type": "pointerDown", "button": button})
+        moves.append({"type": "pointerUp", "button": button})
         source = {"type": "pointer", "id": pointer, "parameters": {"pointerType": pointer}, "actions": moves}
         self.call("input.performActions", context=self._page, actions=[source])
 

@@ -11,7 +11,9 @@ import tempfile
 import time
 from collections.abc import Callable
 
-from browser import Browser
+from browser import CTRL, DOWN, END, ENTER, HOME, LEFT, RIGHT, SHIFT, UP, Browser
+from mouse_steps import LOGS, MOUSE_STEPS
+from reload_steps import RELOAD_STEPS
 from server import served
 from traces import compare_traces
 from window import Window, link_to_run
@@ -21,9 +23,6 @@ PAGE = ROOT / "build/web/page"
 DESKTOP = ROOT / "build/release/bin"
 SCREEN = (1440, 900)
 PHONE = (390, 844)
-# As WebDriver names the keys.
-HOME, END, ENTER, CTRL, SHIFT = "\ue011", "\ue010", "\ue007", "\ue009", "\ue008"
-LEFT, UP, RIGHT, DOWN = "\ue012", "\ue013", "\ue014", "\ue015"
 
 # What a reader can do next in a lesson. 'seen' differs after each step.
 NEXT_STEP = """[find('helpButton') ?? find('nextButton')].map(button => button && {
@@ -227,16 +226,18 @@ def hand_in(window: Window) -> None:
 
 
 def judge_logs(window: Window) -> None:
-    """Opens a link with the logs 1 2 4, 1 2 and 1 3."""
-    window.open("#logs=AAAAGnjaCza0UjBUMFIw4Qo2ArO4go1BtDEXAEGCBJo")
+    """Opens a link with logs."""
+    window.open(LOGS)
     window.wait("winnersText", condition="part.text.includes('S3')")
 
 
 def fit_phone(window: Window) -> None:
-    """Opens a lesson on a phone, where its button must be on the screen."""
+    """Opens a lesson on a phone, where its button and the dialog for saving must be on the screen."""
     window.browser.resize(*PHONE)
     window.open("#lesson=1")
     window.wait("nextButton", condition=f"part.x < {PHONE[0]}")
+    window.browser.press(CTRL, "s")
+    window.wait(text="Save the run", condition=f"part.role == 'Dialog' && part.width <= {PHONE[0]}")
     window.browser.resize(*SCREEN)
 
 
@@ -259,7 +260,7 @@ def try_browser(name: str) -> None:
         with served(PAGE) as address:
             window = Window(browser, address)
             for step in (use, use_keys, take_steps, ask_luck, learn, practise, open_link, ask, hand_in, judge_logs,
-                         fit_phone):
+                         fit_phone, *MOUSE_STEPS, *RELOAD_STEPS):
                 window.forget()
                 do(step)
         do(open_offline)

@@ -22,12 +22,14 @@ const FS = {
     mkdirTree() {},
     readdir: () => [...files.keys()].filter(path => path.startsWith(kHome)).map(path => path.split('/').pop()),
     stat: path => ({mode: 0, mtime: files.get(path).mtime}),
+    utime() {},
+    write: (path, content) => files.set(path, {content, mtime: new Date(++changes)}),
     isDir: () => false,
     readFile: path => files.get(path).content,
-    writeFile: (path, content) => files.set(path, {content, mtime: new Date(++changes)}),
+    writeFile: (path, content) => FS.write(path, content),
 };
 window.change = bytes => FS.writeFile(`${kHome}/run`, new Uint8Array(bytes).map(() => 256 * Math.random())).size;
-window.flotilla_entry = async () => ({FS, callMain() {}});
+window.flotilla_entry = async program => ({FS, callMain: () => program.onReloadTarget('', 0)});
 """
 RUNS = "document.body.classList.contains('runs')"
 NOTICE = "document.getElementById('storage')"

@@ -40,6 +40,14 @@ class Window:
         self.browser.open(f"{self.address}?test={options}{link}")
         return float(self.browser.wait("window", "document.body.classList.contains('runs') && performance.now()")) / 1000
 
+    def reload(self) -> None:
+        self.browser.reload()
+        self.browser.wait("window", "document.body.classList.contains('runs')")
+
+    def parts(self) -> list[dict[str, Any]]:
+        """Returns all visible parts."""
+        return list(json.loads(self.browser.run("flotilla.look()")))
+
     def forget(self) -> None:
         """Deletes the runs and settings of earlier visits, which the page would continue."""
         self.browser.open(f"{self.address}about.html")

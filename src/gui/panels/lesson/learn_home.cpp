@@ -1,6 +1,7 @@
 #include "gui/panels/lesson/learn_home.h"
 
 #include "gui/files/lesson_shelf.h"
+#include "gui/widgets/padded_row_delegate.h"
 #include "gui/widgets/plain_tip.h"
 #include "practice/progress.h"
 #include "practice/puzzle.h"
@@ -28,6 +29,7 @@ LearnHome::LearnHome(QWidget *parent) : QWidget(parent), m_ui(std::make_unique<U
     using enum practice::Grade;
     m_ui->setupUi(this);
     setFocusProxy(m_ui->lessonsView);
+    m_ui->lessonsView->setItemDelegate(new PaddedRowDelegate(m_ui->lessonsView));
     m_ui->homeMenuButton->setMenu(new QMenu(this));
     for (const practice::Grade each : {Easy, Medium, Hard})
         m_ui->gradeBox->addItem(practice::difficultyTitle(each), practice::difficultyId(each));
@@ -49,6 +51,13 @@ LearnHome::LearnHome(QWidget *parent) : QWidget(parent), m_ui(std::make_unique<U
 }
 
 LearnHome::~LearnHome() = default;
+
+void LearnHome::resizeEvent(QResizeEvent *event)
+{
+    // Below the stage, the list needs the rows of the hint.
+    m_ui->shelfHint->setVisible(width() <= window()->width() / 2);
+    QWidget::resizeEvent(event);
+}
 
 QMenu *LearnHome::menu() const
 {

@@ -39,6 +39,9 @@ Q_SIGNALS:
     void rolePlayQuizChosen();
     void puzzleChosen(const QString &id);
 
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
 private:
     struct Row {
         QString id;

@@ -77,6 +77,8 @@ public:
     [[nodiscard]] std::optional<CanvasTask> stageTask() const;
     /// Takes a click on the stage as the answer. Returns false if the click has its usual meaning.
     bool answerWith(const Hit &what);
+    /// Returns the number of the page that the reader sees, from 1; 0 if no lesson is open.
+    [[nodiscard]] std::size_t shownPage() const { return isOpen() ? pageNow() + 1 : 0; }
 
 Q_SIGNALS:
     /// Emitted when a prediction has been judged, once per reading. number: of the question in its lesson, from 1.

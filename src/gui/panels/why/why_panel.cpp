@@ -113,7 +113,8 @@ void WhyPanel::setUpList()
     m_list->setEditTriggers(QAbstractItemView::NoEditTriggers);
     auto *note = new EmptyNote(m_list, {});
     KeyBindings::follow(note, [note] {
-        const QString key = keyText(KeyBindings().of(CommandId::Why).value(0));
+        const QString key =
+            isTouchInUse() ? QString() : keyText(KeyBindings().of(CommandId::Why).value(0));
         note->setText(tr("This panel explains each step. To ask about a server, message, client, "
                          "log entry or event, select it and choose “Why?” (%1).")
                           .arg(key.isEmpty() ? tr("in its context menu") : key));
