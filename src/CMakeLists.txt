@@ -124,5 +124,8 @@ flotilla_unit(flotilla_gui stage "/src/gui/(canvas|time|widgets)/[^/]*$")
 flotilla_unit(flotilla_gui files "/src/gui/(dialogs|files)/[^/]*$")
 flotilla_unit(flotilla_gui practice "/src/gui/(exercise|practice|situation)/[^/]*$")
 flotilla_unit(flotilla_gui search "/src/gui/(etcd|finder|search)/[^/]*$|mocs_compilation")
+if(WIN32) # The headers of Windows define macros such as `small` and `near`.
+    set_source_files_properties(gui/base/problem_log.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+endif()
 
 add_subdirectory(app)

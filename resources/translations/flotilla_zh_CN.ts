@@ -2676,8 +2676,8 @@
         <translation>客户端先把命令发给了旧领导者，没有收到回复，于是换了一台服务器。这台服务器把它重定向到新领导者。</translation>
     </message>
     <message>
-        <source>The command is committed although one server is down. A majority of the servers is enough for elections and commits.</source>
-        <translation>虽然有一台服务器宕机，命令还是提交了。选举和提交都只需要多数派。</translation>
+        <source>The command is committed although one server is down. A majority of the servers is enough for elections and commits. A follower&apos;s values change only when a later message tells it of the commit.</source>
+        <translation>虽然有一台服务器宕机，命令还是提交了。选举和提交都只需要多数派。跟随者要等后续消息告知提交之后，它的值才会改变。</translation>
     </message>
     <message>
         <source>Restart the crashed server: click it.</source>
@@ -5834,10 +5834,10 @@ Source: https://github.com/etcd-io/etcd/issues/7970, with issue 13587.</source>
     <message>
         <source>There is a new leader in a new term. Its log has both commands.
 
-A server votes only for a candidate whose log is at least as up-to-date as its own. Each committed entry is on a majority of the servers, and a candidate needs the votes of a majority. So at least one voter has the entry. It rejects every candidate without it. Here all five have x=2. One shape shows the three copies that were counted for its commit, the other the voters.</source>
+A server votes only for a candidate whose log is at least as up-to-date as its own. That log&apos;s last entry has a later term, or the same term and no lower index. Each committed entry is on a majority of the servers, and a candidate needs the votes of a majority. So at least one voter has the entry. It rejects every candidate without it. Here all five have x=2. One shape shows the three copies that were counted for its commit, the other the voters.</source>
         <translation>新任期有了新领导者，两条命令都在它的日志里。
 
-服务器只投票给日志至少和自己一样新的候选者。已提交的条目都在多数派上，而当选也需要多数派。所以投票者中至少有一个持有该条目，它会拒绝缺少该条目的候选者。这里五台都有 x=2。一个色块是提交时计入的三份副本，另一个是投票者。</translation>
+服务器只投票给日志至少和自己一样新的候选者：最后一个条目的任期更大，或任期相同而索引不更小。已提交的条目都在多数派上，而当选也需要多数派。所以投票者中至少有一个持有该条目，它会拒绝缺少该条目的候选者。这里五台都有 x=2。一个色块是提交时计入的三份副本，另一个是投票者。</translation>
     </message>
     <message>
         <source>With 150 ms of randomness, one server usually asks for votes before the next timer expires. The cluster on the stage got these timeouts only after six split votes, and its next election succeeded.
@@ -8974,10 +8974,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>按其日志中的投票者：%1</translation>
     </message>
     <message>
-        <source>%1 more</source>
-        <translation>另有 %1 个</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
@@ -9024,6 +9020,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>9 of 10 within %1</source>
         <translation>九成不超过 %1</translation>
+    </message>
+    <message>
+        <source>(%1 more)</source>
+        <translation>（还有 %1 个）</translation>
     </message>
 </context>
 <context>
@@ -11446,10 +11446,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>%1 cannot be written: %2. Choose another place.</source>
         <translation>无法写入 %1：%2。请另选一个位置。</translation>
-    </message>
-    <message>
-        <source>%1 belongs to a database. Choose another name.</source>
-        <translation>%1 属于一个数据库。请另选一个名称。</translation>
     </message>
 </context>
 <context>
@@ -16276,6 +16272,10 @@ Double-click: continue this branch</source>
         <source>Downloaded as %1</source>
         <translation>已下载为 %1</translation>
     </message>
+    <message>
+        <source>%1 belongs to a database. Choose another name.</source>
+        <translation>%1 属于某个数据库。请另选名称。</translation>
+    </message>
 </context>
 <context>
     <name>flotilla::ClaimModel</name>
@@ -17231,6 +17231,10 @@ Double-click: continue this branch</source>
     <message>
         <source>%1 of %2 lines</source>
         <translation>%2 行中的 %1 行</translation>
+    </message>
+    <message>
+        <source>%1 of the last %2 lines</source>
+        <translation>最近 %2 行中的 %1 行</translation>
     </message>
 </context>
 <context>
@@ -21115,10 +21119,6 @@ Here is a short run of three servers that always decide as you did.</source>
     <message>
         <source>At %2 s, %1: %3</source>
         <translation>%2 秒时，%1：%3</translation>
-    </message>
-    <message>
-        <source>New events will be checked</source>
-        <translation>将核对新的事件</translation>
     </message>
     <message>
         <source>Ask a question…</source>

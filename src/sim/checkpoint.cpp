@@ -21,9 +21,11 @@ std::size_t Endpoints::bytes() const
 
 void Checkpoints::add(CheckpointPtr checkpoint)
 {
-    FLOTILLA_INVARIANT(m_all.empty() || m_all.back()->state.place() <= checkpoint->state.place(),
+    FLOTILLA_INVARIANT(m_all.empty()
+                           || m_all.back().checkpoint->state.place() <= checkpoint->state.place(),
                        "checkpoints are taken as the run goes on");
-    m_all.push_back(std::move(checkpoint));
+    const std::size_t size = checkpoint->bytes();
+    m_all.push_back({std::move(checkpoint), size});
     while (m_all.size() > 2 && (m_all.size() > kMost || bytes() > kMostBytes)) {
         for (std::size_t i = 1; 2 * i < m_all.size(); ++i)
             m_all[i] = std::move(m_all[2 * i]);
@@ -34,25 +36,24 @@ void Checkpoints::add(CheckpointPtr checkpoint)
 
 CheckpointPtr Checkpoints::nearest(const RunPlace &place) const
 {
-    const auto placeOfOne = [](const CheckpointPtr &one) { return one->state.place(); };
+    const auto placeOfOne = [](const Kept &one) { return one.checkpoint->state.place(); };
     const auto after = std::ranges::upper_bound(m_all, place, {}, placeOfOne);
-    return after == m_all.begin() ? nullptr : *(after - 1);
+    return after == m_all.begin() ? nullptr : (after - 1)->checkpoint;
 }
 
 Checkpoints Checkpoints::upTo(const RunPlace &place) const
 {
     Checkpoints some = *this;
-    std::erase_if(some.m_all, [&](const CheckpointPtr &checkpoint) {
-        return place < checkpoint->state.place();
-    });
+    std::erase_if(some.m_all,
+                  [&](const Kept &one) { return place < one.checkpoint->state.place(); });
     return some;
 }
 
 std::size_t Checkpoints::bytes() const
 {
     std::size_t bytes = 0;
-    for (const CheckpointPtr &checkpoint : m_all)
-        bytes += checkpoint->bytes();
+    for (const Kept &one : m_all)
+        bytes += one.bytes;
     return bytes;
 }
 

@@ -51,7 +51,7 @@ public:
 
     [[nodiscard]] bool isDue(std::uint64_t turns) const
     {
-        return m_all.empty() || turns >= m_all.back()->state.turns + m_spacing;
+        return m_all.empty() || turns >= m_all.back().checkpoint->state.turns + m_spacing;
     }
     /// Of a place after all that were added.
     void add(CheckpointPtr checkpoint);
@@ -63,7 +63,12 @@ public:
     [[nodiscard]] std::size_t bytes() const;
 
 private:
-    std::vector<CheckpointPtr> m_all; ///< in order; the first one stays
+    struct Kept {
+        CheckpointPtr checkpoint;
+        std::size_t bytes = 0; ///< Measured once, because measuring visits every value.
+    };
+
+    std::vector<Kept> m_all; ///< in order; the first one stays
     std::uint64_t m_spacing = kFirstSpacing;
 };
 

@@ -78,6 +78,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("expected");
         const char *const usual = "S1: 1 1 2;S2: 1 3";
+        addRow("doubled CR, no indexes", "S1,S2\r\r\n1,1\r\r\n1,3\r\r\n2,\r\r\n", usual);
         addRow("no names", "1 1 2\n1 3", usual);
         const char *const cities = "Berlin: 1 1 2;Paris: 1 3";
         addRow("an empty corner", ",Berlin,Paris\n1,1,1\n2,1,3\n3,2,", cities);

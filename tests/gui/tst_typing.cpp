@@ -1,6 +1,7 @@
 #include "gui/literal_user.h"
 #include "gui/widgets/message_bar.h"
 
+#include <QAbstractItemView>
 #include <QDoubleSpinBox>
 #include <QInputMethodEvent>
 #include <QLineEdit>
@@ -197,6 +198,35 @@ private Q_SLOTS:
         compose({}, QStringLiteral("你"));
         compose({}, QStringLiteral("。"));
         QCOMPARE(field()->text(), QStringLiteral("你。"));
+    }
+
+    /// A dead key begins a composition while no widget has the focus.
+    void aCompositionSurvivesAClickOnTheField()
+    {
+        QApplication::focusWidget()->clearFocus();
+        QInputMethodEvent accent(QStringLiteral("´"), {});
+        QCoreApplication::sendEvent(&m_user->window(), &accent);
+        field()->setFocus(Qt::MouseFocusReason);
+        compose({}, QStringLiteral("é"));
+        QCOMPARE(field()->text(), QStringLiteral("é"));
+    }
+
+    void typingReachesTheFieldFromTheListOfBranches()
+    {
+        QVERIFY(m_user->arrivesAt(QStringLiteral("cluster 3\nrun 1s\n"), Instant{1'000'000}));
+        m_user->window().commands()[CommandId::ShowBranches]->trigger();
+        auto *list = qobject_cast<QAbstractItemView *>(m_user->part("branchesTree"));
+        QTRY_VERIFY(list->currentIndex().isValid());
+        list->setFocus(Qt::MouseFocusReason);
+        LiteralUser::type(QStringLiteral("two pears"));
+        QCOMPARE(field()->text(), u"two pears");
+    }
+
+    void aTitleKeepsItsBraces()
+    {
+        QVERIFY(m_user->arrivesAt(QStringLiteral("cluster 3\ntitle \"One {Step} on\"\nrun 1s\n"),
+                                  Instant{1'000'000}));
+        QCOMPARE(m_user->window().opener().title(), u"One {Step} on");
     }
 
     void aTextThatLooksLikeACallGetsItsSpelling()

@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 Span plainTextWithoutMarkup(QString text)
 {
     static const auto markup = caselessPattern(
-        uR"(\r(?=\n)|(?<!\\)(?:\*\*|[`$]|&\w+sp;)|\x{FEFF}|\\hline|\\\\(?=\s|$)|</?(?:br|b|p|pre|code)\s*/?>)"_s);
+        uR"(\r+(?=\n)|(?<!\\)(?:\*\*|[`$]|&\w+sp;)|\x{FEFF}|\\hline|\\\\(?=\s|$)|</?(?:br|b|p|pre|code)\s*/?>)"_s);
     static const auto emphasis =
         caselessPattern(uR"((?<![^\s|,\[(])(_{1,3})(\d[^\s|_]*)\1(?!\w))"_s);
     static const auto bar = caselessPattern(uR"([│┃║]|(?<!\\)&)"_s);

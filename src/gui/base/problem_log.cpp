@@ -106,7 +106,7 @@ void handleMessage(QtMsgType type, const QMessageLogContext &context, const QStr
 {
     if (type == QtFatalMsg)
         addFailure(QStringLiteral("fatal: ") + text);
-    else
+    else if (qstrcmp(context.category, "qt.qpa.keymapper") != 0) // On a Mac, it quotes typed keys.
         addMessage(type, text);
     if (const QtMessageHandler next = logState().nextHandler)
         next(type, context, text);

@@ -1,6 +1,7 @@
 #include "gui/files/file_chooser.h"
 
 #include "formats/files/held_files.h"
+#include "formats/input/input_file.h"
 
 #include <QApplication>
 #include <QDir>
@@ -105,8 +106,18 @@ std::unique_ptr<FileChooser> FileChooser::make(QWidget *window)
 #endif
 }
 
+Result<Done> FileChooser::checkIsNoDatabase(const QString &file)
+{
+    if (belongsToDatabase(file))
+        return fileError(ChooserWords::tr("%1 belongs to a database. Choose another name.")
+                             .arg(QDir::toNativeSeparators(file)));
+    return Done{};
+}
+
 Result<Done> FileChooser::save(const QString &file, const QByteArray &content)
 {
+    if (auto checked = checkIsNoDatabase(file); !checked)
+        return checked;
     if (const auto saved = saveFile(file, content); !saved)
         return fileError(ChooserWords::tr("%1 cannot be written: %2. Choose another place.")
                              .arg(QDir::toNativeSeparators(file), whyUnsaved(saved)));

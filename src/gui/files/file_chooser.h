@@ -49,6 +49,8 @@ public:
     /// Hands a completely written file to the user. In a browser, offers `file` as a download and
     /// then deletes it. Does nothing on a desktop.
     virtual void deliver(const QString &file) = 0;
+    /// Fails if saving `file` would replace a run's database, or one of SQLite's files beside it.
+    [[nodiscard]] static Result<Done> checkIsNoDatabase(const QString &file);
     /// Writes `content` to `file` atomically, and calls deliver() if that has succeeded.
     [[nodiscard]] Result<Done> save(const QString &file, const QByteArray &content);
     /// Returns a sentence that tells the user where to find `file` after deliver().

@@ -93,6 +93,7 @@ FileCommands::FileCommands(SessionLink *session, Commands *commands, RunOpener *
     when(CommandId::ExportFilm, [this] { showFilmDialog(); });
     when(CommandId::CopyPicture, [this] { copyPicture(); });
     connect(m_opener, &RunOpener::fileNamed, this, &FileCommands::open);
+    connect(m_opener, &RunOpener::ended, this, [this] { m_savedName.clear(); });
     connect(m_recent, &RecentFiles::chosen, this, &FileCommands::open);
     connect(m_tests, &TestList::chosen, this, &FileCommands::open);
     connect(m_tests, &TestList::failed, this, [this](const QString &why) {
@@ -279,6 +280,9 @@ void FileCommands::saveRun()
                                  folder(),
                                  proposed(QStringLiteral("ndjson"))},
                                 [this](const QString &file, int) {
+                                    if (const auto checked = FileChooser::checkIsNoDatabase(file);
+                                        !checked)
+                                        return tellFailure(checked.error());
                                     Q_EMIT m_session->backendRequested(request::SaveTrace{file});
                                 },
                                 [this] { m_closing = Closing::No; });
@@ -354,8 +358,9 @@ void FileCommands::saveRecording(const RunRecord &run)
          {tr("Scenario: your actions, can be played again (*.flotilla)"),
           tr("Trace: all events (*.ndjson)")},
          0,
-         folder(),
-         proposed(QStringLiteral("flotilla"))},
+         m_savedName.isEmpty() ? folder() : QFileInfo(m_savedName).path(),
+         m_savedName.isEmpty() ? proposed(QStringLiteral("flotilla"))
+                               : QFileInfo(m_savedName).fileName()},
         [this, run](const QString &file, int) {
             if (file.endsWith(QStringLiteral(".ndjson"), Qt::CaseInsensitive))
                 saveTrace(file, run);
@@ -390,6 +395,7 @@ void FileCommands::save(const QString &name, const QString &scenario)
                                 .arg(QFileInfo(*copy).dir() == QFileInfo(name).dir()
                                          ? QFileInfo(*copy).fileName()
                                          : QDir::toNativeSeparators(*copy));
+    m_savedName = name;
     endSaving(name);
 }
 
@@ -513,6 +519,8 @@ void FileCommands::chooseFilm(const Film &film, bool isGif)
 
 void FileCommands::saveFilm(const Film &film, const QString &name)
 {
+    if (const auto checked = FileChooser::checkIsNoDatabase(name); !checked)
+        return tellFailure(checked.error());
     runErrand(
         m_window, tr("Writing %1").arg(m_chooser->shownName(name)),
         [film, name](const ErrandGoesOn &goOn) {

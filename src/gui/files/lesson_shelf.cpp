@@ -87,11 +87,16 @@ QString lessonText(const QString &text)
     return said;
 }
 
+QString lessonTitle(const QString &title)
+{
+    return QCoreApplication::translate("Lesson", title.toUtf8().constData());
+}
+
 QList<ShelfLesson> shelfLessons()
 {
     QList<ShelfLesson> all;
     for (const QString &file : lessonFiles())
-        all.append({file, lessonText(titleIn(file)), groupOf(file),
+        all.append({file, lessonTitle(titleIn(file)), groupOf(file),
                     QFileInfo(file).fileName().left(2).toInt(), needsEtcd(file)});
     return all;
 }

@@ -87,7 +87,7 @@ Result<LoadedRun> loadParsedScript(const Script &script, const QString &title,
     }
     const QString ownTitle = lastTitleLineText(script);
     run.hasOwnTitle = !ownTitle.isEmpty();
-    run.title = run.hasOwnTitle ? lessonText(ownTitle) : title;
+    run.title = run.hasOwnTitle ? lessonTitle(ownTitle) : title;
     if (script.hasPresets)
         run.whyUnreachable = situation::whyUnreachable(script.setup);
     const bool isBuiltIn = run.source.engine == kBuiltInEngine;

@@ -465,7 +465,7 @@ void RunOpener::showSnapshot(const Snapshot &snapshot)
     m_snapshot.feed.clear();
     const auto titleOf = [](const Snapshot &of) { return of.lesson ? of.lesson->title : QString(); };
     if (!titleOf(snapshot).isEmpty() && titleOf(snapshot) != titleOf(before))
-        name(lessonText(titleOf(snapshot)));
+        name(lessonTitle(titleOf(snapshot)));
     const bool begins = !m_isPlayed && (snapshot.playing || snapshot.turns > 0);
     if (begins) {
         m_isPlayed = true;

@@ -1,10 +1,10 @@
 #include "gui/files/saved_run_file.h"
 
 #include "formats/files/held_files.h"
-#include "formats/input/input_file.h"
 #include "formats/scenario/lexer.h"
 #include "formats/scenario/parser.h"
 #include "formats/scenario/recording.h"
+#include "gui/files/file_chooser.h"
 #include "session/backend/backend_report.h"
 
 #include <QRegularExpression>
@@ -149,9 +149,8 @@ Result<QString> makeBackupCopy(const QString &name)
 
 Result<QString> SavedRunFile::save(const QString &name, bool backsUpEditedFile) const
 {
-    if (belongsToDatabase(name))
-        return fileError(SavedRunWords::tr("%1 belongs to a database. Choose another name.")
-                             .arg(QDir::toNativeSeparators(name)));
+    if (const auto checked = FileChooser::checkIsNoDatabase(name); !checked)
+        return checked.error();
     Result<QString> copy =
         backsUpEditedFile && wouldLoseUserText(name, *this) ? makeBackupCopy(name) : QString();
     if (!copy)

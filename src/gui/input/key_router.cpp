@@ -75,6 +75,15 @@ bool ignoresEnter(const QWidget *widget)
     return widget->isWindow() || isInstanceOfAny<QScrollArea, QLabel>(widget);
 }
 
+/// True if the user has made `key` a shortcut. A Mac reports its arrows as keys of the keypad.
+bool isKeyOfUser(const QKeyEvent &key)
+{
+    const KeyBindings bindings;
+    return bindings.isAssignedByUser(key.keyCombination())
+           || bindings.isAssignedByUser(QKeyCombination(key.modifiers() & ~Qt::KeypadModifier,
+                                                        static_cast<Qt::Key>(key.key())));
+}
+
 } // namespace
 
 bool isTypedIn(const QWidget *widget)
@@ -102,8 +111,7 @@ KeyRouter::Route KeyRouter::routeOf(const QKeyEvent &key, const QWidget *focus) 
 /// Asks `focus` and then its ancestors, and returns the first claim other than KeyClaim::Usual.
 KeyClaim KeyRouter::claimOf(const QKeyEvent &key, const QWidget *focus) const
 {
-    const KeyContext context{focus, focus == m_focusedByKeyboard, m_isPresenting,
-                             KeyBindings().isAssignedByUser(key.keyCombination())};
+    const KeyContext context{focus, focus == m_focusedByKeyboard, m_isPresenting, isKeyOfUser(key)};
     for (const QWidget *widget = focus; widget != nullptr; widget = widget->parentWidget())
         if (const auto *claimant = dynamic_cast<const KeyClaimant *>(widget))
             if (const KeyClaim claim = claimant->claimOf(key, context); claim != KeyClaim::Usual)
@@ -129,8 +137,7 @@ KeyRouter::Route KeyRouter::routeByClaim(const QKeyEvent &key, const QWidget *fo
 KeyRouter::Route KeyRouter::routeOfUnclaimedKey(const QKeyEvent &key, const QWidget *focus) const
 {
     if (key.matches(QKeySequence::Paste)) {
-        if ((!forwardsTextToCommandField(focus) && !isCommandField(focus))
-            || KeyBindings().isAssignedByUser(key.keyCombination()))
+        if ((!forwardsTextToCommandField(focus) && !isCommandField(focus)) || isKeyOfUser(key))
             return Route::Default;
         const PastedKind pasted = kindOfPasted(QGuiApplication::clipboard()->text());
         return pasted == PastedKind::Commands
@@ -206,7 +213,7 @@ KeyRouter::Route KeyRouter::routeOfWordDeletion(const QKeyEvent &key, const QWid
 {
     const auto *editor = qobject_cast<const QPlainTextEdit *>(focus);
     const bool isEditable = isTypedIn(focus) || (editor != nullptr && !editor->isReadOnly());
-    if (!isEditable || KeyBindings().isAssignedByUser(key.keyCombination()))
+    if (!isEditable || isKeyOfUser(key))
         return Route::Default;
     const auto *edit = qobject_cast<const QLineEdit *>(focus);
     const bool isEmpty = edit != nullptr && edit->text().isEmpty();
@@ -267,8 +274,11 @@ bool KeyRouter::forwardsTextToCommandField(const QWidget *focus) const
 {
     if (!hasCommandField() || isTypedIn(focus) || isInstanceOfAny<QMenuBar>(focus))
         return false;
-    return isInstanceOfAny<QComboBox>(focus) ? focus != m_focusedByKeyboard
-                                             : !focus->testAttribute(Qt::WA_InputMethodEnabled);
+    if (isInstanceOfAny<QComboBox>(focus))
+        return focus != m_focusedByKeyboard;
+    // A list asks for an input method if its current row can be renamed, but it takes no text.
+    return isInstanceOfAny<QAbstractItemView>(focus)
+           || !focus->testAttribute(Qt::WA_InputMethodEnabled);
 }
 
 bool KeyRouter::beginsMessageInNumberField(const QString &text, const QWidget *focus) const

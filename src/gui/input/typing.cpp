@@ -160,6 +160,9 @@ bool Typing::eventFilter(QObject *watched, QEvent *event)
             handleInputMethodEvent(nothing);
         }
         return false;
+    case QEvent::FocusIn: // Without an earlier focus, there was no FocusAboutToChange.
+        m_isComposing = m_isComposing && watched != m_field;
+        return false;
     case QEvent::TouchBegin:
         noteTouch(static_cast<QTouchEvent *>(event)->deviceType()
                   == QInputDevice::DeviceType::TouchScreen);
@@ -178,7 +181,7 @@ bool Typing::receivesTextForField(const QObject *receiver, const QString &text) 
     const QWidget *focus = m_field->window()->focusWidget();
     if (focus == nullptr)
         focus = m_field->window();
-    return receiver == focus
+    return receiver == focus && focus != m_field
            && (m_isComposing || m_keyRouter->forwardsTextToCommandField(focus)
                || m_keyRouter->beginsMessageInNumberField(text, focus));
 }

@@ -171,7 +171,7 @@ QStringList recentKeyValueTexts(const ServerValues &values, std::size_t most, bo
     for (const std::string &key : keys)
         texts << lineOf(key) + u'=' + lineOf(values.store.value(key).view());
     if (all.size() > keys.size())
-        texts << Text::tr("%1 more").arg(all.size() - keys.size());
+        texts << Text::tr("(%1 more)").arg(all.size() - keys.size());
     return texts;
 }
 

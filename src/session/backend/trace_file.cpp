@@ -36,7 +36,10 @@ public:
         if (!m_file.open(QIODevice::ReadOnly))
             return cannotRead();
         if (m_file.isSequential()) { // a pipe can be read once only
-            m_whole = m_file.readAll();
+            // No trace begins with four NULs in any encoding, and /dev/zero would never end.
+            m_whole = m_file.read(kSniffedBytes);
+            if (!m_whole.startsWith(QByteArray(4, '\0')))
+                m_whole += m_file.readAll();
             m_buffer.setBuffer(&m_whole);
             m_buffer.open(QIODevice::ReadOnly);
             m_source = &m_buffer;

@@ -35,14 +35,14 @@ def open_button_menus(window: Window) -> None:
                 close_menu(window, name)
                 clicked.add(name)
 
-    window.open(link_to_run("cluster 3\nrun 1s\n") + "&at=1")
+    window.open(link_to_run("cluster 3\nset rule.oneVote=off\nrun 1s\n") + "&at=1")
     window.click("ShowLessonsTab")
     window.wait("lessonsView")
     click_visible_buttons()
     window.browser.press(CTRL, "b")
-    window.click("cancelButton")
-    window.wait("optionsButton")
+    window.wait("optionsButton")  # when the search has found a violation
     click_visible_buttons()
+    window.click("ShowLessonsTab")
     window.click("puzzlesTab")
     rows = window.wait("lessonsView")
     window.browser.click(rows["x"], rows["y"] - rows["height"] / 2 + 45)  # below a heading

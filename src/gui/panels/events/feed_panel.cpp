@@ -307,9 +307,10 @@ void FeedPanel::showCount()
     m_ui->countLabel->setVisible(filters);
     m_ui->clearButton->setVisible(filters);
     const QLocale locale;
+    const bool isFull = std::cmp_greater_equal(m_model->rowCount(), FeedModel::kMaxLines);
     if (listsEvents())
         m_ui->countLabel->setText(
-            tr("%1 of %2 lines")
+            (isFull ? tr("%1 of the last %2 lines") : tr("%1 of %2 lines"))
                 .arg(locale.toString(m_filter->rowCount()), locale.toString(m_model->rowCount())));
     else if (const QString found = locale.toString(qulonglong{m_story->listed()}); filters)
         m_ui->countLabel->setText(

@@ -302,7 +302,7 @@ void LessonPanel::showPage()
         m_pageText.clear();
         return pointAt({});
     }
-    m_ui->titleLabel->setText(lessonText(m_telling->title));
+    m_ui->titleLabel->setText(lessonTitle(m_telling->title));
     m_ui->titleLabel->setVisible(page == 0 || !isBelowStage()); // the text needs the row there
     const bool holds = m_telling == shown().lesson && !isAstray();
     setLook(*m_ui->textLabel, "quiet", !holds || isBetweenPages());
