@@ -131,10 +131,11 @@ async function loadProgram() {
  * A link that the visitor follows makes a new entry, and so starts at its beginning.
  */
 function argumentsOfStart() {
-    const {source, page} = history.state ?? {};
+    const {source, page, logs} = history.state ?? {};
+    const editor = logs ? ['--reload-logs', logs] : [];
     if (source)
-        return ['--reload', source, '--reload-page', `${page}`];
-    return location.hash ? [location.href] : [];
+        return ['--reload', source, '--reload-page', `${page}`, ...editor];
+    return location.hash ? [...editor, location.href] : editor;
 }
 
 /** Returns the program's arguments: what it would be told on a command line. Tests add theirs to the address. */
@@ -145,6 +146,12 @@ function programArguments() {
     const fonts = kFonts.flatMap(name => ['--font', `/${name}`]);
     const touch = matchMedia('(hover: none) and (pointer: coarse)').matches ? ['--touch'] : [];
     return ['--page', page, '--continue', ...fonts, '--keyboard', keyboard, ...touch, ...more, ...argumentsOfStart()];
+}
+
+/** Keeps the browser from scrolling Qt's screen towards a menu or dialog that sticks out. Nothing would scroll it back. */
+function keepWindowInPlace() {
+    for (const {shadowRoot} of element('program').children)
+        shadowRoot?.querySelector('.qt-screen')?.style.setProperty('overflow', 'clip');
 }
 
 async function start() {
@@ -164,8 +171,8 @@ async function start() {
             WebAssembly.instantiateStreaming(program, imports)
                 .then(({instance, module}) => done(instance, module), fail);
         },
-        onReloadTarget(source, page) {
-            history.replaceState({source, page}, '');
+        onReloadTarget(source, page, logs) {
+            history.replaceState({source, page, logs}, '');
             finishStart();
         },
         onAbort: why => stop(words(`Flotilla has stopped because of an error: ${why}`, `Flotilla 因错误而停止：${why}`)),
@@ -183,6 +190,7 @@ async function start() {
         if (thrown !== 'unwind') // main() has opened the window and waits for events
             throw thrown;
     }
+    keepWindowInPlace();
     document.body.classList.add('runs');
     keepForLater().catch(() => {}); // then the page needs a connection next time
 }

@@ -12,7 +12,8 @@ void reportReloadTargets(MainWindow &window)
     QObject::connect(window.trackReloadTarget(), &ReloadTracker::changed, &window,
                      [](const ReloadTarget &target) {
                          emscripten::val::module_property("onReloadTarget")(
-                             target.source.toStdString(), static_cast<int>(target.page));
+                             target.source.toStdString(), static_cast<int>(target.page),
+                             target.logsLink.toStdString());
                      });
 }
 

@@ -127,15 +127,16 @@ Arguments readArguments(const QApplication &app)
     QCommandLineOption touch(QStringLiteral("touch"));
     QCommandLineOption reload(QStringLiteral("reload"), {}, QStringLiteral("SOURCE"));
     QCommandLineOption reloadPage(QStringLiteral("reload-page"), {}, QStringLiteral("N"));
+    QCommandLineOption reloadLogs(QStringLiteral("reload-logs"), {}, QStringLiteral("LINK"));
     QCommandLineOption firstFrame(QStringLiteral("quit-after-first-frame"));
     QCommandLineOption measure(QStringLiteral("measure"));
     QCommandLineOption measureEtcd(QStringLiteral("measure-etcd"));
     QCommandLineOption play(QStringLiteral("measure-play"));
-    for (QCommandLineOption *option :
-         {&page, &font, &keys, &touch, &reload, &reloadPage, &firstFrame, &measure, &measureEtcd, &play})
+    for (QCommandLineOption *option : {&page, &font, &keys, &touch, &reload, &reloadPage,
+                                       &reloadLogs, &firstFrame, &measure, &measureEtcd, &play})
         option->setFlags(QCommandLineOption::HiddenFromHelp);
     parser.addOptions({nodes, data, resume, simulated, continues, page, font, keys, touch,
-                       reload, reloadPage, firstFrame, measure, measureEtcd, play});
+                       reload, reloadPage, reloadLogs, firstFrame, measure, measureEtcd, play});
     parser.addPositionalArgument(
         QStringLiteral("FILE"),
         QCoreApplication::translate("main", "A scenario, a run's folder, a trace or a link to open."),
@@ -166,7 +167,8 @@ Arguments readArguments(const QApplication &app)
     if (parser.isSet(nodes))
         arguments.begin.servers = serverCountIn(parser.value(nodes), arguments.begin);
     arguments.begin.page = parser.value(page);
-    arguments.begin.reloadTarget = {parser.value(reload), parser.value(reloadPage).toUInt()};
+    arguments.begin.reloadTarget = {parser.value(reload), parser.value(reloadPage).toUInt(),
+                                    parser.value(reloadLogs)};
     arguments.fonts = parser.values(font);
     arguments.quitAfterFirstFrame = parser.isSet(firstFrame);
     arguments.measure = parser.isSet(measure);

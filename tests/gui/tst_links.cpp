@@ -1,6 +1,7 @@
 #include "gui/canvas/cluster_canvas.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/main_window.h"
+#include "gui/practice/practice_commands.h"
 #include "gui/time/time_cursor.h"
 #include "gui/widgets/message_bar.h"
 #include "gui/window/reload_tracker.h"
@@ -10,6 +11,7 @@
 #include <QClipboard>
 #include <QFileOpenEvent>
 #include <QInputDialog>
+#include <QPlainTextEdit>
 #include <QSettings>
 #include <QSignalSpy>
 #include <QStandardPaths>
@@ -136,6 +138,20 @@ private Q_SLOTS:
         QTRY_COMPARE(m_target.page, std::size_t{2});
         reload();
         QTRY_COMPARE(copied(), m_page + QStringLiteral("#lesson=3&page=2"));
+    }
+
+    void keepsTheRunBehindTheLogEditor()
+    {
+        lead();
+        const Instant end = view()->now;
+        m_window->practice().openLogEditor(QStringLiteral("Oslo: 1 2\nRome: 1"));
+        reload();
+        auto *logs = m_window->findChild<QPlainTextEdit *>(QStringLiteral("logsEdit"));
+        QVERIFY(logs->isVisible() && logs->toPlainText().startsWith(u"Oslo"));
+        m_window->practice().leave();
+        reload();
+        QCOMPARE(view()->now, end);
+        QVERIFY(!m_window->findChild<QPlainTextEdit *>(QStringLiteral("logsEdit")));
     }
 
     void saysWhyASecondWindowStartsAnew()

@@ -127,6 +127,7 @@ private:
                 continue;
             m_pressed << name;
             reveal(button);
+            button->resize(button->size().expandedTo(button->sizeHint()));
             if (menu->isEmpty())
                 menu->addAction(QStringLiteral("Entry"));
             QCOMPARE(QAccessible::queryAccessibleInterface(button)->role(),

@@ -28,12 +28,8 @@ HelpCommands::HelpCommands(const SessionLink *session, Commands *commands, Selec
         palette->open(window->centralWidget()->geometry(), serverNames);
     });
     connect(palette, &CommandPalette::sectionChosen, this, &HelpCommands::openManual);
-    connect(palette, &CommandPalette::answerChosen, opener, [opener](const QString &file) {
-        auto run = loadScenario(file, 1);
-        if (run) // as a lesson, it is not among the user's stored runs
-            run->storage = LoadedRun::Storage::AsGiven;
-        opener->open(std::move(run));
-    });
+    connect(palette, &CommandPalette::answerChosen, opener,
+            [opener](const QString &file) { opener->openScenario(file); });
     commands->when(CommandId::CheatSheet, this, [this] { switchSheet(); });
     commands->when(CommandId::Manual, this, [this] { openManual(QStringLiteral("README")); });
     commands->when(CommandId::FirstSteps, this, [this] { openManual(QStringLiteral("stage")); });
@@ -57,9 +53,10 @@ void HelpCommands::switchSheet()
 
 void HelpCommands::openManual(const QString &page, const QString &heading)
 {
-    if (!m_manual)
+    if (!m_manual) {
         m_manual = new Manual(m_window);
-    m_manual->show(); // first, since the place of a heading depends on the width
+        m_manual->showNormal(); // In a browser, show() would fill the page, without a close button.
+    }
     m_manual->open(page, heading);
     m_manual->raise();
     m_manual->activateWindow();

@@ -212,8 +212,10 @@ Manual::Manual(QWidget *parent)
     layout->setContentsMargins({});
     layout->addWidget(parts);
     const int em = fontInfo().pixelSize();
-    parts->setSizes({em * 17, em * 70});
     const QSize room = screen()->availableSize() - QSize(40, 80);
+    if (room.width() < 480) // On a phone, the page needs the whole width.
+        parts->setOrientation(Qt::Vertical);
+    parts->setSizes({em * 17, em * 70});
     resize(QSize(em * 87, em * 55).boundedTo(room));
 
     auto *close = new QAction(this);

@@ -98,7 +98,9 @@ Result<LoadedRun> loadParsedScript(const Script &script, const QString &title,
                       QString::fromStdString(situation::unreachableWarning(*run.whyUnreachable))};
     if (run.plan.isWhole())
         return asSavedRun(std::move(run));
-    if (!isBuiltIn || isOnShelf(script.fileName))
+    // Lessons and answers are not among the user's stored runs.
+    if (!isBuiltIn || isOnShelf(script.fileName)
+        || script.fileName.startsWith(u":/flotilla/answers/"))
         run.storage = LoadedRun::Storage::AsGiven;
     QSettings settings;
     settings.beginGroup(run.source.engine);

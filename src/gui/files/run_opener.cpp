@@ -1,6 +1,5 @@
 #include "gui/files/run_opener.h"
 
-#include "formats/input/run_link.h"
 #include "gui/base/words.h"
 #include "gui/files/lesson_shelf.h"
 #include "gui/time/branch_words.h"
@@ -123,6 +122,13 @@ bool RunOpener::hasUnplayedRun(const QString &folder) const
 
 void RunOpener::openFirst()
 {
+    openFirstRun();
+    if (!m_begin.reloadTarget.logsLink.isEmpty())
+        openLink(m_begin.reloadTarget.logsLink);
+}
+
+void RunOpener::openFirstRun()
+{
     if (!m_begin.file.isEmpty())
         return Q_EMIT fileNamed(m_begin.file);
     if (openReloadTarget())
@@ -162,11 +168,9 @@ void RunOpener::openFirst()
 
 bool RunOpener::openReloadTarget()
 {
-    const auto &[source, page] = m_begin.reloadTarget;
-    if (page > 0)
-        return openScenario(source, page);
-    if (isLink(source))
-        return openLink(source);
+    const QString &source = m_begin.reloadTarget.source;
+    if (m_begin.reloadTarget.page > 0)
+        return openScenario(source, m_begin.reloadTarget.page);
     const auto past = source.isEmpty() ? std::nullopt : storedRunAt(source);
     if (past && DataFolder::isFree(past->folder))
         openPast(*past);

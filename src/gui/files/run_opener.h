@@ -164,7 +164,8 @@ private:
         bool isOnDisk = false;
     };
 
-    /// Opens Begin::reloadTarget. Returns false if it is empty, or no longer exists.
+    void openFirstRun();
+    /// Opens the run of Begin::reloadTarget. Returns false if there is none, or it no longer exists.
     bool openReloadTarget();
     /// Opens a plain run, and says that the run to continue is open elsewhere.
     void openInsteadOfBusyRun();

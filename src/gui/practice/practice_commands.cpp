@@ -247,6 +247,7 @@ void PracticeCommands::startExercise(std::unique_ptr<Exercise> exercise,
 {
     if (!onFinished)
         onFinished = [this] { returnToExerciseList(); };
+    Q_EMIT editedLogsChanged(std::nullopt); // A new log editor emits its text when it is shown.
     m_coursework = std::move(coursework);
     room().setBackLeadsToAssignment(m_coursework != nullptr);
     connect(exercise.get(), &Exercise::finished, this, std::move(onFinished));

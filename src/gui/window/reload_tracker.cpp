@@ -34,6 +34,7 @@ ReloadTracker::ReloadTracker(SessionLink *session, const RunOpener *opener,
         m_hasPlayed = false;
         update();
     });
+    connect(opener, &RunOpener::titled, this, &ReloadTracker::update);
     connect(session, &SessionLink::textsChanged, this, &ReloadTracker::update);
 }
 
@@ -43,15 +44,16 @@ void ReloadTracker::setEditedLogs(const std::optional<QString> &text)
     if (text)
         if (const auto link = linkTo(LinkedLogTable{*text}, {}))
             m_logsLink = *link;
+    m_hasShownLogs = m_hasShownLogs || text.has_value();
     update();
 }
 
 void ReloadTracker::update()
 {
-    if (m_openedRuns == 0 || m_opener->isOpening())
+    if (m_openedRuns == 0)
         return;
     m_runTarget = targetOfRun().value_or(m_runTarget);
-    const ReloadTarget target = m_logsLink.isEmpty() ? m_runTarget : ReloadTarget{m_logsLink};
+    const ReloadTarget target{m_runTarget.source, m_runTarget.page, m_logsLink};
     if (std::exchange(m_emitted, target) != target)
         Q_EMIT changed(target);
 }
@@ -61,13 +63,17 @@ std::optional<ReloadTarget> ReloadTracker::targetOfRun() const
 {
     const Snapshot &live = m_session->live();
     const QString &folder = m_opener->folder();
+    if (m_opener->isOpening()) // A long run takes a while to open, but its folder is known.
+        return !folder.isEmpty() && RunDirectory(folder).wasRecorded()
+                   ? std::optional(ReloadTarget{folder})
+                   : std::nullopt;
     // A stored run has the user's actions, but not the pages of its script. Lessons are not stored.
     if (live.isLesson() && live.lesson->file.startsWith(u':') && m_lesson->shownPage() > 0
         && (folder.isEmpty() || !m_hasActed))
         return ReloadTarget{live.lesson->file, m_lesson->shownPage()};
     // Until the visitor changes the first run, the same start is more exact than the run's folder.
     // For example, a link also names the time to show.
-    const bool isAsStarted = m_openedRuns == 1 && !m_hasActed && !m_hasPlayed
+    const bool isAsStarted = m_openedRuns == 1 && !m_hasActed && !m_hasPlayed && !m_hasShownLogs
                              && (live.turns == 0 || !m_opener->begin().file.isEmpty());
     if (isAsStarted || folder.isEmpty())
         return std::nullopt;

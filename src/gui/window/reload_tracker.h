@@ -39,6 +39,8 @@ private:
     QString m_logsLink; ///< A link to the edited logs; empty while the editor is hidden.
     std::optional<ReloadTarget> m_emitted;
     int m_openedRuns = 0;
+    /// True once the log editor was shown. A link that has opened it must not open it again.
+    bool m_hasShownLogs = false;
     bool m_hasActed = false;  ///< True if the user has acted in the run, or added a bookmark.
     bool m_hasPlayed = false; ///< True if the live run has moved on since it was opened.
 };

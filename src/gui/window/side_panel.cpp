@@ -108,6 +108,11 @@ SidePanel::SidePanel(SessionLink *link, Selection *selection, Commands *commands
     m_moreMenu->setToolTipsVisible(true);
     m_moreMenu->addSeparator();
     m_moreMenu->addAction((*commands)[HidePanel]);
+    // A presentation has no menu bar, and a mouse or a finger needs a way to end it.
+    QAction *present = (*commands)[Present];
+    connect(present, &QAction::toggled, m_moreMenu, [this, present](bool isOn) {
+        isOn ? m_moreMenu->addAction(present) : m_moreMenu->removeAction(present);
+    });
     m_moreTab->setObjectName(QStringLiteral("moreTab"));
     m_moreTab->setMenu(m_moreMenu);
     m_moreTab->setPopupMode(QToolButton::InstantPopup);

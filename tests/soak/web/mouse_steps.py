@@ -96,6 +96,19 @@ def drag_selected_text(window: Window) -> None:
     close_menu(window, "Copy")
 
 
+def leave_full_page_views(window: Window) -> None:
+    """The manual has a frame with a close button, and a presentation can be ended by mouse."""
+    window.open()
+    window.click(text="View")
+    window.click(text="Present to a class")
+    window.browser.wait("presentation", "!find('', 'View')")
+    window.click("moreTab")
+    window.click(text="Present to a class")
+    window.click(text="Help")
+    window.click(text="Manual")
+    window.wait(text="Manual", condition="part.role == 'Window' && part.width < innerWidth")
+
+
 def type_into_dialogs(window: Window) -> None:
     """Types into each dialog that asks for a text, without a click on its field."""
     browser = window.browser
@@ -122,4 +135,4 @@ def type_into_dialogs(window: Window) -> None:
     window.wait("titleLabel", "Heartbeats")
 
 
-MOUSE_STEPS = (open_button_menus, open_context_menus, drag_selected_text, type_into_dialogs)
+MOUSE_STEPS = (open_button_menus, open_context_menus, drag_selected_text, leave_full_page_views, type_into_dialogs)

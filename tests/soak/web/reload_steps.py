@@ -99,6 +99,10 @@ def reload_after_link(window: Window) -> None:
     window.wait("logsEdit", condition="part.value.includes('S4: 1 9')")
     window.reload()
     assert "S4: 1 9" in window.wait("logsEdit")["value"]
+    window.click("homeButton")
+    window.wait("clockLabel")
+    window.reload()
+    window.wait(text="S5")  # of the run, since the visitor has left the logs
 
 
 def open_files_without_times(window: Window) -> None:
