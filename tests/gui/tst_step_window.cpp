@@ -96,7 +96,7 @@ private Q_SLOTS:
         stepUntil("deletes \"lost\"");
         QTRY_COMPARE(find<QLabel>("whyTitle")->text(),
                      QStringLiteral("Why did S3 delete entry 2?"));
-        QVERIFY(headline().detail.find("never committed") != std::string::npos);
+        QVERIFY(headline().detail.find("is not committed") != std::string::npos);
     }
 
     void whySaysThatAnOlderEntryWaits()

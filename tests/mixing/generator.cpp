@@ -18,8 +18,8 @@ Generator::Generator(std::uint64_t seed, Focus focus)
         for (const Move move : hazardMoves())
             m_moves.insert(m_moves.end(), m_dice.oneOf<std::size_t>({1, 3, 5}), move);
     }
-    if (focus == Focus::Stalls)
-        for (const Move move : stallMoves())
+    if (focus == Focus::Stalls || focus == Focus::Lags)
+        for (const Move move : focus == Focus::Stalls ? stallMoves() : lagMoves())
             m_moves.insert(m_moves.end(), m_dice.oneOf<std::size_t>({1, 3, 6}), move);
     if (!m_usesDisks)
         return;

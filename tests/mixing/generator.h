@@ -16,6 +16,7 @@ enum class Focus {
     None,
     Disks,  ///< slow and failing disks; with Focus::None a seed has no such move
     Stalls, ///< pauses, blocking saves, held messages and delays that outlast the timeouts
+    Lags,   ///< lost answers, snapshots in many chunks, and transfers to servers that lag
     Hazards ///< disabled rules, disks that lose state, and external clients that ask again
 };
 
@@ -110,6 +111,13 @@ private:
     void blockBySave();
     void holdMessages();
     void slowDown();
+
+    // generator_lags.cpp
+    [[nodiscard]] static std::vector<Move> lagMoves();
+    void loseAnswer();
+    [[nodiscard]] std::string leaveBehind();
+    void sendSnapshot();
+    void transferToLaggard();
 
     // generator_hazards.cpp
     [[nodiscard]] static std::vector<Move> hazardMoves();

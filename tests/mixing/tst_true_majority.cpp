@@ -82,8 +82,14 @@ private:
 
     [[nodiscard]] std::string action()
     {
-        constexpr std::array kDelays{"net delay=200ms", "net delay=5ms..15ms", "net delay=35ms",
-                                     "disk delay=400ms", "disk delay=20ms blocking=on"};
+        constexpr std::array kDelays{"net delay=200ms",
+                                     "net delay=5ms..15ms",
+                                     "net delay=35ms",
+                                     "net delay=20ms..70ms",
+                                     "net S1 S2 delay=100ms..400ms",
+                                     "disk S3 delay=400ms blocking=on",
+                                     "disk delay=400ms",
+                                     "disk delay=20ms blocking=on"};
         if (m_extra == Extra::Delays && below(5) == 0)
             return kDelays.at(below(kDelays.size()));
         const std::size_t choice = below(changesMembers() ? 26 : 18);
@@ -213,6 +219,31 @@ private Q_SLOTS:
         qInfo("%d captions deny a majority, and %d claim one", claims.front(), claims.back());
         QCOMPARE(refuted, 0);
         QVERIFY(std::ranges::min(claims) > wanted / 4);
+    }
+
+    /// Silence is never refuted, so these runs require the claims.
+    void aPlainMajorityIsClaimed()
+    {
+        for (const char *delays :
+             {"net delay=5ms..15ms", "net delay=20ms..40ms", "net S1 S2 delay=200ms",
+              "net S2 S3 delay=200ms", "disk delay=1ms blocking=on", "disk S2 delay=400ms"})
+            for (const char *option : {"", " preVote=on", " checkQuorum=on"}) {
+                ScenarioWriter writer;
+                writer.add(std::string("cluster 5") + option);
+                writer.start();
+                const auto captionAfter = [&](std::initializer_list<const char *> lines) {
+                    for (const char *line : lines)
+                        writer.add(line);
+                    return currentCaption(writer.engine());
+                };
+                QVERIFY2(captionAfter({"timeout S1", "run 300ms", delays, "run 1s", "crash S5"})
+                             .ends_with("A majority can go on."),
+                         writer.scenario().c_str());
+                QVERIFY2(captionAfter({"run 1s", "crash S3", "crash S4", "run 1s", "restart all"})
+                             .ends_with("A majority can work again."),
+                         writer.scenario().c_str());
+                QVERIFY(commitsAWrite(writer.engine(), Duration::seconds(2)));
+            }
     }
 };
 

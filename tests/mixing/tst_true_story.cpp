@@ -28,10 +28,10 @@ std::string jsonOf(const Timeline &timeline)
     return lines;
 }
 
-/// A third of the runs has slow and failing disks, and a third has stalls.
+/// Returns the focus of a run. Each of the four has a quarter of the seeds.
 Focus focusOf(std::uint64_t seed)
 {
-    return std::array{Focus::Disks, Focus::None, Focus::Stalls}.at(seed % 3);
+    return std::array{Focus::Disks, Focus::None, Focus::Stalls, Focus::Lags}.at(seed % 4);
 }
 
 /// Returns false if a file cannot be written.

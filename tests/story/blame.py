@@ -41,9 +41,10 @@ class Blame:
         self.votes: dict[tuple[str, int], set[str]] = defaultdict(set)  # received, by candidate and term
         self.dropped: dict[int, list[tuple[Json, str]]] = defaultdict(list)  # requests and votes with the reason
         self.late_terms: set[int] = set()
+        self.disturbed_at = 0  # the last action other than a crash
 
     def add_step(self, step: Json) -> None:
-        """Files a caption's reason under the fact that it is about. A step also has facts without a caption."""
+        """Files a caption under the fact that it is about. A step also has facts without a caption."""
         title = step["title"]
         facts = [fact for fact in step["facts"] if fact["t"] == step["t"]]
         if started := re.search(r"(?:elections? for|could win) term (\d+)", title):
@@ -58,9 +59,9 @@ class Blame:
             if len(candidacies) > 1:
                 self.shared_steps.add(candidacies[0]["t"])
         else:
-            facts = [fact for fact in facts if fact["kind"] in ("stepDown", "giveUp", "stall", "send")]
+            facts = [fact for fact in facts if fact["kind"] in ("stepDown", "giveUp", "stall", "send", "append")]
         for fact in facts:
-            self.sentences[fact["t"], fact.get("server", fact.get("client"))].append((step["detail"], fact))
+            self.sentences[fact["t"], fact.get("server", fact.get("client"))].append((f"{title} {step['detail']}", fact))
 
     def judge(self, actor: str, kinds: tuple[str, ...], checks: dict[str, Check]) -> None:
         told = self.sentences[self.now, actor]
@@ -83,8 +84,12 @@ class Blame:
         elif event == "note" or (event == "recv" and "st" in line):
             self.judge_giving_up(node, event == "recv")
         elif event == "send" and line["msg"]["type"] == "ClientRequest":
-            self.judge_retry(node)
+            self.judge_retry(node, line["msg"]["op"])
             self.ops[node], self.replied[node] = line["msg"]["op"], set()
+        elif event == "commit" and self.cluster.is_majority(node, {node}):
+            self.judge(node, ("append",), {"It can still be lost": lambda _: False})
+        elif event == "cmd" and not line["text"].startswith("crash"):
+            self.disturbed_at = self.now
         self.follow_servers(line, node)
         self.follow_messages(line, node)
 
@@ -168,7 +173,16 @@ class Blame:
         waiting = {message["from"] for message in self.waiting_for(leader, *ANSWERS)}
         has_answers = bool(waiting) and self.cluster.is_majority(leader, answering | waiting | {leader})
         has_not_asked = self.was_stalled(leader) and self.cluster.has_true_majority(leader)
-        checks = {"No majority has answered it in time": lambda _: not has_answers and not has_not_asked}
+        long_ago = self.now - 3 * self.timeout_of(leader)
+        is_innocent = (
+            not (self.cluster.is_majority(leader, self.cluster.contacts(leader)) or self.cluster.holds_messages)
+            and self.disturbed_at < long_ago
+            and self.time_held_up(leader, long_ago) < 10_000
+        )
+        checks = {
+            "No majority has answered it in time": lambda _: not has_answers and not has_not_asked,
+            "It has handled too few answers in time": lambda _: not is_innocent,
+        }
         self.judge(leader, ("stepDown",), {**checks, **self.hold_up_checks(leader)})
 
     def judge_giving_up(self, leader: str, is_transfer: bool) -> None:
@@ -229,13 +243,15 @@ class Blame:
         self.judge(server, ("notElected", "stall"), checks)
         self.judge(server, ("candidate",), {r"No heartbeat came for ([\d.]+ \w+)": was_silent})
 
-    def judge_retry(self, client: str) -> None:
-        down = self.cluster.down
+    def judge_retry(self, client: str, op: int) -> None:
+        down, is_committed = self.cluster.down, (client, op) in self.cluster.committed_sessions
         self.judge(
             client,
             ("send", "stall"),
             {
                 r"No answer came from (\S+) in time": lambda found: found[1] not in self.replied[client],
+                "waits for a majority": lambda _: not is_committed,
+                "which is committed already": lambda _: is_committed,
                 r"It cannot know that (\S+) is down": lambda found: found[1] in down,
                 "Too many servers are down. Restart them": lambda _: bool(down) and not down & self.damaged,
             },

@@ -188,6 +188,11 @@ class Stories(unittest.TestCase):
         self.assertIn("false cause", plant("answers-lost", "send", cause="noLeader"))
         self.assertIn("false waited", plant("paused-leader", "elected", waited=15000))
         self.assertIn("missing: delete", plant("repair", "delete", kind="store"))
+        self.assertIn("false committed", plant("answers-lost", "stall", committed=False))
+        self.assertIn("uncertain", plant("majority-despite-delays", "outlook", state="uncertain"))
+        self.assertIn("false uncommittedFrom", plant("snapshot-replaces-entries", "install", uncommittedFrom=1))
+        self.assertIn("false saving", plant("snapshot-being-saved", "install", saving=False))
+        self.assertIn("false behind", plant("snapshot-in-chunks", "giveUp", behind=False))
 
     def test_a_text_that_looks_like_a_call_is_told_as_text(self) -> None:
         with tempfile.TemporaryDirectory() as folder:

@@ -24,6 +24,7 @@ class Entry:
     config: Config  # in force from this entry on
     before: Entry | None
     learners: frozenset[str] = frozenset()  # of a configuration
+    session: tuple[str, int] | None = None  # the client, and the serial number of its command
 
 
 class Cluster:
@@ -40,6 +41,11 @@ class Cluster:
         self.holds_messages = False
         self.loses_all = False
         self.dead_links: set[tuple[str, str]] = set()  # they lose every message
+        self.delay = 15_000  # the longest one of the links that have none of their own
+        self.link_delays: dict[frozenset[str], int] = {}
+        self.save_delays: dict[str, int] = {}  # the longest ones
+        self.changes_members = False  # an action has asked for that
+        self.committed_sessions: set[tuple[str, int] | None] = set()
         self.first_rules = set(header.get("rulesOff", []))
         self.rules_off: dict[str, set[str]] = {}
         for server in header["init"]:
@@ -57,7 +63,8 @@ class Cluster:
         config = [set(voters) for voters in told["config"]] if "config" in told else before.config
         is_command = "config" not in told and (told["value"] != "" or "client" in told)
         learners = frozenset(told.get("learners", []))
-        entry = Entry(before.index + 1, told["term"], told["value"], is_command, config, before, learners)
+        session = (told["client"], told["op"]) if "client" in told else None
+        entry = Entry(before.index + 1, told["term"], told["value"], is_command, config, before, learners, session)
         known = self.entries.setdefault((entry.index, entry.term), entry)
         if known.value is None:
             vars(known).update(vars(entry))
@@ -108,6 +115,20 @@ class Cluster:
             return True
         return not any(map(self.is_electable, running))
 
+    def has_plain_majority(self) -> bool:
+        """True if a majority runs, and nothing but one slow link is in its way. A story must say that it can work."""
+        running, servers = self.running(), set(self.states)
+        slow = [link for link, delay in self.link_delays.items() if delay > 40_000 and link <= running]
+        return (
+            2 * (len(running) - len(slow)) > len(servers)
+            and len(slow) <= 1
+            and self.delay <= 40_000
+            and max(self.save_delays.values(), default=0) <= 10_000
+            and min([self.first_timeout, *self.timeouts.values()]) >= 150_000
+            and not (self.holds_messages or self.changes_members or any(self.rules_off.values()))
+            and all(self.contacts(one) == running and self.config(one) == [servers] for one in running)
+        )
+
     def running(self) -> set[str]:
         return set(self.states) - self.down - self.paused
 
@@ -135,6 +156,7 @@ class Cluster:
 
     def follow_disk(self, server: str, disk: Json) -> None:
         save = disk.get("save")
+        self.save_delays[server] = disk.get("delayMax", 0)
         self.blocked_for[server] = save["end"] - save["begin"] if save and disk["blocking"] else 0
 
     @property
@@ -145,11 +167,20 @@ class Cluster:
         links = {link for a in some for b in others if a != b for link in ((a, b), (b, a))}
         self.cut = self.cut - links if is_up else self.cut | links
 
+    def follow_delay(self, link: frozenset[str], longest: int, action: str) -> None:
+        if not link:
+            self.delay, self.link_delays = longest, {}
+        else:
+            self.link_delays[link] = max(longest, self.link_delays.get(link, 0) if "oneway" in action else 0)
+
     def follow_action(self, text: str) -> None:
         verb, *words = text.split()
         servers = [word for word in words if word in self.states]
         if verb == "net" and not servers:
             self.holds_messages = words[0] == "manual"
+        if verb == "net" and (delay := re.search(r"delay=(?:\S+\.\.)?([\d.]+)(us|ms|s)", text)):
+            self.follow_delay(frozenset(servers), int(float(delay[1]) * {"us": 1, "ms": 1e3, "s": 1e6}[delay[2]]), text)
+        self.changes_members |= verb in ("reconfig", "learner", "create")
         if verb == "link" and words[-1] == "oneway":
             (self.cut.discard if words[2] == "up" else self.cut.add)((words[0], words[1]))
         elif verb == "link":

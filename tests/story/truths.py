@@ -66,11 +66,14 @@ class Witness:
         self.messages: dict[int, Json] = {}
         self.given: dict[int, dict[str, set[str]]] = defaultdict(lambda: defaultdict(set))
         self.refused: dict[tuple[str, int], dict[str, str]] = defaultdict(dict)
+        self.refused_lately: dict[str, set[str]] = defaultdict(set)  # since the candidate's last candidacy
         self.lost: dict[tuple[str, int], set[str]] = defaultdict(set)
         self.before_action: dict[str, Json] = {}  # the states when the last one began
         self.heard: dict[str, tuple[str, int]] = {}  # which leader, and when
         self.entries_lost: dict[str, list[tuple[int, int]]] = defaultdict(list)  # last index, and id
-        self.transfers: dict[str, str] = {}
+        self.transfers: dict[str, tuple[str, Json]] = {}  # the target, and the leader's state at the beginning
+        self.incoming: dict[str, tuple[str, int]] = {}  # the sender and the index of an incomplete snapshot
+        self.unsaved: dict[str, int] = {}  # the index of a snapshot that is installed, but not saved
         self.received: dict[str, set[str]] = defaultdict(set)
         self.confirmed: dict[str, dict[str, int]] = defaultdict(dict)
         self.winners: dict[int, set[str]] = defaultdict(set)
@@ -87,6 +90,8 @@ class Witness:
         self.folded = 0
         self.first_snapshot = max(one.get("snapshot", {}).get("lastIncludedIndex", 0) for one in header["init"])
         self.settled_at = -1
+        self.counted: list[Entry] = []  # the entries whose copies a leader has counted for a commit
+        self.is_safe = True  # no rule has been off, no disk has had a cache, and nothing was damaged or made up
         self.committed_entries: set[int] = set()
         for server, state in self.cluster.states.items():
             self.committed = max(self.committed, state["commitIndex"])
@@ -113,10 +118,15 @@ class Witness:
             self.follow_leader()
         self.last, self.line = self.line, line
         node = line.get("node", "")
+        self.is_safe &= not (
+            any(self.cluster.rules_off.values())
+            or line.get("disk", {}).get("flush")
+            or line["ev"] in ("damage", "inject", "violation")
+        )
         if handle := getattr(self, "on_" + line["ev"].lower(), None):
             handle(node)
         if node in self.transfers and self.cluster.leads(node):
-            self.allow("giveUp", node, silent=self.transfers[node], transfer=True)
+            self.allow_failed_transfer(node)
         if self.cluster.rules_off.get(node) and line["ev"] not in ("send", "apply"):
             self.allow("breach", node, rule=self.is_off(node))
         if "disk" in line:
@@ -133,6 +143,12 @@ class Witness:
                 self.may_have_changed = True
                 self.note_role(node, was, state)
             self.cluster.states[node] = state
+
+    def allow_failed_transfer(self, leader: str) -> None:
+        target, begun = self.transfers[leader]
+        own, needed = ((one["lastLogTerm"], one["lastLogIndex"]) for one in (self.cluster.states[target], begun))
+        has_confirmed = self.cluster.states[leader]["matchIndex"].get(target, 0) >= begun["lastLogIndex"]
+        self.allow("giveUp", leader, silent=target, transfer=True, behind=own < needed and not has_confirmed)
 
     def follow_leader(self) -> None:
         cluster, former = self.cluster, self.leader
@@ -167,7 +183,7 @@ class Witness:
         self.note_outlook()
         if text.startswith("transfer"):
             _, leader, successor = text.split()
-            self.transfers[leader] = successor
+            self.transfers[leader] = successor, cluster.states[leader]
             self.note("handOver", leader, True, to=successor)
         if before != cluster.cut and not text.startswith(("settle", "create")):
             cut = set(cluster.cut)
@@ -193,6 +209,9 @@ class Witness:
         cluster = self.cluster
         running, may_lack = cluster.running(), cluster.may_lack_majority()
         able = set(filter(cluster.has_true_majority, running))
+        if cluster.has_plain_majority():
+            self.allow("outlook", None, state="restored", running=running)
+            return
 
         def is_state(fact: Json) -> bool:
             lacks = [len(running & set(fact[key])) * 2 <= len(fact[key]) for key in VOTERS if key in fact]
@@ -206,6 +225,9 @@ class Witness:
         state, was = self.line["st"], self.before_action.get(node, self.cluster.states.get(node, {}))
         self.may_have_changed = True
         self.heard.pop(node, None)
+        if self.line["ev"] not in ("pause", "resume"):
+            self.incoming.pop(node, None)
+            self.unsaved.pop(node, None)
         for term, candidates in self.given.items():
             if term > state["currentTerm"] or (term == state["currentTerm"] and not state["votedFor"]):
                 for voters in candidates.values():
@@ -338,8 +360,8 @@ class Witness:
             if message["command"].startswith("get "):
                 self.note_read(node, sender, state)
             self.note("repeat", node, client=sender, command=names_command(message["command"]))
-        elif kind == "InstallSnapshot" and state["commitIndex"] > was["commitIndex"]:
-            self.note("install", node, True, leader=sender, index=message["lastIncludedIndex"])
+        elif kind == "InstallSnapshot":
+            self.note_chunk(node, message, was, state)
         elif message.get("voteGranted") and not message["preVote"] and counts:
             self.received[node].add(sender)
         elif message.get("success") and counts:
@@ -386,6 +408,7 @@ class Witness:
         elif not request["preVote"]:
             self.refused[candidate, term].setdefault(node, "")
             self.refused[candidate, term][node] += answer
+            self.refused_lately[candidate].add(node)
 
     def on_timeout(self, node: str) -> None:
         was, is_pre_vote = self.cluster.states[node], self.line["ev"] == "preTimeout"
@@ -413,7 +436,7 @@ class Witness:
         )
         if not is_pre_vote:
             self.given[term][node].add(node)
-            self.received[node] = {node}
+            self.received[node], self.refused_lately[node] = {node}, set()
 
     on_pretimeout = on_timeout
 
@@ -496,7 +519,9 @@ class Witness:
         winners = (self.winners[term] - {node}) | (set() if node in chosen else chosen)
         is_contested = any("alreadyVoted" in why for why in refused.values())
         is_reachable = cluster.is_majority(node, possible)
-        is_open = cluster.is_majority(node, (possible - set(refused)) | given[node]) and not winners
+        # A server that has lost its term can be a candidate in that term again, and then asks everyone again.
+        refusers = set(refused) & self.refused_lately[node]
+        is_open = cluster.is_majority(node, (possible - refusers) | given[node]) and not winners
         lost = self.lost[node, term] - counted
         leaders = [one for one in self.winners[term] if cluster.leads(one) and cluster.term(one) == term]
         reasons = {
@@ -608,6 +633,8 @@ class Witness:
             entry = entry.before
         commands = [one for one in entries if one.is_command]
         self.committed_entries.update(map(id, entries))
+        self.counted.append(entries[0])
+        cluster.committed_sessions.update(one.session for one in entries)
         self.note(
             "commit",
             node,
@@ -636,6 +663,36 @@ class Witness:
     def on_snapshot(self, node: str) -> None:
         self.folded = max(self.folded, self.line["lastIncludedIndex"])
         self.note("snapshot", node, True, index=self.line["lastIncludedIndex"])
+
+    def note_chunk(self, node: str, chunk: Json, was: Json, state: Json) -> None:
+        cluster, leader, index = self.cluster, chunk["from"], chunk["lastIncludedIndex"]
+        if state["commitIndex"] == was["commitIndex"]:
+            is_taken = (chunk["term"], "Follower") == (state["currentTerm"], state["state"])
+            is_first = chunk["offset"] == 0 and not chunk["done"] and self.incoming.get(node) != (leader, index)
+            if is_taken and is_first and index > was["commitIndex"]:
+                self.incoming[node] = leader, index
+                self.note("firstChunk", node, True, leader=leader, index=index)
+            return
+        self.incoming.pop(node, None)
+        is_saving = cluster.save_delays.get(node, 0) > 0
+        self.unsaved[node] = index if is_saving else 0
+        lost, old = [], cluster.entry(was)
+        while old and old.index > was["commitIndex"] and id(old) not in self.committed_entries:
+            if old is not cluster.entry(state, old.index):
+                lost.append(old.index)
+            old = old.before
+        is_plain = self.is_safe and any(one.index in lost and one.term > was["lastLogTerm"] for one in self.counted)
+
+        def are_lost(fact: Json) -> bool:
+            last = fact.get("uncommittedTo", 0)
+            return (last == was["lastLogIndex"] and fact["uncommittedFrom"] in lost) if last else not is_plain
+
+        self.note("install", node, True, leader=leader, index=index, saving=is_saving, uncommittedFrom=are_lost)
+
+    def on_saveend(self, node: str) -> None:
+        index, disk = self.unsaved.get(node, 0), self.line.get("disk")
+        if index and (not disk or disk["saved"].get("snapshotIndex", 0) >= index):
+            self.note("snapshotSaved", node, True, index=self.unsaved.pop(node))
 
     def on_note(self, node: str) -> None:
         self.note("giveUp", node, True, silent=self.line["server"])
@@ -730,7 +787,13 @@ class Witness:
                 self.follow_leader()
             named, before = self.last.get("msg", {}).get("leader"), self.asked[client]
             causes = ["noAnswer"] if self.leader else ["noLeader", *(SHORTAGES if cluster.may_lack_majority() else ())]
-            self.allow("stall", client, cause=lambda fact: fact["cause"] in causes, contacts=cluster.running())
+            self.allow(
+                "stall",
+                client,
+                cause=lambda fact: fact["cause"] in causes,
+                contacts=cluster.running(),
+                committed=(client, request["op"]) in cluster.committed_sessions,
+            )
             self.note(
                 "send",
                 client,

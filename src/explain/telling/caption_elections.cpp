@@ -158,8 +158,8 @@ std::string CaptionWriter::voteRefusalWords(const StoryFact &refusal) const
             .arg(who, name(vote.votedFor));
     case Answer::LogBehind:
         if (vote.lastLogTerm == vote.candidateLogTerm || vote.candidateLogIndex == Index{})
-            return phrase("News", "%1 refuses: its log is longer.").arg(who);
-        return phrase("News", "%1 refuses: its log ends in a later term.").arg(who);
+            return phrase("News", "%1 refuses: its own log is longer.").arg(who);
+        return phrase("News", "%1 refuses: its own log ends in a later term.").arg(who);
     case Answer::HearsLeader:
         return phrase("News", "%1 ignores it while a leader may be at work.").arg(who);
     case Answer::Removed:
@@ -431,10 +431,14 @@ News CaptionWriter::captionFor(const fact::AbortedChangeOrTransfer &givenUp) con
 {
     const Phrase title = givenUp.isTransfer ? phrase("News", "%1 has given up the transfer.")
                                             : phrase("News", "%1 gives up the change of members.");
+    const std::string &awaited = name(givenUp.unresponsiveServer);
+    if (givenUp.isTargetBehind) {
+        const std::string behind = phrase("News", "%1 has not caught up in time.").arg(awaited);
+        return {title.arg(actorName()), reasonForNoAnswer(givenUp.holdUp, behind, behind)};
+    }
     const Phrase blame = givenUp.isTransfer ? phrase("News", "%1 did not take over in time.")
                                             : phrase("News", "%1 did not answer in time.");
-    return {title.arg(actorName()),
-            reasonForNoAnswer(givenUp.holdUp, blame.arg(name(givenUp.unresponsiveServer)))};
+    return {title.arg(actorName()), reasonForNoAnswer(givenUp.holdUp, blame.arg(awaited))};
 }
 
 } // namespace flotilla

@@ -267,6 +267,9 @@ std::string CaptionWriter::titleOf(const fact::FailedRetries &failedRetries) con
     using Cause = fact::FailedRetries::Cause;
     if (m_titleFacts.back()->who.isClient()) {
         const std::string command = commandNoun(failedRetries.command.asCommand());
+        if (failedRetries.isCommitted)
+            return phrase("News", "%1 keeps sending %2, which is committed already.")
+                .arg(actorName(), command);
         return lacksMajority(failedRetries)
                    ? phrase("News", "%1 waits for a majority.").arg(command)
                    : phrase("News", "%1 keeps sending %2.").arg(actorName(), command);
@@ -338,10 +341,10 @@ std::string CaptionWriter::reasonOf(const fact::FailedRetries &failedRetries) co
 
 News CaptionWriter::captionFor(const fact::FailedRetries &failedRetries) const
 {
-    // A client's count leaves out the requests that follow a redirect.
+    // The count leaves out the tries of other steps, so it must not read as a total.
     const Phrase tries = m_titleFacts.back()->who.isClient()
-                             ? phrase("News", "%2 tried at least %1 times.")
-                             : phrase("News", "This step covers %1 tries.");
+                             ? phrase("News", "%2 tries %1 more times.")
+                             : phrase("News", "There are %1 more tries.");
     const std::string count = m_step.failedTries < 2
                                   ? std::string()
                                   : tries.arg(numeral(m_step.failedTries), actorName());

@@ -34,7 +34,8 @@ std::string CaptionWriter::reasonOf(const fact::Appended &appended) const
         return phrase("News", "Old and new voters each need a majority.");
     if (!appended.entry.addedLearners.empty())
         return phrase("News", "A learner has no vote.");
-    return m_titleFacts.size() == 1
+    // A lone voter needs no other copy, and usually commits the entry in the same event.
+    return m_titleFacts.size() == 1 && !appended.quorum.isMetBy(m_actors)
                ? onlyIfStatingGeneralRule(phrase("News", "It can still be lost."))
                : std::string();
 }
@@ -288,8 +289,8 @@ std::string CaptionWriter::reasonOf(const fact::DeletedEntries &deleted) const
         return {};
     const Phrase uncommitted =
         deleted.from == deleted.to
-            ? phrase("News", "That entry was never committed. %1 has one of term %2 there.")
-            : phrase("News", "Those were never committed. %1 has an entry of term %2 there.");
+            ? phrase("News", "That entry is not committed. %1 has one of term %2 there.")
+            : phrase("News", "Those are not committed. %1 has an entry of term %2 there.");
     return (deleted.wasUncommitted ? uncommitted
                                    : phrase("News", "%1 has an entry of term %2 there."))
         .arg(name(deleted.leader), numeral(deleted.newTerm));
@@ -331,11 +332,30 @@ News CaptionWriter::captionFor(const fact::CaughtUp &caughtUp) const
         phrase("News", "%1 has sent the missing %2.").arg(name(caughtUp.leader), entries)};
 }
 
+News CaptionWriter::captionFor(const fact::ReceivingSnapshot &receiving) const
+{
+    return {phrase("News", "%1 begins to receive a snapshot from %2.")
+                .arg(actorName(), name(receiving.leader)),
+            phrase("News", "It covers the log up to entry %1, and comes in chunks.")
+                .arg(numeral(receiving.index))};
+}
+
 News CaptionWriter::captionFor(const fact::InstalledSnapshot &installed) const
 {
+    const Phrase title = installed.isSaving ? phrase("News", "%1 is saving a snapshot from %2.")
+                                            : phrase("News", "%1 installs a snapshot from %2.");
     return {
-        phrase("News", "%1 installs a snapshot from %2.").arg(actorName(), name(installed.leader)),
-        phrase("News", "It stands for the entries up to %1.").arg(numeral(installed.index))};
+        title.arg(actorName(), name(installed.leader)),
+        installed.uncommittedTo == Index{}
+            ? phrase("News", "It stands for the entries up to %1.").arg(numeral(installed.index))
+            : phrase("News", "It replaces the uncommitted %1.")
+                  .arg(diskEntriesWords(installed.uncommittedFrom, installed.uncommittedTo))};
+}
+
+News CaptionWriter::captionFor(const fact::SavedSnapshot &saved) const
+{
+    return {phrase("News", "%1 has saved the snapshot up to entry %2.")
+                .arg(actorName(), numeral(saved.index))};
 }
 
 News CaptionWriter::captionFor(const fact::Compacted &compacted) const

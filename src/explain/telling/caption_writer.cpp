@@ -74,12 +74,15 @@ News CaptionWriter::write() const
     const StoryFact &last = *m_titleFacts.back();
     News news = std::visit([this](const auto &body) { return this->captionFor(body); }, last.body);
     const auto *fromFormerLeader = m_step.find<fact::FromFormerLeader>();
+    const auto *installed = m_step.find<fact::InstalledSnapshot>();
+    const bool losesEntries = m_step.find<fact::DeletedEntries>() != nullptr
+                              || (installed != nullptr && installed->uncommittedTo != Index{});
     if (last.captionDepth == StoryFact::CaptionDepth::TitleOnly && !last.as<fact::GenericAction>()
         && !last.as<fact::Violated>())
         news.detail.clear();
     else if (const auto *breach = m_step.find<fact::RuleBreach>())
         news.detail = ruleBreachWords(*breach);
-    else if (fromFormerLeader != nullptr && m_step.find<fact::DeletedEntries>() == nullptr)
+    else if (fromFormerLeader != nullptr && !losesEntries)
         news.detail = phrase("News", "%1 sent the message while it still led.")
                           .arg(name(fromFormerLeader->leader));
     news.title = followedBy(concessionWords(), news.title);

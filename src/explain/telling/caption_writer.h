@@ -116,7 +116,9 @@ private:
     [[nodiscard]] News captionFor(const fact::LoweredNextIndex &lowered) const;
     [[nodiscard]] News captionFor(const fact::DeletedEntries &deleted) const;
     [[nodiscard]] News captionFor(const fact::CaughtUp &caughtUp) const;
+    [[nodiscard]] News captionFor(const fact::ReceivingSnapshot &receiving) const;
     [[nodiscard]] News captionFor(const fact::InstalledSnapshot &installed) const;
+    [[nodiscard]] News captionFor(const fact::SavedSnapshot &saved) const;
     [[nodiscard]] News captionFor(const fact::Compacted &compacted) const;
     [[nodiscard]] std::string reasonOf(const fact::Appended &appended) const;
     [[nodiscard]] std::string reasonOf(const fact::Stored &stored) const;

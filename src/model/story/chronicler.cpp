@@ -209,6 +209,7 @@ void Chronicler::handleServerEvent(const Event &event)
     if (change.received == nullptr && diskEventIn(event.body) != nullptr) {
         m_turn.mayChangeLeader = true; // A slow save may block or unblock a server.
         trackBlockingSave(change.server);
+        recordIfSnapshotSaved(change);
         return;
     }
     checkTransferTimeout(change);
@@ -219,9 +220,8 @@ void Chronicler::handleServerEvent(const Event &event)
         handleAppendEntries(change, *append, firstNew);
     } else if (const auto *request = change.message<RequestVote>()) {
         recordVote(change, *request);
-    } else if (const auto *chunk = change.message<InstallSnapshot>();
-               chunk && change.received->verdict == Verdict::Installed) {
-        add(id, fact::InstalledSnapshot{change.sender(), chunk->lastIncludedIndex});
+    } else if (const auto *chunk = change.message<InstallSnapshot>()) {
+        handleSnapshotChunk(change, *chunk);
     } else if (const auto *compact = std::get_if<what::Compact>(&event.body)) {
         const Index last = compact->lastIncludedIndex;
         const bool isEarly =
@@ -273,15 +273,15 @@ void Chronicler::uncaptionMinorFacts()
 
 /// Adds a fact::Conceded for a candidate whose `stepDown` has lost its caption, so that the story
 /// still shows how the candidacy ends. The new fact is attached to the captioned fact in which that
-/// server stores, refuses or deletes entries, or installs a snapshot. Does nothing if there is no
-/// such fact, or if the message is forged.
+/// server stores, refuses or deletes entries, or gets a snapshot. Does nothing if there is no such
+/// fact, or if the message is forged.
 void Chronicler::addConcession(const StoryFact &stepDown)
 {
     const auto mainFact = std::ranges::find_if(m_turnFacts, [&](const StoryFact &one) {
         return one.who == stepDown.who && one.isCaptioned()
                && (one.as<fact::Stored>() || one.as<fact::CaughtUp>()
                    || one.as<fact::FailedConsistencyCheck>() || one.as<fact::DeletedEntries>()
-                   || one.as<fact::InstalledSnapshot>());
+                   || one.as<fact::ReceivingSnapshot>() || one.as<fact::InstalledSnapshot>());
     });
     if (mainFact != m_turnFacts.end() && !m_turn.isForged)
         m_turnFacts.insert(mainFact + 1,

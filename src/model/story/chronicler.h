@@ -198,7 +198,10 @@ private:
     [[nodiscard]] NodeSet serversWithMajority() const;
     /// Predicts whether the cluster can commit. The prediction assumes that full majorities are
     /// needed, even if Rule::Majority or Rule::JointMajorities is disabled.
-    [[nodiscard]] Prospect prospect() const;
+    [[nodiscard]] Prospect prospect() const { return prospectWith(m_scene.servers, m_scene.links); }
+    /// Returns what prospect() would be with the given servers and links in place of the scene's.
+    [[nodiscard]] Prospect prospectWith(const std::vector<ServerView> &servers,
+                                        const LinkTable &links) const;
     /// Returns the reason why no majority can work. Call it only if prospect() is CannotCommit.
     [[nodiscard]] fact::MajorityOutlook noMajorityOutlook() const;
     /// Returns a fact that gives noMajorityOutlook() as the cause of failed retries.
@@ -241,9 +244,12 @@ private:
     // chronicler_hold_ups.cpp
     void trackBlockingSave(const ServerView &blocked);
     [[nodiscard]] std::optional<Instant> lastResumeOf(NodeId id) const;
-    /// True if this turn's action has ended the holding of messages, or the blocking of the disk of
-    /// the server `id`.
+    /// True if this turn's action may have let waiting messages through to the server `id`. Such an
+    /// action ends the holding of messages, changes a blocking disk, or sets blocking=off.
     [[nodiscard]] bool isReleasedByAction(NodeId id) const;
+    /// True if the server `id` has been paused, or released by an action, at some time after
+    /// `since`.
+    [[nodiscard]] bool wasPausedOrReleased(NodeId id, Instant since) const;
     /// True if the server `id` may have been paused or blocked by a save at some time after
     /// `since`.
     [[nodiscard]] bool mayHaveBeenHeldUp(NodeId id, Instant since) const;
@@ -252,8 +258,8 @@ private:
     [[nodiscard]] fact::HoldUp holdUpOf(NodeId leader, Instant since, bool canBeAnswered) const;
     [[nodiscard]] fact::AbortedChangeOrTransfer abortedWaitOf(NodeId leader, NodeId awaited,
                                                               Instant since, bool isTransfer) const;
-    /// True if the delays of all links and saves among the running servers are well within their
-    /// election timeouts. False while messages are held.
+    /// True if the cluster could also commit without the links and disks that are too slow for an
+    /// election. False while messages are held.
     [[nodiscard]] bool isTimely() const;
 
     // chronicler_logs.cpp
@@ -268,6 +274,8 @@ private:
     [[nodiscard]] Index recordDeletion(const ServerEventContext &change);
     void handleAppendEntries(const ServerEventContext &change, const AppendEntries &request,
                              Index firstNew);
+    void handleSnapshotChunk(const ServerEventContext &change, const InstallSnapshot &chunk);
+    void recordIfSnapshotSaved(const ServerEventContext &change);
     void recordDroppedEntries(const what::Drop &drop);
     void recordIfFromFormerLeader(const ServerEventContext &change, std::size_t factsBefore);
     void recordAppendEntriesRefusal(const ServerEventContext &change, const AppendEntries &request);
@@ -290,7 +298,7 @@ private:
     // chronicler_clients.cpp
     void handleClientEvent(const Event &event);
     void handleSentRequest(const Message &message);
-    void recordClientRetry(NodeId client, fact::SentCommand sent, bool isExplainedByRedirect);
+    void recordClientRetry(NodeId client, std::uint64_t op, fact::SentCommand sent);
     void fillInUnansweredLeader(fact::FailedRetries &failedRetries) const;
     void recordAnswerToClient(NodeId client, const what::Return &answer);
     void handleClientTraffic(const ServerEventContext &change);

@@ -72,7 +72,9 @@ void Chronicler::handleAction(const what::Act &event)
     if (const auto *transfer = std::get_if<act::Transfer>(m_lastAction.get())) {
         const Duration timeout =
             hasBuiltInServers() ? optionsOf(transfer->from).electionTimeoutMax : Duration{};
-        add(transfer->from, fact::StartedTransfer{transfer->to, timeout});
+        const Status &leader = m_statuses.at(transfer->from.value);
+        add(transfer->from,
+            fact::StartedTransfer{transfer->to, timeout, leader.lastLogIndex, leader.lastLogTerm});
     } else if (const auto kind = kindOfAction(*m_lastAction)) {
         add({}, fact::GenericAction{.kind = *kind,
                                     .text = event.text,

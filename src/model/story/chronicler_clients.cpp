@@ -90,22 +90,20 @@ void Chronicler::handleSentRequest(const Message &message)
         sent.cause = Cause::NamedLeaderTried;
         sent.triedServer = named;
     }
-    const bool isExplainedByRedirect =
-        sent.cause == Cause::NoLeader && sent.obstacle == fact::SentCommand::Obstacle::None;
-    recordClientRetry(message.from, std::move(sent), isExplainedByRedirect);
+    recordClientRetry(message.from, request->command->op, std::move(sent));
 }
 
 /// Records a client's retry. With a working leader, up to three retries get captions, since the
 /// next server may well answer. Without one, at most one retry does. Further retries may be
 /// summarised. The count restarts after a change such as a fault or a new leader.
-///
-/// `isExplainedByRedirect` is true if the last reply named no leader, and the retry can reach a
-/// running server. Such a retry needs no caption of its own.
-void Chronicler::recordClientRetry(NodeId client, fact::SentCommand sent,
-                                   bool isExplainedByRedirect)
+/// `op` is the serial number of the command.
+void Chronicler::recordClientRetry(NodeId client, std::uint64_t op, fact::SentCommand sent)
 {
     using Cause = fact::FailedRetries::Cause;
     constexpr std::uint32_t kMostCaptionedRetries = 3;
+    // A retry needs no caption if the last reply named no leader, and it can reach a server.
+    const bool isExplainedByRedirect = sent.cause == fact::SentCommand::Cause::NoLeader
+                                       && sent.obstacle == fact::SentCommand::Obstacle::None;
     const ClientRetries &rounds = memory().clients.at(client.clientPlace());
     const bool isLed = workingLeader().isServer();
     const bool lacksMajority = !isLed && prospect() == Prospect::CannotCommit;
@@ -122,6 +120,9 @@ void Chronicler::recordClientRetry(NodeId client, fact::SentCommand sent,
                                             .reachableServers = runningAmong(m_scene.servers),
                                             .quorum = latestQuorum()};
     failedRetries.command = sent.command;
+    const std::vector<std::uint64_t> &committedOps = memory().committedClientOps;
+    failedRetries.isCommitted =
+        client.clientPlace() < committedOps.size() && committedOps[client.clientPlace()] == op;
     // The caption for TooFewRunning advises a restart, which would not help a paused server or
     // one with a damaged file. So give another cause if there is such a server.
     const auto cannotRestart = [](const ServerView &one) { return one.paused || one.isDamaged(); };

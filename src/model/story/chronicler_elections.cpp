@@ -131,8 +131,13 @@ void Chronicler::checkTransferTimeout(const ServerEventContext &change)
     if (transfer.leader == change.server.id && m_now >= transfer.until && hasBuiltInServers()
         && change.received && change.before.role == Role::Leader
         && change.after.role == Role::Leader && !findInTurn<fact::AbortedChangeOrTransfer>()
-        && !findInTurn<fact::StartedTransfer>())
-        add(transfer.leader, abortedWaitOf(transfer.leader, transfer.to, transfer.since, true));
+        && !findInTurn<fact::StartedTransfer>()) {
+        auto aborted = abortedWaitOf(transfer.leader, transfer.to, transfer.since, true);
+        aborted.isTargetBehind =
+            change.before.matchIndex.at(transfer.to.value) < transfer.lastLogIndex
+            && endOf(server(transfer.to).log) < endOf(transfer.lastLogTerm, transfer.lastLogIndex);
+        add(transfer.leader, aborted);
+    }
 }
 
 fact::StartedElection::Cause Chronicler::causeOfCandidacy() const

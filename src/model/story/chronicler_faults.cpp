@@ -202,15 +202,15 @@ fact::Quorum Chronicler::latestQuorum() const
     return fact::Quorum::of(configurationOf(mostUpToDate(m_scene.servers), m_scene.servers), {});
 }
 
-Prospect Chronicler::prospect() const
+Prospect Chronicler::prospectWith(const std::vector<ServerView> &servers,
+                                  const LinkTable &links) const
 {
     std::vector<RaftOptions> options = m_scene.options;
     for (RaftOptions &one : options) {
         one.broken.erase(Rule::Majority);
         one.broken.erase(Rule::JointMajorities);
     }
-    return prospectOf(
-        {m_scene.servers, m_scene.links, options, m_scene.firstVoters, memory().requestedVoters});
+    return prospectOf({servers, links, options, m_scene.firstVoters, memory().requestedVoters});
 }
 
 fact::MajorityOutlook Chronicler::noMajorityOutlook() const

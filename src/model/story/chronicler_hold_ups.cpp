@@ -34,13 +34,18 @@ bool Chronicler::isReleasedByAction(NodeId id) const
     return wasBlocking || !disk->change.blocking.value_or(true);
 }
 
+bool Chronicler::wasPausedOrReleased(NodeId id, Instant since) const
+{
+    return server(id).paused || lastResumeOf(id) > since || memory().of(id).lastReleasedAt > since
+           || isReleasedByAction(id);
+}
+
 bool Chronicler::mayHaveBeenHeldUp(NodeId id, Instant since) const
 {
     const ServerView &one = server(id);
     const std::optional<SaveInProgress> &save = m_blockingSaves.at(id.value);
-    return one.paused || lastResumeOf(id) > since || (one.disk && one.disk->options.blocking)
-           || (save && save->end == m_now) || memory().of(id).lastReleasedAt > since
-           || isReleasedByAction(id);
+    return wasPausedOrReleased(id, since) || (one.disk && one.disk->options.blocking)
+           || (save && save->end == m_now);
 }
 
 fact::HoldUp Chronicler::holdUpOf(NodeId leader, Instant since, bool canBeAnswered) const
@@ -55,10 +60,14 @@ fact::HoldUp Chronicler::holdUpOf(NodeId leader, Instant since, bool canBeAnswer
         ended = {Kind::Pause, m_now - known.lastPausedAt};
     else if (save && save->end == m_now)
         ended = {Kind::Save, save->end - save->begin};
-    if (canBeAnswered && isStall(ended.length, optionsOf(leader)))
+    const bool hasStalled = isStall(ended.length, optionsOf(leader));
+    if (canBeAnswered && hasStalled)
         return ended;
+    // If the others cannot answer anyway, a blocking disk matters only after a long save.
+    const bool wasHeldUp = canBeAnswered ? mayHaveBeenHeldUp(leader, since)
+                                         : hasStalled || wasPausedOrReleased(leader, since);
     // A jump of the leader's clock also ends the wait before the answers can come.
-    const bool isUnclear = mayHaveBeenHeldUp(leader, since) || m_scene.links.isManual()
+    const bool isUnclear = wasHeldUp || m_scene.links.isManual()
                            || known.electionTimerDisturbedAt > since
                            || isCurrentActionOneOf<act::Advance, act::Settle>();
     return {isUnclear ? Kind::Unclear : Kind::None};
@@ -77,20 +86,26 @@ fact::AbortedChangeOrTransfer Chronicler::abortedWaitOf(NodeId leader, NodeId aw
 
 bool Chronicler::isTimely() const
 {
-    const NodeSet running = runningAmong(m_scene.servers);
-    const auto isSlow = [&](NodeId candidate) {
-        // A vote takes a request, the voter's save and a reply. The candidate saves meanwhile.
-        const auto votesLate = [&](NodeId voter) {
-            const DiskRef &disk = server(voter).disk;
-            Duration time = disk ? disk->options.delayMax : Duration{};
-            if (voter != candidate)
-                time = time + m_scene.links.traits(candidate, voter).delayMax
-                       + m_scene.links.traits(voter, candidate).delayMax;
-            return time * 2 > optionsOf(candidate).electionTimeoutMin;
-        };
-        return !reachableFrom(candidate).where(votesLate).empty();
+    const auto saveTimeOf = [this](NodeId id) {
+        return server(id).disk ? server(id).disk->options.delayMax : Duration{};
     };
-    return !m_scene.links.isManual() && running.where(isSlow).empty();
+    std::vector<ServerView> servers = m_scene.servers;
+    LinkTable links = m_scene.links;
+    for (ServerView &candidate : servers) {
+        const NodeId id = candidate.id;
+        const Duration timeout = optionsOf(id).electionTimeoutMin;
+        candidate.paused = candidate.paused || saveTimeOf(id) * 2 > timeout;
+        // At worst, a vote takes the candidate's save, a request, the voter's save and a reply.
+        (allServers() - only(id)).forEach([&](NodeId voter) {
+            const Duration roundTrip =
+                links.traits(id, voter).delayMax + links.traits(voter, id).delayMax;
+            if (saveTimeOf(id) + roundTrip + saveTimeOf(voter) > timeout) {
+                links.setUp(id, voter, false);
+                links.setUp(voter, id, false);
+            }
+        });
+    }
+    return !links.isManual() && prospectWith(servers, links) == Prospect::CanCommit;
 }
 
 } // namespace flotilla

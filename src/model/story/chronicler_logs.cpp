@@ -84,6 +84,19 @@ Index indexOfSameCommand(const ServerView &server, Index from, Index to, const E
     return {};
 }
 
+/// Raises the item of `clientOps` for the client that has sent `command` to the command's serial
+/// number. Does nothing if none of `clients` has sent it.
+void raiseClientOp(std::vector<std::uint64_t> &clientOps, const Command &command,
+                   const std::vector<ClientView> &clients)
+{
+    const auto sender = std::ranges::find(clients, command.client, &ClientView::name);
+    if (sender == clients.end())
+        return;
+    const std::size_t place = sender->id.clientPlace();
+    clientOps.resize(std::max(clientOps.size(), place + 1));
+    clientOps[place] = std::max(clientOps[place], command.op);
+}
+
 } // namespace
 
 Index Chronicler::earlierIndexOfCommand(const Log &log, Index last, const Command &command)
@@ -193,9 +206,12 @@ void Chronicler::recordCommit(const ServerEventContext &change)
     std::uint32_t commandCount = 0;
     std::optional<Configuration> members;
     NodeSet newLearners;
+    std::vector<std::uint64_t> clientOps =
+        earlier ? earlier->clientOps : memory().committedClientOps;
     for (Index each = from; each <= at; each = each.next()) {
         if (holdsCommandAt(change.server, each)) {
             ++commandCount;
+            raiseClientOp(clientOps, *log.at(each).command, m_scene.clients);
         } else if (log.has(each) && log.at(each).configuration()) {
             members = log.at(each).configuration();
             newLearners = fact::EntrySummary::of(log, each).addedLearners;
@@ -228,7 +244,8 @@ void Chronicler::recordCommit(const ServerEventContext &change)
             .hasMoreCommands = isFollowed || (memory().isInLongSeries && hasOpenCommand()),
             .isInLongSeries =
                 isLongCommandSeries(memory().consecutiveCommitCount + commandCount + following),
-            .newLearners = newLearners});
+            .newLearners = newLearners,
+            .clientOps = std::move(clientOps)});
     checkMajorityRules(change, counted, quorum);
     if (log.has(at) && log.termAt(at) < term)
         addBreach(change.server.id, {Rule::CurrentTermCommit, {}, log.termAt(at), at});
@@ -245,13 +262,20 @@ Index Chronicler::recordDeletion(const ServerEventContext &change)
         from = from.previous();
     if (!old.has(from))
         return from;
-    fact::DeletedEntries deleted{
-        .leader = change.message<AppendEntries>() ? change.sender() : NodeId{},
-        .from = from,
-        .to = old.lastIndex(),
-        .entry = fact::EntrySummary::of(old, from),
-        .newTerm = log.termAt(from),
-        .wasUncommitted = from > memory().committed || (assumptionsHold() && !m_turn.isForged)};
+    // An outdated leader can overwrite a copy of an entry that a later leader has committed.
+    const bool senderHasAllCommits =
+        assumptionsHold() && !m_turn.isForged
+        && memory().firstIndexPastCommitsOf(change.after.currentTerm) > memory().committed;
+    const bool isPastCommits =
+        from > memory().committed
+        || (assumptionsHold() && from >= memory().firstIndexPastCommitsOf(old.termAt(from)));
+    fact::DeletedEntries deleted{.leader =
+                                     change.message<AppendEntries>() ? change.sender() : NodeId{},
+                                 .from = from,
+                                 .to = old.lastIndex(),
+                                 .entry = fact::EntrySummary::of(old, from),
+                                 .newTerm = log.termAt(from),
+                                 .wasUncommitted = isPastCommits || senderHasAllCommits};
     // The sender may be an outdated leader, so another server can know of later commits.
     for (const ServerView &other : m_scene.servers)
         if (deleted.leader.isServer() && deleted.committedCopyIndex == Index{})
@@ -296,6 +320,47 @@ void Chronicler::handleAppendEntries(const ServerEventContext &change, const App
         add(change.server.id,
             fact::LearnedCommit{change.sender(), request.leaderCommit, after.commitIndex,
                                 fact::EntrySummary::of(log, at)});
+}
+
+/// Records the first and the last chunk of a snapshot. A repeated first chunk adds no fact.
+void Chronicler::handleSnapshotChunk(const ServerEventContext &change, const InstallSnapshot &chunk)
+{
+    const NodeId id = change.server.id;
+    const Index index = chunk.lastIncludedIndex;
+    const Verdict verdict = change.received->verdict;
+    const fact::ReceivingSnapshot &incoming = memory().of(id).incomingSnapshot;
+    if (verdict == Verdict::Plain && hasBuiltInServers() && chunk.offset == 0 && !chunk.done
+        && (incoming.leader != change.sender() || incoming.index != index))
+        add(id, fact::ReceivingSnapshot{change.sender(), index});
+    if (verdict != Verdict::Installed)
+        return;
+    fact::InstalledSnapshot installed{.leader = change.sender(),
+                                      .index = index,
+                                      .isSaving = change.server.disk
+                                                  && change.server.disk->options.isSlow()};
+    // The snapshot does not show which of the discarded entries it includes, but their terms do.
+    const Index from = memory().firstIndexPastCommitsOf(change.before.lastLogTerm);
+    if (from <= change.before.lastLogIndex && change.after.lastLogIndex == index
+        && assumptionsHold() && !m_turn.isForged) {
+        installed.uncommittedFrom = from;
+        installed.uncommittedTo = change.before.lastLogIndex;
+    }
+    add(id, installed);
+}
+
+void Chronicler::recordIfSnapshotSaved(const ServerEventContext &change)
+{
+    const auto *saveEnd = std::get_if<what::SaveEnd>(&change.body);
+    const NodeId id = change.server.id;
+    const Index index = memory().of(id).unsavedSnapshotIndex;
+    if (saveEnd == nullptr || index == Index{}
+        || (saveEnd->disk && saveEnd->disk->saved.snapshotIndex < index))
+        return;
+    // A turn ends two saves if the disk has stopped being slow during the first one.
+    if (std::ranges::none_of(m_turnFacts, [id](const StoryFact &one) {
+            return one.who == id && one.as<fact::SavedSnapshot>() != nullptr;
+        }))
+        add(id, fact::SavedSnapshot{index});
 }
 
 /// Records that entries from the working leader were dropped by a link's loss rate or by an action,

@@ -282,11 +282,16 @@ struct StartedTransfer {
 
     NodeId to = {};
     Duration timeout = {}; ///< The time after which the leader aborts the transfer; 0 if unknown.
+    /// The end of the leader's log, which the target must reach before it may take over.
+    Index lastLogIndex = {};
+    Term lastLogTerm = {};
 
     static void fields(auto &it, auto &&visit)
     {
         visit("to", it.to);
         visit("limit", it.timeout);
+        visit("_lastLogIndex", it.lastLogIndex);
+        visit("_lastLogTerm", it.lastLogTerm);
     }
 };
 
@@ -297,11 +302,14 @@ struct AbortedChangeOrTransfer {
     NodeId unresponsiveServer = {};
     bool isTransfer = false;
     HoldUp holdUp = {};
+    /// True if the target of a transfer still lacks entries that the leader had when it began.
+    bool isTargetBehind = false;
 
     static void fields(auto &it, auto &&visit)
     {
         visit("silent", it.unresponsiveServer);
         visit("transfer", it.isTransfer);
+        visit("behind", it.isTargetBehind);
         HoldUp::fields(it.holdUp, visit);
     }
 };

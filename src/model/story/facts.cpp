@@ -99,7 +99,7 @@ std::uint64_t StoryFact::groupKey() const
                  },
                  [&](const FailedRetries &it) {
                      if (who.isClient())
-                         return of(who.value, it.cause);
+                         return of(who.value, it.cause, it.isCommitted);
                      return it.cause == FailedRetries::Cause::CutOff
                                 ? of(it.reachableServers.bits())
                                 : of(it.leader.value, 0, 0);

@@ -28,8 +28,9 @@ using FactBody =
                  fact::CaughtUp, fact::LoweredNextIndex, fact::Answered, fact::Appended,
                  fact::StartedElection, fact::Voted, fact::StartedTransfer,
                  fact::AbortedChangeOrTransfer, fact::FailedConsistencyCheck,
-                 fact::InstalledSnapshot, fact::DeletedEntries, fact::Yielded, fact::Recommitted,
-                 fact::Committed, fact::Elected, fact::NetworkChange, fact::Health, fact::Violated>;
+                 fact::ReceivingSnapshot, fact::SavedSnapshot, fact::InstalledSnapshot,
+                 fact::DeletedEntries, fact::Yielded, fact::Recommitted, fact::Committed,
+                 fact::Elected, fact::NetworkChange, fact::Health, fact::Violated>;
 
 /// One thing that happened in a run.
 struct StoryFact {

@@ -275,6 +275,8 @@ struct FailedRetries {
     /// although the candidate cannot. That server may have more working links, or use a different
     /// configuration.
     bool reachesElectableServer = false;
+    /// True if `command` is committed already, so that the client only lacks the answer.
+    bool isCommitted = false;
 
     static void fields(auto &it, auto &&visit)
     {
@@ -291,6 +293,7 @@ struct FailedRetries {
         visit("_preventsElection", it.heartbeatsPreventElection);
         visit("_equalTimeouts", it.hasEqualTimeouts);
         visit("_contactElectable", it.reachesElectableServer);
+        visit("committed", it.isCommitted);
     }
 };
 

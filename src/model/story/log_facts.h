@@ -3,6 +3,7 @@
 #include "model/story/fact_parts.h"
 
 #include <cstdint>
+#include <vector>
 
 namespace flotilla::fact {
 
@@ -147,6 +148,9 @@ struct Committed {
     /// The learners that the last newly committed configuration adds, as in
     /// EntrySummary::addedLearners. Empty if the commit includes no configuration.
     NodeSet newLearners = {};
+    /// The highest serial number of each client that the run has committed so far, indexed by
+    /// NodeId::clientPlace(). A missing item counts as 0.
+    std::vector<std::uint64_t> clientOps = {};
 
     static void fields(auto &it, auto &&visit)
     {
@@ -168,6 +172,7 @@ struct Committed {
         visit("more", it.hasMoreCommands);
         visit("_long", it.isInLongSeries);
         visit("_newLearners", it.newLearners);
+        visit("_clientOps", it.clientOps);
     }
 };
 
@@ -302,7 +307,8 @@ struct DeletedEntries {
     EntrySummary entry = {}; ///< The first deleted entry.
     /// The term of the entry that is now at `from`; 0 if the log ends before that index.
     Term newTerm = {};
-    /// True if the deleted entries are known to have been uncommitted.
+    /// True if the deleted entries are known to be uncommitted. A later leader that still has them
+    /// may yet commit them (Figure 8).
     bool wasUncommitted = false;
     /// The index at which a server knows the same client command as `entry` to be committed; 0 if
     /// no such copy was found.
@@ -320,8 +326,9 @@ struct DeletedEntries {
     }
 };
 
-struct InstalledSnapshot {
-    static constexpr const char *kName = "install";
+/// A follower gets the first of several chunks of a snapshot.
+struct ReceivingSnapshot {
+    static constexpr const char *kName = "firstChunk";
 
     NodeId leader = {};
     Index index = {}; ///< The snapshot's lastIncludedIndex.
@@ -331,6 +338,38 @@ struct InstalledSnapshot {
         visit("leader", it.leader);
         visit("index", it.index);
     }
+};
+
+/// A follower has got the last chunk of a snapshot, and installs the snapshot.
+struct InstalledSnapshot {
+    static constexpr const char *kName = "install";
+
+    NodeId leader = {};
+    Index index = {}; ///< The snapshot's lastIncludedIndex.
+    /// The range of discarded entries that are known to be uncommitted. Both indexes are 0 if no
+    /// such entry is known.
+    Index uncommittedFrom = {};
+    Index uncommittedTo = {};
+    /// True if the follower's disk is slow, so that the snapshot is not saved yet.
+    bool isSaving = false;
+
+    static void fields(auto &it, auto &&visit)
+    {
+        visit("leader", it.leader);
+        visit("index", it.index);
+        visit("uncommittedFrom", it.uncommittedFrom);
+        visit("uncommittedTo", it.uncommittedTo);
+        visit("saving", it.isSaving);
+    }
+};
+
+/// A follower's slow disk completes the save of an installed snapshot.
+struct SavedSnapshot {
+    static constexpr const char *kName = "snapshotSaved";
+
+    Index index = {}; ///< The snapshot's lastIncludedIndex.
+
+    static void fields(auto &it, auto &&visit) { visit("index", it.index); }
 };
 
 /// A server takes a snapshot of its state.

@@ -132,6 +132,13 @@ bool StoryMemory::hasStatedRuleFor(const StoryFact &fact) const
     return m_factKindsWithRuleStated.test(ruleTopicOf(fact));
 }
 
+Index StoryMemory::firstIndexPastCommitsOf(Term term) const
+{
+    const auto later = std::ranges::find_if(
+        committedTerms, [term](const CommittedTerm &one) { return one.term > term; });
+    return later == committedTerms.end() ? committed.next() : later->index;
+}
+
 void StoryMemory::remember(const StoryFact &fact)
 {
     if (fact.isCaptioned())
@@ -244,7 +251,12 @@ void StoryMemory::rememberElectionFact(const StoryFact &fact)
         elections = {};
         retries.endCounts(RetryCount::Kind::LeaderlessRounds);
     } else if (const auto *handover = fact.as<fact::StartedTransfer>()) {
-        transfer = {who, handover->to, fact.at, fact.at + handover->timeout};
+        transfer = {who,
+                    handover->to,
+                    fact.at,
+                    fact.at + handover->timeout,
+                    handover->lastLogIndex,
+                    handover->lastLogTerm};
     } else if (const auto *givenUp = fact.as<fact::AbortedChangeOrTransfer>();
                givenUp && givenUp->isTransfer) {
         transfer = {};
@@ -253,18 +265,30 @@ void StoryMemory::rememberElectionFact(const StoryFact &fact)
     }
 }
 
+void StoryMemory::rememberCommit(const StoryFact &fact, const fact::Committed &commit)
+{
+    constexpr std::size_t kMostCommittedTerms = 16;
+    if (committedTerms.empty() || committedTerms.back().term < commit.countedEntryTerm)
+        committedTerms.push_back(
+            {commit.includesOlderTerm ? commit.index : commit.from, commit.countedEntryTerm});
+    if (committedTerms.size() > kMostCommittedTerms)
+        committedTerms.erase(committedTerms.begin());
+    committed = commit.index;
+    committedClientOps = commit.clientOps;
+    lastCommitMoment = fact.moment;
+    isInLongSeries = commit.hasMoreCommands && commit.isInLongSeries;
+    consecutiveCommitCount =
+        commit.hasMoreCommands ? consecutiveCommitCount + commit.commandCount : 0;
+    lacksMajority = false;
+}
+
 void StoryMemory::rememberLogFact(const StoryFact &fact)
 {
     if (!fact.who.isServer())
         return;
     Server &server = servers.at(fact.who.value);
     if (const auto *commit = fact.as<fact::Committed>()) {
-        committed = commit->index;
-        lastCommitMoment = fact.moment;
-        isInLongSeries = commit->hasMoreCommands && commit->isInLongSeries;
-        consecutiveCommitCount =
-            commit->hasMoreCommands ? consecutiveCommitCount + commit->commandCount : 0;
-        lacksMajority = false;
+        rememberCommit(fact, *commit);
     } else if (const auto *appended = fact.as<fact::Appended>()) {
         isAutopilotCommand = appended->isAutopilotCommand;
         if (requestedVoters == appended->quorum.voters
@@ -281,6 +305,14 @@ void StoryMemory::rememberLogFact(const StoryFact &fact)
     } else if (fact.as<fact::CaughtUp>() || fact.as<fact::InstalledSnapshot>()) {
         server.refusedPrevLogIndex = {};
         server.lastRefusalKey = 0;
+    }
+    if (const auto *receiving = fact.as<fact::ReceivingSnapshot>()) {
+        server.incomingSnapshot = *receiving;
+    } else if (const auto *installed = fact.as<fact::InstalledSnapshot>()) {
+        server.incomingSnapshot = {};
+        server.unsavedSnapshotIndex = installed->isSaving ? installed->index : Index{};
+    } else if (fact.as<fact::SavedSnapshot>()) {
+        server.unsavedSnapshotIndex = {};
     }
 }
 
@@ -318,10 +350,14 @@ void StoryMemory::rememberHealth(const StoryFact &fact, const fact::Health &heal
     if (!health.isRunningAfterwards() || health.change == Change::Resume)
         server.lastFaultOrWinMoment = fact.moment;
     server.electionTimerDisturbedAt = fact.at;
-    if (health.change == Change::Pause)
+    if (health.change == Change::Pause) {
         server.lastPausedAt = fact.at;
-    else if (health.change == Change::Resume)
+    } else if (health.change == Change::Resume) {
         server.lastResumedAt = fact.at;
+    } else {
+        server.incomingSnapshot = {};
+        server.unsavedSnapshotIndex = {};
+    }
     if (health.change == Change::Damage)
         server.isDamaged = true;
     else if (health.isRunningAfterwards())

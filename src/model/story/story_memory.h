@@ -114,12 +114,24 @@ struct StoryMemory {
         /// When the server was last in fact::GenericAction::releasedServers; empty if never.
         std::optional<Instant> lastReleasedAt;
         bool isDamaged = false;
+        /// The snapshot whose chunks the server is collecting; its index is 0 if there is none.
+        fact::ReceivingSnapshot incomingSnapshot;
+        /// The lastIncludedIndex of an installed snapshot that is still being saved; otherwise 0.
+        Index unsavedSnapshotIndex;
+    };
+    /// Says that the committed entries from `index` on have at least the term `term`.
+    struct CommittedTerm {
+        Index index;
+        Term term;
     };
     struct Transfer {
         NodeId leader;
         NodeId to;
         Instant since;
         Instant until = Instant::never();
+        /// The end of the leader's log when the transfer began.
+        Index lastLogIndex = {};
+        Term lastLogTerm = {};
     };
     struct LastStep {
         std::uint64_t groupKey = 0;
@@ -136,6 +148,10 @@ struct StoryMemory {
 
     Index committed;                    ///< The highest index known to be committed.
     std::uint64_t lastCommitMoment = 0; ///< The moment at which `committed` last rose.
+    /// The recent terms in which entries were committed, in ascending order.
+    std::vector<CommittedTerm> committedTerms;
+    /// The fact::Committed::clientOps of the last commit.
+    std::vector<std::uint64_t> committedClientOps;
     /// True until something voids Raft's guarantees: a violation, a forged message, a disabled
     /// rule, a damaged file or a loss of saved state.
     bool assumptionsHold = true;
@@ -179,6 +195,9 @@ struct StoryMemory {
     /// caption of `fact` then does not repeat the general rule. Most kinds of fact are one topic.
     /// A fault or restart resets the topic of commits with voters down.
     [[nodiscard]] bool hasStatedRuleFor(const StoryFact &fact) const;
+    /// Returns an index from which on no entry of `term` or of an earlier term is committed. The
+    /// result is valid only while Raft's guarantees hold.
+    [[nodiscard]] Index firstIndexPastCommitsOf(Term term) const;
     [[nodiscard]] const Server &of(NodeId server) const { return servers.at(server.value); }
     /// Returns the votes of `term`, or an empty record if that term is not remembered.
     [[nodiscard]] const TermVotes &votesOf(Term term) const;
@@ -190,6 +209,7 @@ private:
     void rememberLogFact(const StoryFact &fact);
     void rememberClientFact(const StoryFact &fact);
     void rememberFaultFact(const StoryFact &fact);
+    void rememberCommit(const StoryFact &fact, const fact::Committed &commit);
     void rememberVote(NodeId voter, const fact::Voted &vote);
     void rememberCandidacy(const StoryFact &fact, const fact::StartedElection &candidacy);
     void rememberHealth(const StoryFact &fact, const fact::Health &health);
