@@ -41,8 +41,10 @@ public:
     {
         AssumedLogs logs = m_logs;
         runningLeaders().forEach([&](NodeId leader) {
+            const NodeSet members = m_logs.at(leader.value).members.members();
             logs = withLogReplicated(
-                leader, m_reachable.at(leader.value) & serversLaggingBehind(leader), logs);
+                leader, m_reachable.at(leader.value) & members & serversLaggingBehind(leader),
+                logs);
         });
         const Prospect prospect = predictFor(logs);
         const auto differsAfterChange = [&](NodeId leader) {
@@ -97,7 +99,7 @@ private:
     /// Returns the running members that have a less up-to-date log than `sender`, can receive its
     /// messages, and have no higher term. The set is empty unless `sender` leads or may have led
     /// its current term. A former leader counts because its entries can still be in flight after a
-    /// crash.
+    /// crash. A voter counts as a member until `sender` knows that its removal is committed.
     [[nodiscard]] NodeSet serversLaggingBehind(NodeId sender) const
     {
         const Status &status = server(sender).status;
@@ -106,7 +108,7 @@ private:
         if (!server(sender).leads() && !mayHaveLed)
             return {};
         const ElectoralLog &log = m_logs.at(sender.value);
-        return (m_running & m_receivers.at(sender.value) & log.members.members())
+        return (m_running & m_receivers.at(sender.value) & (log.members.members() | log.candidates))
             .where([&](NodeId id) {
                 return termOf(id) <= status.currentTerm && m_logs.at(id.value).end < log.end;
             });
