@@ -130,6 +130,14 @@ private Q_SLOTS:
         QVERIFY(label("stateLabel").contains(QStringLiteral("votedFor none")));
     }
 
+    void showsNoSerialNumberForAChangeOfMembers()
+    {
+        save(1, 5, "S3", {{Term{5}, makeCommand(Configuration{NodeSet::first(3)})}});
+        show();
+        choose(QStringLiteral("S2"));
+        QCOMPARE(row(0), cells("1|5|(change of members)||"));
+    }
+
     void readsAgainWhenTheLedgerGrows()
     {
         commit(1, 2, {});

@@ -84,10 +84,13 @@ QVariant DiskTable::words(int column, const QVariantList &row, qint64 index) con
         return QString::number(index);
     if (row.isEmpty())
         return name == kCommand ? tr("(not in the file)") : QString();
+    // A change of members keeps its configuration in the bits of `op`, which is no serial number.
+    const qsizetype op = m_columns.indexOf(QStringLiteral("op"));
+    const bool changesMembers = isNoop(row) && row.value(op).toULongLong() != 0;
     if (name == kCommand && isNoop(row))
-        return row.value(m_columns.indexOf(QStringLiteral("op"))).toULongLong() != 0
-                   ? tr("(change of members)")
-                   : tr("(no-op)");
+        return changesMembers ? tr("(change of members)") : tr("(no-op)");
+    if (column == op && changesMembers)
+        return QString();
     if (name == kCommittedAt)
         return clockWords(Instant{row[column].toLongLong()});
     return fieldText(row[column]);
