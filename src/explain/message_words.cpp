@@ -50,9 +50,7 @@ std::string answerWords(const ClientReply &reply, const Names &names)
 
 std::string commandNoun(const std::string &shown)
 {
-    if (shown.empty())
-        return phrase("Words", "an empty command");
-    return shown.starts_with("get ") || shown.starts_with("cas ") ? '"' + shown + '"' : shown;
+    return shown.empty() ? std::string(phrase("Words", "an empty command")) : shown;
 }
 
 std::string commandPhrase(std::string_view command)

@@ -15,7 +15,7 @@ namespace flotilla {
 /// What a message is, in fewer: "vote request", "heartbeat".
 [[nodiscard]] std::string messageNoun(const Message &message);
 
-/// Returns a result of shownCommand() as it stands in a sentence. Only an assignment has no quotation marks.
+/// Returns a result of shownCommand() for use in a sentence, which also names an empty command.
 [[nodiscard]] std::string commandNoun(const std::string &shown);
 /// Returns the first 40 characters of a command in that form.
 [[nodiscard]] std::string commandPhrase(std::string_view command);

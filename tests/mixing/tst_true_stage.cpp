@@ -459,7 +459,7 @@ const Claims<const Step &> &storyClaims()
          [](const Found &, At s) {
              return s.doer->status.commitIndex > s.before.server(s.doer->id)->status.commitIndex;
          }},
-        {"(\\S+) (sends|gets the reply to) ((?:\"|\\w+\\+?=).*)",
+        {"(\\S+) (sends|gets the reply to) ((?:\"|get |cas |\\w+\\+?=).*)",
          [](const Found &m, At s) {
              return s.calls.contains(m.captured(2) != u"sends", m.captured(1), s.view.now,
                                      m.captured(3));
