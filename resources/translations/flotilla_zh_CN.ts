@@ -7559,14 +7559,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>%1 拒绝：它已投票给 %2。</translation>
     </message>
     <message>
-        <source>%1 refuses: its log is longer.</source>
-        <translation>%1 拒绝：它的日志更长。</translation>
-    </message>
-    <message>
-        <source>%1 refuses: its log ends in a later term.</source>
-        <translation>%1 拒绝：它的日志以更新的任期结尾。</translation>
-    </message>
-    <message>
         <source>%1 ignores it while a leader may be at work.</source>
         <translation>可能仍有领导者在工作，所以 %1 不予理会。</translation>
     </message>
@@ -8043,14 +8035,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>%1 能存储它。新旧投票者各自都需要多数派。</translation>
     </message>
     <message>
-        <source>This step covers %1 tries.</source>
-        <translation>这一步包含 %1 次尝试。</translation>
-    </message>
-    <message>
-        <source>%2 tried at least %1 times.</source>
-        <translation>%2 至少尝试了 %1 次。</translation>
-    </message>
-    <message>
         <source>But the votes of %1 are lost.</source>
         <translation>但 %1 的选票丢失了。</translation>
     </message>
@@ -8059,12 +8043,56 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>但它的日志落后于太多投票者。</translation>
     </message>
     <message>
-        <source>That entry was never committed. %1 has one of term %2 there.</source>
-        <translation>该条目从未提交。%1 在该处有任期 %2 的条目。</translation>
+        <source>%1 refuses: its own log is longer.</source>
+        <translation>%1 拒绝：它自己的日志更长。</translation>
     </message>
     <message>
-        <source>Those were never committed. %1 has an entry of term %2 there.</source>
-        <translation>这些条目从未提交。%1 在该处有任期 %2 的条目。</translation>
+        <source>%1 refuses: its own log ends in a later term.</source>
+        <translation>%1 拒绝：它自己的日志以更新的任期结尾。</translation>
+    </message>
+    <message>
+        <source>%1 has not caught up in time.</source>
+        <translation>%1 没有及时追上进度。</translation>
+    </message>
+    <message>
+        <source>%1 keeps sending %2, which is committed already.</source>
+        <translation>%1 不断重发 %2，而该命令已经提交。</translation>
+    </message>
+    <message>
+        <source>%2 tries %1 more times.</source>
+        <translation>%2 又尝试了 %1 次。</translation>
+    </message>
+    <message>
+        <source>There are %1 more tries.</source>
+        <translation>还有 %1 次尝试。</translation>
+    </message>
+    <message>
+        <source>That entry is not committed. %1 has one of term %2 there.</source>
+        <translation>该条目未提交。%1 在该处有任期 %2 的条目。</translation>
+    </message>
+    <message>
+        <source>Those are not committed. %1 has an entry of term %2 there.</source>
+        <translation>这些条目未提交。%1 在该处有任期 %2 的条目。</translation>
+    </message>
+    <message>
+        <source>%1 begins to receive a snapshot from %2.</source>
+        <translation>%1 开始接收来自 %2 的快照。</translation>
+    </message>
+    <message>
+        <source>It covers the log up to entry %1, and comes in chunks.</source>
+        <translation>它涵盖直到条目 %1 的日志，分块传送。</translation>
+    </message>
+    <message>
+        <source>%1 is saving a snapshot from %2.</source>
+        <translation>%1 正在保存来自 %2 的快照。</translation>
+    </message>
+    <message>
+        <source>It replaces the uncommitted %1.</source>
+        <translation>它取代了未提交的%1。</translation>
+    </message>
+    <message>
+        <source>%1 has saved the snapshot up to entry %2.</source>
+        <translation>%1 已保存直到条目 %2 的快照。</translation>
     </message>
 </context>
 <context>
