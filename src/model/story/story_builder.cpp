@@ -10,7 +10,7 @@ namespace flotilla {
 namespace {
 
 constexpr std::size_t kFactsPerPage = 64;
-constexpr std::size_t kPagesPerMemoryCopy = 32;
+constexpr std::size_t kPagesPerMemoryCopy = 64;
 
 std::size_t bytesOfPage(const auto &page)
 {
