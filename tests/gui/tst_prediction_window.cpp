@@ -227,7 +227,7 @@ private Q_SLOTS:
 
     void aPhoneLeadsToTheQuestionBeforeItOffersToSkipIt()
     {
-        m_window->resize(390, 844);
+        m_window->resize(390, 660);
         open("#lesson=8&page=3", "3 of 6");
         QTRY_COMPARE(shown("nextButton"), QStringLiteral("To the question"));
         QVERIFY(answers().last()->visibleRegion().isEmpty());

@@ -63,7 +63,7 @@ private Q_SLOTS:
 
         const QImage stage = canvas->grab().toImage();
         auto *button = window.findChild<QToolButton *>(QStringLiteral("ledgerButton"));
-        QCOMPARE(button->isVisible(), isReal);
+        QVERIFY(button->isVisible()); // Simulated servers have rows too.
         QCOMPARE(std::ssize(live.real.ports), isReal ? 5 : 0);
         if (!isReal)
             return;

@@ -267,7 +267,9 @@ private:
             checkTask(page, where);
             if (const auto *text = part("textLabel"); text->fontInfo().pixelSize() < 15)
                 note(QStringLiteral("the text is small"), where);
-            if (part("pageArea")->height() < 2 * part("textLabel")->fontMetrics().height())
+            // A page of one line needs no more than that.
+            if (part("pageArea")->height() < std::min(part("pageArea")->maximumHeight(),
+                                                      2 * part("textLabel")->fontMetrics().height()))
                 note(QStringLiteral("the text has no room"), where);
             const auto *area = qobject_cast<QScrollArea *>(part("pageArea"));
             if (area->verticalScrollBar()->isVisible() && area->height() == area->maximumHeight())

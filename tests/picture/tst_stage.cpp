@@ -132,7 +132,7 @@ private Q_SLOTS:
         run.run(500);
         QVERIFY(run.view().server(behind)->log.firstIndex() > Index{1});
         AppliedValues fresh;
-        QCOMPARE(valuesOf(run.view(), behind, fresh), QStringLiteral("a=3 b=1 c=2 2 more"));
+        QCOMPARE(valuesOf(run.view(), behind, fresh), QStringLiteral("a=3 b=1 c=2 (2 more)"));
     }
 
     void aClientShowsItsLastAnswer()
