@@ -8063,7 +8063,7 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>%2 又尝试了 %1 次。</translation>
     </message>
     <message>
-        <source>There are %1 more tries.</source>
+        <source>%1 more tries follow.</source>
         <translation>还有 %1 次尝试。</translation>
     </message>
     <message>

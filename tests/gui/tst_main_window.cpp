@@ -771,7 +771,7 @@ private Q_SLOTS:
         undone.turns = 40;
         undone.determinism.turnsCompared = 0;
         m_window->showSnapshot(undone);
-        QCOMPARE(find<QToolButton>("checkButton")->text(), QString());
+        QCOMPARE(find<QToolButton>("checkButton")->text(), u"What is checked");
     }
 
     /// Who uses a screen reader hears the name of everything that can be acted on.

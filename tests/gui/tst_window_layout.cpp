@@ -268,8 +268,9 @@ private:
             if (const auto *text = part("textLabel"); text->fontInfo().pixelSize() < 15)
                 note(QStringLiteral("the text is small"), where);
             // A page of one line needs no more than that.
-            if (part("pageArea")->height() < std::min(part("pageArea")->maximumHeight(),
-                                                      2 * part("textLabel")->fontMetrics().height()))
+            if (part("pageArea")->height()
+                < std::min(part("pageArea")->maximumHeight(),
+                           2 * part("textLabel")->fontMetrics().height()))
                 note(QStringLiteral("the text has no room"), where);
             const auto *area = qobject_cast<QScrollArea *>(part("pageArea"));
             if (area->verticalScrollBar()->isVisible() && area->height() == area->maximumHeight())

@@ -344,7 +344,7 @@ News CaptionWriter::captionFor(const fact::FailedRetries &failedRetries) const
     // The count leaves out the tries of other steps, so it must not read as a total.
     const Phrase tries = m_titleFacts.back()->who.isClient()
                              ? phrase("News", "%2 tries %1 more times.")
-                             : phrase("News", "There are %1 more tries.");
+                             : phrase("News", "%1 more tries follow.");
     const std::string count = m_step.failedTries < 2
                                   ? std::string()
                                   : tries.arg(numeral(m_step.failedTries), actorName());

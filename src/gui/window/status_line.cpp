@@ -220,8 +220,8 @@ QString StatusLine::checkWords(const Snapshot &snapshot)
         return tr("Simulated servers");
     if (!report.equal)
         return tr("Differs from the reference simulation: %1").arg(report.firstDifference);
-    if (report.turnsCompared == 0)
-        return {};
+    if (report.turnsCompared == 0) // with events, a branch or a stored run continues
+        return snapshot.turns > 0 ? tr("What is checked") : QString();
     return report.turnsCompared == 1
                ? tr("1 event checked")
                : tr("%1 events checked")

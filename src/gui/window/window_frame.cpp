@@ -22,6 +22,7 @@ constexpr int kMinPortraitEms = 66;
 /// A landscape window that is narrower than this many ems has its side panel below the stage.
 constexpr int kMinLandscapeEms = 38;
 
+constexpr int kWidestPhonePixels = 440;
 constexpr int kGripPixels = 4;
 /// The usual share of the window's height for the tabs and everything under them, if the side panel
 /// is open below the stage.
@@ -146,7 +147,7 @@ void WindowFrame::layOutParts()
         // While the lesson buttons are shown, give the timeline's height to the area below the
         // stage. The lesson needs the space, and it has its own button for going back. On a
         // phone, a lesson and the list of lessons get at least half of the height.
-        const bool isPhone = width() < fontInfo().pixelSize() * kMinLandscapeEms;
+        const bool isPhone = width() <= kWidestPhonePixels;
         if (!m_parts.lessonButtons->isHidden()
             || (isPhone && m_parts.lessonList->isVisibleTo(this)))
             below = std::max(below + std::exchange(timeline, 0), isPhone ? height() / 2 : 0);
