@@ -45,8 +45,8 @@ QString withoutLogRemarks(QString block)
     return block.replace(pointer, u" "_s).remove(remark);
 }
 
-/// Parses `text` as if its marks were no parts of words. For that, each mark is replaced by a
-/// character for private use. The commands get their marks back.
+/// Parses `text` as if Unicode combining marks, such as accents, were not part of a word. Each mark
+/// is replaced by a private-use character for parsing, and then restored in the entries' commands.
 Result<situation::ParsedSituation> readWithSplittingMarks(QString text)
 {
     constexpr char16_t kFirstStandIn = 0xe000;

@@ -42,7 +42,7 @@ class BranchComparison {
 public:
     enum class Side { Parent, Branch };
 
-    /// An action after the parting, other than a command or an action on single messages.
+    /// An action after the parting, other than a command, a reseed or an action on single messages.
     struct ComparedAction {
         TimedLine line; ///< Has the action in the scenario language.
         ActionKind kind = ActionKind::Other;

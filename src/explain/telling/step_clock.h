@@ -40,8 +40,9 @@ public:
     void jumpTo(const Timeline &timeline, const FastForward &fastForward);
     /// Discards the planned movement. Call it when the future of the run has changed.
     void forgetAim();
-    /// Call this when playback pauses at `point`. If the next step has begun by then, the headline
-    /// takes its caption, with the facts so far. The planned movement stays.
+    /// Call this when playback pauses at `point`. If exactly one more step has begun by then, the
+    /// headline takes its caption, with the facts so far, except during a fast-forward. The planned
+    /// movement stays.
     void showBegunStep(const Timeline &timeline, const BranchPoint &point);
 
     /// Returns where a movement from `from` to `end` should stop, given the current or next

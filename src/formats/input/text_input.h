@@ -19,7 +19,8 @@ namespace flotilla {
 [[nodiscard]] std::optional<QString> decodedAs(QStringConverter::Encoding encoding,
                                                QByteArrayView bytes);
 
-/// A stored run may have a NUL in a command. In other files, a NUL betrays a wrong encoding.
+/// Says whether decodeText() accepts NUL characters. A stored run may have a NUL in a command. In
+/// other files, a NUL is a sign of a wrong encoding.
 enum class NulCharacters : std::uint8_t { Refuse, Allow };
 
 /// Returns the text of the file `fileName`, whose content is `bytes`. The error names the line and

@@ -26,7 +26,8 @@ struct FoundTable {
     std::optional<Span> secondTableStart = {};
     /// The title of the first column, if that was taken for the indexes but may also be a server.
     std::optional<Span> doubtfulCorner = {};
-    /// A skipped line above rows without names, which may name a server for each column.
+    /// A skipped line whose words may name a server for each column. This is detected only above
+    /// rows without names.
     std::optional<Span> unreadColumnNames = {};
     /// A heading of numbers above numbered rows. Either side may number the servers.
     std::optional<Span> doubtfulIndexes = {};

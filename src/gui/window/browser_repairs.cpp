@@ -9,10 +9,8 @@
 #include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
-#include <QMenu>
 #include <QMouseEvent>
 #include <QPlainTextEdit>
-#include <QScreen>
 #include <QScrollBar>
 #include <QTextEdit>
 
@@ -82,8 +80,6 @@ void repairForBrowser(QWidget *shown)
         shown->setContextMenuPolicy(Qt::PreventContextMenu);
     else if (auto *dialog = qobject_cast<QDialog *>(shown))
         focusFirstField(dialog);
-    else if (qobject_cast<QMenu *>(shown) != nullptr)
-        shown->setMaximumWidth(shown->screen()->availableSize().width());
     else if (auto *view = qobject_cast<QAbstractItemView *>(shown))
         keepCellsCurrent(view);
 }

@@ -9,7 +9,6 @@ namespace flotilla {
 ///   text. These need a nested event loop, which would end the program.
 /// * It gives the focus to the first field of a dialog. Qt activates a dialog before its fields are
 ///   visible, and therefore moves the focus on to the next widget.
-/// * It keeps a menu within the width of the page.
 /// * It keeps the cells of lists and tables current for screen readers. Qt does that only while it
 ///   knows of a screen reader, which it never does in a browser.
 class BrowserRepairs : public QObject {

@@ -61,8 +61,8 @@ private:
     bool m_isOnlySet;
     QPolygonF m_outline; ///< Empty for a set that is shown by badges.
     std::vector<QPolygonF> m_otherOutlines;
-    /// The points of the outline at which a line may end. They lie in no other shape, unless that
-    /// encloses the whole outline.
+    /// The points of the outline at which the line from the label may end. Points inside another
+    /// set's shape are left out, unless no point would remain.
     std::vector<QPointF> m_tiePoints;
     QPointF m_anchor; ///< The centre of the servers. Those in no other set count double.
 };

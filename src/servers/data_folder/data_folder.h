@@ -57,7 +57,8 @@ public:
     [[nodiscard]] const std::vector<act::Disk> &disks() const { return m_disks; }
     /// Writes down the options of the disks, for the run that resumes this one.
     [[nodiscard]] Result<Done> keepDisks(const Engine &run) const;
-    /// Writes down the options of the servers, likewise.
+    /// Stores the options of the servers, for the run that resumes this one. Does nothing in a
+    /// temporary folder.
     [[nodiscard]] Result<Done> keepOptions(const Engine &run) const;
     /// Writes down who takes part, so that it is known even if a server's file is lost.
     void keepMembers(const Names &names, const NodeSet &voters) const;

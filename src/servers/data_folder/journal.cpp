@@ -147,7 +147,8 @@ bool Journal::rewrite(const Engine &run)
     if (!saved)
         return failToWrite(whyUnsaved(saved));
     m_mark->write(m_seal);
-    // The announced journal would be outdated by the next action, so only the marker stays.
+    // Empty the pending file, because the next action would outdate the journal that announce()
+    // wrote there. The empty file still says that the databases may differ from the journal.
     if (m_isSwitching && !setPending(true))
         return false;
     m_isSwitching = false;

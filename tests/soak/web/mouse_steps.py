@@ -5,7 +5,8 @@ from __future__ import annotations
 from browser import CTRL, ENTER, ESC, RIGHT_BUTTON
 from window import Window, link_to_run
 
-IS_MENU_OPEN = "JSON.parse(flotilla.look()).some(part => part.role == 'PopupMenu')"
+# A menu that Qt has not laid out is 100 pixels wide.
+IS_MENU_OPEN = "JSON.parse(flotilla.look()).some(part => part.role == 'PopupMenu' && part.width > 100)"
 BUTTONS = "JSON.parse(flotilla.menuButtons())"
 # These need real files or etcd, which the page lacks.
 DESKTOP_BUTTONS = {"pathButton", "goBackToMarkButton"}
