@@ -32,7 +32,7 @@ void Generator::loseAnswer()
 std::string Generator::leaveBehind()
 {
     add({"run until leader within 700ms"});
-    const std::string laggard = oneOf({server(), leader()});
+    std::string laggard = oneOf({server(), leader()});
     add({"isolate", laggard});
     for (std::int64_t count = m_dice.between(0, 3); count > 0; --count)
         add({"propose", laggard, "\"alone\""});
