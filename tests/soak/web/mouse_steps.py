@@ -6,7 +6,7 @@ from browser import CTRL, ENTER, ESC, RIGHT_BUTTON
 from window import Window, link_to_run
 
 # A menu that Qt has not laid out is 100 pixels wide.
-IS_MENU_OPEN = "JSON.parse(flotilla.look()).some(part => part.role == 'PopupMenu' && part.width > 100)"
+IS_MENU_OPEN = "JSON.parse(flotilla.look()).some(part => part.role == 'PopupMenu' && part.width != 100)"
 BUTTONS = "JSON.parse(flotilla.menuButtons())"
 # These need real files or etcd, which the page lacks.
 DESKTOP_BUTTONS = {"pathButton", "goBackToMarkButton"}
@@ -104,10 +104,11 @@ def leave_full_page_views(window: Window) -> None:
     window.click(text="Present to a class")
     window.browser.wait("presentation", "!find('', 'View')")
     window.click("moreTab")
-    window.click(text="Present to a class")
+    menu = window.settled("menu of More", "find('menuMore')")
+    window.browser.click(menu["x"], menu["y"] + menu["height"] / 2 - 15)  # its last entry
     window.click(text="Help")
     window.click(text="Manual")
-    window.wait(text="Manual", condition="part.role == 'Window' && part.width < innerWidth")
+    window.wait(text="Manual", condition="part.role == 'Client' && part.width < innerWidth")
 
 
 def type_into_dialogs(window: Window) -> None:
