@@ -100,7 +100,7 @@ def reload_after_link(window: Window) -> None:
     window.reload()
     assert "S4: 1 9" in window.wait("logsEdit")["value"]
     window.click("homeButton")
-    window.wait("clockLabel")
+    window.wait(text="S5")
     window.reload()
     window.wait(text="S5")  # of the run, since the visitor has left the logs
 
