@@ -4,8 +4,8 @@ namespace flotilla {
 
 class MainWindow;
 
-/// Passes each ReloadTarget of `window` to the web page's function onReloadTarget(source, page,
-/// logs). Exists only in the build for browsers.
+/// Calls the web page's function onReloadTarget(source, page, logs) whenever the ReloadTarget of
+/// `window` changes. Exists only in the build for browsers.
 void reportReloadTargets(MainWindow &window);
 
 } // namespace flotilla

@@ -324,7 +324,8 @@ int main(int argc, char **argv)
     if (arguments.measureEtcd)
         measureWithEtcd(window);
 #ifdef Q_OS_WASM
-    window.setWindowFlag(Qt::FramelessWindowHint); // the page is its frame
+    // The web page surrounds the window, so the window needs no frame of its own.
+    window.setWindowFlag(Qt::FramelessWindowHint);
     new BrowserRepairs(&window);
     reportReloadTargets(window);
     window.showMaximized();

@@ -11,8 +11,8 @@ namespace flotilla {
 void say(std::FILE *to, std::string_view line);
 /// The same on standard error, as "flotilla-cli: …".
 void complain(std::string_view why);
-/// Writes past the C library, whose lock on a stream that is stuck would keep the program from
-/// ending. Returns false if the write has failed.
+/// Writes `bytes` directly to the file `descriptor`, and returns false if that fails. It bypasses
+/// stdio, because a blocked write would hold the stream's lock and keep the program from exiting.
 bool writeUnbuffered(int descriptor, std::string_view bytes);
 inline constexpr std::string_view kUnwritableOutput =
     "standard output cannot be written, so it is incomplete; check the free space, or the program "

@@ -46,7 +46,8 @@ public:
     [[nodiscard]] std::uint64_t stateHash() const;
     /// Adds a server to those that it tries, unless it is among them.
     void addServer(NodeId server);
-    /// Sets how long the client waits for an answer, from its next send on.
+    /// Sets how long the client waits for an answer. The new value applies from the next request
+    /// that it sends; a running timer is not changed.
     void setTimeout(Duration timeout) { m_options.timeout = timeout; }
 
 private:

@@ -50,8 +50,9 @@ struct RaftOptions {
     bool snapshotCatchUp = true;
     /// A removed server learns of its removal and starts no more elections.
     bool quietWhenRemoved = true;
-    /// Overrides ClientOptions::timeout of all built-in clients. The value is the same for all
-    /// servers, which ignore it. It is here so that it is stored and compared like their options.
+    /// If set, overrides ClientOptions::timeout of all built-in clients. Servers ignore this field,
+    /// and all have the same value. It is part of RaftOptions so that it is saved and compared
+    /// along with the servers' options.
     std::optional<Duration> clientTimeout = {};
     RuleSet broken = {}; ///< the rules that are off
 
@@ -108,14 +109,14 @@ struct ClientOptions {
     Duration timeout = kClientPatience;
 };
 
-/// The values of the options that a run does not name.
+/// The values that server and client options have if a scenario does not set them.
 struct DefaultOptions {
     RaftOptions server = {};
     ClientOptions client = {};
 };
-/// The defaults without three corrections. Versions up to 0.12.0 stored runs and assignments that
-/// rely on these values without naming them. They are also assumed for servers whose options are
-/// unknown, as in a trace.
+/// The default options with three corrections turned off: `snapshotCatchUp`, `quietWhenRemoved` and
+/// Retry::All. Runs and assignments stored by versions up to 0.12.0 rely on these values without
+/// listing them. The values are also assumed for servers whose options are unknown, as in a trace.
 inline constexpr DefaultOptions kUncorrectedDefaults{
     {.snapshotCatchUp = false, .quietWhenRemoved = false}, {.retry = ClientOptions::Retry::Next}};
 

@@ -88,7 +88,8 @@ EtcdDataFolder::~EtcdDataFolder()
 
 Result<Done> EtcdDataFolder::copy(const QString &from, const QString &to)
 {
-    if (!removeFolder(to)) // Old files would be mixed with the copy.
+    // Remove the destination first, so that no old files get mixed with the copy.
+    if (!removeFolder(to))
         return cannotWrite(to, QStringLiteral("the folder cannot be emptied"));
     QDirIterator each(from, QDir::Files | QDir::Dirs | QDir::NoDotAndDotDot | QDir::Hidden,
                       QDirIterator::Subdirectories);

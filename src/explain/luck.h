@@ -17,9 +17,9 @@ namespace flotilla {
 /// Returns a sentence about what determined the length of `wait`, such as a split vote. Returns ""
 /// if it recognises no reason in the run's story.
 [[nodiscard]] std::string waitLengthExplanationWords(const Timeline &timeline, const Wait &wait);
-/// Returns a sentence that names the last action of `repeated` that is later than the beginning of
-/// `wait` and is no command. The other runs repeat that action, so it can bound all their times.
-/// Returns "" if there is no such action.
+/// Returns a text that names the last action in `repeated` after the start of `wait`, ignoring
+/// client commands. Returns "" if there is no such action. The runs that `wait` is compared with
+/// repeat this action, so it can determine their waiting times too.
 [[nodiscard]] std::string
 repeatedActionWords(const Wait &wait, std::span<const RecordedAction> repeated, const Names &names);
 

@@ -15,7 +15,7 @@ namespace flotilla {
 /// What a message is, in fewer: "vote request", "heartbeat".
 [[nodiscard]] std::string messageNoun(const Message &message);
 
-/// Returns a result of shownCommand() for use in a sentence, which also names an empty command.
+/// Returns `shown`, a result of shownCommand(), or the words "an empty command" if `shown` is "".
 [[nodiscard]] std::string commandNoun(const std::string &shown);
 /// Returns the first 40 characters of a command in that form.
 [[nodiscard]] std::string commandPhrase(std::string_view command);
@@ -30,7 +30,8 @@ namespace flotilla {
 [[nodiscard]] std::string listWords(NodeSet servers, const Names &names);
 /// Returns the clause with a full stop, and with a capital letter if it begins with a plain word.
 [[nodiscard]] std::string asSentence(std::string clause);
-/// Returns `words` with a capital first letter. They must not begin with a name.
+/// Returns `words` with a capital first letter (ASCII only). `words` must not begin with the name
+/// of a server or client, because its spelling would change.
 [[nodiscard]] std::string capitalised(std::string words);
 /// Joins two sentences, of which either may be empty.
 [[nodiscard]] std::string followedBy(const std::string &first, const std::string &second);

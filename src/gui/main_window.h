@@ -54,7 +54,8 @@ public:
     [[nodiscard]] PracticeCommands &practice() { return *m_practice; }
     /// Shows the window as it was left; at the first start on a small screen it fills the screen.
     void appear();
-    /// Returns a new tracker of this window, which owns it. Call this before the window is shown.
+    /// Creates a ReloadTracker that follows this window and is owned by it. Call this before the
+    /// window is shown.
     [[nodiscard]] ReloadTracker *trackReloadTarget();
 
     // Results of the session:

@@ -41,14 +41,14 @@ struct OptionsChange {
     RuleSet rulesOff = {};
     RuleSet rulesOn = {};
 
-    /// Returns the change that sets the options of the paper and the corrections (see
-    /// kUncorrectedDefaults) to these, and disables the same rules.
-    /// withExtensions: it also sets those of the dissertation.
+    /// Returns a change that sets each option to its value in `options`, and disables the rules
+    /// that `options` disables. The options of forEachExtension() are included only if
+    /// `withExtensions` is true.
     [[nodiscard]] static OptionsChange to(const RaftOptions &options, bool withExtensions);
     void applyTo(RaftOptions &options) const;
 };
 
-/// The part of forEachOption() that visits the extensions of the dissertation.
+/// Calls `visit` as forEachOption() does, but only for the extensions from the Raft dissertation.
 template <typename Visit>
 void forEachExtension(const Visit &visit)
 {
@@ -64,8 +64,9 @@ void forEachExtension(const Visit &visit)
     visit("joinTimeout", &OptionsChange::joinTimeout, &RaftOptions::joinTimeout);
 }
 
-/// Calls visit(name, member of OptionsChange, member of RaftOptions) for the options that have one member in each,
-/// in the order in which a line has them.
+/// Calls visit(name, pointer to OptionsChange member, pointer to RaftOptions member) for each
+/// option that is a single member in both structs, in the order in which a scenario line lists
+/// them. Skips the options of forEachExtension() unless `withExtensions` is true.
 template <typename Visit>
 void forEachOption(const Visit &visit, bool withExtensions = true)
 {
@@ -133,8 +134,8 @@ struct Set {
 struct CreateServer {
     std::string name;
     std::optional<std::vector<NodeId>> connect; ///< nothing: to all
-    /// True if the user has asked to make the server a voter, too. The engine ignores this; it
-    /// lets a reopened run know of a request that still waits for a leader.
+    /// True if the user has also asked to make the new server a voter. The engine ignores this
+    /// flag. A reopened run uses it to restore such a request if it was still waiting for a leader.
     bool isToBeAdded = false;
 };
 struct AddClient {

@@ -45,7 +45,8 @@ ActionKind kindOf(const Action &action)
 
 bool targetsSingleMessages(const Action &action)
 {
-    // An injected message from a client, such as an external client's command, can be repeated.
+    // Another branch can repeat an injected message from a client, such as an external client's
+    // command. It cannot repeat an injected message from a server.
     if (const auto *inject = std::get_if<act::Inject>(&action))
         return !inject->message.from.isClient();
     return std::visit(

@@ -9,7 +9,8 @@ namespace flotilla {
 /// What an action means for the cluster.
 enum class ActionKind {
     Command, ///< A client, an external client or the user gives the cluster a command.
-    Fault,   ///< Disturbs the cluster. Blocking the disk of a server and holding messages count.
+    /// Disturbs the cluster. This includes making a server's disk blocking, and holding messages.
+    Fault,
     Repair,  ///< Ends a fault.
     Setting, ///< Changes options of the servers, the clients, the disks or the network.
     Other,   ///< For example a transfer, a membership change or the delivery of a held message.

@@ -58,14 +58,15 @@ struct OutageStatistics {
         false; ///< True if the longest wait had not ended by the end of the range.
     /// True if the range ends in the middle of a time without a working leader.
     bool isOutageOngoing = false;
-    /// True if a shorter wait is open at the end of the range, and mayBecomeLongest().
+    /// True if the longest wait has ended, but another wait is ongoing at the end of the range and
+    /// may become longer. See mayBecomeLongest().
     bool mayWaitGetLonger = false;
 
     bool operator==(const OutageStatistics &) const = default;
 };
 
-/// True if a wait that has lasted for `open`, and has not ended, may well become longer than the
-/// wait `longest`: no leader works, or it has half that length already.
+/// True if an ongoing wait of length `open` may well become longer than `longest`. This is assumed
+/// if there is no working leader, or if `open` is at least half of `longest`. False if `open` is 0.
 [[nodiscard]] inline bool mayBecomeLongest(Duration open, Duration longest, bool isLeaderless)
 {
     return open > Duration{} && (isLeaderless || open * 2 >= longest);

@@ -229,7 +229,8 @@ struct TraceHeader {
 
     Names names;
     NodeSet voters;
-    RaftOptions options = kUncorrectedDefaults.server; ///< of the cluster; single servers may differ
+    /// The options of the cluster. Individual servers may have different options.
+    RaftOptions options = kUncorrectedDefaults.server;
     std::uint64_t seed = 1;
     std::vector<Server> servers;
     std::string etcdVersion = {}; ///< "" unless the servers are etcd members

@@ -6,10 +6,12 @@ namespace flotilla {
 
 namespace {
 
-/// True if the quantile `share` of `one` is clearly shorter than that of `other`.
+/// True if a quantile of `one` is clearly shorter than the same quantile of `other`. `share`
+/// selects the quantile: 0.5 is the median.
 bool isClearlyShorter(const FigureSamples &one, const FigureSamples &other, double share)
 {
-    // Returns the value at the rank of the quantile, moved by `errors` standard errors.
+    // Returns the sample whose rank is `errors` standard errors above the rank of the quantile.
+    // Returns std::nullopt if no finished run has that rank.
     const auto valueAt = [share](const Samples &samples, double errors) -> std::optional<Duration> {
         const Distribution all(samples);
         const auto runs = static_cast<double>(all.runs());

@@ -7,12 +7,13 @@ namespace flotilla {
 /// The values that one figure, such as the time without a leader, had in many runs of one branch.
 class FigureSamples {
 public:
-    /// Adds a run. If `isOpen`, the run ended too early, and its figure is at least `value`.
+    /// Adds the value of one run. `isOpen` means that the run ended before the figure was final, so
+    /// that `value` is only a lower bound.
     void add(Duration value, bool isOpen);
 
-    /// Returns the values, with an empty item for each open run.
+    /// Returns one item per run. The item is empty if the run was added with `isOpen`.
     [[nodiscard]] const Samples &finished() const { return m_finished; }
-    /// Returns the values, with the lower bound of each open run.
+    /// Returns one value per run, including the lower bounds that were added with `isOpen`.
     [[nodiscard]] const Samples &lowerBounds() const { return m_lowerBounds; }
 
 private:
@@ -25,14 +26,15 @@ struct FigureVerdict {
     enum class Trend { Unclear, Better, Worse };
 
     Trend usual = Trend::Unclear;   ///< Judged by the median.
-    Trend badRuns = Trend::Unclear; ///< Judged by the time within which 9 of 10 runs end.
+    Trend badRuns = Trend::Unclear; ///< Judged by the 90th percentile.
 
     bool operator==(const FigureVerdict &) const = default;
 };
 
-/// Compares two quantiles of `branch` and `parent`. Each quantile gets a range of two standard
-/// errors in rank, and differs only if the two ranges are more than a tenth apart. An open run
-/// counts with any value from its lower bound on.
+/// Compares the median and the 90th percentile of `branch` with those of `parent`. Each of these
+/// quantiles gets a confidence interval of two standard errors in rank to either side. The trend is
+/// Unclear unless one interval begins more than 10% above the end of the other. If only a lower
+/// bound is known for a run, the intervals allow for any value at or above that bound.
 [[nodiscard]] FigureVerdict verdictOn(const FigureSamples &branch, const FigureSamples &parent);
 
 } // namespace flotilla

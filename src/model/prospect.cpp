@@ -99,7 +99,8 @@ private:
     /// Returns the running members that have a less up-to-date log than `sender`, can receive its
     /// messages, and have no higher term. The set is empty unless `sender` leads or may have led
     /// its current term. A former leader counts because its entries can still be in flight after a
-    /// crash. A voter counts as a member until `sender` knows that its removal is committed.
+    /// crash. On the built-in servers, a removed voter counts as a member until `sender` knows that
+    /// the removal is committed.
     [[nodiscard]] NodeSet serversLaggingBehind(NodeId sender) const
     {
         const Status &status = server(sender).status;

@@ -23,7 +23,7 @@ constexpr qreal kWidestTagOnShortLink = 6.4;
 constexpr qreal kWidestEntryPair = 4.9;
 
 /// Returns a text such as "x=1" or "x=1, x=2". For more entries, or two that are too wide, the text
-/// names only the last command: "… x=3".
+/// names only the last command: "… x=3". If no entry has a command, it names the first entry.
 QString entryTagText(const ClusterView &view, const AppendEntries &request, const Log &log)
 {
     const std::size_t count = request.entries.size();

@@ -22,7 +22,7 @@ struct EntryTag {
 
     [[nodiscard]] static EntryTag of(const ClusterLayout &layout, const ClusterView &view,
                                      const Message &message);
-    /// Returns the width of a tag with a long text, unless the links have room for more.
+    /// Returns the maximum width of a tag on short links, in pixels. Long links allow wider tags.
     [[nodiscard]] static qreal usualWidthIn(const ClusterLayout &layout);
     [[nodiscard]] QPainterPath outline(QPointF centre, QPointF heading) const;
     /// Returns the bounding rectangle of the box and its pointer.

@@ -34,10 +34,12 @@ Error brokenOff()
 }
 
 constexpr Telling kFilmTelling{.isForOthers = true};
-/// The least factor for the size of type on a film's stage, which is then laid out as under F5.
+/// The minimum Theme::scale for a film of the stage, which is laid out as in presentation mode. It
+/// does not apply to a film that shows Film::diagram.
 constexpr qreal kFilmTypeScale = 1.5;
 
-/// Returns the number of frames in which time moves, but at most one more than a film may have.
+/// Returns the number of frames at the constant Film::pace, without the pauses at bookmarks. The
+/// result is capped at Film::kMostFrames + 1, which means that the film is too long.
 std::size_t framesAtConstantPace(const Film &film)
 {
     const double seconds = double((film.to - film.from).micros) / 1e6 / film.pace;
@@ -45,12 +47,14 @@ std::size_t framesAtConstantPace(const Film &film)
         std::floor(seconds * film.framesPerSecond + 1e-9) + 1, 0, Film::kMostFrames + 1));
 }
 
-/// Returns the number of frames for which time stands at `bookmark`; 0 if the film lacks it.
+/// Returns the number of frames for which the film pauses at `bookmark`. Returns 0 if the bookmark
+/// is outside the film's time range, or if Film::isStage is false.
 std::size_t framesOfBookmark(const Film &film, const Film::Bookmark &bookmark)
 {
     constexpr double kSecondsToLook = 1;
     const Instant at = bookmark.point.at;
-    constexpr Duration kSlack = Duration::millis(1); // Users type the rounded times that they see.
+    // Accept a bookmark just outside the range, because users type rounded times for its ends.
+    constexpr Duration kSlack = Duration::millis(1);
     if (!film.isStage || at + kSlack < film.from || at > film.to + kSlack)
         return 0;
     const double seconds = readingSeconds(bookmark.caption.toStdString(), {}) + kSecondsToLook;
@@ -77,7 +81,7 @@ std::vector<Film::Shot> shotsInSteps(const Film &film)
     const Timeline &timeline = film.timeline;
     const Instant end = std::min(film.to, timeline.frontier());
     const std::size_t steps = timeline.story().stepsUpTo(timeline.lastUpTo(end));
-    // The steps of the first instant are a part of the film.
+    // Start just before `film.from`, so that the film includes the steps at exactly that time.
     std::uint64_t moment = timeline.lastUpTo(film.from - Duration{1});
     StepClock clock;
     clock.jumpTo(timeline, placeAfter(timeline, moment, film.from));

@@ -42,14 +42,16 @@ struct Film {
         BranchPoint point;
         QString caption;
     };
-    /// In the order of the run. With isStage, time stands at each until its caption can be read.
+    /// The bookmarks, in chronological order. If `isStage` is true, the film pauses at each
+    /// bookmark long enough for a viewer to read its caption.
     std::vector<Bookmark> bookmarks;
 
     struct Shot {
         std::uint64_t moment = 0;
         Instant at;
         News news;
-        QString bookmark = {}; ///< The caption of the bookmark at which time stands, or "".
+        /// The caption of the bookmark at which the film pauses in this frame; otherwise empty.
+        QString bookmark = {};
     };
     /// Returns what each frame shows. If there are too many, it stops after kMostFrames + 1.
     [[nodiscard]] std::vector<Shot> shots() const;

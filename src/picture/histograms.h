@@ -23,7 +23,7 @@ public:
         QString unfinishedRunsText = {};
         /// The duration to mark as "your run"; empty for no mark.
         std::optional<Duration> ownRunDuration = {};
-        /// If true, the statistics name the time for 9 of 10 runs instead of 99 of 100.
+        /// If true, the statistics show the 90th percentile ("9 of 10") instead of the 99th.
         bool showsNineOfTen = false;
     };
     /// Identifies one bar. If the measured wait never ended in some runs, an extra column right of

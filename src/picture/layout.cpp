@@ -74,7 +74,8 @@ void putAt(MessagePlace &place, QPointF centre, const ClusterLayout &layout, con
     place.count.moveCenter(centre + way * (rim + reach(place.count.size(), way)));
 }
 
-/// Returns the part of its lane on which a message with a wide text stays clear of both endpoints.
+/// Returns the lane of `message`, shortened at both ends so that a wide tag or command does not
+/// overlap the sender or the receiver. Each end loses at most 30% of the lane's length.
 Lane laneForText(const ClusterLayout &layout, const Message &message, const MessagePlace &place)
 {
     const Lane lane = layout.laneOf(message.from, message.to);
@@ -85,8 +86,9 @@ Lane laneForText(const ClusterLayout &layout, const Message &message, const Mess
     return {lane.p1() + place.heading * more, lane.p2() - place.heading * more};
 }
 
-/// Returns the width for the tag of a message that is `away` pixels from its sender's centre. A tag
-/// grows in steps while it leaves the tags on the neighbouring links behind.
+/// Returns the width of `tag` when its message is `away` pixels from the sender's centre. The
+/// sender's links diverge, so a wide tag can grow with that distance without covering the tags on
+/// the neighbouring links. It grows in steps, up to its full width.
 qreal tagWidthAt(qreal away, const EntryTag &tag, const ClusterLayout &layout)
 {
     const qreal apart = 2 * away * qSin(std::numbers::pi / 2 / static_cast<qreal>(layout.servers.size()));
@@ -282,7 +284,8 @@ QSizeF capsuleOf(const ClusterLayout &layout, const Message &request)
 {
     QSizeF size = layout.message.capsule;
     const auto *body = std::get_if<ClientRequest>(&request.body);
-    // A command may have to pass between two servers, beside the middle of their gap.
+    // Keep the capsule narrower than the widest message, because it may have to pass off-centre
+    // through the gap between two servers.
     const qreal widest = layout.message.widest - layout.readingSize * 1.5;
     if (body == nullptr || !body->command || widest <= size.width())
         return size;

@@ -35,9 +35,10 @@ using Lane = QLineF;
 struct MessageSizes {
     qreal along = 0;
     qreal across = 0;
-    QSizeF capsule; ///< The least size of a client's command, which is always level.
-    /// The width up to which a message may grow to show its text, in pixels. It is less than a
-    /// message's least width where links are short.
+    /// The minimum size of the capsule that shows a client's command. A capsule is never rotated.
+    QSizeF capsule;
+    /// The width up to which a message may grow to show its text, in pixels. On short links, this
+    /// value can be less than a message's usual width; the message then keeps its usual width.
     qreal widest = 0;
     bool operator==(const MessageSizes &) const = default;
 };

@@ -15,13 +15,15 @@ namespace flotilla::practice {
 struct LogParserEdition {
     enum class Comments : std::uint8_t {
         Dropped,
-        ReadForValues, ///< As in release 0.4.0.
-        /// As in release 0.3.0, which also dropped remarks, such as most words after a left arrow.
+        /// Comments are passed to the parser, which may read values from them, as in release 0.4.0.
+        ReadForValues,
+        /// Comments are dropped, and so are remarks such as "<- stale", as in release 0.3.0.
         DroppedWithRemarks,
     };
 
     Comments comments = Comments::Dropped;
-    /// Up to release 0.11.0, a mark such as a Thai or Hindi vowel sign split a server's name.
+    /// If true, a combining mark, such as a Thai or Hindi vowel sign, splits a server's name, as in
+    /// releases up to 0.11.0.
     bool splitsNamesAtMarks = false;
 };
 inline constexpr std::array<LogParserEdition, 6> kLogParserEditions{{

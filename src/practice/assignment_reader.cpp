@@ -231,7 +231,8 @@ private:
     [[nodiscard]] Result<Script> readScriptBlock(const QString &missingEndError)
     {
         const auto block = readBlock(missingEndError);
-        // A hand-in is graded by playing the script again, so its course must never change.
+        // Parse the script as a stored run, so that it plays the same way in every release. Grading
+        // a hand-in plays the script again.
         return block ? parseScript(m_fileName, block->toUtf8(), {}, ScriptOrigin::Stored)
                      : block.error();
     }

@@ -93,7 +93,8 @@ QByteArrayList candidateTextsIn(const QByteArray &bytes)
     static const QRegularExpression part(
         QStringLiteral("^content-transfer-encoding: *base64.*\\n(?:.+\\n)*+\\n([a-z0-9+/=\\n]*+)"),
         QRegularExpression::CaseInsensitiveOption | QRegularExpression::MultilineOption);
-    // The data is ASCII, so UTF-16 without a byte-order mark only has to lose its NULs.
+    // Removing the NULs is enough to decode UTF-16 without a byte-order mark, because a hand-in
+    // consists of ASCII characters.
     const auto decode = [](const QByteArray &text) {
         return TextInput(u'(').decode(text).replace('\0', "");
     };

@@ -26,8 +26,9 @@ public:
     /// is the branch's driver right after its last action.
     ActionRepeater(BackendCheckpointPtr parent, const BranchDiff &diff, const BranchFacts &branch,
                    const Engine &live, Driver driver);
-    /// Prepares to repeat all actions of `parent` after the place `from`, except for `reseed`, in a
-    /// rerun that begins at that place and lasts until `end`. The rerun counts as the branch.
+    /// Prepares to repeat all actions of `parent` after the place `from`, except for act::Reseed.
+    /// They are repeated in a rerun that begins at `from` and lasts until `end`. That rerun takes
+    /// the role of the current branch.
     ActionRepeater(BackendCheckpointPtr parent, const RunPlace &from, Instant end, Driver driver);
     ActionRepeater(const ActionRepeater &) = delete;
     ActionRepeater &operator=(const ActionRepeater &) = delete;
@@ -56,7 +57,7 @@ private:
         RunPlace m_countedUpTo;
     };
 
-    /// Finds the moments of the actions in m_actionsToRepeat, and marks all of them as pending.
+    /// Marks all of m_actionsToRepeat as pending, and fills m_parentActionMoments.
     void prepareActions();
 
     // In the following functions, `number` is the index of an action in the recording of the parent
@@ -101,7 +102,8 @@ private:
     std::vector<RecordedAction> m_actionsToRepeat;
     /// For each of m_actionsToRepeat, its index in the parent's recording.
     std::vector<std::size_t> m_actionIndexesInParent;
-    /// The moment numbers of the parent's last actions, as far back as they are needed and known.
+    /// The moment numbers of the parent's actions, from the time of the first action to repeat up
+    /// to the parent's end. Moments that the parent's timeline no longer holds are missing.
     std::vector<std::uint64_t> m_parentActionMoments;
     std::span<const RecordedAction> m_pendingActions;
     SameTimeEventCounter m_parentEventCounter;

@@ -51,7 +51,9 @@ Advice withoutNeedlessActions(Advice advice, const SessionCheckpoint &from,
         fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(omitted++));
         if (auto shorter = tryActions(from, advice.goal, fewer, isStopped)) {
             advice = *std::move(shorter);
-            omitted = 0; // An action that was needed may have served only the omitted one.
+            // Start over, because an action that was kept may have been needed only by the action
+            // that has just been removed.
+            omitted = 0;
         }
     }
     return advice;
@@ -72,7 +74,8 @@ std::optional<Advice> tryActions(const SessionCheckpoint &from, const AdviceGoal
     for (const Action &action : actions)
         if (!engine.whyIgnored(action) && engine.act(action, Author::User))
             applied.push_back(action);
-    Driver driver = from.driver; // It continues the user's membership changes.
+    // The copied driver continues the membership changes that the user has requested.
+    Driver driver = from.driver;
     EngineBackend backend(engine);
     while (engine.violations().size() == violations && !(isStopped && isStopped())) {
         const GoalState state = stateOfGoal(wanted, engine);

@@ -8,9 +8,10 @@
 
 namespace flotilla {
 
-/// Tries `actions` in the reference simulation, on a copy of `from`, and lets time run for
-/// waitingLimitFor(). Returns nothing if `wanted` is not reached by then, or if a safety property
-/// is violated first. The result lacks the actions that the engine has refused.
+/// Applies `actions` to a copy of `from` in the reference simulation, and lets time run for at most
+/// waitingLimitFor(). Returns nothing if `wanted` is not reached by then, if a safety property is
+/// violated first, or if `isStopped` returns true. The returned advice omits the actions that the
+/// engine has refused or would ignore.
 ///
 /// `from` must have an engine, and a driver without script and autopilot, as
 /// Session::takeCheckpoint() provides.
@@ -19,7 +20,8 @@ namespace flotilla {
                                                const Reruns::StopPredicate &isStopped = {});
 
 /// Returns the first of candidatesFor() that reaches `wanted`, without its needless actions. If no
-/// candidate does, the result may be advice for preparationFor(). Any thread may call this.
+/// candidate does, returns advice for the intermediate goal from preparationFor(), or nothing if
+/// that fails too. Any thread may call this.
 [[nodiscard]] std::optional<Advice> findAdvice(const SessionCheckpoint &from,
                                                const AdviceGoal &wanted,
                                                const Reruns::StopPredicate &isStopped = {});

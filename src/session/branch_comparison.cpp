@@ -14,7 +14,8 @@ namespace flotilla {
 
 namespace {
 
-/// True if `action` is aimed at `server`. A partition is aimed at its minorities.
+/// True if `action` names `server`. A partition counts only if `server` is in a group with at most
+/// half of the servers that the partition names.
 bool isAimedAt(const Action &action, NodeId server)
 {
     const std::vector<NodeId> named = namedIn(action);
@@ -34,8 +35,8 @@ bool hitsOneOf(const RecordedAction &done, NodeSet leaders)
            && !leaders.where([&](NodeId id) { return isAimedAt(done.action, id); }).empty();
 }
 
-/// Returns the servers that were the working leader at the time `at`. Several reigns can touch one
-/// instant, for example if a leader is elected and crashed at once.
+/// Returns the servers that were the working leader at some point of the time `at`. Leadership can
+/// change several times at one timestamp, for example if a leader is elected and crashed at once.
 NodeSet leadersAt(Instant at, const Timeline &timeline)
 {
     const auto &reigns = timeline.story().reigns();
@@ -51,8 +52,8 @@ NodeSet leadersAt(Instant at, const Timeline &timeline)
 
 /// The actions of one branch after the parting.
 struct LaterActions {
-    /// The times and texts of the commands. The receiver is left out, because Repeat gives an
-    /// external client's command to the leader of the branch.
+    /// The times and texts of the client commands. The text of an external client's command omits
+    /// the receiving server, because ActionRepeater may redirect it to the branch's leader.
     std::multiset<TimedLine> commands;
     std::vector<BranchComparison::ComparedAction> others;
     /// For each of `others`, a key that is equal for the same action in another branch.
@@ -60,9 +61,9 @@ struct LaterActions {
     bool hasExternalCommands = false;
 };
 
-/// Returns a text that is equal for the same part of a membership change in any branch. Such a part
-/// has no fixed time, because it waits for a leader or for a commit. Returns nothing for other
-/// actions.
+/// Returns a key for comparing `done` across branches if it is a step of a membership change: a new
+/// configuration, a learner action, or the stopping of a removed server. The key has no time,
+/// because such a step waits for a leader or a commit. Returns nothing for other actions.
 std::optional<std::string> memberChangeKeyOf(const RecordedAction &done, const Timeline &timeline)
 {
     const Names &names = timeline.names();
@@ -84,8 +85,9 @@ LaterActions laterActionsOf(const BackendCheckpoint &end, std::size_t first)
     const EngineState &state = end.engine->state;
     for (std::size_t i = first; i < state.recording.size(); ++i) {
         const RecordedAction &done = state.recording[i];
-        // An action on single messages is part of a click that ActionRepeater builds anew, or else
-        // the trials report it as unrepeatable.
+        // Skip reseeds, because each rerun has its own seed. Also skip actions on single messages:
+        // ActionRepeater either rebuilds the user's click that they belong to, or the reruns list
+        // them in BranchTrials::unrepeatable.
         if (std::holds_alternative<act::Reseed>(done.action) || targetsSingleMessages(done.action))
             continue;
         const ActionKind kind = kindOf(done.action);
@@ -114,7 +116,8 @@ void markSharedActions(LaterActions &own, const LaterActions &other)
         own.others[i].isShared = !unmatched.extract(own.keys[i]).empty();
 }
 
-/// Measures one rerun. It must see the engine after each event and each action.
+/// Collects the statistics of one rerun for BranchTrials. Call observe() after each event and each
+/// action.
 class RerunMeter {
 public:
     RerunMeter(const Engine &engine, const std::vector<Instant> &waitingSince)
@@ -164,7 +167,8 @@ public:
 private:
     struct OpenCommand {
         std::uint64_t op = 0;
-        Instant sent = Instant::never(); ///< Never if the command has its reply.
+        /// When the client first sent the command; never() if no command is being timed.
+        Instant sent = Instant::never();
     };
 
     void observeClients(const Engine &engine)
@@ -188,7 +192,8 @@ private:
     NodeSet m_leadersOfInstant; ///< The servers that have been the working leader at m_seenAt.
     std::vector<OpenCommand> m_commands; ///< Indexed like the clients.
     Duration m_timeWithoutLeader;
-    Duration m_longestWait; ///< Among the waits that have ended.
+    /// The longest wait of a client for a reply, among the waits that have ended.
+    Duration m_longestWait;
     std::set<TimedLine> m_leaderHits;
     bool m_hasViolation = false;
 };

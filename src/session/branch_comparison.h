@@ -22,13 +22,15 @@ using TimedLine = std::pair<Instant, std::string>;
 struct BranchTrials {
     std::size_t runs = 0;
     FigureSamples timeWithoutLeader;
-    FigureSamples longestWait;    ///< Covers the built-in clients, since only they try again.
+    /// For each run, the longest wait of a built-in client for a reply. External clients are left
+    /// out, because they do not retry in a rerun.
+    FigureSamples longestWait;
     std::size_t violatedRuns = 0; ///< The runs with a new safety violation.
-    /// For each fault, the number of runs in which it was aimed at the working leader. The key has
-    /// the action in the scenario language.
+    /// For each fault, the number of runs in which it was aimed at the working leader. The text in
+    /// the key is the action in the scenario language.
     std::map<TimedLine, std::size_t> leaderHits;
-    /// For each action, the number of runs in which it was not possible. The key has the action in
-    /// the user's words, as the next member does.
+    /// For each action, the number of runs in which it could not be applied. The text in the key,
+    /// as in `unrepeatable`, is the action's description for the user.
     std::map<TimedLine, std::size_t> refusals;
     /// The actions on single messages, which could not be repeated.
     std::set<TimedLine> unrepeatable;
@@ -44,10 +46,12 @@ public:
 
     /// An action after the parting, other than a command, a reseed or an action on single messages.
     struct ComparedAction {
-        TimedLine line; ///< Has the action in the scenario language.
+        TimedLine line; ///< The action's time, and its text in the scenario language.
         ActionKind kind = ActionKind::Other;
-        bool isShared = false;  ///< True if the other side has it too.
-        bool hitLeader = false; ///< True for a fault that hit the working leader in the user's run.
+        bool isShared = false; ///< True if the other branch has the same action.
+        /// True if the action is a fault that was aimed at the working leader in the recorded
+        /// branch, as opposed to the reruns.
+        bool hitLeader = false;
     };
 
     /// `start` is the state at the parting. `parent` and `branch` are the ends of the two branches.
@@ -77,7 +81,8 @@ private:
     Instant m_to;
     std::vector<ComparedAction> m_parentActions;
     std::vector<ComparedAction> m_branchActions;
-    /// For each client with an open command at the parting, when it first sent that command.
+    /// For each client, the time at which it first sent the command that is unanswered at the
+    /// parting. It is never() for an external client, and for a client without such a command.
     std::vector<Instant> m_waitingSince;
     bool m_hasSameCommands = false;
     bool m_hasExternalCommands = false;

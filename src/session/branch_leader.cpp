@@ -6,7 +6,8 @@ namespace flotilla {
 
 void describeLeader(BranchFacts &branch, const ClusterView &view)
 {
-    // A server that is cut off can have a higher term than the leader that works.
+    // Prefer the term of the leader that is connected to a majority, because a server that is cut
+    // off can have a higher term.
     const ServerView *working = connectedLeaderAmong(view.servers, view.links);
     branch.term = working != nullptr ? working->status.currentTerm : highestTermOf(view.servers);
     branch.leader.clear();

@@ -15,7 +15,8 @@ using SessionCheckpointPtr = std::shared_ptr<const SessionCheckpoint>;
 /// Returns the engine's state in `from`, which a search can continue from. Returns null without
 /// Capabilities::repeats.
 [[nodiscard]] std::shared_ptr<const EngineCheckpoint> engineStateOf(const SessionCheckpoint &from);
-/// Returns the place of the run at which `checkpoint` was taken. It must have an engine's state.
+/// Returns the place in the run at which `checkpoint` was taken. The checkpoint must contain an
+/// engine state.
 [[nodiscard]] RunPlace placeOfCheckpoint(const SessionCheckpoint &checkpoint);
 
 /// Describes a new branch that starts at `from`. Its script is played up to `playTo` before the

@@ -65,10 +65,12 @@ public:
 private:
     struct Kept {
         CheckpointPtr checkpoint;
-        std::size_t bytes = 0; ///< Measured once, because measuring visits every value.
+        /// The checkpoint's size in memory. It is cached, because measuring visits every value.
+        std::size_t bytes = 0;
     };
 
-    std::vector<Kept> m_all; ///< in order; the first one stays
+    /// The checkpoints in the order of the run. Thinning them out never drops the first one.
+    std::vector<Kept> m_all;
     std::uint64_t m_spacing = kFirstSpacing;
 };
 

@@ -49,7 +49,7 @@ struct LearnServer {
     NodeId server;
 };
 
-/// A client gets another timeout; see Client::setTimeout().
+/// Changes how long a client waits for an answer; see Client::setTimeout().
 struct SetClientTimeout {
     Duration timeout;
 };

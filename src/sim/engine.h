@@ -85,7 +85,7 @@ public:
     [[nodiscard]] const ServerView &server(NodeId id) const { return m_run.servers[id.value]; }
     [[nodiscard]] const std::vector<ServerView> &servers() const { return m_run.servers; }
     [[nodiscard]] const std::vector<ClientView> &clients() const { return m_run.clients; }
-    /// Returns null if the client has had no answer yet.
+    /// Returns the last answer that `client` has received, or null if it has received none.
     [[nodiscard]] const what::Return *lastAnswerTo(NodeId client) const
     {
         return m_run.lastAnswers[client.clientPlace()].get();

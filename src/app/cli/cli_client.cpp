@@ -62,7 +62,8 @@ CliVerb clientVerb(const ClientChoices &choices)
     return verb;
 }
 
-/// `isVerbatim` says that the last argument stands after `--`.
+/// Reads the cluster's address, the key file and the command from the command line. `isVerbatim` is
+/// true if the last argument follows `--`, so that it is sent exactly as written.
 Result<WantedClient> readClient(const CliVerb &verb, const ClientChoices &choices, bool isVerbatim)
 {
     const QStringList arguments = verb.values(choices.port) + verb.files();
@@ -99,7 +100,8 @@ constexpr const char *kMajorityAdvice = "In serve, type status, and then restart
 /// Its commands one by one, and what became of them.
 class ClientSession {
 public:
-    /// Without a usable `key`, it still tries to connect, since there may be no cluster at all.
+    /// Connects to the cluster, and blocks until that succeeds or fails. It connects even if `key`
+    /// holds an error, so that a missing cluster is reported instead of a missing key.
     ClientSession(const WantedClient &wanted, const Result<RunKey> &key)
         : m_where(wanted.where), m_client(wanted.port, key ? *key : RunKey::forClients({}))
     {

@@ -14,7 +14,8 @@ QByteArray checksumLineFor(const QByteArray &scenario)
            + QByteArray::number(qulonglong{hashOf(scenario.toStdString())}, 16) + '\n';
 }
 
-/// True if the file `name` does not exist, or is as FoundFile::save() wrote it.
+/// True if the file `name` does not exist, or still matches the checksum that FoundFile::save() has
+/// put into its last line.
 bool mayBeReplaced(const QString &name)
 {
     const QFileInfo file(name);

@@ -8,16 +8,17 @@ namespace flotilla {
 
 /// The file to which `explore` writes the run that it has found.
 ///
-/// A file that the user has named is replaced. Without a name, a file is replaced only if `explore`
-/// wrote it and nobody has edited it. A checksum in the file's last line shows that.
+/// A file named with --out is always overwritten. A file with a default name is overwritten only if
+/// `explore` wrote it and nobody has edited it since. A checksum in its last line detects edits.
 class FoundFile {
 public:
-    /// `named` is the value of --out, or "". Without it, the name is `stem` with ".flotilla". If a
-    /// user's file has that name, a number is added.
+    /// Chooses the file name. `named` is the value of --out; if it is "", the name is `stem` plus
+    /// ".flotilla". If that file must not be overwritten, a number is added, as in
+    /// "stem-2.flotilla".
     FoundFile(const QString &named, const QString &stem);
 
     [[nodiscard]] const QString &name() const { return m_name; }
-    /// Writes `scenario` to the file. The error has the whole message for the user.
+    /// Writes `scenario` to the file. On failure, the error's message is ready to show to the user.
     [[nodiscard]] Result<Done> save(const QString &scenario) const;
 
 private:

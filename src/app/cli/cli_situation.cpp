@@ -142,7 +142,8 @@ void printAnswers(std::FILE *to, const ParsedSituation &reading, const Verdicts 
     }
 }
 
-/// Prints both readings, and returns the exit code.
+/// Prints the two possible interpretations of an ambiguous table of logs, asks the user to choose
+/// one, and returns the exit code for bad input.
 int refuseAmbiguousTable(const ParsedSituation &reading)
 {
     for (const QString &note : reading.doubts + reading.notes)

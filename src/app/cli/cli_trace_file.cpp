@@ -76,7 +76,8 @@ Result<Done> TraceFile::close()
     }
     syncPath(m_file.fileName());
     syncPath(QFileInfo(m_old).path());
-    (void)removeFile(std::exchange(m_old, {})); // The next run reports a leftover.
+    // Ignore a failure: the next run that replaces this trace reports the leftover file.
+    (void)removeFile(std::exchange(m_old, {}));
     return Done{};
 }
 

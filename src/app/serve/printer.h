@@ -29,9 +29,9 @@ public:
     void print(const std::string &line);
     /// Queues `bytes` after the lines queued so far, without escaping them or adding a newline.
     void writeRaw(std::string_view bytes);
-    /// Waits until the queued lines are written, however long that takes. Once `isInterrupted`
-    /// returns true, it gives up if the stream accepts no output. Returns false if a write has
-    /// failed. Print nothing afterwards.
+    /// Waits until the queued lines are written, however long that takes. Returns false if a write
+    /// has failed. If the stream is blocked and `isInterrupted` returns true, stops waiting and
+    /// returns true. The printer must not be used afterwards.
     [[nodiscard]] bool finish(const std::function<bool()> &isInterrupted);
 
 private:

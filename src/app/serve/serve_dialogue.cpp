@@ -45,7 +45,7 @@ Result<NodeId> findOrAddOwnClient(Session &session)
     return added ? Result<NodeId>(*engine.names().find(name)) : added.error();
 }
 
-/// Counts the commands without an answer at the clients that Flotilla runs itself.
+/// Returns the number of unanswered commands of all clients, except external clients.
 std::size_t unansweredOwnCommands(const Engine &engine)
 {
     std::size_t count = 0;
@@ -113,8 +113,8 @@ void ServeDialogue::handleBatchLines(const InputBatch &batch)
         // textOf() advances the line number. The blank or comment line is otherwise skipped, so
         // that it does not end the wait of an earlier line.
         (void)m_drive.textOf(*next);
-    // The end of the input quits only in interactive mode. Otherwise the cluster keeps running,
-    // unless the rest of the input is refused, since that may have the line `quit`.
+    // The end of the input quits only in interactive mode; otherwise the cluster keeps running. A
+    // NUL in piped input quits too, because the discarded rest of the input may contain `quit`.
     const bool isEnd = (batch.isEndOfInput && m_streams.isForPerson())
                        || (next && next->flaw == InputLine::Flaw::EndsInput);
     if (!next && !isEnd)
@@ -284,8 +284,9 @@ void ServeDialogue::executeScenarioLines(const ServeLine::ScenarioLines &lines)
 
 void ServeDialogue::quit()
 {
-    // Each answer begins a new wait, so the limits of a wait do not cut a long queue short. If a
-    // wait is given up, the unanswered messages are reported after the servers have stopped.
+    // Wait for the clients' unanswered commands. Start a new wait after each answer, so that the
+    // time limit applies per command, and not to the whole queue. If a wait is given up, the
+    // remaining commands are reported after the servers have stopped.
     for (std::size_t open = unansweredOwnCommands(engine()); open > 0;) {
         const auto hasProgressed = [this, open] { return unansweredOwnCommands(engine()) < open; };
         startWait(hasProgressed, [](const std::string &) {});

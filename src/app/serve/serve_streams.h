@@ -28,11 +28,12 @@ public:
     /// Stops reading input, and restores the terminal's modes.
     void closeInput();
 
-    /// In ServeMode::Words, waits until all lines are written; see BackgroundPrinter::finish().
-    /// Returns false if a write has failed.
+    /// In ServeMode::Words, waits until all lines are written, and returns false if a write has
+    /// failed; see BackgroundPrinter::finish(). In the other modes, returns true at once.
     [[nodiscard]] bool finishOutput(const std::function<bool()> &isInterrupted);
 
-    /// Prints `lines` on standard output. Sentences are written in the background.
+    /// Prints `lines` on standard output. Except in ServeMode::Json, a background thread writes
+    /// them, so the call does not block.
     void tell(const PrintedLines &lines);
     /// Prints a JSON answer from Drive. If answersInWords(), humanReadableAnswer() converts it
     /// first. If that gives no lines, "ok" is printed, unless `isResultVisible` says that the user

@@ -82,7 +82,8 @@ News scriptedActionNews(const ActionLine &line)
         return {phrase("News", "A made-up %2 reaches %1.").arg(line.word(0), line.word(1))};
     if (line.verb == "persist")
         return {phrase("News", "%1 saves its state.").arg(line.word(0))};
-    // The next three get a step only if the user has done them, so only a GIF shows these words.
+    // `heartbeat`, `compact` and `reseed` get a step only if the user has performed them. Their
+    // caption is normally "You …", so these texts appear only with Telling::isForOthers.
     if (line.verb == "heartbeat")
         return {phrase("Notice", "%1 sends heartbeats.").arg(line.word(0))};
     if (line.verb == "compact")

@@ -341,7 +341,8 @@ std::string CaptionWriter::reasonOf(const fact::FailedRetries &failedRetries) co
 
 News CaptionWriter::captionFor(const fact::FailedRetries &failedRetries) const
 {
-    // The count leaves out the tries of other steps, so it must not read as a total.
+    // Say "more tries", because `failedTries` is not a total: it leaves out the tries that belong
+    // to other steps.
     const Phrase tries = m_titleFacts.back()->who.isClient()
                              ? phrase("News", "%2 tries %1 more times.")
                              : phrase("News", "%1 more tries follow.");

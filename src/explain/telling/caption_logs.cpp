@@ -34,7 +34,8 @@ std::string CaptionWriter::reasonOf(const fact::Appended &appended) const
         return phrase("News", "Old and new voters each need a majority.");
     if (!appended.entry.addedLearners.empty())
         return phrase("News", "A learner has no vote.");
-    // A lone voter needs no other copy, and usually commits the entry in the same event.
+    // Omit "It can still be lost" if the appending server alone is a majority. It needs no other
+    // copy, and usually commits the entry in the same event.
     return m_titleFacts.size() == 1 && !appended.quorum.isMetBy(m_actors)
                ? onlyIfStatingGeneralRule(phrase("News", "It can still be lost."))
                : std::string();

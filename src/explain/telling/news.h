@@ -45,7 +45,8 @@ struct Telling {
     /// timeout was forced. The caption of an election also omits why the new leader cannot commit
     /// an older term's entry, because the lesson explains that.
     bool isLesson = false;
-    /// True if the reader has not acted in the run, as with a GIF. No caption then says "You".
+    /// True if the captions are for people other than the user who acted in the run, as in an
+    /// exported GIF. Captions then describe the user's actions without saying "You".
     bool isForOthers = false;
 
     bool operator==(const Telling &) const = default;
@@ -53,11 +54,12 @@ struct Telling {
 
 [[nodiscard]] News newsOf(const StoryStep &step, const Timeline &timeline,
                           Telling captionOptions = {});
-/// Returns the caption of the last step that has begun by `moment`, as stepShownAt() has it. The
-/// title is empty if that step is no longer shown at the time `now`.
+/// Returns the caption of the last step that has begun by `moment`. The title is empty if there is
+/// no such step, or if its caption has expired by the time `now`; see stepShownAt().
 [[nodiscard]] News newsAt(const Timeline &timeline, std::uint64_t moment, Instant now,
                           Telling captionOptions = {});
-/// Returns the caption of the last step that counts as shown at `place`.
+/// Returns the caption of the step that stepShownAt() gives for `place`. The title is empty if
+/// there is no such step.
 [[nodiscard]] News newsAt(const Timeline &timeline, const StoryPlace &place,
                           Telling captionOptions = {});
 /// Returns `news` for a view that is paused at `moment`: the caption leaves out the facts of its

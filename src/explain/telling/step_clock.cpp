@@ -108,7 +108,8 @@ void StepClock::showBegunStep(const Timeline &timeline, const BranchPoint &point
     const RunStory &story = timeline.story();
     if (story.stepsUpTo(point.moment) != steps() + 1 || (m_moveTarget && m_moveTarget->fastForward))
         return;
-    // Several steps can share one instant, and playback may rest at an earlier one of them.
+    // Show the step only if it began clearly before `point`. Several steps can have the same time,
+    // and playback may have paused at an earlier one of them.
     if (StoryStep step = story.step(steps()); step.first().at + Duration{1} < point.at)
         show(headlineTextOf(timeline, stepAsKnownAt(timeline, std::move(step), point.moment)));
 }

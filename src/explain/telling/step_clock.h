@@ -40,9 +40,9 @@ public:
     void jumpTo(const Timeline &timeline, const FastForward &fastForward);
     /// Discards the planned movement. Call it when the future of the run has changed.
     void forgetAim();
-    /// Call this when playback pauses at `point`. If exactly one more step has begun by then, the
-    /// headline takes its caption, with the facts so far, except during a fast-forward. The planned
-    /// movement stays.
+    /// Updates the headline when playback pauses at `point`. If exactly one step that is not yet
+    /// shown has begun before `point`, shows its caption with the facts known so far. Does nothing
+    /// during a fast-forward. The planned movement is kept.
     void showBegunStep(const Timeline &timeline, const BranchPoint &point);
 
     /// Returns where a movement from `from` to `end` should stop, given the current or next

@@ -77,9 +77,12 @@ std::optional<StoryStep> lastStepOf(const Timeline &timeline, StoryPlace place)
     return place.steps > 0 ? stepNumbered(timeline, place.steps - 1) : std::nullopt;
 }
 
-/// Returns the end of the movement that shows `step`. The caption appears with the step's last
-/// fact, so that it is never ahead of the picture. Only a summary of failed retries appears at
-/// once, and Play then stops after the facts of that time. The end is never before `from`.
+/// Returns the end of the playback movement that shows `step`; it is never before `from`. Normally
+/// the movement ends at the step's last fact, and the caption appears only then, so that it is
+/// never ahead of the drawing.
+///
+/// A step that summarises failed retries shows its caption at its first fact. With Gait::Play, its
+/// movement ends at the last fact that has the same time as the first.
 StepEnd endForStep(const Timeline &timeline, const StoryStep &step, StoryPlace from, Gait gait)
 {
     const bool isSummary = step.first().as<fact::FailedRetries>() != nullptr;

@@ -64,8 +64,9 @@ struct StepEnd {
     std::optional<FastForward> fastForward = {};
 };
 
-/// The playback mode. Both move from the end of one step to the end of the next, but Play passes
-/// the rest of a summary of failed retries. Between steps, a movement may also end at a heartbeat
+/// The playback mode: continuous (Play), or one step at a time (Step). Both modes move from the end
+/// of one step to the end of the next. In a step that summarises failed retries, Play ends the
+/// movement at the start of the step instead. Between steps, a movement may also end at a heartbeat
 /// round of an idle leader.
 enum class Gait { Play, Step };
 /// How playback treats the heartbeat rounds of an idle leader during a long gap between steps: a
@@ -80,8 +81,8 @@ inline constexpr std::uint64_t kMostIdleMomentsSearched = 2000;
 /// Returns the position right after `moment`, with all steps that have begun by then counted as
 /// shown.
 [[nodiscard]] StoryPlace placeAfter(const Timeline &timeline, std::uint64_t moment, Instant at);
-/// Works like placeAfter(), but a step counts as shown only with its last fact. A summary of failed
-/// retries counts at once.
+/// Works like placeAfter(), but counts the latest step as shown only if its last fact has happened
+/// by `moment`. A step that summarises failed retries counts as soon as it has begun.
 [[nodiscard]] StoryPlace placeInPlay(const Timeline &timeline, std::uint64_t moment, Instant at);
 /// Returns the position at which the step `number` is complete, or the start of the timeline if the
 /// step ended before it. `number` must be less than RunStory::stepCount().
@@ -90,16 +91,17 @@ inline constexpr std::uint64_t kMostIdleMomentsSearched = 2000;
 /// StoryStep::failedTries if the next step has not begun by `moment`.
 [[nodiscard]] StoryStep stepAsKnownAt(const Timeline &timeline, StoryStep step,
                                       std::uint64_t moment);
-/// Returns the step whose caption is shown at `place`. Returns nullopt if there is no step yet, or
-/// if the last step's caption has expired, so that the headline describes the cluster state. A
-/// summary of failed retries does not expire.
+/// Returns the step whose caption is shown at `place`, without its facts after `place`. Returns
+/// nullopt if there is no step yet, or if the last step's caption has expired, so that the headline
+/// describes the cluster state.
 ///
-/// Any other step lacks its facts after `place`.
+/// A step that summarises failed retries never expires, and is returned with all its facts.
 [[nodiscard]] std::optional<StoryStep> stepShownAt(const Timeline &timeline, StoryPlace place);
 
 /// Returns the first StepEnd after `from`, or nullopt if it finds neither a step nor a heartbeat
-/// round to stop at. `showsStep` is true if the headline shows the last step's caption; the rest of
-/// that step then comes first.
+/// round to stop at. Pass true for `showsStep` if the headline shows the caption of the latest
+/// step. If that step is unfinished, its end is then returned, except for a retry summary in
+/// Gait::Play.
 [[nodiscard]] std::optional<StepEnd> nextStepEnd(const Timeline &timeline, StoryPlace from,
                                                  Gait gait, IdleHeartbeatPacing rounds,
                                                  bool showsStep = true);
@@ -112,9 +114,9 @@ inline constexpr std::uint64_t kMostIdleMomentsSearched = 2000;
 /// Returns the number of steps whose captions are shown before a lesson's page. If the last step is
 /// a violation at the time of the page, it is not counted, so that the page can describe it.
 [[nodiscard]] std::size_t stepsBeforePage(const Timeline &timeline, const BranchPoint &page);
-/// Returns `end`, cut off at `limit`, or nullopt if `end` is too late. An end that shows a new step's
-/// caption is too late if that step has not begun by `limit`. Any other end is too late unless its
-/// time is before `limit`.
+/// Returns `end`, cut off at `limit`, or nullopt if `end` is too late. An end that shows the
+/// caption of a new step is too late if that step has not begun by `limit`. Any other end is too
+/// late unless its time is before `limit`.
 [[nodiscard]] std::optional<StepEnd> endBefore(const Timeline &timeline, StoryPlace from,
                                                StepEnd end, const BranchPoint &limit);
 /// Returns `end`, shortened so that playback halts at `stop`. Returns `end` unchanged if it belongs

@@ -6,7 +6,8 @@ namespace flotilla {
 
 namespace {
 
-/// A server that is more terms behind than this gets no candidate with timeouts.
+/// The maximum number of forced election timeouts in one Candidate. If a server needs more to
+/// exceed the highest term, only a single timeout is proposed for it.
 constexpr std::size_t kMostAdvisedTimeouts = 20;
 
 Candidate joinedCandidates(Candidate first, const Candidate &second)
@@ -15,7 +16,8 @@ Candidate joinedCandidates(Candidate first, const Candidate &second)
     return first;
 }
 
-/// Returns the pairs of `endpoints` whose link is cut in at least one direction.
+/// Returns an action that restores the link for each pair of `endpoints` whose link is cut in at
+/// least one direction.
 std::vector<act::SetLink> cutLinksAmong(const std::vector<NodeId> &endpoints,
                                         const LinkTable &links)
 {
@@ -58,7 +60,8 @@ public:
         return all;
     }
 
-    /// Returns the actions that bring back the stopped members and the cut links.
+    /// Returns the actions that rebuild, restart or resume the members that need it, and that heal
+    /// the cut links between servers. For goal::Reply, the client's links are healed too.
     [[nodiscard]] Candidate faultRepairs() const
     {
         Candidate repairs;
@@ -83,7 +86,8 @@ public:
     }
 
 private:
-    /// True if `id` is a member in the configuration of any server. Logs can disagree on that.
+    /// True if `id` is a member in the configuration of at least one server. All servers are
+    /// checked, because their logs can hold different configurations.
     [[nodiscard]] bool isNeeded(NodeId id) const
     {
         return std::ranges::any_of(m_view.servers, [&](const ServerView &server) {
@@ -105,7 +109,8 @@ private:
         return act::Heal{};
     }
 
-    /// Returns a `heal` for each favourite with a cut link. Healing all links can let a rival win.
+    /// Returns a `heal` action for each server in favourites() that is on some, but not all, of the
+    /// cut links. These are worth trying because healing all links can let a rival win.
     [[nodiscard]] Candidate partialHeals() const
     {
         Candidate heals;
@@ -119,7 +124,8 @@ private:
         return heals;
     }
 
-    /// Returns the actions that take back settings which can keep Raft from making progress.
+    /// Returns the actions that reset settings which can keep Raft from making progress, such as
+    /// message loss or a slow disk.
     [[nodiscard]] Candidate settingRepairs() const
     {
         Candidate repairs;
@@ -159,7 +165,7 @@ private:
         return isNeeded ? std::optional(net) : std::nullopt;
     }
 
-    /// Returns the voters whose leadership may reach the goal.
+    /// Returns the servers that may bring about the goal if they become leader.
     [[nodiscard]] NodeSet favourites() const
     {
         return std::visit(Overload{
@@ -176,17 +182,20 @@ private:
                           m_goal);
     }
 
-    /// Returns what can follow the repairs: nothing, a new entry, timeouts, or a transfer.
+    /// Returns the alternative action lists that can follow the repairs: no action, proposing a new
+    /// entry, forcing election timeouts, or transferring leadership.
     [[nodiscard]] std::vector<Candidate> finalMoves() const
     {
         std::vector<Candidate> moves{{}};
         const ServerView *leader = m_view.leader();
-        // A leader commits the entries of earlier terms only with one of its own (§5.4.2).
+        // Propose a new entry, because a leader commits entries of earlier terms only along with an
+        // entry of its own term (§5.4.2).
         if (leader != nullptr && std::holds_alternative<goal::Commit>(m_goal)
             && leader->log.lastTerm() != leader->status.currentTerm)
             moves.push_back({act::Propose{leader->id, "go on"}});
         favourites().forEach([&](NodeId id) {
-            // Each timeout raises the term by one, and the voters ignore an older term.
+            // Count the timeouts that the server needs to exceed the highest term. Each timeout
+            // raises its term by one, and voters reject a RequestVote with an older term.
             const std::size_t timeouts = highestTermOf(m_view.servers).value
                                          - m_view.server(id)->status.currentTerm.value + 1;
             if (!m_view.server(id)->leads()) {
@@ -230,7 +239,8 @@ std::optional<AdviceGoal> preparationFor(const AdviceGoal &wanted, const Cluster
 Candidate untriedRepairsFor(const AdviceGoal &wanted, const ClusterView &view)
 {
     const ServerView *leader = connectedLeaderAmong(view.servers, view.links);
-    // Such servers cannot be made to start an election, so no repair decides who leads.
+    // Suggest nothing for goal::Lead: servers that cannot be simulated cannot be forced to start an
+    // election either, so no repair decides which of them leads.
     if (leader != nullptr || std::holds_alternative<goal::Lead>(wanted))
         return {};
     return CandidateFinder(wanted, view, {}).faultRepairs();

@@ -39,8 +39,8 @@ struct Standing {
 struct Client {
     NodeId client;
 };
-/// Where the time went between the first sending of a client's last command and its reply. The
-/// explanation is empty if the first try succeeded, and no fault held it up.
+/// Asks why a client had to wait from first sending its last command until the reply. The
+/// explanation is empty if the client's timer never expired and no fault delayed the reply.
 struct WholeWait {
     NodeId client;
 };

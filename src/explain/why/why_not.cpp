@@ -74,7 +74,8 @@ private:
             say(phrase("WhyNot", "Messages are held until you deliver them"), "");
     }
     void saySlowSave(const ServerView &server);
-    /// Returns true if a committed entry excludes the entry of `holder` at `index`.
+    /// Checks whether a server has committed an entry that conflicts with the log of `holder` at or
+    /// before `index`. If so, reports that as an obstacle and returns true.
     bool sayRivalCommit(const ServerView &holder, Index index);
     /// Returns "3", or "both majorities".
     [[nodiscard]] static std::string neededWords(const std::vector<Tally> &tallies)
@@ -114,7 +115,8 @@ void Asking::sayObstacles(NodeId around)
     });
 }
 
-/// Names a disk that can keep elections from ending, unless a leader works.
+/// Reports the disk of `server` as an obstacle if its saves are slow enough to disturb elections.
+/// Reports nothing if there is a working leader.
 void Asking::saySlowSave(const ServerView &server)
 {
     const RaftOptions &options = optionsIn(m_options, server.id);
@@ -197,7 +199,8 @@ void Asking::sayMissingConfirmations(const ServerView &leader, NodeSet holders, 
 bool Asking::sayRivalCommit(const ServerView &holder, Index index)
 {
     for (const ServerView &server : m_view.servers) {
-        // A hash covers all entries up to its index, so an earlier difference counts too.
+        // Compare the logs at the highest committed index up to `index`. A hash covers all entries
+        // up to its index, so this also detects a conflict at an earlier index.
         const Index at = std::min(index, server.status.commitIndex);
         if (!server.log.has(at) || !holder.log.has(at)
             || server.log.hashAt(at) == holder.log.hashAt(at))

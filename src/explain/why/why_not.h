@@ -41,13 +41,17 @@ struct Missing {
 /// The obstacles to something that has not happened.
 struct WhyNot {
     std::vector<Missing> missing;
-    /// The goal to seek advice for. Empty if it has been reached, or if no short way can exist.
+    /// The goal for which to suggest actions. Empty if it has been reached, or if advice is
+    /// pointless, as for a non-voter's election or an entry that conflicts with a committed one.
     std::optional<AdviceGoal> goal;
-    bool isImpossible = false; ///< True if Raft's rules prove that it will never happen.
-    bool isSo = false;         ///< True if it has happened; `missing` is empty then.
+    /// True if Raft's rules prove that the event asked about will never happen.
+    bool isImpossible = false;
+    /// True if the event asked about has already happened; `missing` is then empty.
+    bool isSo = false;
 };
 
-/// Finds the obstacles that `view` shows. Costs O(servers²), and a look into each log.
+/// Returns the obstacles in `view` that keep `subject` from happening. Takes O(servers²) time, plus
+/// a lookup in each log.
 [[nodiscard]] WhyNot whyNot(const ClusterView &view, const Names &names,
                             const WhyNotSubject &subject, ServerOptions options = {});
 

@@ -72,11 +72,12 @@ private:
     void votedFor(At at, NodeId voter, NodeId candidate, Term term, std::size_t leadsTo);
     void stood(At at, NodeId candidate, Term term, std::size_t leadsTo);
     void silenceOf(At at, const ServerView &waiting, std::size_t leadsTo);
-    /// Tells that the links of `waiting` have kept it from a majority since its timer was set.
-    /// Returns false if they have not.
+    /// Adds a step that says that `waiting` could not reach a majority, either at `at` or when its
+    /// election timer was set. Returns false, and adds nothing, if it could at both times.
     bool cutOffFromMajority(At at, const ServerView &waiting, std::size_t leadsTo);
-    /// Tells of the message with a higher term that has deposed the last working leader before
-    /// `at`. Adds nothing if a leader works, or if the last one was lost in another way.
+    /// Adds steps that explain how a higher term made the last working leader before `at` step
+    /// down. Adds nothing if there is a working leader at `at`, or if the last one was lost in
+    /// another way.
     void stepDownBefore(At at, std::size_t leadsTo);
     void elected(At at, NodeId leader, std::size_t leadsTo);
     [[nodiscard]] NodeSet votesFor(At elected, NodeId leader, const Configuration &members);
@@ -109,10 +110,11 @@ private:
     void sent(At at, const Passage &passage, std::size_t leadsTo);
 
     // why_wait.cpp (§8)
-    /// Tells of the try that ended when the timer of `client` expired in the moment `expiry`.
+    /// Adds steps that explain the failed try of `client` that ended when its timer expired at the
+    /// moment `expiry`.
     void expiredTry(At expiry, NodeId client, std::size_t leadsTo);
-    /// Tells what kept the server that `client` asks at `at` from replying. Returns false if the
-    /// state at `at` shows no such obstacle.
+    /// Adds a step that says why the current server of `client` cannot reply at the moment `at`,
+    /// such as a crash or a cut link. Returns false if the cluster state shows no such obstacle.
     bool obstacleToReply(At at, NodeId client, std::size_t leadsTo);
 
     // why_disk.cpp (Figure 2, State). Those that return false have found no cause in a disk.

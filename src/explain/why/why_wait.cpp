@@ -1,4 +1,4 @@
-// The part of WhyTeller that accounts for the whole wait of a client, try by try.
+// The part of WhyTeller that explains a client's whole wait for a reply, one attempt at a time.
 
 #include "explain/why/why_teller.h"
 #include "model/durations.h"
@@ -11,7 +11,8 @@ namespace flotilla {
 
 void WhyTeller::tell(std::uint64_t moment, const why::WholeWait &subject)
 {
-    // So many tries are told at each end of a wait. Those in between share one step.
+    // The number of failed tries that are explained one by one at the start of the wait, and again
+    // at its end. The tries in between are summarised in one step.
     constexpr std::size_t kToldTries = 2;
     const NodeId client = subject.client;
     const Timeline &timeline = m_past.timeline();
@@ -58,7 +59,7 @@ void WhyTeller::expiredTry(At expiry, NodeId client, std::size_t leadsTo)
     const ClientView &was = *m_past.view(expiry - 1).client(client);
     const std::string &asked = name(was.status.server);
     const std::string &next = name(m_past.view(expiry).client(client)->status.server);
-    // A trace has no timers.
+    // The timer's length is unknown if the run comes from a trace, which records no timers.
     const std::string waited = was.timer.due.isNever()
                                    ? phrase("Why", "some time")
                                    : durationWords(was.timer.due - was.timer.set);

@@ -16,7 +16,8 @@ struct KnownFile {
     /// A description for error messages, such as "a picture (PNG)". It is "" if `kind` is Scenario,
     /// Trace or Empty.
     QString name;
-    bool hasSignature = false; ///< The file begins like a known format that is not plain text.
+    /// True if the file begins with the magic bytes of a known format, such as PNG or PDF.
+    bool hasSignature = false;
 };
 
 /// How many bytes at the start of a file are examined to detect its type.

@@ -17,32 +17,35 @@ struct InputLine {
     enum class Flaw : std::uint8_t {
         None,
         TooLong,
-        NotText,   ///< The line has an invalid character, or a NUL that was typed at a terminal.
-        EndsInput, ///< The line has a NUL, and is the last one that LineDecoder returns.
+        NotText, ///< The line has an invalid character, or a NUL that was typed at a terminal.
+        /// The line has a NUL and is not from a terminal. LineDecoder returns no further lines.
+        EndsInput,
     };
 
     /// The line in valid UTF-8, without its line ending; empty if `flaw` is set.
     QByteArray text;
     Flaw flaw = Flaw::None;
-    /// With Flaw::EndsInput, the number of lines before this one that are left out too.
+    /// With Flaw::EndsInput, the number of lines directly before this one that were discarded
+    /// because they arrived in the same chunk as the NUL.
     int skippedLineCount = 0;
 
     /// Returns an error message that describes `flaw`, or "" for Flaw::None.
     [[nodiscard]] QString flawWords() const;
 };
 
-/// Splits a byte stream into lines, in the encoding that encodingOf() gives. The input may arrive in
-/// chunks of any size.
+/// Splits a byte stream into lines, in the encoding that encodingOf() detects. The input may arrive
+/// in chunks of any size.
 ///
-/// A NUL means that the encoding is wrong, so even the ends of the lines are in doubt. It ends the
-/// input, and the lines that have arrived in the same chunk are left out.
+/// Unless the input is from a terminal, a NUL ends it: the encoding is probably wrong, so even the
+/// line endings are unreliable. Earlier lines in the same chunk as the NUL are discarded too.
 ///
 /// A line ends at LF, and one CR before the LF is removed. Any other CR is normally data. But if
-/// the stream ends without any LF, its lines are split at CR. That fallback comes too late for a
-/// stream that next() has already rejected as one overlong line.
+/// the stream ends without any LF, its lines are split at CR. That fallback does not apply if
+/// next() has already rejected the stream as one overlong line.
 class LineDecoder {
 public:
-    /// If `isFromTerminal` is true, a NUL is a slip of the finger, and spoils only its line.
+    /// Creates a decoder. If `isFromTerminal` is true, a NUL counts as a typing error: its line
+    /// gets InputLine::Flaw::NotText, and the input continues.
     explicit LineDecoder(bool isFromTerminal = false) : m_isFromTerminal(isFromTerminal) {}
 
     /// Appends a chunk of input. Afterwards, call next() until it returns std::nullopt, so that the

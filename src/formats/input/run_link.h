@@ -26,7 +26,8 @@ struct LinkedBuiltInScenario {
 struct LinkedRun {
     QString scenario;
     std::optional<Instant> at; ///< The time to show; empty if the link names none.
-    /// The number of moments at the time `at` that come after the moment to show.
+    /// Selects among several moments that have the time `at`, counting backwards: 0 shows the last
+    /// of them, 1 the one before it, and so on.
     int laterMoments = 0;
     bool operator==(const LinkedRun &) const = default;
 };

@@ -15,7 +15,8 @@ std::optional<QString> decodedAs(QStringConverter::Encoding encoding, QByteArray
 {
     QStringDecoder decoder(encoding, QStringConverter::Flag::Stateless);
     QString text = bytes.isEmpty() ? QString() : QString(decoder.decode(bytes));
-    // The decoders of UTF-16 and UTF-32 report neither half a code unit nor half a surrogate pair.
+    // Check the byte count and the surrogate pairs here, because Qt's UTF-16 and UTF-32 decoders
+    // report neither a truncated code unit nor an unpaired surrogate.
     const qsizetype unitBytes = QByteArray(QStringEncoder(encoding).encode(u"\n")).size();
     if (decoder.hasError() || bytes.size() % unitBytes != 0 || !text.isValidUtf16())
         return std::nullopt;
@@ -27,7 +28,8 @@ Result<QString> decodeText(const QString &fileName, QByteArrayView bytes, NulCha
     const auto text = decodedAs(encodingOf(bytes), bytes);
     if (text && (nul == NulCharacters::Allow || !text->contains(QChar())))
         return *text;
-    // The way through UTF-8 turns each invalid character into U+FFFD.
+    // Locate the first bad character for the error message. Converting to UTF-8 and back turns each
+    // invalid character into U+FFFD, which can be searched for.
     const QByteArray utf8 = TextInput().decode(bytes);
     const QString shown = QString::fromUtf8(utf8);
     const auto found = std::ranges::find_if(shown, [&](QChar character) {

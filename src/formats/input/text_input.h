@@ -15,7 +15,8 @@ namespace flotilla {
 /// Returns the encoding that the byte-order mark in `firstBytes` names, or else UTF-8.
 [[nodiscard]] QStringConverter::Encoding encodingOf(QByteArrayView firstBytes);
 
-/// Returns the text of `bytes` without a byte-order mark, or std::nullopt if they are invalid.
+/// Decodes `bytes` with `encoding`, and drops a leading byte-order mark. Returns std::nullopt if
+/// the bytes are invalid in that encoding.
 [[nodiscard]] std::optional<QString> decodedAs(QStringConverter::Encoding encoding,
                                                QByteArrayView bytes);
 
@@ -23,8 +24,8 @@ namespace flotilla {
 /// other files, a NUL is a sign of a wrong encoding.
 enum class NulCharacters : std::uint8_t { Refuse, Allow };
 
-/// Returns the text of the file `fileName`, whose content is `bytes`. The error names the line and
-/// the column of the first character that is invalid or refused.
+/// Decodes `bytes`, the content of the file `fileName`, in the encoding that encodingOf() detects.
+/// On failure, the error gives the line and column of the first invalid character or refused NUL.
 [[nodiscard]] Result<QString> decodeText(const QString &fileName, QByteArrayView bytes,
                                          NulCharacters nul = NulCharacters::Refuse);
 
@@ -32,7 +33,8 @@ enum class NulCharacters : std::uint8_t { Refuse, Allow };
 /// validated, since the reader of such a file reports any damage itself.
 class TextInput {
 public:
-    /// If all files of this kind begin with `firstCharacter`, they need no byte-order mark.
+    /// Creates a converter. Pass `firstCharacter` if the file is known to begin with that
+    /// character; UTF-16 and UTF-32 are then detected even without a byte-order mark.
     explicit TextInput(char16_t firstCharacter = 0) : m_firstCharacter(firstCharacter) {}
 
     /// Converts the next chunk to UTF-8. A UTF-16 or UTF-32 character that is split between two

@@ -27,8 +27,9 @@ inline constexpr std::uint64_t kMostTerm = std::uint64_t{1} << 52;
 
 enum class ScriptOrigin : std::uint8_t {
     Written,
-    /// A stored run, or a part of an assignment. Its course must never change, so it has
-    /// kUncorrectedDefaults, and its actions are line::Do::mayBeIgnored.
+    /// A stored run, or a part of an assignment. Such a script must always replay the same way. So
+    /// its options default to kUncorrectedDefaults, and line::Do::mayBeIgnored is set on its
+    /// actions.
     Stored,
 };
 
@@ -45,7 +46,8 @@ enum class Naming { AsMeant, AsWritten };
 /// (splitAsMeant). So no correction changes what a good line says.
 class Parser {
 public:
-    /// After kRecordHeading, the script counts as ScriptOrigin::Stored in any case.
+    /// Creates a parser for the script `fileName`. If the script has kRecordHeading above its
+    /// `cluster` line, it is treated as ScriptOrigin::Stored, whatever `origin` says.
     explicit Parser(QString fileName, Naming naming = Naming::AsMeant,
                     ScriptOrigin origin = ScriptOrigin::Written);
 
@@ -359,7 +361,7 @@ private:
     std::optional<Condition> readInFlight();
     std::optional<QString> fieldValue(const QString &field, const Word &word);
 
-    /// Returns the values of the options that no line names.
+    /// Returns the values for the options that the script does not set.
     [[nodiscard]] DefaultOptions defaults() const
     {
         return m_origin == ScriptOrigin::Stored ? kUncorrectedDefaults : DefaultOptions();
@@ -410,9 +412,9 @@ struct ScenarioLimits {
 /// Of a recorded run, which is as long as the run and holds all of its first state.
 inline constexpr ScenarioLimits kRecordLimits{std::numeric_limits<qsizetype>::max(),
                                               std::numeric_limits<int>::max()};
-/// Ends the line of a bookmark with line::Bookmark::isHere.
+/// The comment that is appended to a `bookmark` line if line::Bookmark::isHere is set.
 inline constexpr QLatin1StringView kBookmarkHere(" # here");
-/// Ends the line of a `create` with act::CreateServer::isToBeAdded.
+/// The comment that is appended to a `create` line if act::CreateServer::isToBeAdded is set.
 inline constexpr QLatin1StringView kServerToBeAdded(" # to be added");
 /// Begins the comment in which `explore` names the command line that has found a run.
 inline constexpr QLatin1StringView kFoundByExplore("# Found by: flotilla-cli explore");

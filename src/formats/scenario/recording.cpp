@@ -27,8 +27,9 @@ bool usesExtensions(const RunSetup &setup)
     return uses(setup.options) || std::ranges::any_of(setup.servers, uses, &ServerSetup::options);
 }
 
-/// Returns `action` as a line of a file, without the line end. Unlike actionText(), which traces
-/// and digests depend on, the line names a client's `retry` for both values.
+/// Returns `action` as a line of a scenario file, without the line ending. It appends details that
+/// actionText() omits, such as `retry=next`. actionText() cannot include them, because traces and
+/// digests depend on its exact output.
 std::string fileLineOf(const Action &action, const Names &names)
 {
     std::string line = actionText(action, names);
@@ -69,7 +70,8 @@ std::string serverLines(const RunSetup &setup)
         if (server.options == setup.options)
             continue;
         OptionsChange change = OptionsChange::to(server.options, usesExtensions(setup));
-        change.clientTimeout.reset(); // Only the cluster line may have it.
+        // Omit `clientTimeout`, because the parser rejects it on a `set` line that names a server.
+        change.clientTimeout.reset();
         // The rules that this server keeps though the cluster breaks them.
         change.rulesOn = setup.options.broken;
         server.options.broken.forEach([&](Rule rule) { change.rulesOn.erase(rule); });

@@ -88,7 +88,7 @@ struct ClientIs {
     NodeId client;
     ClientState state = ClientState::Done;
 };
-/// The last reply that a client has got.
+/// The condition that the last reply that `client` has received is `value`.
 struct ClientGot {
     NodeId client;
     std::string value;
@@ -129,7 +129,8 @@ struct Do {
     std::optional<LeaderRef> leader = {}; ///< the line names it
     /// Then the action is one of these, by the server that leads; an error: it can't be done.
     std::vector<Result<Action>> byLeader = {};
-    /// If true, a change of members that the leader ignores gets a warning, and does not fail.
+    /// If true, a membership change that the leader ignores during a leadership transfer causes a
+    /// warning instead of an error.
     bool mayBeIgnored = false;
 };
 /// Lets a time of this range pass, which is drawn from the seed.
@@ -249,12 +250,14 @@ struct Script {
     RunSetup setup;
     bool hasPresets = false;
     std::vector<Statement> statements;
-    /// The options that the set-up lines name, in their order. `setup` includes them.
+    /// The option changes that the script's set-up lines make explicitly, in the order of the
+    /// lines. They are already applied to `setup`.
     std::vector<act::Set> namedOptions = {};
     line::UseEngine engine = {}; ///< without a name if the file has no such line
     bool hasRecordHeading = false; ///< above its `cluster` line
     bool isOfExplore = false;      ///< it has kFoundByExplore above its `cluster` line
-    bool hasOwnComments = false;   ///< other ones than those of a saved run
+    /// True if the file has comments other than those that Flotilla writes into a saved run.
+    bool hasOwnComments = false;
     bool marksMoves = false;       ///< it is a result of `shortest`, with a bookmark for each move
 };
 

@@ -143,8 +143,10 @@ private:
         });
     }
 
-    /// True if each log is numbered like a list, as in "[1: PUT a=4] [2: PUT b=5]". A term is
-    /// written without that space, as in "[1:put a]".
+    /// True if the numbers read as terms look like the numbering of a list, as in
+    /// "[1: PUT a=4] [2: PUT b=5]". Each number must be followed by a colon and a space, and each
+    /// log's last number must equal its length. A real term has no space after the colon:
+    /// "[1:put a]".
     [[nodiscard]] bool numbersEntriesLikeAList(const Situation &logs,
                                                const QList<ClassifiedWord> &words) const
     {

@@ -15,8 +15,9 @@ struct Verdicts;
 
 enum class TableRules : std::uint8_t {
     All,
-    /// Leaves out the rules that would change the cases of existing assignments. "stopped" and
-    /// "unreachable" are remarks, and a column of indexes needs a known title.
+    /// Parses as the tables in existing assignments require, so that their meaning does not change.
+    /// For example, "stopped" and "unreachable" are remarks and do not mean "crashed", and a column
+    /// of indexes is recognized only by a known title.
     OfAssignments,
 };
 
@@ -64,8 +65,9 @@ struct ClassifiedWord {
 [[nodiscard]] Result<ParsedSituation> readSituation(const QString &text,
                                                     QList<ClassifiedWord> *words = nullptr,
                                                     TableRules rules = TableRules::All);
-/// True if the logs of `reading` cannot exist, which `verdicts` has shown, while its alternative is
-/// not known to be impossible. The user must then choose a reading before getting a verdict.
+/// True if the user must choose between two interpretations of the table before getting a verdict.
+/// That is so if `verdicts` show that the logs of `reading` are impossible, but a search of up to
+/// `searchSteps` steps does not show the same for `reading.alternative`.
 [[nodiscard]] bool needsChoiceOfReading(const ParsedSituation &reading, const Verdicts &verdicts,
                                         std::uint64_t searchSteps);
 /// True if `text` looks like a table of logs. readSituation() may still reject it.

@@ -356,8 +356,9 @@ private:
         }
     }
 
-    /// Looks for a line of server names above lines that begin with their indexes. Does nothing if
-    /// the text has a named row with a colon, or a certain heading before that line.
+    /// Looks for a line of server names above lines that begin with log indexes, and marks it as a
+    /// heading. Does nothing if the text has a row such as "S1: 1 2". The search stops at the first
+    /// line that is known to be a heading.
     void findHeadingWithUnknownCorner()
     {
         QList<Span> below;
@@ -379,8 +380,10 @@ private:
         }
     }
 
-    /// Decides about a line of indexes with an empty corner, as in ",1,2,3", by the cell below that
-    /// corner. A name confirms the heading. With a number, the table can be read both ways.
+    /// Decides whether a line such as ",1,2,3" is a heading of indexes, by looking at the cell
+    /// below its empty first cell. A name there confirms the heading. A number makes the table
+    /// ambiguous, which is recorded in `doubtfulIndexes`. Also sets `allowsNumberedServers` on the
+    /// headings.
     void findLabelsOfRows()
     {
         for (qsizetype i = 0; i + 1 < m_lines.size(); ++i) {

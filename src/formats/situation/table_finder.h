@@ -24,12 +24,14 @@ struct FoundTable {
     /// The first line of what seems to be a second table. This is detected only for rows without
     /// names.
     std::optional<Span> secondTableStart = {};
-    /// The title of the first column, if that was taken for the indexes but may also be a server.
+    /// The title of the first column, if that column was read as the log indexes although the title
+    /// could be a server's name. Empty otherwise.
     std::optional<Span> doubtfulCorner = {};
     /// A skipped line whose words may name a server for each column. This is detected only above
     /// rows without names.
     std::optional<Span> unreadColumnNames = {};
-    /// A heading of numbers above numbered rows. Either side may number the servers.
+    /// The heading line, if both the columns and the rows are labelled with numbers. It is then
+    /// unclear which numbers are servers and which are log indexes. Empty otherwise.
     std::optional<Span> doubtfulIndexes = {};
 };
 

@@ -153,8 +153,8 @@ std::optional<Heading> headingWithSeparator(const Span &line, QChar separator)
     return fits ? std::optional(heading) : std::nullopt;
 }
 
-/// True if the cells at `column` of the first `lines` count up from 0 or 1. Only lines that begin
-/// with a number there count, and there must be at least two.
+/// True if the cells in `column` count up by one from 0 or 1, starting at the first of `lines`. The
+/// check ends at the first line without a number in that column; at least two numbers are required.
 bool doCellsCountUp(const QList<Span> &lines, QChar separator, qsizetype column)
 {
     QList<uint> indexes;
@@ -180,7 +180,9 @@ std::optional<Heading> headingWithUnknownCorner(const Span &line, const QList<Sp
     heading.isCertain = true;
     for (const Span &title : titles)
         heading.columns.append({title, kindOfColumn(title.text)});
-    // With spaces between the cells, an empty corner shows only in the indentation.
+    // If spaces separate the cells, the index column may lack a title without leaving an empty
+    // cell. Detect this by indentation: the first title then begins to the right of the first
+    // index.
     const Span firstIndex = cellsOf(below.front(), separator).value(corner);
     Heading::Column &first = heading.columns[corner];
     const bool isIndented =
@@ -386,7 +388,9 @@ TableLine splitRow(const Span &line, const Heading &heading)
                                 && (kind != ColumnKind::Log || cell.text.front().isLetter());
             const QString text = isName ? cell.text + u':' : cell.text;
             if (isName && heading.allowsNumberedServers && cell.isNumber())
-                taken.head = cell; // With its colon, it would join the first term, as in "1:1".
+                // Store a numeric server name directly. Written into `rest` with a colon, it would
+                // merge with the first term into one token, such as "1:1".
+                taken.head = cell;
             else
                 rest.text.replace(cell.at - line.at, text.size(), text);
         }

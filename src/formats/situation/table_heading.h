@@ -40,10 +40,11 @@ struct Heading {
 /// that count up from 0 or 1.
 [[nodiscard]] std::optional<Heading> headingWithUnknownCorner(const Span &line,
                                                               const QList<Span> &below);
-/// True if `line` has several names and nothing else, in as many separated cells as `row` has.
+/// True if `line` could be a heading with one server per column for `row`. Both must have the same
+/// number of cells, and `line` must consist of at least two possible server names and empty cells.
 [[nodiscard]] bool mayNameColumnsOf(const Span &line, const Span &row);
-/// Returns the cell of `row` that is left of the first index of `heading`. The span is empty if
-/// there is no such cell, or if the cells are separated by spaces.
+/// Returns the cell of `row` in the column just left of the first index column of `heading`. The
+/// span is empty if there is no such cell, or if the cells are separated by spaces.
 [[nodiscard]] Span cellBeforeIndexes(const Span &row, const Heading &heading);
 /// Parses a server's row according to the columns of `heading`. If the row lacks the heading's
 /// separator, it may be parsed like a row without a heading.

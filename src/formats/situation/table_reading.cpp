@@ -138,7 +138,8 @@ private:
         return std::nullopt;
     }
 
-    /// True if the word `item` stands where an entry would, as X does in "[1][X]" and "[1, X]".
+    /// True if the word `item` is bracketed like the entries of `row`, as X is in "[1][X]" and in
+    /// "[1, X]".
     static bool isCellOf(const TableLine &row, const LogToken &item)
     {
         const auto &items = row.items;
@@ -150,8 +151,9 @@ private:
                    || item.openingBracketOffset == items.front().openingBracketOffset);
     }
 
-    /// Returns a more helpful error if the unreadable `item` of `row` may be part of a command, or
-    /// is in brackets like the row's entries. Otherwise returns std::nullopt.
+    /// Returns a specific error message for `item`, which could not be read as an entry of `row`.
+    /// There is one if `item` may be part of a command, or is bracketed like the row's entries.
+    /// Otherwise returns std::nullopt.
     static std::optional<TableError> specificErrorFor(const TableLine &row, const LogToken &item)
     {
         static const auto commandWord = caselessPattern(uR"(^(?:\w+|=|←)$)"_s);

@@ -57,7 +57,7 @@ public:
     {
         return m_open[client.clientPlace()];
     }
-    /// Returns null if the client has had no answer yet.
+    /// Returns the latest answer that `client` has received, or nullptr before its first answer.
     [[nodiscard]] const what::Return *lastAnswerTo(NodeId client) const
     {
         return m_lastAnswers[client.clientPlace()].get();

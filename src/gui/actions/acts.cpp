@@ -267,7 +267,9 @@ void Acts::connectServer()
     };
     when(CommandId::ToggleServer, [this](const ServerView &s) { crashOrRestart(s); });
     when(CommandId::CrashWithMessages, [this](const ServerView &s) {
-        Match sent; // It has no ids, so Repeat can apply it in another branch.
+        // Select the messages by sender instead of by id, so that "Repeat my later actions" can
+        // apply the drop in another branch.
+        Match sent;
         sent.from = {s.id};
         m_session->actAll({act::Crash{s.id}, act::Drop{sent}});
     });

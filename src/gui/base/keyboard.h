@@ -19,7 +19,8 @@ void setKeyboard(Keyboard kind);
 
 /// True if the user points with a finger. Hints should then name neither keys nor mouse buttons.
 [[nodiscard]] bool isTouchInUse();
-/// Call this at each press of a finger or a mouse, and at the start if the device has no mouse.
+/// Sets the value of isTouchInUse(). Call this on each touch or mouse press, and at startup if the
+/// device has no mouse.
 void setTouchInUse(bool isInUse);
 
 /// Returns the labels of the keys in the first combination of `keys`, such as "Ctrl" and "Z", or

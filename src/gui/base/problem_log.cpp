@@ -106,7 +106,8 @@ void handleMessage(QtMsgType type, const QMessageLogContext &context, const QStr
 {
     if (type == QtFatalMsg)
         addFailure(QStringLiteral("fatal: ") + text);
-    else if (qstrcmp(context.category, "qt.qpa.keymapper") != 0) // On a Mac, it quotes typed keys.
+    // Keep the key mapper's messages out of the log, because on macOS they quote typed keys.
+    else if (qstrcmp(context.category, "qt.qpa.keymapper") != 0)
         addMessage(type, text);
     if (const QtMessageHandler next = logState().nextHandler)
         next(type, context, text);

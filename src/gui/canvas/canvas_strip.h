@@ -15,9 +15,10 @@ namespace flotilla {
 [[nodiscard]] QString pressWords(const ClusterView &view, const Hit &what);
 /// How to do that, and how to get at the rest: "Enter: crash S3", "Menu: more"; the first matter most.
 [[nodiscard]] QStringList actWords(const ClusterView &view, const Hit &what, bool byKeyboard);
-/// Returns the hints below the stage while nothing is pointed at, the most important one first.
-/// `namesNextEvent` is true if the line above them announces the next event. `knowsSingleEvents` is
-/// true once the user has played a single event.
+/// Returns the hints to show below the stage while the user points at nothing, most important
+/// first. `namesNextEvent` is true if the line above the hints announces the next event.
+/// `showsEntries` is true if the run has begun and the stage shows the logs. `knowsSingleEvents` is
+/// true once the user has used the Step command, which then needs no hint.
 [[nodiscard]] QStringList hintsForNothingPointedAt(const ClusterView &view, bool namesNextEvent,
                                                    bool showsEntries, bool knowsSingleEvents);
 

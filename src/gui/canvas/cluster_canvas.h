@@ -69,7 +69,8 @@ public:
     void setHidesOutcome(bool hides);
     /// Sets the ports and the state of the files; they belong to the live view only.
     void setRealParts(const RealParts &real);
-    /// Sets whether the rows of leader_logs.db can be shown, from the file or from a simulation.
+    /// Sets whether the run can supply the rows of leader_logs.db, from the file or by simulation.
+    /// If it cannot, the file's name on the stage is not clickable.
     void setHasLedgerRows(bool hasRows) { m_hasLedgerRows = hasRows; }
     void setLogsShown(bool shown);
     /// Gives the room of the lines below the picture to the picture.
@@ -108,12 +109,12 @@ public:
     [[nodiscard]] QRectF freeCellOf(const ServerView &server) const;
     /// Returns where the name of leader_logs.db is drawn; empty if it is not, or is no file.
     [[nodiscard]] QRectF ledgerTitleRect() const;
-    /// True if the picture is zoomed or moved.
     /// Returns a rectangle of the widget in the coordinates of stage().
     [[nodiscard]] QRectF onStage(const QRectF &rect) const
     {
         return m_camera.transform().inverted().mapRect(rect);
     }
+    /// True if the picture is zoomed or moved.
     [[nodiscard]] bool isZoomed() const { return !m_camera.isAtRest(); }
     /// Returns the widget without the lines of text above and below the picture.
     [[nodiscard]] QRectF pictureRect() const;
@@ -129,7 +130,8 @@ public:
     [[nodiscard]] const StageOptions &options() const { return m_options; }
     /// What is to be said of what is under the mouse or chosen.
     [[nodiscard]] QString inspection() const { return wordsOf(m_selection->current()); }
-    /// Returns the texts below the stage. There must be a view.
+    /// Returns the status line and the hints to show below the stage. Call this only while a
+    /// ClusterView is set.
     [[nodiscard]] StageFoot::Words footWords() const;
     [[nodiscard]] QString wordsOf(const Hit &what) const;
     /// Returns what a click on it does, such as "crash S3"; "" if it does nothing.
@@ -243,7 +245,8 @@ private:
     std::vector<QRectF> m_paintedButtons; ///< as in PaintOptions
     bool m_unpainted = false; ///< a view was set that is not on the screen yet
     bool m_isPast = false;
-    bool m_knowsSingleEvents = false; ///< True once the user has played a single event.
+    /// True once the user has used the Step command. The hint about that command is then omitted.
+    bool m_knowsSingleEvents = false;
     bool m_warnsOfBranch = false;
     bool m_hidesOutcome = false;
     bool m_isReadOnly = false;

@@ -220,7 +220,9 @@ void CommandPalette::run(const QModelIndex &index)
     const Article article = m_found.value(index.row()).article;
     const auto action = index.data(PaletteDelegate::kActionRole).value<QPointer<QAction>>();
     if (action && action->isEnabled()) {
-        m_chosenBefore.reset(); // The command acts on the selection that its row has shown.
+        // Keep the selection when the palette hides, because the command must act on the server
+        // that the query has selected.
+        m_chosenBefore.reset();
         giveWay();
         action->trigger();
     } else if (article.kind == Article::Kind::Section) {

@@ -25,7 +25,8 @@ class CommandPalette : public QFrame {
 public:
     CommandPalette(const Commands *commands, Selection *selection, QWidget *window);
 
-    /// Opens over this part of the window. A query may name one of `serverNames`.
+    /// Opens the palette over the area `over` of the window. `serverNames` are the names by which a
+    /// query can refer to a server, as in "crash S2".
     void open(const QRect &over, const QStringList &serverNames);
 
 Q_SIGNALS:
@@ -38,7 +39,9 @@ protected:
 
 private:
     void filter(const QString &typed);
-    /// Searches for `typed`. An order that names a server selects it, so that its command applies.
+    /// Returns the search results for `typed`. If `typed` is an instruction that names a server,
+    /// such as "crash S2", also selects that server, so that the command acts on it. Otherwise
+    /// restores the user's own selection.
     [[nodiscard]] QList<SearchRow> rowsFor(const QString &typed);
     void restoreSelection();
     void showFound();
@@ -49,7 +52,8 @@ private:
 
     const Commands *m_commands;
     QPointer<Selection> m_selection;
-    /// What was selected before an order selected its server; empty if no order has done so.
+    /// The user's own selection, saved while a query such as "crash S2" has selected a server in
+    /// its place; empty otherwise.
     std::optional<Hit> m_chosenBefore;
     QLineEdit *m_line;
     QLabel *m_note;

@@ -55,7 +55,8 @@ void HelpCommands::openManual(const QString &page, const QString &heading)
 {
     if (!m_manual) {
         m_manual = new Manual(m_window);
-        m_manual->showNormal(); // In a browser, show() would fill the page, without a close button.
+        // Avoid show(): in a browser, the manual would fill the page and have no close button.
+        m_manual->showNormal();
     }
     m_manual->open(page, heading);
     m_manual->raise();

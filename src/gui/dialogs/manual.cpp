@@ -213,7 +213,8 @@ Manual::Manual(QWidget *parent)
     layout->addWidget(parts);
     const int em = fontInfo().pixelSize();
     const QSize room = screen()->availableSize() - QSize(40, 80);
-    if (room.width() < 480) // On a phone, the page needs the whole width.
+    // On a phone, stack the parts vertically, because the manual's text needs the whole width.
+    if (room.width() < 480)
         parts->setOrientation(Qt::Vertical);
     parts->setSizes({em * 17, em * 70});
     resize(QSize(em * 87, em * 55).boundedTo(room));

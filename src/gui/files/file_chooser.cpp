@@ -69,8 +69,9 @@ public:
     }
 };
 
-/// True if the system's file dialog would run inside this process. On Linux, that holds for all but
-/// the portal's dialog. GTK's opens the listed files, and so releases SQLite's locks on them.
+/// True on Linux if the native file dialog would run inside this process, as every dialog but the
+/// desktop portal's does. Always false on other systems. An in-process dialog is unsafe, because
+/// GTK's dialog opens and closes the listed files, which releases SQLite's locks on them.
 bool isSystemDialogInProcess()
 {
 #ifdef Q_OS_LINUX

@@ -103,7 +103,8 @@ private:
     double m_speed = 0.02;
     bool m_isTrace = false;           ///< and no run is shown
     bool m_repeats = true;            ///< as in Capabilities
-    QString m_savedName; ///< The file of the last "Save run" of this run; "" if there was none.
+    /// The path to which "Save run" last saved this run as a scenario; "" before the first save.
+    QString m_savedName;
     QString m_unsavedParts;           ///< of the run that is being saved
     bool m_hasUnsavedActions = false; ///< of the user, in a run that only a trace can keep
     enum class Closing { No, WhenSaved, Yes };

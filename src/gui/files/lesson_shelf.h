@@ -21,7 +21,8 @@ struct ShelfLesson {
 /// What a lesson's file says, in the user's language where it is one of the program's own, and with the
 /// user's keys.
 [[nodiscard]] QString lessonText(const QString &text);
-/// Returns the translation of `title`, or else `title` itself. A title has no placeholders for keys.
+/// Returns the translation of the lesson title `title`, or `title` itself if there is none. Unlike
+/// lessonText(), it does not replace placeholders for keys.
 [[nodiscard]] QString lessonTitle(const QString &title);
 
 /// All of them, in the order in which they are best read.

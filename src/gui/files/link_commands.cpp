@@ -17,8 +17,8 @@ namespace flotilla {
 
 namespace {
 
-/// Returns the link to `page` of a lesson, or nothing if `state` is not a built-in lesson. Looking
-/// up the number reads the files of all built-in lessons.
+/// Returns the link target for `page` of the lesson in `state`, or std::nullopt if that is not a
+/// built-in lesson. Reads the files of all built-in lessons to find the lesson's number.
 std::optional<LinkedLesson> linkedLessonOf(const LessonStatePtr &state, std::size_t page)
 {
     if (!state)

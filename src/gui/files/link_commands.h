@@ -54,7 +54,8 @@ private:
     std::size_t m_lessonPage = 1;
     /// The shown time while the user looks at the history; empty while the live run is shown.
     std::optional<Instant> m_shownHistoryTime;
-    int m_laterMoments = 0; ///< See LinkedRun::laterMoments.
+    /// The number of moments after the shown moment that have the same timestamp; 0 while live.
+    int m_laterMoments = 0;
     bool m_isAwaitingRecording = false;
 };
 

@@ -30,7 +30,8 @@ struct OpeningPlan {
     /// otherwise empty. It is meant for a scenario in Mode::Live that could also be played in
     /// advance.
     std::optional<Instant> offeredEndTime = {};
-    /// The number of moments at the time `look` that come after the moment to show.
+    /// Selects among several moments with the timestamp `look`: the number of them that follow the
+    /// moment to show. 0 selects the last of them.
     int laterMoments = 0;
 
     [[nodiscard]] bool isWhole() const { return mode != Mode::Live; }

@@ -57,7 +57,7 @@ RunSetup resized(const RunSetup &setup, std::size_t servers)
 
 namespace {
 
-/// True if a run was played, or has a bookmark or an action of the user.
+/// True if time has advanced in `run`, or if the run has a bookmark or a user action.
 bool isWorthKeeping(const PastRun &run)
 {
     return run.end > Instant{} || !run.bookmarks.empty() || RunDirectory(run.root).hasActions();
@@ -126,7 +126,8 @@ QString RunBook::newFolder()
 void RunBook::spare(const QString &folder)
 {
     m_spared = folder;
-    // For later starts and other windows, the run counts as played.
+    // m_spared protects the run only in this window. Store a minimal progress too, so that other
+    // windows and later starts of the program treat the run as played, and keep it.
     const RunDirectory directory(folder);
     if (const auto run = directory.describe(); run && !isWorthKeeping(*run))
         (void)directory.setProgress(Instant{1}, directory.view());

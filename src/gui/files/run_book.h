@@ -29,16 +29,17 @@ public:
 
     /// Returns the run that was played last, if any.
     [[nodiscard]] std::optional<PastRun> lastRun() const;
-    /// True if a Flotilla has the run open that was played last. lastRun() skips that run.
+    /// True if the most recently played run is open in a Flotilla window. In that case, lastRun()
+    /// skips that run.
     [[nodiscard]] bool isLastRunInUse() const;
     /// Returns the runs that were played last and that no Flotilla has open, newest first.
     [[nodiscard]] std::vector<PastRun> pastRuns(std::size_t most) const;
     /// A folder for a new run, named after the time of day.
     [[nodiscard]] QString newFolder();
-    /// Protects the run in `folder` from forgetUnlived(), even if nothing has happened in it.
+    /// Keeps forgetUnlived() from deleting the run in `folder`, even if the run was never played.
     void spare(const QString &folder);
-    /// Removes the folders of runs in which nothing ever happened and that nobody has open. A folder
-    /// that the user has named, or has added to, stays, and so does a run with a bookmark.
+    /// Deletes the folders of runs that were never played and have no action or bookmark. Keeps a
+    /// folder that is in use, was named by the user, or has extra content such as the user's files.
     void forgetUnlived() const;
 
 private:
@@ -46,7 +47,7 @@ private:
     [[nodiscard]] QFileInfoList foldersByLastPlayed() const;
 
     QString m_root;
-    QString m_spared; ///< The folder given to spare(), or "".
+    QString m_spared; ///< The folder that forgetUnlived() must keep; "" until spare() is called.
     QStringList m_given; ///< folders for new runs, which may not be there yet
 };
 

@@ -98,7 +98,8 @@ Result<LoadedRun> loadParsedScript(const Script &script, const QString &title,
                       QString::fromStdString(situation::unreachableWarning(*run.whyUnreachable))};
     if (run.plan.isWhole())
         return asSavedRun(std::move(run));
-    // Lessons and answers are not among the user's stored runs.
+    // Give no new run folder to lessons, to the examples of built-in answers, or to runs on other
+    // back ends. They thus stay out of the user's stored runs.
     if (!isBuiltIn || isOnShelf(script.fileName)
         || script.fileName.startsWith(u":/flotilla/answers/"))
         run.storage = LoadedRun::Storage::AsGiven;

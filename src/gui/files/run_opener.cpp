@@ -398,7 +398,8 @@ bool RunOpener::showOpened(const Snapshot &opened)
 {
     if (m_superseded) {
         const RunDirectory skipped(m_superseded->source.journalFolder);
-        // Nothing has happened in that run, so a failure loses nothing.
+        // Another run was requested while this one was opening. Ignore a failure to write its
+        // run.ini, because the user has had no chance to change the run.
         (void)skipped.create(m_superseded->setup);
         (void)skipped.setTitle(m_superseded->title, m_superseded->hasOwnTitle);
     }
@@ -493,7 +494,8 @@ void RunOpener::showSnapshot(const Snapshot &snapshot)
 std::optional<BranchPoint> RunOpener::firstShownPoint(const Snapshot &opened) const
 {
     std::optional<Instant> at = m_run.plan.look;
-    // A lesson about a trace has all its pages at once, so its first page is a time to look at.
+    // A lesson about a trace is loaded with all its pages. To open it at a later page, show the
+    // time of that page.
     if (const auto *fresh = std::get_if<NewRun>(&m_run.source.run);
         fresh && fresh->firstPage > 1 && !opened.traceFile.isEmpty() && opened.lesson
         && !opened.lesson->pages.empty())

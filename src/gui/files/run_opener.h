@@ -42,7 +42,8 @@ public:
         bool continues = false; ///< without a file: open the last run or lesson where it was left
         QString page = {};      ///< address of the web page that links lead to
         std::size_t servers = 5; ///< of the plain cluster
-        /// What the window showed before a reload of the web page. It overrides `continues`.
+        /// What to reopen after a reload of the web page. If its source can be opened, `continues`
+        /// is ignored.
         ReloadTarget reloadTarget = {};
     };
     RunOpener(SessionLink *session, RunBook book, Begin begin, QObject *parent);
@@ -110,7 +111,8 @@ public:
     {
         return m_run.whyUnreachable;
     }
-    /// Returns the point to show of the run that has opened; empty for the usual one.
+    /// Returns the point in the timeline to show first for the newly opened run, whose first
+    /// snapshot is `opened`. Returns std::nullopt if the window's default position applies.
     [[nodiscard]] std::optional<BranchPoint> firstShownPoint(const Snapshot &opened) const;
     [[nodiscard]] const StoredView &view() const { return m_run.view; }
     /// Sets the function that says where the user has dragged servers and clients.
@@ -144,7 +146,7 @@ Q_SIGNALS:
     void ended();
     /// Emitted when time runs for the first time in this run.
     void begun();
-    /// Emitted when note() has stored other bookmarks than the run had.
+    /// Emitted when note() is given bookmarks that differ from the run's previous bookmarks.
     void bookmarksEdited();
     void firstBookmarkRequested();
     /// Emitted when the notice with this text has become untrue, and `rest` is to replace it.
@@ -165,9 +167,10 @@ private:
     };
 
     void openFirstRun();
-    /// Opens the run of Begin::reloadTarget. Returns false if there is none, or it no longer exists.
+    /// Opens the script or stored run that Begin::reloadTarget names, or a new cluster if that run
+    /// is in use. Returns false if the target is empty, no longer exists or cannot be loaded.
     bool openReloadTarget();
-    /// Opens a plain run, and says that the run to continue is open elsewhere.
+    /// Opens a new default cluster, with a notice that the last run is open in another window.
     void openInsteadOfBusyRun();
     /// Chooses the folder of a new run. Its notice names the place if that is not Begin::dataFolder.
     void giveFolder(LoadedRun &run);

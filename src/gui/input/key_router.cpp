@@ -75,7 +75,8 @@ bool ignoresEnter(const QWidget *widget)
     return widget->isWindow() || isInstanceOfAny<QScrollArea, QLabel>(widget);
 }
 
-/// True if the user has made `key` a shortcut. A Mac reports its arrows as keys of the keypad.
+/// True if the user has assigned `key` as a shortcut. Also tries `key` without Qt::KeypadModifier,
+/// because macOS sets that modifier for the arrow keys.
 bool isKeyOfUser(const QKeyEvent &key)
 {
     const KeyBindings bindings;
@@ -276,7 +277,8 @@ bool KeyRouter::forwardsTextToCommandField(const QWidget *focus) const
         return false;
     if (isInstanceOfAny<QComboBox>(focus))
         return focus != m_focusedByKeyboard;
-    // A list asks for an input method if its current row can be renamed, but it takes no text.
+    // Forward text from item views in any case. They set WA_InputMethodEnabled if the current row
+    // is editable, although they accept no text themselves.
     return isInstanceOfAny<QAbstractItemView>(focus)
            || !focus->testAttribute(Qt::WA_InputMethodEnabled);
 }

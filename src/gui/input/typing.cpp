@@ -160,7 +160,9 @@ bool Typing::eventFilter(QObject *watched, QEvent *event)
             handleInputMethodEvent(nothing);
         }
         return false;
-    case QEvent::FocusIn: // Without an earlier focus, there was no FocusAboutToChange.
+    // Also reset m_isComposing when the field gains the focus. Qt sends no FocusAboutToChange if no
+    // widget had the focus before.
+    case QEvent::FocusIn:
         m_isComposing = m_isComposing && watched != m_field;
         return false;
     case QEvent::TouchBegin:

@@ -6,9 +6,10 @@
 
 namespace flotilla {
 
-/// Returns lines of text that say how long `branch` had no working leader, and how long the longest
-/// wait of a client was. Both cover the time after the parting, but a wait may have begun earlier.
-/// Returns no lines if `branch` has a parent and no time has passed since the parting.
+/// Returns two lines of text about `branch`: its time without a working leader, and the longest
+/// wait of a client. Both cover the time since the branch left its parent, although the longest
+/// wait may have begun earlier. Returns an empty list if `branch` has a parent and no time has
+/// passed since it left that parent.
 [[nodiscard]] QStringList branchFigureLines(const BranchFacts &branch);
 /// Returns a line that names the first safety violation of `branch`, or "" if it has none.
 [[nodiscard]] QString branchViolationLine(const BranchFacts &branch);

@@ -38,8 +38,8 @@ private:
     [[nodiscard]] QString hintText(bool isBrief) const;
     [[nodiscard]] int markedId() const;
 
-    QWidget *m_list;              ///< The tree and its foot.
-    ComparisonView *m_comparison; ///< Takes the place of m_list while it is open.
+    QWidget *m_list;              ///< Holds the branch tree, and the hint and buttons below it.
+    ComparisonView *m_comparison; ///< Shown instead of m_list while a comparison is open.
     BranchesModel *m_model;
     RowDelegate *m_delegate;
     QTreeView *m_tree;

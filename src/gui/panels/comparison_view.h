@@ -18,23 +18,24 @@ namespace flotilla {
 
 class HistogramView;
 
-/// Shows how the current branch compares with its parent over many runs: the actions in which they
-/// differ, a verdict, and histograms.
+/// Compares the current branch with its parent by replaying both under many seeds. Shows the
+/// actions in which the two differ, a verdict, and histograms.
 ///
-/// The runs are played only while the view is visible. When time rests after an action, or beyond
-/// the compared range, the comparison starts again.
+/// The reruns are played only while the view is visible. The comparison restarts when the live run
+/// is paused and has either gained an action or advanced past the compared time range.
 class ComparisonView : public QWidget {
     Q_OBJECT
 
 public:
-    /// `repeat` is the command "Repeat my later actions", which the view offers while it is enabled.
+    /// `repeat` is the command "Repeat my later actions". The view shows a button for that command
+    /// while the command is enabled.
     ComparisonView(SessionLink *session, QAction *repeat, QWidget *parent);
     ~ComparisonView() override;
 
     void setTheme(const Theme &theme);
 
 Q_SIGNALS:
-    /// Emitted when the user closes the view, or leaves the branch.
+    /// Emitted when the user clicks Close, or switches to another branch or run.
     void closeRequested();
 
 protected:
@@ -58,9 +59,11 @@ private:
     QLabel *m_caveats;
     HistogramView *m_leaderless;
     HistogramView *m_waits;
-    /// The live place for which a comparison was last requested; empty if none is requested.
+    /// The position of the live run when the current comparison was requested; empty if there is no
+    /// current request.
     std::optional<RunPlace> m_requestedPlace;
-    BranchComparisonPtr m_comparison; ///< Null until the session has prepared it.
+    /// The branches to compare; null until the session has answered the request.
+    BranchComparisonPtr m_comparison;
     ComparisonTrials m_trials;
     QFutureWatcher<ComparisonTrials> m_batch;
 };

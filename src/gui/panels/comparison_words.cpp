@@ -18,7 +18,8 @@ struct ComparisonWords {
 using ComparedSide = BranchComparison::Side;
 
 constexpr std::size_t kFewestJudgedRuns = 200;
-/// A smaller share of the runs, or a smaller difference between two shares, is not mentioned.
+/// The threshold for caveats, as a fraction of the reruns. For example, an action gets a caveat if
+/// it is impossible in more than this fraction of them.
 constexpr double kNotableShare = 0.1;
 
 QString timedWords(Instant at, const QString &action)
@@ -26,7 +27,8 @@ QString timedWords(Instant at, const QString &action)
     return ComparisonWords::tr("“%1” at %2 s").arg(action, clockWords(at));
 }
 
-/// Describes `line`, which has an action in the scenario language.
+/// Returns the action of `line` and its time in words for the user. The text in `line` must be in
+/// the scenario language.
 QString timedLineWords(const TimedLine &line)
 {
     return timedWords(line.first, actionWords(QString::fromStdString(line.second)));
@@ -74,7 +76,8 @@ QString verdictWords(const FigureVerdict &verdict)
                     : ComparisonWords::tr("usually worse, but better in its bad runs");
 }
 
-/// Returns the sentences on faults that hit the leader in other shares than a reader would assume.
+/// Returns caveats about faults that hit the leader in the user's run, but in under half of the
+/// reruns. Also covers shared faults that hit the leader notably more often in one of the branches.
 QStringList leaderHitSentences(const BranchComparison &comparison, const ComparisonTrials &trials)
 {
     QStringList sentences;
@@ -111,8 +114,8 @@ QStringList leaderHitSentences(const BranchComparison &comparison, const Compari
     return sentences;
 }
 
-/// Returns the sentences on actions that many runs could not apply, such as a transfer from a
-/// server that does not lead there.
+/// Returns a caveat for each action that was impossible in a notable share of the reruns. An
+/// example is a leadership transfer from a server that is not the leader in those reruns.
 QStringList refusalSentences(const ComparisonTrials &trials)
 {
     QStringList sentences;
@@ -129,7 +132,7 @@ QStringList refusalSentences(const ComparisonTrials &trials)
     return sentences;
 }
 
-/// Returns the first few `sentences`, and the number of the others.
+/// Returns the first few of `sentences`. If any are left out, appends a sentence with their number.
 QStringList firstSentencesOf(const QStringList &sentences)
 {
     constexpr qsizetype kMostSentences = 3;

@@ -84,7 +84,8 @@ QVariant DiskTable::words(int column, const QVariantList &row, qint64 index) con
         return QString::number(index);
     if (row.isEmpty())
         return name == kCommand ? tr("(not in the file)") : QString();
-    // A change of members keeps its configuration in the bits of `op`, which is no serial number.
+    // A membership change is stored as a no-op whose `op` column holds the configuration as bits.
+    // Leave that cell blank, because it would be mistaken for a command's serial number.
     const qsizetype op = m_columns.indexOf(QStringLiteral("op"));
     const bool changesMembers = isNoop(row) && row.value(op).toULongLong() != 0;
     if (name == kCommand && isNoop(row))

@@ -13,8 +13,8 @@ namespace Ui {
 class TimingPanel;
 }
 
-/// Election timeouts and heartbeats, and the extensions of Raft, of all servers or of one. Also the
-/// timeout of the clients.
+/// Lets the user edit the election timeout, the heartbeat interval and the Raft extensions, for all
+/// servers or for one. The clients' timeout is edited here too.
 class TimingPanel : public Panel {
     Q_OBJECT
 
@@ -36,7 +36,8 @@ private:
     void set(const OptionsChange &change);
     /// Of the servers that are shown: all, or one.
     [[nodiscard]] RaftOptions shownOptions() const;
-    /// Returns the timeouts that the built-in clients use, or else that of the next new client.
+    /// Returns the timeouts of the built-in clients. Returns a single value if one timeout is set
+    /// for all clients, or the default timeout if there are no clients.
     [[nodiscard]] std::vector<Duration> clientTimeouts() const;
 
     std::unique_ptr<Ui::TimingPanel> m_ui;

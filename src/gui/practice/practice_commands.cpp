@@ -247,7 +247,9 @@ void PracticeCommands::startExercise(std::unique_ptr<Exercise> exercise,
 {
     if (!onFinished)
         onFinished = [this] { returnToExerciseList(); };
-    Q_EMIT editedLogsChanged(std::nullopt); // A new log editor emits its text when it is shown.
+    // Report that the previous log editor, if any, is gone. If `exercise` is a log editor too, it
+    // reports its own text when it is shown.
+    Q_EMIT editedLogsChanged(std::nullopt);
     m_coursework = std::move(coursework);
     room().setBackLeadsToAssignment(m_coursework != nullptr);
     connect(exercise.get(), &Exercise::finished, this, std::move(onFinished));

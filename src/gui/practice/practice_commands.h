@@ -64,8 +64,8 @@ public:
 Q_SIGNALS:
     /// Emitted when the window switches to an exercise.
     void practiceEntered();
-    /// Emitted with the text of the log editor when that editor is shown or its text changes, and
-    /// without a text when the editor is hidden.
+    /// Emitted with the text of the log editor when that editor is shown or its text changes.
+    /// Emitted with std::nullopt when the user leaves the editor, and whenever an exercise starts.
     void editedLogsChanged(const std::optional<QString> &text);
 
 private:

@@ -18,14 +18,16 @@ struct Orders {
 
 QRegularExpression patternOfServerName(const QString &name)
 {
-    // A name of one letter must match exactly, or a server named A would be in "crash a server".
+    // Match one-letter names case-sensitively. Otherwise the "a" in "crash a server" would be taken
+    // for a server named A.
     return QRegularExpression(
         QStringLiteral("(?<![\\w-])%1(?![\\w-])").arg(QRegularExpression::escape(name)),
         name.size() > 1 ? QRegularExpression::CaseInsensitiveOption
                         : QRegularExpression::NoPatternOption);
 }
 
-/// Returns the wordings of an order for `command`, separated by semicolons.
+/// Returns the phrases that a user may type to run `command`, separated by semicolons; "" if there
+/// are none. In a phrase, the word "server" also matches a server's name.
 QString orderWordingsOf(const QAction &command)
 {
     const CommandSpec *spec = commandNamed(command.objectName());
@@ -40,7 +42,8 @@ QString orderWordingsOf(const QAction &command)
         return Orders::tr("slow server; slow down server; make server slow");
     if (spec->command == CommandId::RemoveServer)
         return Orders::tr("remove server");
-    // The name of a command such as "Crash" or "Restart" follows the state of the selected server.
+    // For other commands on the selection, build the phrase from the command's current name. That
+    // name can depend on the selected server's state, as with "Crash" and "Restart".
     return spec->menu == Menu::Selection ? Commands::nameOf(&command) + QStringLiteral(" server")
                                          : QString();
 }
@@ -66,7 +69,8 @@ bool isOrderFor(const QAction &command, QString query, const QStringList &server
     const QStringList typed = Vocabulary::wordsOf(query);
     return !typed.isEmpty() && std::ranges::any_of(wordings, [&](const QString &wording) {
         const QStringList words = Vocabulary::wordsOf(wording);
-        // The terms lack words such as "why" and "make", so the first word is compared too.
+        // Compare the first word separately, because searchTermsOf() drops words such as "why" and
+        // "make". Otherwise a question could match like an instruction.
         const QStringList verb = vocabulary.searchTermsOf(words.first(1));
         return (typed.front() == words.front()
                 || (!verb.isEmpty() && vocabulary.searchTermsOf(typed.first(1)) == verb))

@@ -1,6 +1,7 @@
 #pragma once
 
-// Recognises a query that orders a command, such as "make S2 the leader".
+// Recognises orders: search queries that tell the program to run a command, such as "make S2 the
+// leader".
 
 #include "gui/search/vocabulary.h"
 
@@ -10,11 +11,13 @@ class QAction;
 
 namespace flotilla {
 
-/// Returns the index of the first of `serverNames` that is a word of `query`, or -1.
+/// Returns the index of the first name in `serverNames` that occurs as a whole word in `query`, or
+/// -1 if there is no such name.
 [[nodiscard]] qsizetype serverNamedIn(const QString &query, const QStringList &serverNames);
 
-/// True if `query` is a usual way to tell the program to run `command`. Synonyms count, and so does
-/// a server's name in place of the word "server". A question with the same words does not count.
+/// True if `query` matches one of the known phrases for running `command`, such as "crash server".
+/// `query` may use synonyms from `vocabulary`, and one of `serverNames` in place of "server". A
+/// question such as "why crash S2" does not match.
 [[nodiscard]] bool isOrderFor(const QAction &command, QString query, const QStringList &serverNames,
                               const Vocabulary &vocabulary);
 

@@ -96,10 +96,12 @@ QList<SearchRow> WindowSearch::fuzzyMatchCommands(const QString &query) const
     return found;
 }
 
-/// Lists the results for a non-blank `query` in three groups. First come the fuzzily matching
-/// commands in whose name each word of `query` begins a word. The matches from the full-text index
-/// follow, and then the remaining commands that match fuzzily. putBestAnswerFirst() may then move
-/// one answer to the front, unless `query` is an order.
+/// Lists the results for a non-blank `query` in four groups:
+/// 1. Commands that `query` asks to run, as "crash S2" does; see isOrderFor().
+/// 2. Fuzzily matching commands, if each word of `query` is a prefix of a word in their name.
+/// 3. Matches from the full-text index.
+/// 4. The remaining commands that match fuzzily.
+/// If the first group is empty, putBestAnswerFirst() may then move one answer to the front.
 QList<SearchRow> WindowSearch::find(const QString &query, const QStringList &serverNames) const
 {
     const QList<Article> &articles = m_fullIndex.articles();

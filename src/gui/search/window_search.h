@@ -16,7 +16,8 @@ struct SearchRow {
     /// True if the row is a command that was found by its name or its menu's name, without the
     /// full-text index.
     bool isByName = false;
-    bool isOrdered = false; ///< True if the query is an order for this command.
+    /// True if the query is an instruction to run this command, such as "crash S2".
+    bool isOrdered = false;
 };
 
 /// Searches answers, lessons, commands, options and the manual with one query.
@@ -27,7 +28,8 @@ public:
     /// Rebuilds the index with the window's current `commands`, and reads the user's answers again.
     void update(const QList<ListedCommand> &commands);
     /// Returns the results for `query`, best first. An empty query returns all answers and
-    /// commands. If `query` is an order, which may name one of `serverNames`, its command is first.
+    /// commands. If `query` is an instruction such as "crash S2", the matching command comes first.
+    /// `serverNames` are the names that such an instruction may use.
     [[nodiscard]] QList<SearchRow> find(const QString &query,
                                         const QStringList &serverNames = {}) const;
 

@@ -50,8 +50,8 @@ public:
 Q_SIGNALS:
     /// Emitted to request that `scenario` is opened as the user's own run.
     void playRequested(const QString &scenario, const QString &title);
-    /// Emitted with the text when the pane is shown or the text changes, and without a text when
-    /// the pane is hidden.
+    /// Emitted with the editor's text when the pane is shown or the text changes. Emitted with
+    /// std::nullopt when the pane is hidden, unless the window system hides it, as on minimising.
     void shownTextChanged(const std::optional<QString> &text);
 
 protected:
@@ -79,8 +79,7 @@ private:
     QTimer m_storeTextTimer;
     /// The logs parsed from the current text; without rows if the text cannot be parsed.
     situation::Situation m_logs;
-    /// A second way to read the text, if the parser offers one; otherwise without rows.
-    situation::ParsedSituation m_reading; ///< Empty if the text cannot be read.
+    situation::ParsedSituation m_reading; ///< The parser's result; empty if parsing failed.
     /// The latest text whose interpretation counts as confirmed, so that the pane does not ask
     /// about it. Either the user has confirmed it, or setConfirmedLogs() has written it. The text
     /// is stored trimmed.

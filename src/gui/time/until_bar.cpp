@@ -28,7 +28,8 @@ QStringList kept()
     return QSettings().value(kKeptConditionsKey).toStringList();
 }
 
-/// Shows an example of the list by its meaning. The field gets the condition itself.
+/// Shows each example in the drop-down list as its plain-language description. The item's own text
+/// remains the stop condition, which the edit field receives when the item is chosen.
 class MeaningDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;

@@ -12,13 +12,14 @@
 
 namespace flotilla {
 
-/// Shows Histograms at the widget's width, and is as high as they are. A tooltip describes the bar
-/// under the mouse.
+/// A widget that draws a Histograms object across its width, and sets its own height to fit. A
+/// tooltip describes the bar under the mouse.
 class HistogramView : public QWidget {
 public:
     explicit HistogramView(QWidget *parent);
 
-    /// Sets the histograms. `barHeight` is in multiples of the font size.
+    /// Sets the histograms to show, one per element of `rows`. `barHeight` is the height of a
+    /// full-size bar, in multiples of the font size.
     void setRows(std::vector<Histograms::Row> rows, qreal barHeight);
     /// Makes the bars clickable, and sets the function that a click calls.
     void setBarAction(std::function<void(Histograms::Bar)> action);

@@ -14,7 +14,8 @@ public:
     [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem &option,
                                  const QModelIndex &index) const override
     {
-        constexpr int kPadding = 2 * 12; // Left and right, in pixels; must match window.qss.
+        // The sum of an item's left and right padding, in pixels; must match window.qss.
+        constexpr int kPadding = 2 * 12;
         QStyleOptionViewItem narrower = option;
         narrower.rect.setWidth(m_list->viewport()->width() - kPadding);
         return QStyledItemDelegate::sizeHint(narrower, index);

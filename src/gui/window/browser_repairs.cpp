@@ -18,32 +18,33 @@ namespace flotilla {
 
 namespace {
 
-/// The name of an item view's property that is true once keepCellsCurrent() watches its model.
+/// The name of a dynamic property that marks the item views whose model keepCellsCurrent() watches.
 constexpr const char *kAreCellsWatchedProperty = "areCellsWatched";
 
 template <typename Edit>
 void deselectTextOf(Edit *edit)
 {
-    // Setting the cursor scrolls to it, so put it into the visible part of the text.
+    // setTextCursor() scrolls to the new cursor, so choose a position that is already visible.
     if (edit->textCursor().hasSelection())
         edit->setTextCursor(edit->cursorForPosition(edit->viewport()->rect().center()));
 }
 
-/// Clears the selection that a plain click is about to hit, so that Qt does not begin to drag it.
+/// Clears the text selection in the widget `pressed` on a left press without Shift, so that Qt
+/// cannot start to drag the selected text.
 void preventTextDrag(QWidget *pressed, const QMouseEvent &press)
 {
     if (press.button() != Qt::LeftButton || press.modifiers().testFlag(Qt::ShiftModifier))
         return;
     if (auto *label = qobject_cast<QLabel *>(pressed); label != nullptr && label->hasSelectedText())
         label->setSelection(0, 0);
-    // An editor gets its mouse events through its viewport.
+    // Check the parent, because a text editor receives mouse events through its viewport.
     if (auto *rich = qobject_cast<QTextEdit *>(pressed->parent()))
         deselectTextOf(rich);
     if (auto *plain = qobject_cast<QPlainTextEdit *>(pressed->parent()))
         deselectTextOf(plain);
 }
 
-/// Focuses the first tab stop of `dialog` if that is a field for input.
+/// Focuses the first tab stop of `dialog` if it is a line edit, a combo box or a spin box.
 void focusFirstField(QDialog *dialog)
 {
     QWidget *first = dialog->nextInFocusChain();
@@ -56,7 +57,8 @@ void focusFirstField(QDialog *dialog)
         first->setFocus(Qt::TabFocusReason);
 }
 
-/// Makes Qt drop its cached accessible cells of `view` whenever rows come or go.
+/// Makes Qt discard its cached accessibility objects for the cells of `view` whenever rows are
+/// inserted or removed, or the model is reset.
 void keepCellsCurrent(QAbstractItemView *view)
 {
     if (view->model() == nullptr || view->property(kAreCellsWatchedProperty).toBool())

@@ -4,13 +4,13 @@
 
 namespace flotilla {
 
-/// Works around the gaps of Qt for WebAssembly, in any widget of the program:
-/// * It turns off the context menus of scroll bars and spin boxes, and the dragging of selected
-///   text. These need a nested event loop, which would end the program.
-/// * It gives the focus to the first field of a dialog. Qt activates a dialog before its fields are
-///   visible, and therefore moves the focus on to the next widget.
-/// * It keeps the cells of lists and tables current for screen readers. Qt does that only while it
-///   knows of a screen reader, which it never does in a browser.
+/// Works around limitations of Qt for WebAssembly, for all widgets of the application:
+/// * It disables the context menus of scroll bars and spin boxes, and the dragging of selected
+///   text. These need a nested event loop, which would abort the program in a browser.
+/// * It focuses the first input field of a dialog. Qt would skip that field, because it activates
+///   the dialog before the fields are visible.
+/// * It keeps the cells of lists and tables up to date for screen readers. Qt does so only after
+///   detecting a screen reader, and in a browser it never detects one.
 class BrowserRepairs : public QObject {
 public:
     explicit BrowserRepairs(QObject *parent);

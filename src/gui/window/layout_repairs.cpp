@@ -28,7 +28,7 @@ void narrowToScreen(QDialog *dialog)
     for (QLabel *label : dialog->findChildren<QLabel *>())
         label->setWordWrap(true);
     for (QComboBox *box : dialog->findChildren<QComboBox *>())
-        box->setMinimumWidth(1); // Otherwise its longest item is its minimum.
+        box->setMinimumWidth(1); // By default, a combo box is at least as wide as its longest item.
     dialog->layout()->setSizeConstraint(QLayout::SetNoConstraint);
     dialog->setMinimumWidth(0);
     dialog->setMaximumHeight(QWIDGETSIZE_MAX);

@@ -14,10 +14,10 @@ namespace flotilla {
 
 namespace {
 
-/// The name of a button's property that is true once MenuOpener opens the button's menu.
+/// The name of a dynamic property that marks the buttons which takeOverButton() has handled.
 constexpr const char *kIsTakenOverProperty = "opensMenuWithoutLoop";
 
-/// Returns nullptr if `widget` is not a button with a menu.
+/// Returns the menu of `widget`, or nullptr if `widget` is not a button with a menu.
 QMenu *menuOfButton(const QWidget *widget)
 {
     if (const auto *tool = qobject_cast<const QToolButton *>(widget))
@@ -42,8 +42,8 @@ void popUpMenuOf(QAbstractButton *button)
                  fitsBelow ? place.bottom() + 1 : place.top() - size.height()});
 }
 
-/// Replaces Qt's own connection from pressed() to the menu. The button keeps its menu, which gives
-/// it its arrow and its role for screen readers.
+/// Makes a press on `button` call popUpMenuOf() instead of Qt's own handler. The menu stays set on
+/// the button, so that the button keeps its arrow and its role for screen readers.
 void takeOverButton(QAbstractButton *button)
 {
     if (button->property(kIsTakenOverProperty).toBool())

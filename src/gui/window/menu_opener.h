@@ -4,10 +4,10 @@
 
 namespace flotilla {
 
-/// Opens the menus of buttons, and the context menus of Qt::ActionsContextMenu, with QMenu::popup().
-/// Qt would open them in a nested event loop, which ends the program in a browser.
+/// Makes buttons, and widgets with the policy Qt::ActionsContextMenu, open their menus with
+/// QMenu::popup(). Qt would use a nested event loop, which aborts the program in a browser.
 ///
-/// A widget is taken over when it is shown, so a button must have its menu by then.
+/// Each widget is rewired when it is shown, so a button must have its menu by then.
 class MenuOpener : public QObject {
 public:
     explicit MenuOpener(QObject *parent);

@@ -58,21 +58,23 @@ void ReloadTracker::update()
         Q_EMIT changed(target);
 }
 
-/// Returns nothing if the previous target should stay.
+/// Returns the target that reopens the current run, or std::nullopt to keep the previous target.
 std::optional<ReloadTarget> ReloadTracker::targetOfRun() const
 {
     const Snapshot &live = m_session->live();
     const QString &folder = m_opener->folder();
-    if (m_opener->isOpening()) // A long run takes a while to open, but its folder is known.
+    // Opening a long run takes a while. Use its folder already, in case of a reload meanwhile.
+    if (m_opener->isOpening())
         return !folder.isEmpty() && RunDirectory(folder).wasRecorded()
                    ? std::optional(ReloadTarget{folder})
                    : std::nullopt;
-    // A stored run has the user's actions, but not the pages of its script. Lessons are not stored.
+    // Reopen a built-in script at its page, since a run's folder stores no pages. Prefer the folder
+    // once the user has acted, because only the folder has those actions. Lessons have no folder.
     if (live.isLesson() && live.lesson->file.startsWith(u':') && m_lesson->shownPage() > 0
         && (folder.isEmpty() || !m_hasActed))
         return ReloadTarget{live.lesson->file, m_lesson->shownPage()};
-    // Until the visitor changes the first run, the same start is more exact than the run's folder.
-    // For example, a link also names the time to show.
+    // Keep the original start arguments until the visitor changes the first run. They restore more
+    // than the run's folder would; for example, a link also specifies the time to show.
     const bool isAsStarted = m_openedRuns == 1 && !m_hasActed && !m_hasPlayed && !m_hasShownLogs
                              && (live.turns == 0 || !m_opener->begin().file.isEmpty());
     if (isAsStarted || folder.isEmpty())

@@ -12,8 +12,9 @@ class LessonPanel;
 class RunOpener;
 class SessionLink;
 
-/// Follows what the window shows, and keeps a ReloadTarget for it. If the shown run cannot be
-/// opened again, as with a trace from a file, the previous target stays.
+/// Tracks what the window shows, and computes the ReloadTarget that restores it after a reload of
+/// the web page. If the shown run cannot be reopened, such as a trace from a file, the tracker
+/// keeps the previous target.
 class ReloadTracker : public QObject {
     Q_OBJECT
 
@@ -21,7 +22,7 @@ public:
     ReloadTracker(SessionLink *session, const RunOpener *opener, const LessonPanel *lesson,
                   QObject *parent);
 
-    /// Sets the text of the log editor while that editor is shown. Pass nothing when it is hidden.
+    /// Records the text that the log editor shows. Pass std::nullopt when that editor is hidden.
     void setEditedLogs(const std::optional<QString> &text);
 
 Q_SIGNALS:
@@ -36,13 +37,16 @@ private:
     const RunOpener *m_opener;
     const LessonPanel *m_lesson;
     ReloadTarget m_runTarget;
-    QString m_logsLink; ///< A link to the edited logs; empty while the editor is hidden.
+    /// A link that encodes the log editor's text; empty while the editor is hidden, or if no link
+    /// can be made of the text.
+    QString m_logsLink;
     std::optional<ReloadTarget> m_emitted;
     int m_openedRuns = 0;
-    /// True once the log editor was shown. A link that has opened it must not open it again.
+    /// True once the log editor has been shown. The original start arguments then no longer count
+    /// as the target, because a link among them could reopen an editor that the user has closed.
     bool m_hasShownLogs = false;
-    bool m_hasActed = false;  ///< True if the user has acted in the run, or added a bookmark.
-    bool m_hasPlayed = false; ///< True if the live run has moved on since it was opened.
+    bool m_hasActed = false;  ///< True if the user has acted in this run, or edited its bookmarks.
+    bool m_hasPlayed = false; ///< True if the live run's time has changed since the run was opened.
 };
 
 } // namespace flotilla

@@ -108,7 +108,8 @@ SidePanel::SidePanel(SessionLink *link, Selection *selection, Commands *commands
     m_moreMenu->setToolTipsVisible(true);
     m_moreMenu->addSeparator();
     m_moreMenu->addAction((*commands)[HidePanel]);
-    // A presentation has no menu bar, and a mouse or a finger needs a way to end it.
+    // In presentation mode, add the Present command to the More menu. The menu bar is hidden then,
+    // and users without a keyboard need a way to leave that mode.
     QAction *present = (*commands)[Present];
     connect(present, &QAction::toggled, m_moreMenu, [this, present](bool isOn) {
         isOn ? m_moreMenu->addAction(present) : m_moreMenu->removeAction(present);
@@ -116,7 +117,8 @@ SidePanel::SidePanel(SessionLink *link, Selection *selection, Commands *commands
     m_moreTab->setObjectName(QStringLiteral("moreTab"));
     m_moreTab->setMenu(m_moreMenu);
     m_moreTab->setPopupMode(QToolButton::InstantPopup);
-    // A screen reader's click would toggle the tab, which is checked only with one of its panels.
+    // A screen reader's click toggles the More tab. Show the current panel again to restore the
+    // tab's state, since it should be checked only while one of its panels is shown.
     connect(m_moreTab, &QToolButton::clicked, this, [this] { showPanel(m_shownPanel); });
     commands->when(HidePanel, this,
                    [this](bool hides) { choose(hides ? std::nullopt : std::optional(ShowFeed)); });

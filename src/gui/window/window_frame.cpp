@@ -146,7 +146,7 @@ void WindowFrame::layOutParts()
         int below = height() * kSideBelowHeightPercent / 100;
         // While the lesson buttons are shown, give the timeline's height to the area below the
         // stage. The lesson needs the space, and it has its own button for going back. On a
-        // phone, a lesson and the list of lessons get at least half of the height.
+        // phone, do the same for the list of lessons, and give both at least half of the height.
         const bool isPhone = width() <= kWidestPhonePixels;
         if (!m_parts.lessonButtons->isHidden()
             || (isPhone && m_parts.lessonList->isVisibleTo(this)))

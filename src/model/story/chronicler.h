@@ -244,11 +244,12 @@ private:
     // chronicler_hold_ups.cpp
     void trackBlockingSave(const ServerView &blocked);
     [[nodiscard]] std::optional<Instant> lastResumeOf(NodeId id) const;
-    /// True if this turn's action may have let waiting messages through to the server `id`. Such an
-    /// action ends the holding of messages, changes a blocking disk, or sets blocking=off.
+    /// True if this turn's action may have let waiting messages through to the server `id`. That is
+    /// the case if the network stops holding messages. It is also the case if the action changes
+    /// the options of the server's blocking disk, or sets blocking=off for that server.
     [[nodiscard]] bool isReleasedByAction(NodeId id) const;
-    /// True if the server `id` has been paused, or released by an action, at some time after
-    /// `since`.
+    /// True if, at some time after `since`, the server `id` has been paused or an action may have
+    /// let waiting messages through to it (see isReleasedByAction()).
     [[nodiscard]] bool wasPausedOrReleased(NodeId id, Instant since) const;
     /// True if the server `id` may have been paused or blocked by a save at some time after
     /// `since`.
@@ -258,8 +259,8 @@ private:
     [[nodiscard]] fact::HoldUp holdUpOf(NodeId leader, Instant since, bool canBeAnswered) const;
     [[nodiscard]] fact::AbortedChangeOrTransfer abortedWaitOf(NodeId leader, NodeId awaited,
                                                               Instant since, bool isTransfer) const;
-    /// True if the cluster could also commit without the links and disks that are too slow for an
-    /// election. False while messages are held.
+    /// True if the cluster could still commit without the links and servers whose network or disk
+    /// delays can exceed the minimum election timeout during a vote. False while messages are held.
     [[nodiscard]] bool isTimely() const;
 
     // chronicler_logs.cpp

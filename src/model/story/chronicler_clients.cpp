@@ -93,15 +93,16 @@ void Chronicler::handleSentRequest(const Message &message)
     recordClientRetry(message.from, request->command->op, std::move(sent));
 }
 
-/// Records a client's retry. With a working leader, up to three retries get captions, since the
-/// next server may well answer. Without one, at most one retry does. Further retries may be
-/// summarised. The count restarts after a change such as a fault or a new leader.
-/// `op` is the serial number of the command.
+/// Records that `client` retries its command with the serial number `op`. While there is a working
+/// leader, up to three retries get captions, since the next server may well answer. Without a
+/// working leader, at most one retry gets a caption. Further retries may be summarised. The count
+/// restarts with each command, and after a change such as a fault or a new leader.
 void Chronicler::recordClientRetry(NodeId client, std::uint64_t op, fact::SentCommand sent)
 {
     using Cause = fact::FailedRetries::Cause;
     constexpr std::uint32_t kMostCaptionedRetries = 3;
-    // A retry needs no caption if the last reply named no leader, and it can reach a server.
+    // A retry needs no caption of its own if the last reply named no leader and nothing keeps the
+    // retry from reaching its server.
     const bool isExplainedByRedirect = sent.cause == fact::SentCommand::Cause::NoLeader
                                        && sent.obstacle == fact::SentCommand::Obstacle::None;
     const ClientRetries &rounds = memory().clients.at(client.clientPlace());

@@ -63,8 +63,8 @@ fact::HoldUp Chronicler::holdUpOf(NodeId leader, Instant since, bool canBeAnswer
     const bool hasStalled = isStall(ended.length, optionsOf(leader));
     if (canBeAnswered && hasStalled)
         return ended;
-    // If the others can answer, any blocking disk may have held the leader up. If they cannot, the
-    // disk counts as a possible cause only if a long save has just ended.
+    // If the servers that the leader waits for can answer, any blocking disk of the leader may have
+    // held it up. If they cannot answer, its disk counts only if a long save has just ended.
     const bool wasHeldUp = canBeAnswered ? mayHaveBeenHeldUp(leader, since)
                                          : hasStalled || wasPausedOrReleased(leader, since);
     // A jump of the leader's clock also ends the wait before the answers can come.

@@ -84,8 +84,8 @@ Index indexOfSameCommand(const ServerView &server, Index from, Index to, const E
     return {};
 }
 
-/// Raises the item of `clientOps` for the client that has sent `command` to the command's serial
-/// number. Does nothing if none of `clients` has sent it.
+/// Raises the sending client's item in `clientOps` to the serial number of `command`, if the item
+/// is lower. Does nothing if the sender of `command` is not among `clients`.
 void raiseClientOp(std::vector<std::uint64_t> &clientOps, const Command &command,
                    const std::vector<ClientView> &clients)
 {
@@ -262,7 +262,9 @@ Index Chronicler::recordDeletion(const ServerEventContext &change)
         from = from.previous();
     if (!old.has(from))
         return from;
-    // An outdated leader can overwrite a copy of an entry that a later leader has committed.
+    // A sender that has all committed entries overwrites only uncommitted ones. The sender is known
+    // to have them all only if no entry of a later term is committed. Otherwise it is an outdated
+    // leader, and may overwrite a copy of a committed entry.
     const bool senderHasAllCommits =
         assumptionsHold() && !m_turn.isForged
         && memory().firstIndexPastCommitsOf(change.after.currentTerm) > memory().committed;
@@ -322,7 +324,8 @@ void Chronicler::handleAppendEntries(const ServerEventContext &change, const App
                                 fact::EntrySummary::of(log, at)});
 }
 
-/// Records the first and the last chunk of a snapshot. A repeated first chunk adds no fact.
+/// Adds a fact when a follower installs a snapshot. On the built-in servers, also adds a fact for
+/// the first of several chunks, unless that chunk is a repetition.
 void Chronicler::handleSnapshotChunk(const ServerEventContext &change, const InstallSnapshot &chunk)
 {
     const NodeId id = change.server.id;
@@ -338,7 +341,8 @@ void Chronicler::handleSnapshotChunk(const ServerEventContext &change, const Ins
                                       .index = index,
                                       .isSaving = change.server.disk
                                                   && change.server.disk->options.isSlow()};
-    // The snapshot does not show which of the discarded entries it includes, but their terms do.
+    // Find the discarded entries that are certainly uncommitted. A snapshot does not list its
+    // entries, so use the terms: no discarded entry has a term above the old lastLogTerm.
     const Index from = memory().firstIndexPastCommitsOf(change.before.lastLogTerm);
     if (from <= change.before.lastLogIndex && change.after.lastLogIndex == index
         && assumptionsHold() && !m_turn.isForged) {
@@ -356,7 +360,8 @@ void Chronicler::recordIfSnapshotSaved(const ServerEventContext &change)
     if (saveEnd == nullptr || index == Index{}
         || (saveEnd->disk && saveEnd->disk->saved.snapshotIndex < index))
         return;
-    // A turn ends two saves if the disk has stopped being slow during the first one.
+    // Add the fact only once per turn. Two saves can end in the same turn, if the disk stopped
+    // being slow during the first save.
     if (std::ranges::none_of(m_turnFacts, [id](const StoryFact &one) {
             return one.who == id && one.as<fact::SavedSnapshot>() != nullptr;
         }))

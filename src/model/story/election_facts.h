@@ -302,7 +302,8 @@ struct AbortedChangeOrTransfer {
     NodeId unresponsiveServer = {};
     bool isTransfer = false;
     HoldUp holdUp = {};
-    /// True if the target of a transfer still lacks entries that the leader had when it began.
+    /// True if the target of a transfer is known to still lack entries that the leader had at the
+    /// start of the transfer.
     bool isTargetBehind = false;
 
     static void fields(auto &it, auto &&visit)

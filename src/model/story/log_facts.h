@@ -148,8 +148,8 @@ struct Committed {
     /// The learners that the last newly committed configuration adds, as in
     /// EntrySummary::addedLearners. Empty if the commit includes no configuration.
     NodeSet newLearners = {};
-    /// The highest serial number of each client that the run has committed so far, indexed by
-    /// NodeId::clientPlace(). A missing item counts as 0.
+    /// For each client, the highest serial number among its commands that have been committed so
+    /// far. Indexed by NodeId::clientPlace(); a missing item counts as 0.
     std::vector<std::uint64_t> clientOps = {};
 
     static void fields(auto &it, auto &&visit)

@@ -119,7 +119,7 @@ struct StoryMemory {
         /// The lastIncludedIndex of an installed snapshot that is still being saved; otherwise 0.
         Index unsavedSnapshotIndex;
     };
-    /// Says that the committed entries from `index` on have at least the term `term`.
+    /// Records that the committed entries at `index` and above have a term of at least `term`.
     struct CommittedTerm {
         Index index;
         Term term;
@@ -150,7 +150,8 @@ struct StoryMemory {
     std::uint64_t lastCommitMoment = 0; ///< The moment at which `committed` last rose.
     /// The recent terms in which entries were committed, in ascending order.
     std::vector<CommittedTerm> committedTerms;
-    /// The fact::Committed::clientOps of the last commit.
+    /// For each client, the highest serial number among its committed commands. This is a copy of
+    /// fact::Committed::clientOps from the last commit.
     std::vector<std::uint64_t> committedClientOps;
     /// True until something voids Raft's guarantees: a violation, a forged message, a disabled
     /// rule, a damaged file or a loss of saved state.
@@ -195,7 +196,7 @@ struct StoryMemory {
     /// caption of `fact` then does not repeat the general rule. Most kinds of fact are one topic.
     /// A fault or restart resets the topic of commits with voters down.
     [[nodiscard]] bool hasStatedRuleFor(const StoryFact &fact) const;
-    /// Returns an index from which on no entry of `term` or of an earlier term is committed. The
+    /// Returns an index that is above every committed entry whose term is at most `term`. The
     /// result is valid only while Raft's guarantees hold.
     [[nodiscard]] Index firstIndexPastCommitsOf(Term term) const;
     [[nodiscard]] const Server &of(NodeId server) const { return servers.at(server.value); }

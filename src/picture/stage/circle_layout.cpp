@@ -17,9 +17,11 @@ constexpr qreal kLargestDisc = 4.4;
 /// unit is the radius of a server's disc.
 constexpr qreal kNonMemberSpacing = 2.5;
 constexpr std::size_t kMostClientsWithText = 4;
-/// A disc does not shrink below this radius for the sake of its links, in multiples of the font size.
+/// When discs shrink to make the links longer, their radius stays at least this many times the font
+/// size.
 constexpr qreal kLeastDiscBesideLinks = 1.75;
-/// The free length of a link should be at least so many times the width of a message.
+/// The desired length of a link between the edges of its two discs, in multiples of the width of a
+/// message.
 constexpr qreal kLinkLengthPerMessage = 1.5;
 constexpr qreal kWidestMessage = 16; ///< In multiples of the font size.
 
@@ -71,7 +73,8 @@ qreal placeClientRows(ClusterLayout &layout, const ClusterView &view, qreal em, 
     const qreal gap = em * 0.6;
     const qreal share = (rect.width() + gap) / static_cast<qreal>(count) - gap;
     layout.clientsTell = count <= kMostClientsWithText && share >= em * 7;
-    // In a presentation, four or five servers need the height for their links.
+    // In a presentation with four or five servers, use the low client boxes up to a greater stage
+    // height, because the links between the servers need the room.
     const bool needsHeight = isPresented && view.servers.size() > 3 && view.servers.size() <= 5;
     const bool isLow = rect.height() < em * (needsHeight ? 29 : 22);
     const QSizeF size = layout.clientsTell
@@ -150,7 +153,7 @@ ClusterLayout circleLayoutOf(const ClusterView &view, const QRectF &rect, qreal 
     while (radiusFor(disc) < wantedRadius() && disc * 0.98 >= em * kLeastDiscBesideLinks)
         setSizes(layout, disc *= 0.98, em);
 
-    // With three servers, the links may grow longer, since no other link crosses them.
+    // Allow a larger circle for up to three members, since their links do not cross each other.
     const qreal spread = circle.leastRadius(isEnlarged) * disc * (count <= 3 ? 1.8 : 1.4);
     const qreal radius = std::clamp(radiusFor(disc), 0.0, std::max(spread, wantedRadius()));
     layout.message.widest =

@@ -24,7 +24,8 @@ struct LogCell {
     bool isHalfHeight = false;
     /// If true, `text` has already been shortened or wrapped to fit the cell.
     bool isShortened = false;
-    /// If true, the entry has a command, but no room for its text. Three dots tell it from a no-op.
+    /// If true, the entry has a command, but the cell has no room for its text. The cell then shows
+    /// three dots, so that the entry does not look like a no-op.
     bool hidesCommand = false;
 };
 

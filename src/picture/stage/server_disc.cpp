@@ -209,7 +209,8 @@ private:
         const qreal lift = seeks ? 0.13 : 0;
         const qreal roleY = m_leads ? 0.14 - sizes.line * 0.94 : -sizes.line;
         const std::optional<Lettering::Type> roleType = roleFontAt(roleY, small * 0.92);
-        // The crown stands above the word "leader", so the leader's lines are lower and closer.
+        // A leader needs room for the crown above the word "leader". So its lines of text are drawn
+        // lower and closer together.
         const bool isCrowded = m_leads && roleType;
         qreal nameY = m_hasWords ? -0.13 : -0.24;
         if (m_hasWords && (m_leads || !m_statusWord.isEmpty() || roleType))
@@ -284,15 +285,17 @@ private:
         return std::nullopt;
     }
 
-    /// Returns the width for a name. A name's position changes with the
-    /// server's role, but a long name should be shortened the same way in every role.
+    /// Returns the width that is available for the server's name, in pixels. The width ignores the
+    /// name's position, which changes with the role, so that a long name is shortened the same way
+    /// in every role.
     [[nodiscard]] qreal nameWidth() const
     {
         return m_hasWords ? m_radius * 1.74 : m_radius * 1.54 + 1;
     }
 
-    /// Returns the font of the server's name, of at most `pixels`. All names of a cluster have the
-    /// size that the longest one allows, but no name becomes hard to read for the sake of another.
+    /// Returns the font for the server's name, with a size of at most `pixels`. Normally all
+    /// servers use the size at which the longest name fits. If that size is below
+    /// legibleFontSize(), a shorter name stays larger, up to the legible size.
     [[nodiscard]] Lettering::Type nameFontUpTo(qreal pixels) const
     {
         const qreal least =
@@ -317,7 +320,8 @@ private:
     {
         Lettering &lettering = m_drawing.lettering;
         const QStringList names = namesIn(m_drawing.layout.servers);
-        // A name in one line reads better than a broken one, also if it is a little smaller.
+        // First try to fit the whole name into one line, in a slightly smaller font if necessary.
+        // That is easier to read than a wrapped or shortened name.
         const qreal least = std::clamp(9.0, type.pixels * 0.85, type.pixels);
         for (Lettering::Type less = type; less.pixels >= least; --less.pixels)
             if (lettering.fits(m_place.name, less, nameWidth()))

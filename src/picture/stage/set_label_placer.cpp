@@ -11,11 +11,14 @@ namespace flotilla {
 
 namespace {
 
-// What makes a position bad, in disc radii of distance from the set.
-constexpr qreal kCostOfOtherShape = 10; ///< For each of five points of the label.
+// Penalties for a label's position. They are added to the label's distance from its set, which is
+// measured in disc radii.
+/// Added for each corner of the label that lies in another set's shape, and for its centre.
+constexpr qreal kCostOfOtherShape = 10;
 constexpr qreal kCostOfWall = 10;
-constexpr qreal kCostOfCrossingLine = 10; ///< The line passes a server or another shape.
-constexpr qreal kCostOfLinks = 8;         ///< However many the label covers.
+/// Added if the line from the label to its shape crosses a server or another set's shape.
+constexpr qreal kCostOfCrossingLine = 10;
+constexpr qreal kCostOfLinks = 8; ///< Added once if the label covers any links.
 constexpr qreal kCostOfLine = 1;
 
 /// Returns points along `outline` that are at most `step` apart.
@@ -92,7 +95,7 @@ SetLabelPlacer::SetLabelPlacer(const ClusterLayout &layout, const Room &room,
     });
     m_anchor /= std::max(weights, 1.0);
     preferPoints(m_tiePoints, [this](QPointF point) { return isInOtherShape(point); });
-    // Where two outlines meet, the end of a line would belong to both.
+    // Avoid points near another set's shape. A line that ends there could point to either shape.
     preferPoints(m_tiePoints, [this](QPointF point) {
         const qreal near = m_layout.discRadius * 0.3;
         return std::ranges::any_of(
@@ -166,7 +169,8 @@ bool SetLabelPlacer::isInOtherShape(QPointF point) const
     });
 }
 
-/// A link that is cut counts too, because its undeliverable messages are drawn on it.
+/// True if `box` covers a link between two servers. A link that is cut counts too, because its
+/// undeliverable messages are drawn on it.
 bool SetLabelPlacer::coversLink(const QRectF &box) const
 {
     const std::vector<ServerPlace> &servers = m_layout.servers;

@@ -21,17 +21,19 @@ struct DrawnSet {
     bool isSide = false; ///< True if the set is one side of a partition.
 };
 
-/// Returns a free box next to a server's disc, facing away from the circle's centre if possible.
-/// Tries the first `directions` of 16 directions, and returns a null rectangle if none is free.
+/// Returns a free box of `size` next to the disc of `server`. Tries `directions` of 16 evenly
+/// spaced directions, beginning with those that point away from the centre of the layout. Returns a
+/// null rectangle if no box in those directions is free.
 [[nodiscard]] QRectF placeBeside(const ClusterLayout &layout, const Room &room, NodeId server,
                                  QSizeF size, int directions = 16);
 
-/// Returns the shortest line from the axis of a label in `box` to the point `tie`.
+/// Returns the line that connects a label in `box` to the point `tie`. The line starts at the
+/// nearest point of the label's horizontal centre line, not counting the label's rounded ends.
 [[nodiscard]] QLineF tieLineOf(const QRectF &box, QPointF tie);
 
-/// Finds a free position for the label of one set of servers. Above all, a reader must see to which
-/// shape the label belongs. So it stays off the other shapes and on its side of a partition wall.
-/// Only then does it avoid the links.
+/// Finds a free position for the label of one set of servers. A reader must see to which shape the
+/// label belongs. So the label should stay off the other sets' shapes, and on its own side of the
+/// wall that marks a partition. Keeping the label off the links has a lower priority.
 class SetLabelPlacer {
 public:
     /// Keeps references to its arguments. `set` must be an element of `sets`.
@@ -40,18 +42,22 @@ public:
 
     /// Returns the best box for a label of `size`, or a null rectangle if there is no room.
     [[nodiscard]] QRectF place(QSizeF size) const;
-    /// Returns the point of the set's outline to which a label in `box` has to be tied by a line.
-    /// Returns nothing if the label's centre lies where only this set's shape is.
+    /// Returns the point on the set's outline at which the line from a label in `box` ends. Returns
+    /// std::nullopt if the label needs no line, because its centre lies in this set's shape and in
+    /// no other. Also returns std::nullopt if the set has no outline.
     [[nodiscard]] std::optional<QPointF> tieOf(const QRectF &box) const;
     /// True if a label in `box` would cover a wall, or if a wall would run between it and the set.
     [[nodiscard]] bool crossesWall(const QRectF &box) const;
-    /// True if a label in `box`, and its line, stay clear of walls, other shapes and links.
+    /// True if a label in `box` stays clear of walls, other sets' shapes and links. If the label
+    /// needs a line to its shape, that line must be short, and must not cross a server or another
+    /// set's shape.
     [[nodiscard]] bool isClear(const QRectF &box) const;
 
 private:
     [[nodiscard]] bool isInOtherShape(QPointF point) const;
     [[nodiscard]] bool coversLink(const QRectF &box) const;
-    /// Returns how bad a label in `box` would be, in disc radii.
+    /// Returns the sum of the penalties for a label in `box`; lower is better. A penalty of 1
+    /// weighs as much as one disc radius of distance from the set.
     [[nodiscard]] qreal costOf(const QRectF &box) const;
 
     const ClusterLayout &m_layout;
@@ -61,10 +67,13 @@ private:
     bool m_isOnlySet;
     QPolygonF m_outline; ///< Empty for a set that is shown by badges.
     std::vector<QPolygonF> m_otherOutlines;
-    /// The points of the outline at which the line from the label may end. Points inside another
-    /// set's shape are left out, unless no point would remain.
+    /// The points of the outline at which the line from the label may end. Points in or near
+    /// another set's shape, and points in occupied space, are left out as long as other points
+    /// remain.
     std::vector<QPointF> m_tiePoints;
-    QPointF m_anchor; ///< The centre of the servers. Those in no other set count double.
+    /// The weighted centre of the set's servers, around which place() searches. A server that
+    /// belongs to no other set has double weight.
+    QPointF m_anchor;
 };
 
 } // namespace flotilla

@@ -126,7 +126,8 @@ SetLook lookOfSet(const Drawing &drawing, const Argument::Group &group)
     const Theme &theme = drawing.theme;
     const bool isPlain = group.term == Term{};
     const std::size_t groups = drawing.options.argument.groups.size();
-    // Servers in this term are tinted in its colour, and would vanish in a shape of the same tint.
+    // Draw only an outline. The discs of servers in the group's term have that term's colour, and
+    // would be hard to see on a shape of the same colour.
     if (!isPlain && !group.isHypothetical && groups == 1)
         return {{}, QPen(theme.ink, drawing.line(1.8))};
     QPen edge(mixed(theme.termEdge(group.term), theme.paper, 0.6), drawing.line(1.2));
@@ -139,9 +140,10 @@ SetLook lookOfSet(const Drawing &drawing, const Argument::Group &group)
             edge, theme.spellsOut || groups > 1 || group.isHypothetical};
 }
 
-/// Returns the label of `set`, with its position. Tries two lines and smaller fonts until the label
-/// is clear of walls, other shapes and links. Otherwise it returns the first label that avoids the
-/// walls, or else the first that fits. Its box is null if it never fits.
+/// Returns the label of `set`, with its position. Tries wrapping the text and smaller fonts until
+/// the label is clear of walls, other shapes and links. If no attempt is clear, returns the first
+/// attempt that fits; for a side of a partition, an attempt that avoids the walls is preferred. The
+/// label's box is null if no attempt fits.
 Label placedLabelOfSet(const Drawing &drawing, const DrawnSet &set, const SetLabelPlacer &placer)
 {
     const Theme &theme = drawing.theme;
@@ -165,7 +167,7 @@ Label placedLabelOfSet(const Drawing &drawing, const DrawnSet &set, const SetLab
     bool isFallbackOnWall = true;
     for (const qreal scale : {1.0, 0.85, 0.7}) {
         if (scale < 0.8 && !isFallbackOnWall)
-            break; // A free link is not worth so small a font.
+            break; // The smallest font is used only if no label fits yet, or to avoid a wall.
         for (const QString &text : {line, inTwoLines(line)}) {
             label.text = text;
             label.type.pixels = std::max(9.0, drawing.layout.readingSize * scale);

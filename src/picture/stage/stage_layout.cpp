@@ -114,7 +114,8 @@ BodySplit bestBodySplit(const ClusterView &view, const QRectF &body, qreal em, q
     std::optional<BodySplit> best;
     const auto offer = [&](const QRectF &circle, const QRectF &table) {
         BodySplit split = splitBody(view, circle, table, em, nameWidth, options, isEnlarged);
-        // Three logs leave the table's height unused, so spare width goes to the circle.
+        // Up to three logs leave the table's height unused. So once a split is large enough, prefer
+        // a wider circle, as long as the table keeps a minimum width.
         const bool isCircleFirst =
             best && view.servers.size() <= 3 && !options.isForLogs && best->sizeScore(em) >= 1;
         if (!best
@@ -188,8 +189,9 @@ StageLayout layoutForLabelSize(const ClusterView &view, const QRectF &rect, cons
 /// True if the servers and the logs are large enough for the layout's font size.
 bool hasRoomForFontSize(const StageLayout &layout, const StageOptions &options)
 {
-    // In a presentation, few servers give up room to their links. The font shrinks with them, but
-    // only down to this size.
+    // In a presentation with up to five servers, the discs shrink to make the links longer. Above
+    // this font size (in pixels), demand large discs, so that the font shrinks too. At or below
+    // this size, accept smaller discs.
     constexpr qreal kLeastFontBesideLinks = 17;
     const auto servers = static_cast<qreal>(layout.circle.servers.size());
     qreal disc = layout.em * std::clamp(2.75 - servers * 0.15, 1.1, 2.0);

@@ -21,9 +21,11 @@ struct Label {
     /// In a large cluster, an explanation shows its sets of servers by badges. This is the number
     /// of the set, counted from 1, whose badge is drawn before the text; 0 for no badge.
     int serverSetBadgeNumber = 0;
-    QColor fill = {}; ///< The colour of the shape that the label belongs to; invalid for none.
+    /// The background colour, which matches the tint of the shape that the label belongs to. If it
+    /// is invalid, the label has the theme's panel colour.
+    QColor fill = {};
     bool isDashed = false;
-    /// The point on that shape's outline to which a line leads; empty if the label needs no line.
+    /// The end of the line that connects the label to the outline of its shape; empty for no line.
     std::optional<QPointF> tie = {};
 };
 
@@ -44,11 +46,12 @@ void drawSides(const Drawing &drawing);
 /// Reserves their space in `room`. A text that does not fit is left out.
 [[nodiscard]] std::vector<Label> placeServerNotes(const Drawing &drawing, Room &room);
 /// Draws the shapes around the groups of servers in PaintOptions::argument, unless the sides of a
-/// partition are shown instead. In a large cluster, a group gets badges on its servers instead of a
-/// shape.
+/// partition are shown instead. In a large cluster, a group has no shape; placeServerNotes() gives
+/// its servers badges instead.
 ///
-/// Returns the labels of the groups or sides for drawLabels(), and draws the lines that tie them to
-/// their shapes. Reserves their space in `room`. A text that does not fit is left out.
+/// Returns the labels of the groups or sides for drawLabels(), and reserves space for them in
+/// `room`. Also draws the lines from the labels to their shapes. A label that does not fit is left
+/// out.
 [[nodiscard]] std::vector<Label> drawSets(const Drawing &drawing, Room &room);
 /// True if PaintOptions::argument explains a violation with several sets of servers. The messages
 /// in flight are then dimmed.

@@ -42,7 +42,8 @@ QString sortedNameKey(const QString &name, Accents accents = Accents::Ignore)
     return u' ' + words.join(u' ');
 }
 
-/// Returns each word of `name` as its letters and its sorted accents, in the order of the letters.
+/// Returns one pair for each word of `name`: the word without accents, and its accents in sorted
+/// order. The pairs are sorted too, so that the order of the words does not matter.
 QList<std::pair<QString, QString>> lettersAndAccentsOf(const QString &name)
 {
     QList<std::pair<QString, QString>> words;
@@ -56,8 +57,9 @@ QList<std::pair<QString, QString>> lettersAndAccentsOf(const QString &name)
     return words;
 }
 
-/// True if each word of one name has the accents of the other name's word, or only some of them.
-/// Their places in the word do not count, because Vietnamese has both "Hoà" and "Hòa".
+/// True if, for each pair of corresponding words in the two names, the accents of one word are a
+/// subset of the other word's accents. The position of an accent in its word is ignored, because
+/// Vietnamese has both "Hoà" and "Hòa".
 bool haveNoConflictingAccents(const QString &one, const QString &other)
 {
     return std::ranges::equal(lettersAndAccentsOf(one), lettersAndAccentsOf(other),

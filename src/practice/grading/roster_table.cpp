@@ -242,8 +242,9 @@ QStringList normalizedWords(const QString &text, Accents accents)
     constexpr std::array kScriptsWithOptionalMarks{QChar::Script_Latin,    QChar::Script_Greek,
                                                    QChar::Script_Cyrillic, QChar::Script_Arabic,
                                                    QChar::Script_Hebrew,   QChar::Script_Common};
-    // Unicode does not decompose these letters. A stroke or a missing dot counts as an accent, and
-    // Romanian's comma below as a cedilla.
+    // Replacements for characters that Unicode normalization leaves unchanged. A stroke or a
+    // missing dot becomes a combining mark, so that it counts as an accent. Ligatures are spelled
+    // out, and the Romanian comma below a letter becomes a cedilla.
     constexpr std::array<std::pair<char16_t, QStringView>, 9> kSpellings{{{u'ł', u"l\u0337"},
                                                                           {u'ø', u"o\u0338"},
                                                                           {u'đ', u"d\u0335"},
@@ -260,7 +261,9 @@ QStringList normalizedWords(const QString &text, Accents accents)
     bool dropsMarks = true;
     for (const char32_t character : folded.toStdU32String()) {
         const bool isMark = QChar::isMark(character);
-        if (!isMark) // The mark after a Han character only chooses its glyph.
+        // Each base character decides whether the marks after it are dropped. Marks after a Han
+        // character are always dropped, because they only select a variant of its glyph.
+        if (!isMark)
             dropsMarks =
                 !QChar::isLetter(character) || QChar::script(character) == QChar::Script_Han
                 || (accents == Accents::Ignore

@@ -81,7 +81,8 @@ private:
     {
         RunSetup setup;
         setup.seed = seed;
-        setup.options = kUncorrectedDefaults.server; // A released seed keeps its question.
+        // Use the defaults of earlier releases, so that a seed gives the same question as there.
+        setup.options = kUncorrectedDefaults.server;
         // Turn off the no-op entry that a new leader appends. The leader then has to decide about
         // committing entries of earlier terms.
         setup.options.noop = false;

@@ -18,11 +18,13 @@
 
 namespace flotilla {
 
-/// Doors for clients that are other programs: one port a server, on this machine, for those with the key.
+/// Accepts connections from external clients. Each server has one port on this machine, and a
+/// client must authenticate with the run's key.
 ///
-/// For each such program a client stands in the run (X1, X2 ..). What the program asks is put into the
-/// run as an action, so that the recorded run repeats without it; what its client hears goes back to
-/// it. README.md has the rules of its session.
+/// Each external client is represented by a client in the run (X1, X2, ...). Its requests are
+/// injected as actions, so that the recorded run can be replayed without the external program.
+/// Replies to the client in the run are forwarded to the program. README.md describes the sessions
+/// of external clients.
 class ClientPorts final : public QObject, public TraceSink {
     Q_OBJECT
 public:

@@ -156,7 +156,8 @@ Result<Done> FolderHistory::recoverBranchSwitch()
     const auto hasRows = [&](const std::optional<EngineCheckpoint> &end) {
         return end && containsAllRows(end->state.ledger, held);
     };
-    // After a disk error, the ledger may still be that of a branch that was left.
+    // After a disk error during a branch switch, the ledger may still belong to an inactive branch.
+    // So back up the run only if no branch has all of the ledger's rows.
     const auto isInBranch = [&](const auto &left) {
         return hasRows(replayJournalToEnd(directory().journalFile(left.first)));
     };

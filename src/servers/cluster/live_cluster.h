@@ -88,8 +88,8 @@ protected:
     /// Returns the data folder, or nullptr while this cluster uses none.
     [[nodiscard]] DataFolder *folder() const { return m_folder.get(); }
     void setFolder(std::shared_ptr<DataFolder> folder) { m_folder = std::move(folder); }
-    /// Writes the list of servers, their options and those of the disks to the data folder. Does
-    /// nothing if there is no folder, or only a temporary one.
+    /// Writes the list of servers, the server options and the disk options to the data folder. Does
+    /// nothing if there is no folder, or if the folder is temporary.
     void storeRunMetadata();
     void addCheckpoint(EngineCheckpoint checkpoint);
     /// Discards all checkpoints, so that checkpointAt() fails.

@@ -47,7 +47,8 @@ Q_SIGNALS:
     void failed(const QString &why);
     /// Emitted instead of joined() if the cluster has no room for another client.
     void refused(const QString &why);
-    /// Emitted if the cluster has another key. The client cannot go on.
+    /// Emitted if authentication fails because the cluster's key differs from this client's key.
+    /// The client cannot continue.
     void keyRefused();
 
 private:

@@ -61,7 +61,8 @@ bool take(QLockFile &lock)
 DataFolder::~DataFolder()
 {
     if (m_temporary && m_temporary->isValid())
-        (void)removeFolder(m_temporary->path()); // the window may be reading a file
+        // Use removeFolder(), which retries, because the window may still be reading a file.
+        (void)removeFolder(m_temporary->path());
     if ((m_isWritten || m_hadEmptyLog) && m_lock
         && FileStamp::of(m_directory.lockFile()).isSameFile(m_lockStamp))
         Database::leaveEmptyLog(m_directory.ledgerFile());

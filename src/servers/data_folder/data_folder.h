@@ -26,8 +26,11 @@ class Engine;
 /// nobody else's to read.
 class DataFolder {
 public:
-    /// "": a temporary one that goes with this object. Else one that is new or empty or, to resume,
-    /// one that holds an earlier run. One that RunDirectory::holdsNothing() counts as empty.
+    /// Opens and locks the folder `path`, and creates it if necessary. An empty `path` creates a
+    /// temporary folder instead, which is deleted with the returned object.
+    ///
+    /// Unless `resume` is true, the folder must be empty. If RunDirectory::holdsNothing() is true,
+    /// the folder counts as empty, and its blank files are deleted.
     static Result<std::unique_ptr<DataFolder>> open(const QString &path, bool resume);
     ~DataFolder();
     /// True if no run uses the folder now.

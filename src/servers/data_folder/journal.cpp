@@ -139,7 +139,9 @@ bool Journal::rewrite(const Engine &run)
     m_isAnnounced = false;
     const std::string text = wholeText(run);
     m_mark.emplace(name);
-    if (!m_mark->lower(0)) // a kill between the two files leaves a journal without a mark
+    // Reset the mark first. Otherwise a kill could leave the new journal with the old journal's
+    // mark, and the new journal would be refused as incomplete.
+    if (!m_mark->lower(0))
         return fail(QStringLiteral("%1 cannot be written").arg(m_mark->fileName()));
     // The one before stays until this one is whole.
     const auto size = static_cast<qint64>(text.size());
@@ -147,8 +149,8 @@ bool Journal::rewrite(const Engine &run)
     if (!saved)
         return failToWrite(whyUnsaved(saved));
     m_mark->write(m_seal);
-    // Empty the pending file, because the next action would outdate the journal that announce()
-    // wrote there. The empty file still says that the databases may differ from the journal.
+    // Empty the pending file, because its copy of the journal is outdated after the next action.
+    // The empty file remains as a marker that the databases may differ from the journal.
     if (m_isSwitching && !setPending(true))
         return false;
     m_isSwitching = false;
@@ -202,7 +204,7 @@ void Journal::leave(const Engine &run)
 void Journal::setBranches(const Branches &branches)
 {
     if (std::exchange(m_branch, branches.current) != branches.current)
-        m_size = 0; // The file names another branch, so it has to be rewritten.
+        m_size = 0; // The journal file names the previous branch, so make append() rewrite it.
     m_unstoredBranches = branches;
     std::erase_if(m_unstoredJournals, [&](const auto &left) {
         return left.first == m_branch || !branches.find(left.first);
@@ -229,7 +231,8 @@ bool Journal::announce(const Engine &next)
             return false;
         m_unstoredJournals.erase(m_unstoredJournals.begin());
     }
-    syncPath(m_directory.path()); // The left branches reach the disk before anything replaces them.
+    // Flush the journals of the inactive branches to disk before the current journal is replaced.
+    syncPath(m_directory.path());
     m_isAnnounced = save(m_directory.pendingFile(), wholeTextOf(next));
     syncPath(m_directory.path());
     return m_isAnnounced;

@@ -18,14 +18,16 @@
 
 namespace flotilla {
 
-/// Writes a run as a recording (recording.h) while it is played, so that it can be repeated after the
-/// program was killed. Each piece ends with a seal: a comment with a checksum of everything before it.
+/// Writes a run as a recording (recording.h) while it is played, so that the run can be replayed
+/// after the program was killed. Each appended block ends with a seal: a comment with a checksum of
+/// everything before it.
 ///
-/// The journal also stores the run's other branches, and their list. It writes all these files in
-/// an order in which a kill or a failure at any point leaves each branch with its actions and its
-/// name (see README.md). What a failure has left unwritten is written by the next append().
+/// The class also stores the journals of the run's other branches, and the list of branches. The
+/// order of the writes ensures that no branch loses its stored actions or its name in a kill or a
+/// write error (see README.md). After an error, the next append() writes the missing data.
 ///
-/// Without a directory, all functions succeed and write nothing. After false, error() has the cause.
+/// Without a directory, all functions succeed and write nothing. If a function returns false,
+/// error() has the cause.
 class Journal {
 public:
     /// Called with the first write error after open(); may be empty.
@@ -39,13 +41,15 @@ public:
     [[nodiscard]] bool rewrite(const Engine &run);
     /// Appends the new actions and the current time. Writes the whole run if the file has none of it.
     [[nodiscard]] bool append(const Engine &run);
-    /// Begins a switch: `run` ends, and another engine is going to take its place. Call
-    /// setBranches() next, and then write the new engine with rewrite() or append().
+    /// Begins a switch to another engine, as for a change of branch. Keeps the journal of the
+    /// outgoing engine `run` in memory until announce() stores it. Call setBranches() next, and
+    /// then write the new engine's run with rewrite() or append().
     void leave(const Engine &run);
     /// Sets the run's branches, which the next append() or rewrite() stores.
     void setBranches(const Branches &branches);
-    /// Prepares a switch before the databases change: stores the branches that were left, and
-    /// writes `next` to RunDirectory::pendingFile(). rewrite() does so itself if necessary.
+    /// Stores the journals of the branches that were left, and writes the journal of the new engine
+    /// `next` to RunDirectory::pendingFile(). Call this after leave() and setBranches(), before the
+    /// databases change. Otherwise rewrite() calls it.
     [[nodiscard]] bool announce(const Engine &next);
     /// Says whether the databases may differ from the journal: leaves that file empty, or deletes it.
     [[nodiscard]] bool setPending(bool isPending);
@@ -77,21 +81,26 @@ private:
     std::uint64_t m_seal = 0;  ///< the last one
     QElapsedTimer m_sinceWritten;
     int m_branch = 1; ///< The id of the current branch.
-    /// The list that branches.ini has yet to get; empty if that file is up to date.
+    /// The branch list that still has to be written to branches.ini; empty if no write is due.
     std::optional<Branches> m_unstoredBranches;
-    /// The journals of the branches that were left, by id, until they are in their files.
+    /// The journal texts of the branches that were left, by branch id. announce() saves each text
+    /// to its file and removes it from this map.
     std::map<int, std::string> m_unstoredJournals;
-    bool m_isSwitching = false; ///< True from leave() until the file has the new engine's run.
-    bool m_isAnnounced = false; ///< True from announce() until the next write of the file.
+    /// True from leave() until rewrite() has written the new engine's run.
+    bool m_isSwitching = false;
+    /// True from a successful announce() until the next rewrite() or leave().
+    bool m_isAnnounced = false;
     Error m_error; ///< the last one since open()
 };
 
 /// Reads a journal. One that has lost an action is refused. Time that is missing at its end does no harm,
 /// since it passes again in the same way.
 [[nodiscard]] Result<JournalledRun> readJournalFile(const QString &fileName);
-/// True if all lines of a file are as a journal has written them, and name no other branch.
+/// True if `fileName` is a complete journal with valid checksums, and names either `branch` or no
+/// branch at all.
 [[nodiscard]] bool isWholeJournalOf(int branch, const QString &fileName);
-/// Returns the id of the branch that a journal names; empty for one of version 0.12.0 or earlier.
+/// Returns the id of the branch that the journal `fileName` names. Returns nothing if the file is
+/// unreadable or names no branch, like the journals of version 0.12.0 and earlier.
 [[nodiscard]] std::optional<int> branchOfJournalFile(const QString &fileName);
 /// Returns the time in a journal's last seal, without checking it; empty if there is none.
 [[nodiscard]] std::optional<Instant> endOfJournalFile(const QString &fileName);

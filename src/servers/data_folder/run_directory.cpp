@@ -111,8 +111,8 @@ QFileInfoList filesToCopy(const RunDirectory &folder, const QStringList &databas
     return files;
 }
 
-/// True if `actions` show that something has happened in a run. A journal stores the initial
-/// network and disk options as actions, so these two kinds do not count.
+/// True if `actions` has an action other than act::Net and act::Disk. These two kinds do not count,
+/// because a journal also uses them to store the initial network and disk options.
 bool hasUserAction(const Recording &actions)
 {
     for (std::size_t i = 0; i < actions.size(); ++i)
@@ -473,7 +473,8 @@ bool RunDirectory::holdsNothing() const
         return false;
     if (!wasRecorded())
         return true;
-    // The journal's mark is created before the journal.
+    // The journal's mark file is created before the journal. So an interrupted start can leave a
+    // mark of 0 without a journal, which still counts as nothing stored.
     if (!QFile::exists(journalFile()))
         return WrittenMark(journalFile()).read() == 0U && !QFile::exists(branchesFile());
     const auto journal = readJournal();
@@ -488,7 +489,8 @@ bool RunDirectory::isUnfinishedStart() const
 
 Result<Done> RunDirectory::removeBlankFiles() const
 {
-    // The servers' files go last, so that the directory still holdsNothing() after a kill.
+    // Delete the servers' files last, because holdsNothing() is false without them. After a kill
+    // halfway, the next start would otherwise refuse the remaining files.
     const QStringList files = QStringList{journalFile(),
                                           pendingFile(),
                                           diskOptionsFile(),
@@ -506,7 +508,8 @@ Result<Done> RunDirectory::removeBlankFiles() const
 
 bool RunDirectory::isInterruptedSave(const QString &name)
 {
-    constexpr qsizetype kRandomCharacters = 6; // QSaveFile appends these, after a dot.
+    // QSaveFile names its temporary file after the target, plus a dot and six random characters.
+    constexpr qsizetype kRandomCharacters = 6;
     const QString saved = name.section(u'.', 0, -2);
     return name.size() == saved.size() + 1 + kRandomCharacters
            && QStringList{stored_name::kMemberList, stored_name::kServerOptions,
@@ -537,7 +540,8 @@ Result<QString> RunDirectory::moveRecordToEarlierFolder() const
             continue;
         }
         for (const QString &back : std::as_const(moved))
-            (void)renamePath(earlier.filePath(back), filePath(back)); // or it stays in `earlier`
+            // If moving a file back fails, that file stays in `earlier`.
+            (void)renamePath(earlier.filePath(back), filePath(back));
         QDir().rmdir(earlier.path());
         return fileError(QStringLiteral("%1 cannot be moved to %2, and a new run would replace it; "
                                         "free some space, or close the program that has it open")

@@ -105,7 +105,8 @@ public:
     /// True if the directory has a recorded run in which nothing has happened yet, and whose
     /// servers start without any state.
     [[nodiscard]] bool isUnplayed() const;
-    /// True if the journal has an action, other than the initial network and disk settings.
+    /// True if the journal is readable and has an action other than act::Net and act::Disk. These
+    /// two kinds never count, because they also store the initial network and disk options.
     [[nodiscard]] bool hasActions() const;
     /// True if servers have begun to create their files here, but have stored nothing: no term,
     /// entry, ledger row or action. The directory has no damaged database, no run.ini, and no file
@@ -114,9 +115,10 @@ public:
     /// True if holdsNothing(), and the start was interrupted before it had listed the servers. Such
     /// a directory has no run that could be described or resumed.
     [[nodiscard]] bool isUnfinishedStart() const;
-    /// Deletes the files of a directory that holdsNothing().
+    /// Deletes the databases and the other files of the run. Requires that holdsNothing() is true.
     [[nodiscard]] Result<Done> removeBlankFiles() const;
-    /// True if `name` may be the temporary file of a save that a kill has interrupted.
+    /// True if `name` looks like a temporary file that QSaveFile leaves behind when the program is
+    /// killed while saving servers.txt, options.txt or the journal.
     [[nodiscard]] static bool isInterruptedSave(const QString &name);
 
     /// Creates the directory if necessary, and writes `setup` to run.ini. setTitle(),
@@ -141,15 +143,16 @@ public:
     /// the left-N.flotilla journals of deleted branches and of the branch that is now current. If
     /// branches.ini cannot be written, returns the error and keeps the journals.
     [[nodiscard]] std::optional<Error> setBranches(const Branches &branches) const;
-    /// Adds those `branches` to branches.ini that it does not list yet, and changes nothing else.
+    /// Appends to branches.ini each of `branches` that the file does not list yet. Existing entries
+    /// stay unchanged. Does nothing if there is only one branch.
     [[nodiscard]] std::optional<Error> addBranches(const Branches &branches) const;
     /// Renames the file left-N.flotilla of `branch`, unless it is an intact journal of that branch.
-    /// It may be a user's file.
+    /// This keeps a user's file of that name from being overwritten or deleted.
     [[nodiscard]] Result<Done> moveForeignJournalAside(int branch) const;
-    /// Keeps the branch that was being left when a kill interrupted a branch switch of version
-    /// 0.12.0 or earlier, whose journals do not name their branch. branches.ini still calls that
-    /// branch N current, although its journal was already saved as left-N.flotilla. If that file
-    /// differs from the current journal, it is renamed to an unused branch number.
+    /// Rescues the outgoing branch N after version 0.12.0 or earlier was killed during a branch
+    /// switch. The journals of those versions do not name their branch, and branches.ini still
+    /// lists N as current, although N's journal was already saved as left-N.flotilla. If that file
+    /// differs from the current journal, this function renames it to an unused branch number.
     [[nodiscard]] Result<Done> preserveOutgoingBranch() const;
     /// Returns the names of the branch folders, oldest first.
     [[nodiscard]] QStringList branchFolders() const;
@@ -159,8 +162,8 @@ public:
     /// Moves the branch folders into a new subfolder of the folder `earlier`. Returns the
     /// subfolder's path.
     [[nodiscard]] Result<QString> moveBranchFolders(const QString &earlier) const;
-    /// Replaces the servers' databases, their list and their options by copies of those in `from`.
-    /// The ledger is not changed.
+    /// Replaces the servers' databases, servers.txt, disks.txt and options.txt by copies of those
+    /// in `from`. The ledger is not changed.
     [[nodiscard]] Result<Done> copyServerFilesFrom(const RunDirectory &from) const;
 
     /// Moves the recorded run (journals, branches and bookmarks) to a new folder earlier-N, and

@@ -86,8 +86,9 @@ void writeBranch(QSettings &ini, const BranchFacts &branch)
     ini.setValue(branches_ini::kParting, QVariant::fromValue(branch.parting.micros));
 }
 
-/// Deletes the journal of a branch that is current or deleted. A failure is ignored: the file is
-/// then replaced when the branch is left, or it brings the deleted branch back.
+/// Deletes left-N.flotilla for a `branch` that has become current or was deleted. A failure is
+/// ignored. The leftover file of a current branch is overwritten when that branch is left. The
+/// leftover file of a deleted branch makes that branch reappear when the run is reopened.
 void discardBranchJournal(const RunDirectory &directory, int branch)
 {
     if (directory.moveForeignJournalAside(branch))
@@ -117,7 +118,8 @@ std::optional<Error> RunDirectory::setBranches(const Branches &branches) const
     });
     if (failure)
         return failure;
-    syncPath(m_path); // The new journal and list reach the disk before their old copies go.
+    // Flush the current journal and branches.ini to disk before deleting obsolete branch journals.
+    syncPath(m_path);
     for (const auto &[id, file] : branchJournals())
         if (id == branches.current || (listed.contains(id) && !branches.find(id)))
             discardBranchJournal(*this, id);

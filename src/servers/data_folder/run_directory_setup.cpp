@@ -51,7 +51,9 @@ std::optional<RunSetup> setupInJournal(const RunDirectory &directory)
         return std::nullopt;
     RunSetup setup = std::move(journal->run.begun);
     setup.ledger.clear();
-    // An older journal omits the corrections. A run that has options.txt gets its own values back.
+    // A journal of version 0.12.0 or earlier omits these two options, so they were read as off
+    // (kUncorrectedDefaults). Reset them to the current defaults. If the run has an options.txt,
+    // resumeOptions() later applies the values stored there.
     const auto correct = [](RaftOptions &options) {
         options.snapshotCatchUp = RaftOptions().snapshotCatchUp;
         options.quietWhenRemoved = RaftOptions().quietWhenRemoved;

@@ -20,14 +20,14 @@ Result<RunSetup> readOptionsFile(const RunDirectory &folder)
                          .arg(QDir::toNativeSeparators(file)));
 }
 
-/// Returns the words of a `set` line that has all `options`, such as "heartbeat=50ms".
+/// Returns all `options` as the words of a scenario's `set` line, such as "heartbeat=50ms".
 QStringList optionWordsOf(const RaftOptions &options)
 {
     return QString::fromStdString(optionsText(OptionsChange::to(options, true)))
         .split(u' ', Qt::SkipEmptyParts);
 }
 
-/// Returns the words of optionWordsOf() for `options` that those for `other` lack.
+/// Returns the "name=value" words of those `options` whose values differ from the ones in `other`.
 QStringList differingWords(const RaftOptions &options, const RaftOptions &other)
 {
     const QStringList others = optionWordsOf(other);
@@ -36,7 +36,9 @@ QStringList differingWords(const RaftOptions &options, const RaftOptions &other)
     return words;
 }
 
-/// Returns the options with which `server` resumes, or the whole cluster if `server` is empty.
+/// Returns the options with which `server` resumes, or the cluster-wide options if `server` is
+/// empty. Starts from the stored `options`, enables all Raft rules and the leader's no-op entry,
+/// and then applies the scenario's settings in `named`.
 RaftOptions resumedOptions(RaftOptions options, std::optional<NodeId> server,
                            const std::vector<act::Set> &named)
 {
@@ -45,7 +47,8 @@ RaftOptions resumedOptions(RaftOptions options, std::optional<NodeId> server,
     for (const act::Set &set : named)
         if (set.servers.empty() || (server && std::ranges::count(set.servers, *server) > 0))
             set.change.applyTo(options);
-    if (!options.leaseIsSafe()) // The scenario has turned off what a stored lease needs.
+    // Lease reads are unsafe without checkQuorum, so fall back to the default way of reading.
+    if (!options.leaseIsSafe())
         options.read = RaftOptions().read;
     return options;
 }
@@ -68,7 +71,8 @@ QString keptOptionsWords(const RunSetup &resumed, const RunSetup &given)
     return parts.join(QStringLiteral(", "));
 }
 
-/// Lists the switches that are off in `stored`, and on again in `resumed`.
+/// Lists the Raft rules that are disabled in `stored` but enabled in `resumed`, separated by
+/// commas. Adds "invariants" if the safety checks are enabled again too.
 QString enabledAgainWords(const RunSetup &resumed, const RunSetup &stored)
 {
     QStringList names;

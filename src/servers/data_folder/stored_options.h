@@ -15,9 +15,12 @@ class Engine;
 /// Writes all options of the servers of `run` to options.txt, as the set-up of a scenario.
 [[nodiscard]] Result<Done> storeOptions(const RunDirectory &folder, const Engine &run);
 
-/// Gives the `setup` of a resumed run the options that are stored in `folder`. The rules, the no-op
-/// and `invariants` are on again, and the options that the run's scenario names (`named`) override
-/// everything else. Returns sentences for the user about what differs from the given `setup`.
+/// Applies the options that are stored in `folder` to the `setup` of a resumed run. All Raft rules,
+/// the leader's no-op entry and the safety checks (`invariants`) are enabled again. The settings in
+/// `named`, which come from the run's scenario, are applied last.
+///
+/// Returns notes for the user: which options differ from the given `setup`, what was enabled again,
+/// and whether options.txt was unreadable.
 [[nodiscard]] QStringList resumeOptions(const RunDirectory &folder, RunSetup &setup,
                                         const std::vector<act::Set> &named);
 

@@ -13,14 +13,16 @@ struct ClientKeyWords {
     Q_DECLARE_TR_FUNCTIONS(ClientKeyWords)
 };
 
-/// QStandardPaths::AppLocalDataLocation would depend on the name of the program.
+/// Returns the path of the user's default key file. It avoids QStandardPaths::AppLocalDataLocation,
+/// because that location differs between flotilla and flotilla-cli.
 QString usersOwnKeyPath()
 {
     return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation)
            + QStringLiteral("/Flotilla/client.key");
 }
 
-/// True if other users can read `path`. On Windows, the folder's access list keeps them out.
+/// True if the permissions of `path` let its group or other users read it. Always false on Windows,
+/// where the folder's access control list protects the file.
 bool isReadableByOthers([[maybe_unused]] const QString &path)
 {
 #ifdef Q_OS_UNIX
@@ -63,7 +65,8 @@ Result<RunKey> ClientKeyFile::readOrCreate() const
 {
     if (const auto created = QFileInfo::exists(m_path) ? Done{} : create(); !created)
         return created.error();
-    // A file that the user names may be meant for a group. The user's own file is not.
+    // Check the permissions of the default file only. A file that the user has named may be shared
+    // with a group on purpose.
     if (m_isUsersOwn && isReadableByOthers(m_path))
         return failure(ClientKeyWords::tr("can be read by other users"));
     return read();
@@ -73,13 +76,15 @@ Result<Done> ClientKeyFile::create() const
 {
     const QString folder = QFileInfo(m_path).absolutePath();
     if (m_isUsersOwn)
-        QDir().mkpath(folder); // A failure shows when the file is opened.
-    QTemporaryFile draft(folder + QStringLiteral("/flotilla-key-XXXXXX")); // only its owner's
+        QDir().mkpath(folder); // If this fails, draft.open() fails below and reports the error.
+    // QTemporaryFile creates a file that only its owner can read and write.
+    QTemporaryFile draft(folder + QStringLiteral("/flotilla-key-XXXXXX"));
     const QByteArray line = randomBytes(RunKey::kSecretBytes).toHex() + '\n';
     if (!draft.open() || draft.write(line) != line.size() || !draft.flush())
         return failure(ClientKeyWords::tr("cannot be created (%1)").arg(whyUnwritten(draft)));
     syncPath(draft.fileName());
-    // This is atomic, and fails if another program has created the file meanwhile.
+    // The rename is atomic, and fails if another program has created the key file meanwhile. In
+    // that case, the other program's key is used.
     if (draft.rename(m_path))
         draft.setAutoRemove(false);
     else if (!QFileInfo::exists(m_path))

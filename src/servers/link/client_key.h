@@ -7,18 +7,21 @@
 
 namespace flotilla {
 
-/// The file with the key that external clients and a cluster's client ports prove to each other.
+/// Reads or creates the file with the shared key that external clients and a cluster's client ports
+/// use to authenticate each other.
 class ClientKeyFile {
 public:
-    /// An empty `path` means the user's own file, which is the same for both programs.
+    /// Uses the key file `path`. An empty `path` selects the user's default key file, which
+    /// flotilla and flotilla-cli share.
     explicit ClientKeyFile(const QString &path = {});
 
-    /// Returns the path as the user sees it.
+    /// Returns the file's path with native separators, for messages to the user.
     [[nodiscard]] QString name() const;
     /// Returns the key in the file. The error names the file and the cause.
     [[nodiscard]] Result<RunKey> read() const;
-    /// Like read(), but first creates a missing file, which only this user can read. Programs that
-    /// do so at the same time get the same key.
+    /// Returns the key like read(), but first creates the file if it is missing. Only this user can
+    /// read the new file, and programs that create it at the same time get the same key. Fails if
+    /// the file is the default key file and other users can read it.
     [[nodiscard]] Result<RunKey> readOrCreate() const;
 
 private:

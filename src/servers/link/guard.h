@@ -7,16 +7,16 @@
 
 namespace flotilla {
 
-/// What all endpoints of one run have and nobody else: who has it belongs to the run.
+/// The shared secret with which the endpoints of one run authenticate each other.
 ///
-/// It is made when the servers are, goes to their threads as a value, and is never written or shown.
-/// Only the key of external clients comes from a file (client_key.h).
+/// The key is created with the servers and copied to their threads. It is never stored or shown.
+/// The exception is the separate key for external clients, which comes from a file (client_key.h).
 class RunKey {
 public:
     /// A key of its own, from the system's random numbers.
     [[nodiscard]] static RunKey make();
-    /// Returns the key of client ports for this `secret`. It names no run, because a client
-    /// continues with a cluster that was started again.
+    /// Returns the key with which external clients and client ports authenticate, made from
+    /// `secret`. Its run() is all zeros, so that a client can reconnect to a restarted cluster.
     [[nodiscard]] static RunKey forClients(QByteArray secret);
 
     /// Names the run; no secret.

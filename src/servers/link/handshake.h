@@ -46,7 +46,7 @@ public:
     /// The other end has named the run.
     [[nodiscard]] bool isMet() const { return m_next == Next::Proof || isDone(); }
     [[nodiscard]] bool isDone() const { return m_next == Next::Frames; }
-    /// True if the other end has sent a proof that does not fit this key.
+    /// True if the other end has sent a wrong proof, which indicates that it has a different key.
     [[nodiscard]] bool hasMetOtherKey() const { return m_hasMetOtherKey; }
     /// Who dialled whom; of an acceptor's side only when it is done.
     [[nodiscard]] const Hello &hello() const { return m_hello; }

@@ -138,7 +138,8 @@ void PeerLink::takeDisconnection()
         return;
     readAvailable();
     m_connected = false;
-    // A dialler with another key leaves when it sees this end's proof.
+    // A dialler with a different key disconnects as soon as it receives this end's proof. So report
+    // a disconnect at that stage as a failed authentication.
     if (!m_established && m_side == Side::Acceptor && m_handshake->isMet())
         breakOff(tr("it has not proved that it has the key"));
     else if (!m_established)

@@ -60,7 +60,7 @@ public:
     [[nodiscard]] bool isEstablished() const { return m_established; }
     /// The other end has at least named the run, which strangers can't.
     [[nodiscard]] bool isPromising() const { return m_established || m_handshake->isMet(); }
-    /// True if the link was broken off because the other end has another key.
+    /// True if the handshake has failed because the other end has a different key.
     [[nodiscard]] bool hasMetOtherKey() const
     {
         return m_handshake && m_handshake->hasMetOtherKey();

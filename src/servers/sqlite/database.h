@@ -113,9 +113,11 @@ public:
                                            int columns = 1);
     /// Returns the owner that a file names; empty if it names none, or cannot be read.
     [[nodiscard]] static std::optional<FileOwner> ownerOf(const QString &file);
-    /// True if a file is missing, or intact and without a saved row. False if that is not certain.
-    /// `query` returns a number other than 0 if the tables of `kind` have such a row, or have lost
-    /// one. Its %1 stands for the number in the file's WrittenMark.
+    /// True if `file` is missing, or is an intact database with no saved data and no additions by
+    /// other programs. Returns false in case of doubt.
+    ///
+    /// `query` is an SQL query that must return 0 only if the tables of `kind` have no saved data
+    /// and have lost none. Its %1 is replaced by the number in the file's WrittenMark.
     [[nodiscard]] static bool isBlank(const QString &file, const FileKind &kind,
                                       const QString &query);
     /// True if a file has tables, views or indexes that its kind has not, or cannot be read.

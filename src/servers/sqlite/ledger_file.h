@@ -31,7 +31,8 @@ public:
     [[nodiscard]] static Result<FileChange> changeOf(const QString &file, const QString &cluster);
     /// True if a file has tables, views or indexes of another program, or cannot be read.
     [[nodiscard]] static bool hasAdditions(const QString &file);
-    /// True if a file is missing, or intact and without a row or anything foreign.
+    /// True if `file` is missing, or is an intact ledger with no rows and no additions by other
+    /// programs (see hasAdditions()).
     [[nodiscard]] static bool isBlank(const QString &file);
     /// True if another program has added an index that can refuse a row.
     [[nodiscard]] static bool hasUniqueIndex(const QString &file);

@@ -261,7 +261,8 @@ std::optional<MemberList> NodeStore::members() const
     return text ? MemberList::parse(text->toByteArray().toStdString()) : std::nullopt;
 }
 
-/// Creates the table if it is missing, as it is in stored files of the same version.
+/// Stores `list` in the table `servers`. Creates that table if it is missing, because files of the
+/// same schema version exist both with and without it.
 Result<Done> NodeStore::saveMembers(const MemberList &list)
 {
     if (auto done = m_database->run(

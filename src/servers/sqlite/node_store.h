@@ -46,7 +46,8 @@ public:
                                                      bool isComplete);
     /// True if a file has tables, views or indexes of another program, or cannot be read.
     [[nodiscard]] static bool hasAdditions(const QString &file);
-    /// True if a file is missing, or intact and without a term, an entry or anything foreign.
+    /// True if `file` is missing, or is an intact database with term 0, an empty log and no
+    /// additions by other programs (see hasAdditions()).
     [[nodiscard]] static bool isBlank(const QString &file);
 
     /// Returns the file's copy of the run's servers; empty if it has none, as files of earlier versions.

@@ -18,7 +18,8 @@ public:
 
     /// 0 where there is no mark, or an empty one; none: it is damaged.
     [[nodiscard]] std::optional<std::uint64_t> read();
-    /// Raises the mark. A failure is ignored, because an older mark does no harm.
+    /// Sets the mark to `written`. A failure is ignored, because a mark that lags behind the data
+    /// does no harm. To reduce the mark, use lower(), which reports a failure.
     void write(std::uint64_t written);
     /// Lowers the mark before rows are deleted. Returns false if the file still has a higher
     /// number; the rows must then stay, or they would count as lost.

@@ -44,13 +44,13 @@ struct TakeClients {
     /// The first server's port; 0 chooses any free ports. Ignored if the ports have already been
     /// opened since the run was started or resumed.
     std::uint16_t firstPort = 0;
-    /// The file with the key that clients must prove; "" means the user's own (see ClientKeyFile).
-    /// If it cannot be used, the ports stay closed, and the back end warns.
+    /// The file with the key that clients need to authenticate; "" means the user's default file
+    /// (see ClientKeyFile). If the file is unusable, the ports stay closed, and the back end warns.
     QString keyFile = {};
 };
-/// Stores the list of branches with the run. It must follow each Backend::restore(), whose switch
-/// is stored only then. The session of an interactive run also sends it when a run is opened, and
-/// when a branch is renamed or deleted.
+/// Stores the list of branches with the run. Send this request after each Backend::restore(),
+/// because the branch switch is written to disk only then. The session of an interactive run also
+/// sends it when a run is opened, and when a branch is renamed or deleted.
 struct StoreBranches {
     BranchesPtr branches;
 };

@@ -39,7 +39,8 @@ struct ClusterState {
     std::function<Index(NodeId)> lastSaved = {};
     NodeSet firstVoters = {};         ///< The initial voters of the run; empty if they are unknown.
     const LinkTable *links = nullptr; ///< The state of the links; null if it is unknown.
-    /// Returns the last answer that a client has got, or null. It is empty if answers are unknown.
+    /// Returns the last answer that the given client has received, or null if it has received none.
+    /// The function object is empty if the answers are unknown.
     std::function<const what::Return *(NodeId)> lastAnswer = {};
 };
 

@@ -36,7 +36,8 @@ public:
         if (!m_file.open(QIODevice::ReadOnly))
             return cannotRead();
         if (m_file.isSequential()) { // a pipe can be read once only
-            // No trace begins with four NULs in any encoding, and /dev/zero would never end.
+            // Stop reading if the input begins with four NULs, because /dev/zero would never end.
+            // No trace begins like that in any encoding.
             m_whole = m_file.read(kSniffedBytes);
             if (!m_whole.startsWith(QByteArray(4, '\0')))
                 m_whole += m_file.readAll();

@@ -101,7 +101,7 @@ private:
                                               std::vector<FeedLine> feed);
     void connectCluster(LiveCluster *cluster);
     void adoptServers(std::unique_ptr<Servers> servers);
-    /// Stores the list of branches. After restore(), this also writes the switch to the files.
+    /// Stores the list of branches. After restore(), it also writes the branch switch to disk.
     void storeBranches(const Branches &branches);
 
     // builtin_files.cpp

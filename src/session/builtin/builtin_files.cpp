@@ -93,7 +93,8 @@ void BuiltInBackend::updatePendingMarkerFile()
 {
     if (!m_folder || !m_didJournalWriteSucceed || (m_filesProblem && !m_folder->reclaim()))
         return;
-    // The journal reports a failure. A marker that stays only costs the next start some time.
+    // Ignore the result, because the journal reports failures itself. A marker file that is left
+    // behind only slows down the next start.
     (void)m_journal.setPending(realCluster()
                                    ? m_filesProblem.has_value()
                                    : QFileInfo::exists(m_folder->directory().ledgerFile()));

@@ -26,8 +26,9 @@ struct Finding {
 /// Returns the warning about a `measure` line that has taken no time.
 [[nodiscard]] QString metAtOnceWords(const QString &measure);
 
-/// True if a Timeline has all that the condition asks for. It lacks the count of sent messages, the
-/// clients' answers, the rules, and the names of violated properties.
+/// True if `condition` can be evaluated from a Timeline alone. A timeline does not record the count
+/// of sent messages, the clients' answers, which Raft rules are enabled, or the names of violated
+/// properties.
 [[nodiscard]] bool isRecorded(const Condition &condition);
 
 /// The server that is up, in role Leader and of that term, or of the highest; null: there is none.

@@ -27,8 +27,10 @@ class MemberChanges {
 public:
     using Origin = MemberChangeOutcome::Origin;
 
-    /// Returns the requests that still wait at the end of a reopened run: those for servers that
-    /// were created with act::CreateServer::isToBeAdded, and that no membership change has named.
+    /// Returns the membership changes that still wait for a leader at the end of a reopened run's
+    /// `actions`. There is one for each server that was created with
+    /// act::CreateServer::isToBeAdded, unless a later act::Reconfig or act::Learner names that
+    /// server.
     [[nodiscard]] static MemberChanges waitingIn(const Recording &actions, const Names &names);
 
     /// Adds a change that waits for a leader. `serversToStop` are stopped once the change is

@@ -132,7 +132,8 @@ Duration waitingLimitFor(const RaftOptions &options)
 
 void reseedForRerun(Engine &engine, const EngineState &start, std::size_t runNumber)
 {
-    // The original run's own seed would repeat that run, so a far larger seed takes its place.
+    // A rerun's seed is its number plus 1. If that is the original run's seed, the rerun would only
+    // repeat that run, so an offset is added.
     constexpr std::uint64_t kSpareSeedOffset = 1'000'000;
     const std::uint64_t seed = runNumber + 1;
     (void)engine.act(act::Reseed{seed == engine.currentSeed() ? kSpareSeedOffset + seed : seed});

@@ -18,15 +18,17 @@ struct EngineState;
 
 /// The number of reruns behind one histogram.
 inline constexpr std::size_t kRerunCount = 1000;
-/// Returns how many reruns to play next, if `done` are finished. The first batches are small, so
-/// that the first bars appear quickly.
+/// Returns how many reruns to play in the next batch, when `done` of kRerunCount are finished. The
+/// first batches are small, so that the histogram shows results quickly.
 [[nodiscard]] std::size_t nextRerunBatchSize(std::size_t done);
 
-/// Returns how long a simulation waits for an event, such as an election, before it gives up.
+/// Returns how much virtual time a simulation waits for an outcome, such as an elected leader,
+/// before it gives up.
 [[nodiscard]] Duration waitingLimitFor(const RaftOptions &options);
 
-/// Gives `engine` the random values of rerun `runNumber`, counted from 0. `engine` must be in the
-/// state `start`. Election timers that an action has aligned or spread are set like that again.
+/// Reseeds `engine` for rerun `runNumber`, counted from 0. `engine` must be in the state `start`.
+/// If an act::Timers action has set election timers that are still running in `start`, that action
+/// is applied to those timers again.
 void reseedForRerun(Engine &engine, const EngineState &start, std::size_t runNumber);
 
 /// Advances `engine` by one step while replaying the recorded actions of another run at their

@@ -54,7 +54,8 @@ LearnHome::~LearnHome() = default;
 
 void LearnHome::resizeEvent(QResizeEvent *event)
 {
-    // Below the stage, the list needs the rows of the hint.
+    // Hide the hint when the panel is below the stage, where it is wider than half the window. The
+    // list of lessons needs the height there.
     m_ui->shelfHint->setVisible(width() <= window()->width() / 2);
     QWidget::resizeEvent(event);
 }

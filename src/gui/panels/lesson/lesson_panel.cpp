@@ -303,7 +303,8 @@ void LessonPanel::showPage()
         return pointAt({});
     }
     m_ui->titleLabel->setText(lessonTitle(m_telling->title));
-    m_ui->titleLabel->setVisible(page == 0 || !isBelowStage()); // the text needs the row there
+    // Below the stage, height is scarce, so show the title only on the first page.
+    m_ui->titleLabel->setVisible(page == 0 || !isBelowStage());
     const bool holds = m_telling == shown().lesson && !isAstray();
     setLook(*m_ui->textLabel, "quiet", !holds || isBetweenPages());
     if (const QString text = lessonText(m_telling->pages[page].text);

@@ -62,7 +62,7 @@ void AdviceBox::refresh()
         cancelTrial();
         showAdvice(tr("Pause to see what would help."));
     } else if (shown.playing || m_triedPlace != shown.livePlace) {
-        // Outdated advice is only disabled, so that the panel keeps its layout during a step.
+        // Disable outdated advice instead of hiding it, so that the layout stays put during a step.
         cancelTrial();
         if (isHidden())
             showAdvice(tr("Trying what would help …"));

@@ -16,10 +16,12 @@ class QPushButton;
 
 namespace flotilla {
 
-/// The foot of "Why?", which says what would reach a goal. It lists the actions above one button.
+/// The box at the bottom of the "Why?" panel. It suggests actions that would reach a goal, such as
+/// committing an entry, and has a button that applies them.
 ///
-/// The advice is tried in the background, and only while time rests at the live end of the run. In
-/// the history, and in a run that takes no actions, the box is hidden.
+/// The actions are found by simulation in the background, and only while the live run is paused. A
+/// run that cannot be simulated gets untested suggestions. The box is hidden while the history is
+/// shown, and in a run that accepts no actions.
 class AdviceBox : public QWidget {
     Q_OBJECT
 
@@ -27,9 +29,11 @@ public:
     AdviceBox(SessionLink *session, QWidget *parent);
     ~AdviceBox() override;
 
-    /// Sets what the answer above leaves to be done; see WhyNot::goal and WhyNot::isImpossible.
+    /// Sets the goal to give advice for; empty if there is none. `isImpossible` is true if Raft's
+    /// rules prove that the outcome which the user has asked about can never happen.
     void setGoal(const std::optional<AdviceGoal> &wanted, bool isImpossible);
-    /// Adapts the box to the snapshot that the window shows, and starts a trial if one is due.
+    /// Updates the box for the snapshot that the window shows. Starts a background search for
+    /// advice if the run is paused and the advice is missing or outdated.
     void refresh();
     void setTheme(const Theme &theme);
 
@@ -48,7 +52,7 @@ private:
     std::optional<AdviceGoal> m_goal;
     bool m_isImpossible = false;
     Candidate m_offeredActions;
-    /// The place of the run for which advice is shown or being sought; empty if there is none.
+    /// The position in the run for which advice is shown or being searched; empty if there is none.
     std::optional<RunPlace> m_triedPlace;
     bool m_awaitsCheckpoint = false;
     QFutureWatcher<std::optional<Advice>> m_trial;

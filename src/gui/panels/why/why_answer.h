@@ -32,8 +32,9 @@ struct WhyLine {
 struct WhyAnswer {
     QString title;
     QList<WhyLine> lines;
-    std::optional<AdviceGoal> goal; ///< See WhyNot::goal.
-    bool isImpossible = false; ///< See WhyNot::isImpossible.
+    /// The goal to seek advice for. Empty if there is none, for example once it has been reached.
+    std::optional<AdviceGoal> goal;
+    bool isImpossible = false; ///< True if Raft's rules prove that the outcome can never happen.
     Lit lit;
     /// What is still missing: to be asked anew as time goes on.
     bool isOpen = false;
