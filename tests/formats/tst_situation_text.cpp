@@ -99,6 +99,12 @@ private Q_SLOTS:
                "S1: 1 2 crashed;S2: 1 crashed;S3: 1 crashed");
         addRow("stopped as a command", "S1: 1:stopped 1:job=stopped\nS2: 1:stopped",
                "S1: 1:stopped 1:job=stopped;S2: 1:stopped");
+        addRow("stopped in a pair", "S1: (1,vm=on) (2,vm=stopped)\nS2: (1,vm=on) stopped",
+               "S1: 1:vm=on 2:vm=stopped;S2: 1:vm=on crashed");
+        addRow("stopped in a cell", ",1,2\nS1,1 (vm stopped),2 (y=2)\nS2,1 (vm stopped),",
+               "S1: 1:vm_stopped 2:y=2;S2: 1:vm_stopped");
+        addRow("spaces after the terms", "A: [1: x=1] [2: y=2] term=2\nB: [1: x=1] term=2",
+               "A: 1:x=1 2:y=2 term=2;B: 1:x=1 term=2");
         addRow("numbered commands", "A: [1: PUT a] [2: PUT b]\nB: [1: PUT a]",
                "A: ?:PUT_a ?:PUT_b;B: ?:PUT_a");
         addRow("no names, counting up", "1 2 3\n1 2", "S1: 1 2 3;S2: 1 2");

@@ -146,7 +146,7 @@ private:
     /// True if the numbers read as terms look like the numbering of a list, as in
     /// "[1: PUT a=4] [2: PUT b=5]". Each number must be followed by a colon and a space, and each
     /// log's last number must equal its length. A real term has no space after the colon:
-    /// "[1:put a]".
+    /// "[1:put a]". Returns false if a row also gives its server's term, as in "term=2".
     [[nodiscard]] bool numbersEntriesLikeAList(const Situation &logs,
                                                const QList<ClassifiedWord> &words) const
     {
@@ -156,7 +156,7 @@ private:
                    || QStringView(m_text).mid(word.at + word.size).contains(colonAndSpace);
         };
         const auto countsFromOne = [](const Row &row) {
-            return row.log.empty() || row.termAt(row.length()) == row.length();
+            return !row.term && (row.log.empty() || row.termAt(row.length()) == row.length());
         };
         return std::ranges::all_of(words, isListed)
                && std::ranges::all_of(logs.rows, countsFromOne);
@@ -193,7 +193,8 @@ private:
                 return readNumbersAsIndexes(
                     reading, words,
                     tr("The numbers before the colons count the entries, so each is an index. "
-                       "Write the term in its place, as in [1:put a] [1:put b]."));
+                       "Write the term in its place, as in [1:put a] [1:put b]. If they "
+                       "are terms, delete the space after each colon."));
             reading.doubts << tr(
                 "The numbers only count up, so they may be indexes. They are read as terms.");
             if (!reading.alternative)

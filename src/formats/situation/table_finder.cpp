@@ -56,16 +56,31 @@ void joinCommandWords(QString &text)
                      match.captured(1).replace(u' ', u'_'));
 }
 
-/// Replaces "stopped" and "unreachable" by "crashed", except in a command or as a server's name.
-/// All other characters keep their offsets.
-void spellOutCrashed(QString &text)
+/// True if the character at the offset `at` belongs to a command in a log of `table`.
+bool isInCommand(const FoundTable &table, qsizetype at)
 {
-    static const auto word =
-        caselessPattern(uR"((?:[\[(]\h*+t?\d++\h*+:[^\])\n]*|\b\d++:\S++)(*SKIP)(*FAIL))"
-                        uR"(|(?<![\w-])(?:stopped|unreachable)(?![\w:-]))"_s);
-    for (const QRegularExpressionMatch &match : word.globalMatch(QString(text)))
-        text.replace(match.capturedStart(), match.capturedLength(),
-                     u"crashed"_s.leftJustified(match.capturedLength()));
+    const auto hasOffset = [at](const Span &field) { return field.at <= at && at < field.end(); };
+    for (const TableLine &row : table.rows)
+        for (const LogToken &item : row.items)
+            if (std::ranges::any_of(item.fields, hasOffset))
+                return !row.isStrayWord(item);
+    return false;
+}
+
+/// Replaces "stopped" and "unreachable" by "crashed" in `text`, except in a command or as a
+/// server's name. `table` must have been found in `text`. All other characters keep their offsets.
+/// Returns true if anything was replaced.
+bool spellOutCrashed(QString &text, const FoundTable &table)
+{
+    static const auto word = caselessPattern(
+        uR"((?:[\[(]\h*+t?\d++\h*+:[^\])\n]*|\b\d++:(?:"[^"\n]*|\S++))(*SKIP)(*FAIL))"
+        uR"(|(?<![\w-])(?:stopped|unreachable)(?![\w:-]))"_s);
+    const QString before = text;
+    for (const QRegularExpressionMatch &match : word.globalMatch(before))
+        if (!isInCommand(table, match.capturedStart()))
+            text.replace(match.capturedStart(), match.capturedLength(),
+                         u"crashed"_s.leftJustified(match.capturedLength()));
+    return text != before;
 }
 
 /// Blanks out the dashes that begin lines such as "- 1 1 2", if they seem to be list bullets. This
@@ -712,10 +727,12 @@ private:
 FoundTable findTable(const QString &text, TableRules rules)
 {
     Span plain = plainTextWithoutMarkup(text);
-    if (rules == TableRules::All)
-        spellOutCrashed(plain.text);
-    const QList<TableLine> presets = presetRows(plain);
-    return presets.isEmpty() ? TableFinder(plain, rules).find() : FoundTable{presets};
+    const auto find = [&] {
+        const QList<TableLine> presets = presetRows(plain);
+        return presets.isEmpty() ? TableFinder(plain, rules).find() : FoundTable{presets};
+    };
+    const FoundTable table = find();
+    return rules == TableRules::All && spellOutCrashed(plain.text, table) ? find() : table;
 }
 
 } // namespace flotilla::situation

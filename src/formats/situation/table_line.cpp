@@ -253,16 +253,20 @@ qsizetype TableLine::entryCount() const
     return std::ranges::count_if(items, &LogToken::isEntry);
 }
 
+bool TableLine::isStrayWord(const LogToken &item) const
+{
+    return item.kind == ItemKind::Word
+           && (item.openingBracketOffset < 0
+               || std::ranges::none_of(items, [&](const LogToken &other) {
+                      return other.openingBracketOffset == item.openingBracketOffset
+                             && other.isEntry();
+                  }));
+}
+
 const LogToken *TableLine::firstStrayWord() const
 {
-    const auto found = std::ranges::find_if(items, [this](const LogToken &item) {
-        return item.kind == ItemKind::Word
-               && (item.openingBracketOffset < 0
-                   || std::ranges::none_of(items, [&](const LogToken &other) {
-                          return other.openingBracketOffset == item.openingBracketOffset
-                                 && other.isEntry();
-                      }));
-    });
+    const auto found =
+        std::ranges::find_if(items, [this](const LogToken &item) { return isStrayWord(item); });
     return found == items.end() ? nullptr : &*found;
 }
 

@@ -71,8 +71,10 @@ struct TableLine {
     uint firstIndex = 1; ///< The log index of the first item, as given by a heading of indexes.
 
     [[nodiscard]] qsizetype entryCount() const;
-    /// Returns the first item of Kind::Word that does not share a pair of brackets with an entry,
-    /// or nullptr. Such a word cannot be part of an entry.
+    /// True if `item` is of Kind::Word and does not share a pair of brackets with an entry. Such a
+    /// word cannot be part of an entry.
+    [[nodiscard]] bool isStrayWord(const LogToken &item) const;
+    /// Returns the first item for which isStrayWord() is true, or nullptr.
     [[nodiscard]] const LogToken *firstStrayWord() const;
     /// True if the line has a `name`, or begins with a state such as "leader".
     [[nodiscard]] bool hasNameOrRole() const;

@@ -151,9 +151,8 @@ private:
                    || item.openingBracketOffset == items.front().openingBracketOffset);
     }
 
-    /// Returns a specific error message for `item`, which could not be read as an entry of `row`.
-    /// There is one if `item` may be part of a command, or is bracketed like the row's entries.
-    /// Otherwise returns std::nullopt.
+    /// Returns a specific error for `item`, an unreadable entry of `row`, if `item` may be part of
+    /// a command or is bracketed like the row's entries. Otherwise returns std::nullopt.
     static std::optional<TableError> specificErrorFor(const TableLine &row, const LogToken &item)
     {
         static const auto commandWord = caselessPattern(uR"(^(?:\w+|=|←)$)"_s);
