@@ -74,6 +74,7 @@ class Resume(InFolder):
         played(self.FIRST, "--data", "d")
         Path("d/options.txt").write_text("cluster Oslo heartbeat=", encoding="utf-8")
         self.assertIn("options.txt is damaged", self.resumed()[0])
+        self.assertEqual(Path("d/options.txt.lost-1").read_text(encoding="utf-8"), "cluster Oslo heartbeat=")
         Path("d/options.txt").unlink()
         said, options = self.resumed()
         self.assertEqual((said, "150ms..300ms" in options, "quietWhenRemoved=on" in options), ("", True, True))
@@ -158,6 +159,8 @@ class ClientKeys(InFolder):
             done = call("serve", lines="send hello\nquit\n")
             self.assertEqual((done.returncode, "takes clients" in done.stdout, '"answered":true' in done.stdout), (0, False, True))
             self.assertIn(f"stay closed, because the key file {key} {cause}", done.stderr)
+            done = call("serve", "--port", "47311", lines="send hello\nquit\n")
+            self.assertEqual((done.returncode, f"{key} {cause}" in done.stderr), (4, True))
 
     def test_programs_that_start_together_get_one_key(self) -> None:
         self.become("ada")

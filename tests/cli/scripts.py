@@ -76,6 +76,10 @@ class Words(InFolder):
             done = subprocess.run([CLI, "serve", "--words"], input=b"quit\n", stdout=full, stderr=subprocess.PIPE, check=False)
         self.assertEqual((done.returncode, done.stderr.count(b"cannot be written")), (4, 1))
 
+    def test_an_endless_file_of_zeros_is_refused(self) -> None:
+        done = call("check", "/dev/zero")
+        self.assertEqual((done.returncode, "binary data" in done.stderr), (2, True))
+
     def test_json_keeps_its_name_for_a_no_op_and_excludes_words(self) -> None:
         self.assertIn("(empty)", str(piped("send hello", "commits")))
         self.assertEqual(call("serve", "--words", "--json").returncode, 2)

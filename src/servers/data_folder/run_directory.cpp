@@ -489,8 +489,9 @@ bool RunDirectory::isUnfinishedStart() const
 
 Result<Done> RunDirectory::removeBlankFiles() const
 {
-    // Delete the servers' files last, because holdsNothing() is false without them. After a kill
-    // halfway, the next start would otherwise refuse the remaining files.
+    // Delete the servers' files last. A new run takes over this folder only if holdsNothing() is
+    // true, which requires a blank server file. If those files went first and the program were
+    // killed halfway, the next start would refuse the folder.
     const QStringList files = QStringList{journalFile(),
                                           pendingFile(),
                                           diskOptionsFile(),

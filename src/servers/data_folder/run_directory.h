@@ -149,10 +149,10 @@ public:
     /// Renames the file left-N.flotilla of `branch`, unless it is an intact journal of that branch.
     /// This keeps a user's file of that name from being overwritten or deleted.
     [[nodiscard]] Result<Done> moveForeignJournalAside(int branch) const;
-    /// Rescues the outgoing branch N after version 0.12.0 or earlier was killed during a branch
-    /// switch. The journals of those versions do not name their branch, and branches.ini still
-    /// lists N as current, although N's journal was already saved as left-N.flotilla. If that file
-    /// differs from the current journal, this function renames it to an unused branch number.
+    /// Recovers the branch that was being left when Flotilla 0.12.0 or earlier was killed during a
+    /// branch switch. That branch, N, is already saved as left-N.flotilla. But branches.ini still
+    /// lists N as current, and those versions' journals do not name their branch, so the file would
+    /// be ignored. If it differs from the current journal, it is renamed to an unused branch number.
     [[nodiscard]] Result<Done> preserveOutgoingBranch() const;
     /// Returns the names of the branch folders, oldest first.
     [[nodiscard]] QStringList branchFolders() const;

@@ -102,6 +102,10 @@ Result<Done> storeOptions(const RunDirectory &folder, const Engine &run)
     const QString name = folder.serverOptionsFile();
     if (bytesOfFile(name) == lines)
         return Done{};
+    // A file that is no set-up may be the user's own, so keep it under another name.
+    if (QFile::exists(name) && !readOptionsFile(folder))
+        if (const auto kept = RunDirectory::moveDatabaseAside(name); !kept)
+            return kept.error();
     const auto saved = saveFile(name, [&](QSaveFile &file) {
         return file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)
                && file.write(lines) == lines.size();

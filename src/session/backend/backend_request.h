@@ -45,7 +45,8 @@ struct TakeClients {
     /// opened since the run was started or resumed.
     std::uint16_t firstPort = 0;
     /// The file with the key that clients need to authenticate; "" means the user's default file
-    /// (see ClientKeyFile). If the file is unusable, the ports stay closed, and the back end warns.
+    /// (see ClientKeyFile). If the file is unusable, the ports stay closed. The request then fails
+    /// if it names a port or a file; otherwise the back end only warns.
     QString keyFile = {};
 };
 /// Stores the list of branches with the run. Send this request after each Backend::restore(),

@@ -1,5 +1,6 @@
 #include "session/builtin/builtin_backend.h"
 
+#include "formats/files/held_files.h"
 #include "model/time_text.h"
 #include "servers/cluster/cluster.h"
 #include "servers/data_folder/data_folder.h"
@@ -186,9 +187,13 @@ Result<Done> BuiltInBackend::setClientPortsOpen(const request::TakeClients &requ
     if (request.isOpen && !m_clientPorts) {
         const auto key = ClientKeyFile(request.keyFile).readOrCreate();
         if (!key) {
-            reportFolderNote(tr("The ports for clients stay closed, because %1. Delete that file "
-                                "or make its folder writable. serve also takes --key FILE.")
-                                 .arg(QString::fromStdString(key.error().message)));
+            const QString why =
+                tr("The ports for clients stay closed, because %1. Delete that file "
+                   "or make its folder writable. serve also takes --key FILE.")
+                    .arg(QString::fromStdString(key.error().message));
+            if (request.firstPort != 0 || !request.keyFile.isEmpty())
+                return fileError(why);
+            reportFolderNote(why);
             return Done{};
         }
         auto ports = ClientPorts::open(request.firstPort, servers.names(), *key);
