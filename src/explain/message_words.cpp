@@ -50,7 +50,12 @@ std::string answerWords(const ClientReply &reply, const Names &names)
 
 std::string commandNoun(const std::string &shown)
 {
-    return shown.empty() ? std::string(phrase("Words", "an empty command")) : shown;
+    if (shown.empty())
+        return phrase("Words", "an empty command");
+    // Without quotes, "the answer to get milk" would read as a sentence of its own.
+    const bool readsAsWords = (shown.starts_with("get ") || shown.starts_with("cas "))
+                              && shown.find('"') == std::string::npos;
+    return readsAsWords ? '"' + shown + '"' : shown;
 }
 
 std::string commandPhrase(std::string_view command)

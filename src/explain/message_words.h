@@ -15,7 +15,8 @@ namespace flotilla {
 /// What a message is, in fewer: "vote request", "heartbeat".
 [[nodiscard]] std::string messageNoun(const Message &message);
 
-/// Returns `shown`, a result of shownCommand(), or the words "an empty command" if `shown` is "".
+/// Returns `shown`, a result of shownCommand(), in a form that fits into a sentence. A get or cas
+/// command is put in quotes, unless it already contains one. For "", returns "an empty command".
 [[nodiscard]] std::string commandNoun(const std::string &shown);
 /// Returns the first 40 characters of a command in that form.
 [[nodiscard]] std::string commandPhrase(std::string_view command);

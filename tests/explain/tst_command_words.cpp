@@ -20,7 +20,8 @@ private Q_SLOTS:
         QCOMPARE(shownCommand("x=2"), std::string("\"x=2\""));
         QVERIFY(!shownCommand(callText({Call::Kind::Put, "\"x", "2", {}})).starts_with('"'));
         QCOMPARE(commandWords(makeCommand("put x 2")), std::string("x=2"));
-        QCOMPARE(commandWords(makeCommand("get user_1")), std::string("get user_1"));
+        QCOMPARE(commandWords(makeCommand("get user_1")), std::string("\"get user_1\""));
+        QCOMPARE(commandWords(makeCommand("get \"a b\"")), std::string("get \"a b\""));
         QCOMPARE(commandWords(makeCommand("x=2")), std::string("\"x=2\""));
     }
 

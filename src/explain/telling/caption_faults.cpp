@@ -332,8 +332,13 @@ std::string CaptionWriter::reasonOf(const fact::FailedRetries &failedRetries) co
             {State::LogsOutdated, failedRetries.reachableServers, failedRetries.quorum});
     case Cause::NoLeader:
         return noLeaderWords(failedRetries);
-    case Cause::NoWinner:
     case Cause::NoAnswer:
+        for (const StoryFact &one : m_step.facts)
+            if (const auto *sent = one.as<fact::SentCommand>();
+                sent && one.who == m_titleFacts.back()->who)
+                return reasonOf(*sent);
+        break;
+    case Cause::NoWinner:
         break;
     }
     return {};
@@ -341,14 +346,13 @@ std::string CaptionWriter::reasonOf(const fact::FailedRetries &failedRetries) co
 
 News CaptionWriter::captionFor(const fact::FailedRetries &failedRetries) const
 {
-    // Say "more tries", because `failedTries` is not a total: it leaves out the tries that belong
-    // to other steps.
-    const Phrase tries = m_titleFacts.back()->who.isClient()
-                             ? phrase("News", "%2 tries %1 more times.")
-                             : phrase("News", "%1 more tries follow.");
-    const std::string count = m_step.failedTries < 2
-                                  ? std::string()
-                                  : tries.arg(numeral(m_step.failedTries), actorName());
+    // Say how many tries follow the step's first one. A text such as "5 tries" would look like the
+    // total, but `failedTries` does not include the tries that other steps describe.
+    std::string count;
+    if (m_step.failedTries == 2)
+        count = phrase("News", "One more try follows.");
+    else if (m_step.failedTries > 2)
+        count = phrase("News", "%1 more tries follow.").arg(numeral(m_step.failedTries - 1));
     return {titleOf(failedRetries), followedBy(reasonOf(failedRetries), count)};
 }
 

@@ -114,9 +114,9 @@ inline constexpr std::uint64_t kMostIdleMomentsSearched = 2000;
 /// Returns the number of steps whose captions are shown before a lesson's page. If the last step is
 /// a violation at the time of the page, it is not counted, so that the page can describe it.
 [[nodiscard]] std::size_t stepsBeforePage(const Timeline &timeline, const BranchPoint &page);
-/// Returns `end`, cut off at `limit`, or nullopt if `end` is too late. An end that shows the
-/// caption of a new step is too late if that step has not begun by `limit`. Any other end is too
-/// late unless its time is before `limit`.
+/// Returns `end`, clamped to the range from `from` to `limit`, if its time is before `limit`. An
+/// end that shows the caption of a new step qualifies instead if that step has begun by `limit`.
+/// Returns nullopt for any other end.
 [[nodiscard]] std::optional<StepEnd> endBefore(const Timeline &timeline, StoryPlace from,
                                                StepEnd end, const BranchPoint &limit);
 /// Returns `end`, shortened so that playback halts at `stop`. Returns `end` unchanged if it belongs
