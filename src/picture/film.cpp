@@ -34,9 +34,28 @@ Error brokenOff()
 }
 
 constexpr Telling kFilmTelling{.isForOthers = true};
-/// The minimum Theme::scale for a film of the stage, which is laid out as in presentation mode. It
-/// does not apply to a film that shows Film::diagram.
-constexpr qreal kFilmTypeScale = 1.5;
+
+/// Returns the layout of the stage in a frame of `film`, with text of the size in `theme`.
+StageLayout stageLayoutIn(const Film &film, const ClusterView &view, const Theme &theme)
+{
+    return stageLayoutOf(view, {QPointF(), QSizeF(film.size)}, theme,
+                         {.wishes = film.wishes,
+                          .hasFooter = film.diagram.has_value(),
+                          .isPresented = !film.diagram && theme.scale > 1});
+}
+
+/// Returns the number of columns in which `table` shows the text of a command.
+std::ptrdiff_t countShownCommands(const LogTable &table, const ClusterView &view)
+{
+    const LogColumns columns(table, view);
+    return std::ranges::count_if(columns.all(), [&](const LogColumn &column) {
+        const auto hasCommand = [at = column.first](const ServerView &server) {
+            return server.log.has(at) && server.log.at(at).command;
+        };
+        return column.kind == LogColumn::Kind::Wide
+               && std::ranges::any_of(view.servers, hasCommand);
+    });
+}
 
 /// Returns the number of frames at the constant Film::pace, without the pauses at bookmarks. The
 /// result is capped at Film::kMostFrames + 1, which means that the film is too long.
@@ -103,7 +122,10 @@ std::vector<Film::Shot> shotsInSteps(const Film &film)
 /// Draws its frames one after the other.
 class Projector {
 public:
-    explicit Projector(const Film &film) : m_film(film), m_shots(film.shots()) {}
+    explicit Projector(const Film &film)
+        : m_film(film), m_shots(film.shots()), m_stageTheme(film.stageTheme())
+    {
+    }
 
     [[nodiscard]] QImage frame(int number)
     {
@@ -139,19 +161,13 @@ private:
             content.headline = withBookmark(std::move(content.headline), shot.bookmark.toStdString());
         content.corner = Text::tr("%1 s").arg(QString::fromStdString(inSeconds(view.now - Instant{}, 3)));
         content.hasDiagramKey = m_film.diagram.has_value();
-        Theme theme = m_film.theme;
-        if (!m_film.diagram)
-            theme.scale = std::max(theme.scale, kFilmTypeScale);
-        const StageLayout layout = stageLayoutOf(view, rect(), theme,
-                                                 {.wishes = m_film.wishes,
-                                                  .hasFooter = content.hasDiagramKey,
-                                                  .isPresented = !m_film.diagram});
+        const StageLayout layout = stageLayoutIn(m_film, view, m_stageTheme);
         std::optional<Diagram> diagram;
         if (m_film.diagram)
             content.diagram = &diagram.emplace(
                 m_diagrams.make({timeline, moment, view.now, false, *m_film.diagram}, layout.body,
                                 layout.em, m_film.theme));
-        m_stage.paint(painter, view, theme, layout, content);
+        m_stage.paint(painter, view, m_stageTheme, layout, content);
     }
 
     void paintServers(QPainter &painter, const ClusterView &view)
@@ -176,6 +192,7 @@ private:
 
     const Film &m_film;
     std::vector<Film::Shot> m_shots;
+    Theme m_stageTheme;
     MovingPicture m_picture;
     StagePainter m_stage;
     DiagramMaker m_diagrams;
@@ -244,6 +261,24 @@ Result<Done> writeFrames(const Film &film, const QString &name, const FilmProgre
 }
 
 } // namespace
+
+Theme Film::stageTheme() const
+{
+    if (!isStage || diagram || timeline.isEmpty())
+        return theme;
+    const ClusterView last = timeline.at(timeline.lastUpTo(to));
+    const auto commandsWith = [&](const Theme &one) {
+        return countShownCommands(stageLayoutIn(*this, last, one).table, last);
+    };
+    const std::ptrdiff_t usual = commandsWith(theme);
+    Theme enlarged = theme;
+    for (const qreal factor : {1.5, 1.35, 1.2}) {
+        enlarged.scale = std::max(theme.scale, factor);
+        if (commandsWith(enlarged) >= usual)
+            return enlarged;
+    }
+    return theme;
+}
 
 int Film::frames() const
 {

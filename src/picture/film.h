@@ -56,6 +56,10 @@ struct Film {
     /// Returns what each frame shows. If there are too many, it stops after kMostFrames + 1.
     [[nodiscard]] std::vector<Shot> shots() const;
     [[nodiscard]] int frames() const;
+    /// Returns `theme` with larger text, up to the size of presentation mode. The text grows only
+    /// so far that the logs of the last frame show no fewer commands. A film of the circle alone,
+    /// or of the diagram, keeps its size.
+    [[nodiscard]] Theme stageTheme() const;
     /// Why it can't be made; none where it can.
     [[nodiscard]] std::optional<Error> whyNot() const;
 };

@@ -57,6 +57,22 @@ qreal signWidth(LegendItem item, qreal em)
     return em * 2.1;
 }
 
+/// Draws an entry in the colour of the last committed term. If entries of an earlier term are
+/// committed too, draws one of each, so that no single colour seems to mean "committed".
+void drawCommitmentSign(const Drawing &drawing, const QRectF &cell, bool isCommitted)
+{
+    const Log &log = drawing.view.history.committed;
+    const Term last = std::max(Term{1}, log.lastTerm());
+    const Term earlier = log.has(log.lastIndex())
+                             ? log.termAt(log.firstIndexOfTermAt(log.lastIndex()).previous())
+                             : Term{};
+    if (earlier == Term{} || earlier == last)
+        return drawEntryShape(drawing, cell, last, isCommitted);
+    const qreal shift = cell.width() * 0.55;
+    drawEntryShape(drawing, cell.adjusted(0, 0, -shift, 0), earlier, isCommitted);
+    drawEntryShape(drawing, cell.adjusted(shift, 0, 0, 0), last, isCommitted);
+}
+
 void drawLegendSign(const Drawing &drawing, LegendItem item, QPointF at)
 {
     const qreal em = drawing.layout.readingSize;
@@ -66,8 +82,7 @@ void drawLegendSign(const Drawing &drawing, LegendItem item, QPointF at)
     switch (item) {
     case LegendItem::Committed:
     case LegendItem::Uncommitted:
-        return drawEntryShape(drawing, cell, std::max(Term{1}, drawing.view.history.committed.lastTerm()),
-                              item == LegendItem::Committed);
+        return drawCommitmentSign(drawing, cell, item == LegendItem::Committed);
     case LegendItem::EntryTerm:
         drawEntryShape(drawing, cell, Term{1}, true);
         return drawing.lettering.draw(at, QStringLiteral("1"), {em * 0.8, true},

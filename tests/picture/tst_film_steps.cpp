@@ -80,6 +80,32 @@ private Q_SLOTS:
             }
         }
     }
+
+    void textGrowsOnlyWhileItHidesNoCommand()
+    {
+        const NodeId leader = Names::serverId(0);
+        PureEngine engine(test::clusterOf(3));
+        engine.keepTimeline();
+        QVERIFY(engine.start().ok());
+        QVERIFY(engine.act(act::Timeout{leader}).ok());
+        QVERIFY(engine.run(Instant{100'000}).ok());
+        const auto scaleAfter = [&](std::initializer_list<const char *> commands) {
+            for (const char *command : commands)
+                if (!engine.act(act::Propose{leader, command}).ok())
+                    return 0.0;
+            Film film;
+            film.timeline = engine.timeline();
+            film.to = film.timeline.frontier();
+            film.isStage = true;
+            film.theme = Theme::light();
+            film.size = {960, 640};
+            return film.stageTheme().scale;
+        };
+        QCOMPARE(scaleAfter({"put x 1"}), 1.5);
+        QCOMPARE(scaleAfter({"put price 19.99", "pay Alice 100 euros", "put y 2",
+                             "pay Alice 900 euros", "put z 3"}),
+                 1.0);
+    }
 };
 
 QTEST_MAIN(TestFilmSteps)

@@ -132,6 +132,31 @@ private Q_SLOTS:
             }
         }
     }
+
+    void theLabelOfACommitLeavesTheWayToTheClientFree()
+    {
+        const Theme theme = Theme::light(pinnedFont());
+        const ClusterView view = StageRun(5).view();
+        const ClusterLayout circle =
+            stageLayoutOf(view, {0, 0, 1000, 595}, theme, {.wishes = {}, .hasFooter = true}).circle;
+        for (const NodeSet holders : majoritiesOf(5)) {
+            PaintOptions options;
+            options.real.ports.assign(view.servers.size(), 41001);
+            options.argument.groups = {{holders, Term{1}, "3 of 5: committed"}};
+            InkSheet sheet;
+            QPainter painter(&sheet);
+            paintMoving(painter, view, view.now, theme, circle, options);
+            painter.end();
+            const auto label = std::ranges::find_if(sheet.recorder.inks, [](const Ink &ink) {
+                return ink.text.endsWith(u"committed");
+            });
+            QVERIFY(label != sheet.recorder.inks.end());
+            const auto isHiddenFrom = [&](NodeId id) {
+                return passes(circle.laneOf(id, Names::clientId(0)), label->box, 0);
+            };
+            QVERIFY(holders.where(isHiddenFrom).empty());
+        }
+    }
 };
 
 QTEST_MAIN(TestSetLabels)

@@ -244,6 +244,14 @@ private Q_SLOTS:
                  2);
     }
 
+    void threeLogsOnALaptopAreAsWideAsFive()
+    {
+        const auto widthOf = [](std::size_t servers) {
+            return drawnStageOf(StageRun(servers).view(), {}, {1000, 600}).table.rect.width();
+        };
+        QVERIFY(widthOf(3) >= widthOf(5));
+    }
+
     void aNarrowCommandDiffersFromANoOp()
     {
         StageRun run(5);

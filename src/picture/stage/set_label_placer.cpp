@@ -18,7 +18,8 @@ constexpr qreal kCostOfOtherShape = 10;
 constexpr qreal kCostOfWall = 10;
 /// Added if the line from the label to its shape crosses a server or another set's shape.
 constexpr qreal kCostOfCrossingLine = 10;
-constexpr qreal kCostOfLinks = 8; ///< Added once if the label covers any links.
+constexpr qreal kCostOfLinks = 8;      ///< Added once if the label covers any links.
+constexpr qreal kCostOfClientPath = 8; ///< Added if coversClientPath() is true.
 constexpr qreal kCostOfLine = 1;
 
 /// Returns points along `outline` that are at most `step` apart.
@@ -112,8 +113,10 @@ QRectF SetLabelPlacer::place(QSizeF size) const
     // If there is only one set, prefer the outside of the circle, where few messages pass.
     QRectF best;
     m_servers.forEach([&](NodeId id) {
-        if (m_isOnlySet && best.isNull())
-            best = placeBeside(m_layout, m_room, id, size, 9);
+        if (!m_isOnlySet || !best.isNull())
+            return;
+        if (const QRectF box = placeBeside(m_layout, m_room, id, size, 9); !coversClientPath(box))
+            best = box;
     });
     if (!best.isNull())
         return best;
@@ -181,9 +184,24 @@ bool SetLabelPlacer::coversLink(const QRectF &box) const
     return false;
 }
 
+/// True if the labelled set is the only one drawn, and `box` lies between one of its servers and a
+/// client. Such a set is typically the majority that commits an entry, and a label there would hide
+/// the leader's reply to the client.
+bool SetLabelPlacer::coversClientPath(const QRectF &box) const
+{
+    const auto isOnPathTo = [&](NodeId server) {
+        return std::ranges::any_of(m_layout.clients, [&](const ClientPlace &client) {
+            return passes({m_layout.centreOf(server), client.box.center()}, box,
+                          m_layout.message.across * 1.5);
+        });
+    };
+    return m_isOnlySet && !m_servers.where(isOnPathTo).empty();
+}
+
 qreal SetLabelPlacer::costOf(const QRectF &box) const
 {
-    qreal cost = (crossesWall(box) ? kCostOfWall : 0) + (coversLink(box) ? kCostOfLinks : 0);
+    qreal cost = (crossesWall(box) ? kCostOfWall : 0) + (coversLink(box) ? kCostOfLinks : 0)
+                 + (coversClientPath(box) ? kCostOfClientPath : 0);
     for (const QPointF point :
          {box.center(), box.topLeft(), box.topRight(), box.bottomLeft(), box.bottomRight()})
         cost += isInOtherShape(point) ? kCostOfOtherShape : 0;

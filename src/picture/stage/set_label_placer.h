@@ -36,7 +36,7 @@ struct DrawnSet {
 /// wall that marks a partition. Keeping the label off the links has a lower priority.
 class SetLabelPlacer {
 public:
-    /// Keeps references to its arguments. `set` must be an element of `sets`.
+    /// Keeps references to `layout`, `room` and `walls`. `set` must be an element of `sets`.
     SetLabelPlacer(const ClusterLayout &layout, const Room &room, const std::vector<Wall> &walls,
                    const std::vector<DrawnSet> &sets, const DrawnSet &set);
 
@@ -48,14 +48,15 @@ public:
     [[nodiscard]] std::optional<QPointF> tieOf(const QRectF &box) const;
     /// True if a label in `box` would cover a wall, or if a wall would run between it and the set.
     [[nodiscard]] bool crossesWall(const QRectF &box) const;
-    /// True if a label in `box` stays clear of walls, other sets' shapes and links. If the label
-    /// needs a line to its shape, that line must be short, and must not cross a server or another
-    /// set's shape.
+    /// True if a label in `box` stays clear of walls, other sets' shapes and links. The label of a
+    /// lone set must also keep off the paths to the clients. If the label needs a line to its
+    /// shape, that line must be short, and must not cross a server or another set's shape.
     [[nodiscard]] bool isClear(const QRectF &box) const;
 
 private:
     [[nodiscard]] bool isInOtherShape(QPointF point) const;
     [[nodiscard]] bool coversLink(const QRectF &box) const;
+    [[nodiscard]] bool coversClientPath(const QRectF &box) const;
     /// Returns the sum of the penalties for a label in `box`; lower is better. A penalty of 1
     /// weighs as much as one disc radius of distance from the set.
     [[nodiscard]] qreal costOf(const QRectF &box) const;

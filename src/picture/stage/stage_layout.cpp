@@ -115,11 +115,14 @@ BodySplit bestBodySplit(const ClusterView &view, const QRectF &body, qreal em, q
     const auto offer = [&](const QRectF &circle, const QRectF &table) {
         BodySplit split = splitBody(view, circle, table, em, nameWidth, options, isEnlarged);
         // Up to three logs leave the table's height unused. So once a split is large enough, prefer
-        // a wider circle, as long as the table keeps a minimum width.
+        // a wider circle, as long as the table keeps a minimum width. Outside a presentation, a
+        // table that is narrower than that may still take width from the circle.
+        const qreal wideTable = em * 48;
         const bool isCircleFirst =
-            best && view.servers.size() <= 3 && !options.isForLogs && best->sizeScore(em) >= 1;
+            best && view.servers.size() <= 3 && !options.isForLogs && best->sizeScore(em) >= 1
+            && (options.isPresented || best->table.rect.width() >= wideTable);
         if (!best
-            || (isCircleFirst ? split.table.rect.width() >= em * 48
+            || (isCircleFirst ? split.table.rect.width() >= wideTable
                                     && split.circle.rect.width() > best->circle.rect.width()
                               : split.sizeScore(em) > best->sizeScore(em) * 1.02))
             best = std::move(split);
