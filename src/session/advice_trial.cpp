@@ -68,12 +68,17 @@ std::optional<Advice> tryActions(const SessionCheckpoint &from, const AdviceGoal
     if (!engine.start())
         return std::nullopt;
     const Instant begin = engine.now();
-    const Instant end = begin + waitingLimitFor(engine.options().front());
     const std::size_t violations = engine.violations().size();
     Candidate applied;
     for (const Action &action : actions)
         if (!engine.whyIgnored(action) && engine.act(action, Author::User))
             applied.push_back(action);
+    // If the goal is to lead and no action was applied, wait only three election timeouts. Under
+    // message loss, any server becomes leader by chance in the end, which would be useless advice.
+    const RaftOptions &options = engine.options().front();
+    const bool onlyWaitsToLead = applied.empty() && std::holds_alternative<goal::Lead>(wanted);
+    const Instant end =
+        begin + (onlyWaitsToLead ? options.electionTimeoutMax * 3 : waitingLimitFor(options));
     // The copied driver continues the membership changes that the user has requested.
     Driver driver = from.driver;
     EngineBackend backend(engine);

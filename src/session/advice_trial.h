@@ -9,9 +9,10 @@
 namespace flotilla {
 
 /// Applies `actions` to a copy of `from` in the reference simulation, and lets time run for at most
-/// waitingLimitFor(). Returns nothing if `wanted` is not reached by then, if a safety property is
-/// violated first, or if `isStopped` returns true. The returned advice omits the actions that the
-/// engine has refused or would ignore.
+/// waitingLimitFor(). A server that is to lead without any action gets only three election
+/// timeouts. Returns nothing if `wanted` is not reached in time, if a safety property is violated
+/// first, or if `isStopped` returns true. The returned advice omits the actions that the engine has
+/// refused or would ignore.
 ///
 /// `from` must have an engine, and a driver without script and autopilot, as
 /// Session::takeCheckpoint() provides.

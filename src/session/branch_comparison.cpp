@@ -188,8 +188,10 @@ private:
     Instant m_seenAt;
     std::size_t m_seenActions;
     std::size_t m_earlierViolations;
-    NodeSet m_leader;           ///< Holds the working leader; empty if there is none.
-    NodeSet m_leadersOfInstant; ///< The servers that have been the working leader at m_seenAt.
+    NodeSet m_leader; ///< Holds the working leader; empty if there is none.
+    /// Every server that was the working leader at some moment with the time m_seenAt. Several
+    /// events can share that time, so this may include a leader that has just crashed.
+    NodeSet m_leadersOfInstant;
     std::vector<OpenCommand> m_commands; ///< Indexed like the clients.
     Duration m_timeWithoutLeader;
     /// The longest wait of a client for a reply, among the waits that have ended.

@@ -171,6 +171,7 @@ class TestWhyNot : public QObject {
 private Q_SLOTS:
     void everyOfferWorksAndHasNoNeedlessAction();
     void offersATransferIfPreVoteDefeatsATimeout();
+    void doesNotAdviseWaitingForALossToBringAnElection();
     void doesNotAdviseWaitingForAnOutageWithoutEnd();
     void letsAServerCatchUpFirst();
     void rebuildsADamagedServer();
@@ -207,8 +208,13 @@ void TestWhyNot::everyOfferWorksAndHasNoNeedlessAction()
             const std::string where =
                 "seed " + std::to_string(seed) + ": " + linesOf(advice, run->names());
             QVERIFY2(timeToGoal(*run, *advice) == advice->after, where.c_str());
-            for (std::size_t but = 0; but < advice->actions.size(); ++but)
-                QVERIFY2(!timeToGoal(*run, *advice, but), where.c_str());
+            const bool isOnlyWayToLead =
+                advice->actions.size() == 1 && std::holds_alternative<goal::Lead>(advice->goal);
+            for (std::size_t but = 0; but < advice->actions.size(); ++but) {
+                const auto without = timeToGoal(*run, *advice, but);
+                QVERIFY2(!without || (isOnlyWayToLead && *without > Duration::millis(900)),
+                         where.c_str());
+            }
         }
     }
     qInfo("%d offers for %d questions; %d of them to catch up", offers, questions, preparations);
@@ -224,6 +230,18 @@ void TestWhyNot::offersATransferIfPreVoteDefeatsATimeout()
     perform(engine, act::Timeout{S3});
     runFor(engine, Duration::seconds(1));
     QCOMPARE(linesOf(adviceFor(engine, why::Unelected{S2}), engine.names()), "transfer S3 S2");
+}
+
+void TestWhyNot::doesNotAdviseWaitingForALossToBringAnElection()
+{
+    for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+        Recorded engine(clusterOf(3, seed));
+        perform(engine, act::Timeout{S3});
+        runFor(engine, Duration::seconds(1));
+        perform(engine, act::Net{false, {.loss = 0.2}});
+        const std::optional<Advice> advice = adviceFor(engine, why::Unelected{S1});
+        QVERIFY(advice && (!advice->actions.empty() || advice->after < Duration::seconds(1)));
+    }
 }
 
 void TestWhyNot::doesNotAdviseWaitingForAnOutageWithoutEnd()
