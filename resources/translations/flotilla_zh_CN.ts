@@ -8059,10 +8059,6 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>%1 不断重发 %2，而该命令已经提交。</translation>
     </message>
     <message>
-        <source>%2 tries %1 more times.</source>
-        <translation>%2 又尝试了 %1 次。</translation>
-    </message>
-    <message>
         <source>%1 more tries follow.</source>
         <translation>还有 %1 次尝试。</translation>
     </message>
@@ -8093,6 +8089,10 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
     <message>
         <source>%1 has saved the snapshot up to entry %2.</source>
         <translation>%1 已保存直到条目 %2 的快照。</translation>
+    </message>
+    <message>
+        <source>One more try follows.</source>
+        <translation>随后还有一次尝试。</translation>
     </message>
 </context>
 <context>
@@ -12112,16 +12112,16 @@ There is a cheaper way. Next, it is switched on, and C2 reads again.</source>
         <translation>“%1”这一列被解读为索引，而不是服务器。</translation>
     </message>
     <message>
-        <source>The numbers before the colons count the entries, so each is an index. Write the term in its place, as in [1:put a] [1:put b].</source>
-        <translation>冒号前的数字是条目的序号，因此都是索引。请在该位置写出任期，例如 [1:put a] [1:put b]。</translation>
-    </message>
-    <message>
         <source>these words may name a server for each column. If so, begin each line below with its index, from 1 on. If not, delete them.</source>
         <translation>这些词可能是各列对应的服务器名。如果是，请在下面每一行的开头写上它的索引，从 1 开始；如果不是，请删除它们。</translation>
     </message>
     <message>
         <source>these numbers may be servers or indexes. Give the servers names, such as S1.</source>
         <translation>这些数字可能是服务器，也可能是索引。请为服务器命名，例如 S1。</translation>
+    </message>
+    <message>
+        <source>The numbers before the colons count the entries, so each is an index. Write the term in its place, as in [1:put a] [1:put b]. If they are terms, delete the space after each colon.</source>
+        <translation>冒号前的数字是条目的序号，因此都是索引。请在该位置写出任期，例如 [1:put a] [1:put b]。如果它们是任期，请删除每个冒号后的空格。</translation>
     </message>
 </context>
 <context>
@@ -18350,8 +18350,8 @@ Double-click: continue this branch</source>
         <translation>所有消息都被扣留。</translation>
     </message>
     <message>
-        <source>Paused: press Play or Step.</source>
-        <translation>已暂停：请按“播放”或“单步”。</translation>
+        <source>Time is paused: press Play or Step.</source>
+        <translation>时间已暂停：请按“播放”或“单步”。</translation>
     </message>
 </context>
 <context>

@@ -104,6 +104,19 @@ private Q_SLOTS:
         QCOMPARE(m_user->live().runHash, hash);
     }
 
+    void aTimeoutBeyondItsFieldIsNotChangedWithTheHeartbeat()
+    {
+        m_user->openText("cluster 3\nclient C1 timeout=120s\ntimeout S1\nat 1s\ncrash S1\n");
+        m_user->command(CommandId::ShowTiming);
+        auto *timeout = qobject_cast<QDoubleSpinBox *>(m_user->part("clientTimeoutBox"));
+        QTRY_COMPARE(timeout->value(), timeout->maximum());
+        auto *box = qobject_cast<QDoubleSpinBox *>(m_user->part("heartbeatBox"));
+        box->setFocus();
+        box->selectAll();
+        StoryTeller::type(QStringLiteral("55\r"));
+        QTRY_COMPARE(m_user->live().lastAct, u"set heartbeat=55ms");
+    }
+
 private:
     void ask(NodeId who)
     {

@@ -70,6 +70,7 @@ private Q_SLOTS:
         for (int time = 0; time < 2; ++time) {
             m_user->window().commands()[CommandId::SaveRun]->trigger();
             QTRY_VERIFY(dialog() != nullptr);
+            QCOMPARE(dialog()->selectedFiles() == QStringList{whole}, time > 0); // the last name
             dialog()
                 ->findChild<QLineEdit *>(QStringLiteral("fileNameEdit"))
                 ->setText(folder.filePath(QStringLiteral("lab 2.1")));

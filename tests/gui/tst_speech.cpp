@@ -114,7 +114,7 @@ private Q_SLOTS:
         }
         QTRY_COMPARE(timesSaid("Paused."), 1);
         m_user->click(NodeId{0});
-        QTRY_COMPARE(timesSaid("Paused: press Play or Step."), 1);
+        QTRY_COMPARE(timesSaid("Time is paused: press Play or Step."), 1);
     }
 
     void theServersThatAreChosenAreSaid()

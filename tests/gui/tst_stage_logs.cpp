@@ -41,6 +41,19 @@ private Q_SLOTS:
         QVERIFY(m_desk->actions.empty());
     }
 
+    void aClickOnAFoldedCellExplainsTheEntryThatItSelects()
+    {
+        const QPoint folded = m_desk->at(EntryHit{NodeId{0}, Index{1}});
+        m_desk->click(folded);
+        const EntryHit chosen = std::get<EntryHit>(m_desk->selection.chosen());
+        QVERIFY(m_desk->canvas->hitAt(folded) != Hit(chosen));
+        QVERIFY(m_asked == std::vector<WhyHit>{chosen});
+        QVERIFY(m_desk->selection.asks() == WhyHit(chosen));
+        const EntryHit other{NodeId{1}, chosen.index};
+        m_desk->move(m_desk->at(other));
+        QVERIFY(m_desk->selection.asks() == WhyHit(other));
+    }
+
     void aDoubleClickOnAServerIsOneClick()
     {
         QTest::mouseDClick(m_desk->window.windowHandle(), Qt::LeftButton, {},

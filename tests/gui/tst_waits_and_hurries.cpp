@@ -32,13 +32,13 @@ private Q_SLOTS:
         QVERIFY(m_user->textOf("slowLabel").contains(u"slow motion"));
         QCOMPARE(pace(), QString());
         LiteralUser::type(QStringLiteral("x=1\r"));
-        QTRY_COMPARE(pace(), u"Paused: press Play or Step.");
+        QTRY_COMPARE(pace(), u"Time is paused: press Play or Step.");
         LiteralUser::pressKey(QStringLiteral("Right"));
         QVERIFY(LiteralUser::awaits(
             [this] { return m_user->view().now > Instant{} && !m_user->shown().playing; }));
         QCOMPARE(pace(), QString());
         m_user->click(NodeId{1});
-        QTRY_COMPARE(pace(), u"Paused: press Play or Step.");
+        QTRY_COMPARE(pace(), u"Time is paused: press Play or Step.");
         LiteralUser::pressKey(QStringLiteral("Space"));
         QTRY_COMPARE(pace(), QString());
         m_user->click(NodeId{0}, Qt::RightButton);

@@ -245,7 +245,7 @@ private:
     std::vector<QRectF> m_paintedButtons; ///< as in PaintOptions
     bool m_unpainted = false; ///< a view was set that is not on the screen yet
     bool m_isPast = false;
-    /// True once the user has used the Step command. The hint about that command is then omitted.
+    /// True once the user has used the command "One event". The hint about it is then omitted.
     bool m_knowsSingleEvents = false;
     bool m_warnsOfBranch = false;
     bool m_hidesOutcome = false;
@@ -260,7 +260,9 @@ private:
     int m_aside = 0;
     std::optional<QPointF> m_mouse;
     QPointF m_mouseAside;     ///< where the mouse was pointed anew, or put aside
-    bool m_keysLead = false;  ///< the ring was moved by keys, and the mouse not since
+    /// True while hovering is ignored, normally until the mouse moves. It is set when a key moves
+    /// the selection, or when a click moves the log columns under the mouse.
+    bool m_keysLead = false;
     bool m_isReached = false; ///< by Tab or by a screen reader
     std::optional<Press> m_press;
     bool m_isByFinger = false; ///< the last press; a finger is less exact than a mouse

@@ -121,6 +121,12 @@ void ClusterCanvas::mouseReleaseEvent(QMouseEvent *event)
         const bool isFigure = isServer || std::holds_alternative<EntryHit>(press.what);
         if (m_task ? !pressWordsOf(press.what).isEmpty() : isFigure && !press.isSecond)
             activate(press.what);
+        // The click may have moved the columns of the logs. Ignore the mouse until it moves, or
+        // "Why?" would explain the entry that has slid under it.
+        if (std::holds_alternative<EntryHit>(press.what) && hitAt(event->position()) != press.what) {
+            m_keysLead = true;
+            m_mouseAside = event->position();
+        }
     }
     if (press.movedBefore != m_options.wishes.moved)
         Q_EMIT endpointMoved();
@@ -151,10 +157,11 @@ void ClusterCanvas::activate(const Hit &what)
         return;
     }
     const EntryHit asked = *entry; // `what` may be the selection's own
-    m_selection->point({});
     m_selection->choose(asked);
     if (asked.index != Index{} && isFoldedAway(asked.index))
         scrollLogsTo(asked.index);
+    // Clear the hovered item, because scrolling may have put another entry under the mouse.
+    m_selection->point({});
     // A row of leader_logs.db is explained by a server that has the same entry.
     const auto row = asked.server.isServer() ? std::nullopt : committedEntry(*m_view, asked.index);
     const auto holder = std::ranges::find_if(m_view->servers, [&](const ServerView &server) {

@@ -63,7 +63,7 @@ QString paceNoteOf(const Snapshot &snapshot)
     if (holdsAllMessages(snapshot))
         return Narrator::tr("All messages are held.");
     if (!snapshot.playing)
-        return Narrator::tr("Paused: press Play or Step.");
+        return Narrator::tr("Time is paused: press Play or Step.");
     return snapshot.hurries ? Narrator::tr("Fast forward") : QString();
 }
 

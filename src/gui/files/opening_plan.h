@@ -30,8 +30,8 @@ struct OpeningPlan {
     /// otherwise empty. It is meant for a scenario in Mode::Live that could also be played in
     /// advance.
     std::optional<Instant> offeredEndTime = {};
-    /// Selects among several moments with the timestamp `look`: the number of them that follow the
-    /// moment to show. 0 selects the last of them.
+    /// Selects among several moments that have the time `look`, counting backwards: 0 shows the
+    /// last of them, 1 the one before it, and so on.
     int laterMoments = 0;
 
     [[nodiscard]] bool isWhole() const { return mode != Mode::Live; }

@@ -118,6 +118,7 @@ void TimingPanel::showOptions()
     m_ui->timeoutMaxBox->show(m_shown.electionTimeoutMax);
     m_ui->heartbeatBox->show(m_shown.heartbeat);
     m_ui->clientTimeoutBox->show(*m_shown.clientTimeout);
+    m_untouched = valuesInBoxes();
     m_ui->clientTimeoutBox->setEnabled(m_ui->scopeBox->currentIndex() <= 0);
     m_rest.forget(); // nobody turned them
     showWords();
@@ -139,17 +140,25 @@ void TimingPanel::showWords()
     m_ui->note->setText(notes.join(QLatin1Char(' ')));
 }
 
+OptionsChange TimingPanel::valuesInBoxes() const
+{
+    OptionsChange values;
+    values.electionTimeout = {m_ui->timeoutMinBox->duration(), m_ui->timeoutMaxBox->duration()};
+    values.heartbeat = m_ui->heartbeatBox->duration();
+    values.clientTimeout = m_ui->clientTimeoutBox->duration();
+    return values;
+}
+
 /// Sends only what differs.
 void TimingPanel::change()
 {
-    OptionsChange change;
-    const std::pair timeout(m_ui->timeoutMinBox->duration(), m_ui->timeoutMaxBox->duration());
-    if (timeout != std::pair(m_shown.electionTimeoutMin, m_shown.electionTimeoutMax))
-        change.electionTimeout = timeout;
-    if (m_ui->heartbeatBox->duration() != m_shown.heartbeat)
-        change.heartbeat = m_ui->heartbeatBox->duration();
-    if (m_ui->clientTimeoutBox->duration() != m_shown.clientTimeout)
-        change.clientTimeout = m_ui->clientTimeoutBox->duration();
+    OptionsChange change = valuesInBoxes();
+    if (change.electionTimeout == m_untouched.electionTimeout)
+        change.electionTimeout.reset();
+    if (change.heartbeat == m_untouched.heartbeat)
+        change.heartbeat.reset();
+    if (change.clientTimeout == m_untouched.clientTimeout)
+        change.clientTimeout.reset();
     if (!m_options.empty() && (change.electionTimeout || change.heartbeat || change.clientTimeout))
         set(change);
 }

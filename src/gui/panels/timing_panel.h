@@ -31,6 +31,7 @@ private:
     void showScope(const ClusterView &view);
     void showOptions();
     void showWords();
+    [[nodiscard]] OptionsChange valuesInBoxes() const;
     /// What was typed and turned goes out as one action.
     void change();
     void set(const OptionsChange &change);
@@ -43,7 +44,10 @@ private:
     std::unique_ptr<Ui::TimingPanel> m_ui;
     ExtensionRows *m_extensions;
     std::vector<RaftOptions> m_options; ///< by server; empty without a run
-    RaftOptions m_shown;                ///< in the boxes, before anybody turned them
+    RaftOptions m_shown;                ///< The options that were last put into the boxes.
+    /// The values in the boxes before any edit. They differ from `m_shown` if a box has clamped its
+    /// value, and that must not count as an edit.
+    OptionsChange m_untouched;
     EditRest m_rest;
 };
 
