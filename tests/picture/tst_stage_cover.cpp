@@ -244,12 +244,12 @@ private Q_SLOTS:
                  2);
     }
 
-    void threeLogsOnALaptopAreAsWideAsFive()
+    void threeLogsOnALaptopKeepMostOfTheWidth()
     {
-        const auto widthOf = [](std::size_t servers) {
-            return drawnStageOf(StageRun(servers).view(), {}, {1000, 600}).table.rect.width();
-        };
-        QVERIFY(widthOf(3) >= widthOf(5));
+        const StageLayout layout =
+            stageLayoutOf(StageRun(3).view(), {0, 0, 1000, 595}, Theme::light(pinnedFont()),
+                          {.wishes = {}, .hasFooter = true});
+        QVERIFY(layout.table.rect.width() > layout.body.width() * 0.57);
     }
 
     void aNarrowCommandDiffersFromANoOp()

@@ -238,7 +238,7 @@ void TestWhyNot::doesNotAdviseWaitingForALossToBringAnElection()
         Recorded engine(clusterOf(3, seed));
         perform(engine, act::Timeout{S3});
         runFor(engine, Duration::seconds(1));
-        perform(engine, act::Net{false, {.loss = 0.2}});
+        perform(engine, act::Net{false, {.loss = 0.4}});
         const std::optional<Advice> advice = adviceFor(engine, why::Unelected{S1});
         QVERIFY(advice && (!advice->actions.empty() || advice->after < Duration::seconds(1)));
     }
