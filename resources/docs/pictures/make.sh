@@ -130,7 +130,7 @@ window() {
     click 1245 745
     click 400 732; keep tutorial-history 916x78+0+702
     click 877 726
-    click 552 360; keep why; keep sign-overlap 400x400+16+176
+    click 552 360; keep why; keep sign-overlap 404x434+14+172
     click 110 732
     xdotool mousemove 170 732 click 3 sleep 1 key Down Return mousemove 640 14
     settle; keep luck 364x450+916+30
@@ -140,7 +140,7 @@ window() {
 }
 
 animation() {
-    local film=(../../scenarios/take-over.flotilla --from 235ms --to 595ms --pace auto --size 880x500 --fps 10)
+    local film=(../../scenarios/take-over.flotilla --from 235ms --to 595ms --pace auto --size 960x620 --fps 10)
     render "${film[@]}" --out take-over.gif
     render "${film[@]}" --theme dark --out take-over-dark.gif
 }
