@@ -326,6 +326,12 @@ const Claims<On> &headlineClaims()
              return (s.in(Role::PreCandidate)&s.inTerm(m.captured(2))).contains(s.it.id)
                     && s.isCount(m.captured(1), s.it.status.votesGranted, s.it);
          }},
+        {"The first server whose election timer expires asks for votes\\.",
+         [](const Found &, On s) {
+             const NodeSet timed =
+                 s.where([](const ServerView &one) { return !one.timer.due.isNever(); });
+             return !(timed & s.running()).empty();
+         }},
         {"The election timer of (\\S+) expires first\\. Then \\S+ asks for votes\\.",
          [](const Found &m, On s) {
              const ServerView &first = s.server(m.captured(1));

@@ -374,7 +374,9 @@ const Claims<About> &claims()
              const Log log = server.log.isForgotten(at)
                                  ? t.timeline->at(t.moment - 1).servers.at(server.id.value).log
                                  : server.log;
-             return log.termAt(at).value == m.captured(3).toUInt();
+             // An entry that was already in the snapshot is committed, so look it up there.
+             const Log &known = log.isForgotten(at) ? t.view.history.committed : log;
+             return known.termAt(at).value == m.captured(3).toUInt();
          }},
         {"So the log of (\\S+) matches the log of (\\S+) up to there",
          [](const Found &m, About t) {
