@@ -275,5 +275,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_APPLESS_MAIN(TestClient)
 #include "tst_client.moc"

@@ -457,5 +457,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_APPLESS_MAIN(TestElection)
 #include "tst_election.moc"

@@ -283,5 +283,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_APPLESS_MAIN(TestExtensions)
 #include "tst_extensions.moc"

@@ -58,5 +58,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_APPLESS_MAIN(TestKeyValue)
 #include "tst_key_value.moc"

@@ -284,5 +284,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_APPLESS_MAIN(TestLog)
 #include "tst_log.moc"

@@ -153,5 +153,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_APPLESS_MAIN(TestMembers)
 #include "tst_members.moc"

@@ -192,5 +192,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_APPLESS_MAIN(TestPersistence)
 #include "tst_persistence.moc"

@@ -485,5 +485,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_APPLESS_MAIN(TestReplication)
 #include "tst_replication.moc"

@@ -203,5 +203,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_APPLESS_MAIN(TestSessions)
 #include "tst_sessions.moc"

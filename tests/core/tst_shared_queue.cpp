@@ -36,5 +36,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_APPLESS_MAIN(TestSharedQueue)
 #include "tst_shared_queue.moc"

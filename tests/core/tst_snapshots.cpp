@@ -191,5 +191,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_APPLESS_MAIN(TestSnapshots)
 #include "tst_snapshots.moc"

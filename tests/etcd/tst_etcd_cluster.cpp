@@ -285,5 +285,6 @@ void TestEtcdCluster::survivesFaults()
     run.ends();
 }
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestEtcdCluster)
 #include "tst_etcd_cluster.moc"

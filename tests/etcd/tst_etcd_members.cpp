@@ -204,5 +204,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestEtcdMembers)
 #include "tst_etcd_members.moc"

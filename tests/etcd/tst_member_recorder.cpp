@@ -293,5 +293,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestMemberRecorder)
 #include "tst_member_recorder.moc"

@@ -315,5 +315,6 @@ void TestWireReader::readsRequests()
     QVERIFY(requestWords(longRequest).ends_with("(1000006 bytes)"));
 }
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestWireReader)
 #include "tst_wire_reader.moc"

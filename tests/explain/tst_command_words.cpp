@@ -117,5 +117,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_APPLESS_MAIN(TestCommandWords)
 #include "tst_command_words.moc"

@@ -211,5 +211,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestHeadline)
 #include "tst_headline.moc"

@@ -103,5 +103,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestViolationStory)
 #include "tst_violation_story.moc"

@@ -62,5 +62,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestViolationWords)
 #include "tst_violation_words.moc"

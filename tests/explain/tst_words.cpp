@@ -309,5 +309,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_APPLESS_MAIN(TestWords)
 #include "tst_words.moc"

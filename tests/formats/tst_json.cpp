@@ -74,5 +74,6 @@ void TestJson::modesDifferInWhatTheyAccept()
     QVERIFY2(json.problem().starts_with(tolerant.constData()), json.problem().c_str());
 }
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestJson)
 #include "tst_json.moc"

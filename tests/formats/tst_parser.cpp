@@ -361,5 +361,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestParser)
 #include "tst_parser.moc"

@@ -193,5 +193,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestTextInput)
 #include "tst_text_input.moc"

@@ -170,5 +170,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestTraceReader)
 #include "tst_trace_reader.moc"

@@ -298,5 +298,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_APPLESS_MAIN(TestTraceWriter)
 #include "tst_trace_writer.moc"

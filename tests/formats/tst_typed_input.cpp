@@ -246,5 +246,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestTypedInput)
 #include "tst_typed_input.moc"

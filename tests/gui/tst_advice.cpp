@@ -136,5 +136,6 @@ private:
     std::unique_ptr<StoryTeller> m_user;
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_MAIN(TestAdvice)
 #include "tst_advice.moc"

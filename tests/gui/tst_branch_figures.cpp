@@ -245,5 +245,6 @@ private:
     std::unique_ptr<StoryTeller> m_user;
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_MAIN(TestBranchFigures)
 #include "tst_branch_figures.moc"

@@ -381,5 +381,6 @@ private:
     std::unique_ptr<MainWindow> m_window;
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_MAIN(TestBranches)
 #include "tst_branches.moc"

@@ -346,5 +346,6 @@ private:
     std::unique_ptr<QSignalSpy> m_opened;
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_MAIN(TestFileCommands)
 #include "tst_file_commands.moc"

@@ -326,5 +326,6 @@ private:
     std::unique_ptr<SessionThread> m_session;
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_MAIN(TestLinks)
 #include "tst_links.moc"

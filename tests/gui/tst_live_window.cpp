@@ -405,5 +405,6 @@ private:
     std::unique_ptr<SessionThread> m_session;
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_MAIN(TestLiveWindow)
 #include "tst_live_window.moc"

@@ -804,5 +804,6 @@ private:
     std::vector<Action> m_actions;
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_MAIN(TestMainWindow)
 #include "tst_main_window.moc"

@@ -330,5 +330,6 @@ private:
     std::unique_ptr<SessionThread> m_session;
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_MAIN(TestTraceWindow)
 #include "tst_trace_window.moc"

@@ -143,5 +143,6 @@ private:
     QTemporaryDir m_runs;
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_MAIN(TestTwoWindows)
 #include "tst_two_windows.moc"

@@ -406,5 +406,6 @@ private:
     std::unique_ptr<SessionThread> m_session;
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_MAIN(TestWindowEtcd)
 #include "tst_window_etcd.moc"

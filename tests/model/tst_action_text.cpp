@@ -213,5 +213,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_APPLESS_MAIN(TestActionText)
 #include "tst_action_text.moc"

@@ -57,5 +57,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestAppliedValues)
 #include "tst_applied_values.moc"

@@ -208,5 +208,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_APPLESS_MAIN(TestLinearizability)
 #include "tst_linearizability.moc"

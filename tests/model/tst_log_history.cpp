@@ -99,5 +99,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestLogHistory)
 #include "tst_log_history.moc"

@@ -116,5 +116,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_APPLESS_MAIN(TestMessageFields)
 #include "tst_message_fields.moc"

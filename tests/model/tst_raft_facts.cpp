@@ -79,5 +79,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_APPLESS_MAIN(TestRaftFacts)
 #include "tst_raft_facts.moc"

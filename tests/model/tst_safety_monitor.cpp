@@ -389,5 +389,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_APPLESS_MAIN(TestSafetyMonitor)
 #include "tst_safety_monitor.moc"

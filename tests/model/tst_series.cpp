@@ -47,5 +47,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestSeries)
 #include "tst_series.moc"

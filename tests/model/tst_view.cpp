@@ -99,5 +99,6 @@ void TestView::tellsWhatChangedAndInWhat()
     QCOMPARE(changes.commit, only({4}));
 }
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestView)
 #include "tst_view.moc"

@@ -648,5 +648,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestFailureChain)
 #include "tst_failure_chain.moc"

@@ -136,5 +136,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestLogSafety)
 #include "tst_log_safety.moc"

@@ -329,5 +329,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestProgress)
 #include "tst_progress.moc"

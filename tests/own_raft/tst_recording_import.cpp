@@ -208,5 +208,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestRecordingImport)
 #include "tst_recording_import.moc"

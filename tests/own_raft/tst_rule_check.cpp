@@ -408,5 +408,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestRuleCheck)
 #include "tst_rule_check.moc"

@@ -527,5 +527,6 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestCluster)
 #include "tst_cluster.moc"

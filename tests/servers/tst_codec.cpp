@@ -344,5 +344,6 @@ void TestCodec::everyProcessorMakesTheSameChecksum()
     }
 }
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestCodec)
 #include "tst_codec.moc"

@@ -72,5 +72,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestInbox)
 #include "tst_inbox.moc"

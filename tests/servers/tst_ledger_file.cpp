@@ -246,5 +246,6 @@ void TestLedgerFile::refusesAServersFile()
     QVERIFY(problem(ledger).contains(m_file));
 }
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestLedgerFile)
 #include "tst_ledger_file.moc"

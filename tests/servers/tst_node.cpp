@@ -201,5 +201,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestNode)
 #include "tst_node.moc"

@@ -561,5 +561,6 @@ void TestNodeStore::saysSoWhenAnotherProgramHoldsTheFile()
     QVERIFY(mine->begin());
 }
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestNodeStore)
 #include "tst_node_store.moc"

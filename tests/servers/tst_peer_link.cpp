@@ -484,5 +484,6 @@ void TestPeerLink::aConnectionThatIsResetWhileItWaitsEndsNothing()
     QVERIFY(failed.isEmpty());
 }
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestPeerLink)
 #include "tst_peer_link.moc"

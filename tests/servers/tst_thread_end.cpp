@@ -34,5 +34,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestThreadEnd)
 #include "tst_thread_end.moc"

@@ -278,5 +278,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestAutopilot)
 #include "tst_autopilot.moc"

@@ -254,5 +254,6 @@ private:
     std::optional<Watched> m_run;
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestBackends)
 #include "tst_backends.moc"

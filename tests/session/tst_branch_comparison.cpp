@@ -223,5 +223,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestBranchComparison)
 #include "tst_branch_comparison.moc"

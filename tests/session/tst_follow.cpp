@@ -45,5 +45,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestFollow)
 #include "tst_follow.moc"

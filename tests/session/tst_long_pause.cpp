@@ -171,5 +171,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestLongPause)
 #include "tst_long_pause.moc"

@@ -359,5 +359,6 @@ private:
     std::optional<Complaints> m_complaints;
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestPace)
 #include "tst_pace.moc"

@@ -561,5 +561,6 @@ private:
     std::optional<Complaints> m_complaints;
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestSession)
 #include "tst_session.moc"

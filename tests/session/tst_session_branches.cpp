@@ -319,5 +319,6 @@ private:
     std::optional<Complaints> m_complaints;
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestSessionBranches)
 #include "tst_session_branches.moc"

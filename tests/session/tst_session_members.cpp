@@ -238,5 +238,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestSessionMembers)
 #include "tst_session_members.moc"

@@ -419,5 +419,6 @@ void TestWhyNot::saysWhatCanNeverBe()
     QVERIFY(says(elected, "S2 would reject a RequestVote from S1"));
 }
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestWhyNot)
 #include "tst_why_not.moc"

@@ -365,5 +365,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestEngineNetwork)
 #include "tst_engine_network.moc"

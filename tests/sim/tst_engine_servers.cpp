@@ -485,5 +485,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestEngineServers)
 #include "tst_engine_servers.moc"

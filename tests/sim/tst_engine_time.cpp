@@ -338,5 +338,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestEngineTime)
 #include "tst_engine_time.moc"

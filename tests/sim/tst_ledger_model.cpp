@@ -80,5 +80,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestLedgerModel)
 #include "tst_ledger_model.moc"

@@ -391,5 +391,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestSchedule)
 #include "tst_schedule.moc"

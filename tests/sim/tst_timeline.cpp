@@ -358,5 +358,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestTimeline)
 #include "tst_timeline.moc"

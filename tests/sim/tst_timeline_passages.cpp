@@ -182,5 +182,6 @@ void TestTimelinePassages::tellHowEachServerStood()
     }
 }
 
+// CI also runs this test under the sanitizers.
 QTEST_MAIN(TestTimelinePassages)
 #include "tst_timeline_passages.moc"

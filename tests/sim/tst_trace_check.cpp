@@ -140,5 +140,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_APPLESS_MAIN(TestTraceCheck)
 #include "tst_trace_check.moc"

@@ -221,5 +221,6 @@ private Q_SLOTS:
     }
 };
 
+// CI also runs this test under the sanitizers.
 QTEST_GUILESS_MAIN(TestTraceImport)
 #include "tst_trace_import.moc"
