@@ -58,7 +58,7 @@ void Client::take(const TimerDue &)
         return;
     if (!m_pausing) {
         m_status.unknown = true;
-        m_avoided.insert(m_status.server);
+        avoidIf(ClientOptions::Retry::All);
     }
     m_status.redirectedFrom.reset(); // nobody sends it there
     tryNextServer();
@@ -125,6 +125,8 @@ void Client::ask()
     m_pausing = false;
     m_timerSet = m_now;
     m_timerDue = m_now + m_options.timeout;
+    if (m_asked.contains(m_status.server))
+        avoidIf(ClientOptions::Retry::Twice);
     m_asked.insert(m_status.server);
     m_effects->sends.push_back(makeMessage(m_self, m_status.server, Term{}, ClientRequest{m_open}));
 }
@@ -133,24 +135,30 @@ void Client::ask()
 /// redirect may never reach the servers behind them.
 void Client::follow(NodeId leader)
 {
-    const bool triesAll = m_options.retry == ClientOptions::Retry::All;
-    if (triesAll)
+    if (m_options.asksEveryServer())
         addServer(leader);
-    if (triesAll && m_asked.size() >= m_servers.size() && m_avoided.contains(leader))
+    if (m_asked.size() >= m_servers.size() && m_avoided.contains(leader))
         m_asked = m_avoided = {};
-    if (triesAll && m_avoided.contains(leader)) {
+    if (m_avoided.contains(leader)) {
         m_status.redirectedFrom.reset();
         tryNextServer();
     } else {
         m_status.server = leader;
-        m_avoided.insert(leader);
+        avoidIf(ClientOptions::Retry::All);
     }
     ask();
 }
 
+/// Avoids the current server for the rest of the round, if the client has the option `retry`.
+void Client::avoidIf(ClientOptions::Retry retry)
+{
+    if (m_options.retry == retry)
+        m_avoided.insert(m_status.server);
+}
+
 void Client::tryNextServer()
 {
-    if (m_options.retry == ClientOptions::Retry::Next || m_asked.size() >= m_servers.size())
+    if (!m_options.asksEveryServer() || m_asked.size() >= m_servers.size())
         m_asked = m_avoided = {};
     auto next = std::ranges::find(m_servers, m_status.server);
     do {

@@ -63,6 +63,7 @@ private:
     void openNext();
     void ask();
     void follow(NodeId leader);
+    void avoidIf(ClientOptions::Retry retry);
     void tryNextServer();
 
     NodeId m_self;
@@ -70,9 +71,10 @@ private:
     std::vector<NodeId> m_servers;
     std::uint64_t m_nextOp;
     ClientOptions m_options;
-    // With Retry::All, a pass ends when every server was asked.
-    NodeSet m_asked;   ///< in this pass
-    NodeSet m_avoided; ///< these did not answer in this pass, or a redirect has led there
+    NodeSet m_asked; ///< The servers asked in this round, which ends when it has all of them.
+    /// The servers to which no redirect is followed in this round. With Retry::Twice, these were
+    /// asked twice. With Retry::All, they did not answer, or a redirect has led to them.
+    NodeSet m_avoided;
     ClientStatus m_status;
     CommandPtr m_open;
     SharedQueue<Waiting> m_waiting;

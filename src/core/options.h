@@ -103,10 +103,15 @@ inline constexpr Duration kClientPause = Duration::millis(100);
 struct ClientOptions {
     enum class Retry {
         Next, ///< it follows every redirect
-        All ///< it asks every server before it returns to one that did not answer
+        All, ///< it asks every server before it returns to one that did not answer
+        Twice ///< Follows a redirect, unless it has asked that server twice in this round.
     };
-    Retry retry = Retry::All;
+    Retry retry = Retry::Twice;
     Duration timeout = kClientPatience;
+
+    /// True if the client searches in rounds, each of which asks every server. A leader also lets
+    /// such a client's repeated read keep its place (Raft::keepRoundsOf()).
+    [[nodiscard]] bool asksEveryServer() const { return retry != Retry::Next; }
 };
 
 /// The values that server and client options have if a scenario does not set them.
@@ -115,7 +120,7 @@ struct DefaultOptions {
     ClientOptions client = {};
 };
 /// The default options with three corrections turned off: `snapshotCatchUp`, `quietWhenRemoved` and
-/// Retry::All. Runs and assignments stored by versions up to 0.12.0 rely on these values without
+/// Retry::Twice. Assignments, and runs stored by versions up to 0.12.0, rely on these values without
 /// listing them. The values are also assumed for servers whose options are unknown, as in a trace.
 inline constexpr DefaultOptions kUncorrectedDefaults{
     {.snapshotCatchUp = false, .quietWhenRemoved = false}, {.retry = ClientOptions::Retry::Next}};

@@ -180,6 +180,7 @@ void writeAction(Line &line, const act::AddClient &client)
 {
     line.verb("client").add(client.name).given("at", client.at);
     line.flag("retry=all", client.options.retry == ClientOptions::Retry::All);
+    line.flag("retry=twice", client.options.retry == ClientOptions::Retry::Twice);
     line.unless("timeout", client.options.timeout, kClientPatience).flag("outside", client.outside);
 }
 

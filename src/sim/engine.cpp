@@ -143,14 +143,15 @@ EndpointStart Engine::serverStart(NodeId id, Preset preset, bool first) const
 {
     preset.noVoteBefore = m_run.plans[id.value].noVoteBefore;
     for (std::size_t i = 0; i < m_run.clients.size(); ++i)
-        preset.keepsRounds[i] = m_run.clientOptions[i].retry == ClientOptions::Retry::All;
+        preset.keepsRounds[i] = m_run.clientOptions[i].asksEveryServer();
     return {id,
             m_run.now,
             m_run.servers[id.value].clockOffset,
             m_run.counters[id.value],
             first,
             ServerStart{Identity{id, m_run.setup.voters, m_run.schedule.seed()},
-                        m_run.options[id.value], m_run.onDisk[id.value], preset, m_run.disks[id.value]}};
+                        m_run.options[id.value], m_run.onDisk[id.value], preset,
+                        m_run.disks[id.value]}};
 }
 
 EndpointStart Engine::clientStart(NodeId id) const

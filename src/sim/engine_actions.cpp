@@ -328,7 +328,7 @@ Result<Done> Engine::apply(const act::AddClient &add)
         return up;
     }
     // Only for these clients, so that the runs of all others stay as they are.
-    if (add.options.retry == ClientOptions::Retry::All)
+    if (add.options.asksEveryServer())
         for (const ServerView &server : m_run.servers)
             if (auto done = server.up ? input(server.id, KeepRounds{id}) : Done{}; !done)
                 return done;

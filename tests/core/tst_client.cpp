@@ -191,7 +191,7 @@ private Q_SLOTS:
     void withRetryAllAsksEveryServerBeforeASilentOneAgain()
     {
         OneClient client;
-        client.client = Client(C1, "C1", {S1, S2, S3}, S1, 1, ClientOptions{});
+        client.client = Client(C1, "C1", {S1, S2, S3}, S1, 1, {ClientOptions::Retry::All});
         client.submits("x");
         client.waits();
         client.isRedirected(S2, S1);
@@ -200,7 +200,33 @@ private Q_SLOTS:
         client.isRedirected(S3, S1);
         QCOMPARE(client.asked(), std::string("S1 x/1"));
     }
-    void withRetryAllLearnsOfAServerFromARedirect()
+    void followsARedirectUnlessItHasAskedThatServerTwiceInThisRound()
+    {
+        OneClient client;
+        client.submits("x");
+        client.waits();
+        client.isRedirected(S2, S1);
+        QCOMPARE(client.asked(), std::string("S1 x/1"));
+        client.waits();
+        QCOMPARE(client.asked(), std::string("S3 x/1"));
+        client.isRedirected(S3, S1); // All servers were asked, so the next round begins.
+        QCOMPARE(client.asked(), std::string("S1 x/1"));
+        client.waits();
+        client.isRedirected(S2, S1);
+        QCOMPARE(client.asked(), std::string("S1 x/1"));
+    }
+    void ignoresARedirectToAServerThatItHasAskedTwice()
+    {
+        OneClient client;
+        client.client = Client(C1, "C1", {S1, S2, S3, S4}, S1, 1);
+        client.submits("x");
+        client.waits();
+        client.isRedirected(S2, S1);
+        client.waits();
+        client.isRedirected(S3, S1);
+        QCOMPARE(client.asked(), std::string("S4 x/1"));
+    }
+    void learnsOfAServerFromARedirect()
     {
         OneClient client;
         client.client = Client(C1, "C1", {S1}, S1, 1, ClientOptions{});

@@ -60,7 +60,7 @@ std::string stallOfClients(const PureEngine &run, int &awaited)
     const Term term = leader->status.currentTerm;
     std::map<NodeId, std::uint64_t> waiting; // with their answers so far
     for (const ClientView &client : engine.clients())
-        if (engine.clientOptionsOf(client.id).retry == ClientOptions::Retry::All
+        if (engine.clientOptionsOf(client.id).asksEveryServer()
             && reaches(engine, client.id, leader->id) && reaches(engine, leader->id, client.id)
             && engine.act(
                 act::Submit{client.id, client.id.value % 2 == 0 ? "get x" : "put x 1", {}}))

@@ -46,8 +46,8 @@ private:
 /// Returns what is wrong if that does not happen; otherwise "".
 [[nodiscard]] std::string stallAfterRepair(const PureEngine &run);
 
-/// Lets a copy of the run go on with its faults. Each client with retry=all has to get an answer if it reaches a
-/// leader that commits and stays. Returns what is wrong, or "". awaited: counts these clients.
+/// Lets a copy of the run go on with its faults. Each client that asks every server has to get an answer if it
+/// reaches a leader that commits and stays. Returns what is wrong, or "". awaited: counts these clients.
 [[nodiscard]] std::string stallOfClients(const PureEngine &run, int &awaited);
 
 } // namespace flotilla::mixing

@@ -100,7 +100,7 @@ std::string Generator::clientOptions()
     if (m_focus == Focus::Hazards) // its listed seeds keep their runs
         return {};
     return oneOf(
-        {"", "retry=next", "retry=all", "retry=all", "retry=all timeout=" + millis(20, 800)});
+        {"", "retry=next", "retry=all", "retry=twice", "retry=twice timeout=" + millis(20, 800)});
 }
 
 void Generator::writeSetUp(ScenarioWriter &writer)

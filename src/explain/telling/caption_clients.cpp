@@ -26,7 +26,9 @@ std::string CaptionWriter::reasonOf(const fact::SentCommand &sent) const
     if (sent.cause == Cause::AnswerTimeout)
         return phrase("News", "No answer came from %1 in time.").arg(name(sent.triedServer));
     if (sent.cause == Cause::NamedLeaderTried)
-        return phrase("News", "It ignores a redirect to %1, which it has tried.")
+        return (sent.hasTimedOutTwice
+                    ? phrase("News", "It ignores a redirect to %1, which twice gave no answer.")
+                    : phrase("News", "It ignores a redirect to %1, which it has tried."))
             .arg(name(sent.triedServer));
     switch (sent.obstacle) {
     case Obstacle::Down:

@@ -23,7 +23,7 @@ const std::vector<Parser::Verb> &Parser::verbs()
         {"create", &Parser::readCreate, When::SetUp, "start a server that is no member yet",
          "create S4 [connect=all|none|S1,S2]"},
         {"client", &Parser::readClient, When::SetUp, "add a client",
-         "client C1 [at=S1] [retry=next|all] [timeout=TIME] [outside]"},
+         "client C1 [at=S1] [retry=twice|all|next] [timeout=TIME] [outside]"},
         {"run", &Parser::readRun, When::Run, "let time pass",
          "run TIME[..TIME]\n"
          "run until CONDITION [within TIME]"},

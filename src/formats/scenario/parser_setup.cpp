@@ -235,7 +235,8 @@ RunSetup Parser::setup() const
     for (const LedgerRow &row : m_setup.ledger)
         has.insert(row.index);
     for (const ServerSetup &server : m_setup.servers)
-        for (Index at = server.state.log.firstIndex(); at <= server.preset.commitIndex; at = at.next())
+        for (Index at = server.state.log.firstIndex(); at <= server.preset.commitIndex;
+             at = at.next())
             if (has.insert(at).second) {
                 const Entry &entry = server.state.log.at(at);
                 setup.ledger.push_back({at, entry, {}, entry.term, {}});
@@ -290,7 +291,8 @@ Parser::Reading Parser::readClient()
     const Option other = flag(QStringLiteral("outside"), outside);
     ClientOptions options = defaults().client;
     int retry = static_cast<int>(options.retry);
-    const Option retries{QStringLiteral("retry"), into(retry, &Parser::choice, "next or all")};
+    const Option retries{QStringLiteral("retry"),
+                         into(retry, &Parser::choice, "next, all or twice")};
     const Option timeout{QStringLiteral("timeout"), into(options.timeout, &Parser::timerDuration)};
     if (!readOptions(QStringLiteral("client"), {first, retries, timeout, other}))
         return std::nullopt;

@@ -89,14 +89,18 @@ void Chronicler::handleSentRequest(const Message &message)
     if (named.isServer()) {
         sent.cause = Cause::NamedLeaderTried;
         sent.triedServer = named;
+        const std::vector<ClientTimeouts> &timeouts = memory().clientTimeouts;
+        const std::size_t place = message.from.clientPlace();
+        sent.hasTimedOutTwice = place < timeouts.size() && timeouts[place].twice.contains(named);
     }
     recordClientRetry(message.from, request->command->op, std::move(sent));
 }
 
 /// Records that `client` retries its command with the serial number `op`. While there is a working
 /// leader, up to three retries get captions, since the next server may well answer. Without a
-/// working leader, at most one retry gets a caption. Further retries may be summarised. The count
-/// restarts with each command, and after a change such as a fault or a new leader.
+/// working leader, at most one retry gets a caption. The first ignored redirect gets one too,
+/// unless a summary has begun. Further retries may be summarised. The count restarts with each
+/// command, and after a change such as a fault or a new leader.
 void Chronicler::recordClientRetry(NodeId client, std::uint64_t op, fact::SentCommand sent)
 {
     using Cause = fact::FailedRetries::Cause;
@@ -113,7 +117,11 @@ void Chronicler::recordClientRetry(NodeId client, std::uint64_t op, fact::SentCo
             add(client, std::move(sent), false);
         return;
     }
-    if (!isExplainedByRedirect && rounds.captionedRetries < (isLed ? kMostCaptionedRetries : 1))
+    const bool isFirstIgnoredRedirect = sent.cause == fact::SentCommand::Cause::NamedLeaderTried
+                                        && !rounds.hasIgnoredRedirect && !rounds.hasSummaryStep;
+    if (isFirstIgnoredRedirect
+        || (!isExplainedByRedirect
+            && rounds.captionedRetries < (isLed ? kMostCaptionedRetries : 1)))
         return add(client, std::move(sent));
     fact::FailedRetries failedRetries =
         lacksMajority ? noMajorityRetries()

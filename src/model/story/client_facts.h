@@ -26,6 +26,8 @@ struct SentCommand {
     /// For Cause::NamedLeaderTried: the leader that a redirect has named, but that the client has
     /// already tried. For other retries: the server that the client asked last.
     NodeId triedServer = {};
+    /// For Cause::NamedLeaderTried: true if this command has timed out twice at `triedServer`.
+    bool hasTimedOutTwice = false;
     /// True if an action of the autopilot has directly caused this sending; false for a retry.
     bool isAutopilotCommand = false;
 
@@ -36,6 +38,7 @@ struct SentCommand {
         visit("cause", it.cause);
         visit("obstacle", it.obstacle);
         visit("other", it.triedServer);
+        visit("_twice", it.hasTimedOutTwice);
         visit("routine", it.isAutopilotCommand);
     }
 };

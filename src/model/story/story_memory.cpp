@@ -322,11 +322,20 @@ void StoryMemory::rememberClientFact(const StoryFact &fact)
         ClientRetries &client = clients.at(fact.who.clientPlace());
         if (sent->cause == fact::SentCommand::Cause::New)
             isAutopilotCommand = sent->isAutopilotCommand;
+        clientTimeouts.resize(std::max(clientTimeouts.size(), fact.who.clientPlace() + 1));
+        ClientTimeouts &timeouts = clientTimeouts[fact.who.clientPlace()];
         if (sent->cause == fact::SentCommand::Cause::New
-            || sent->cause == fact::SentCommand::Cause::Queued)
+            || sent->cause == fact::SentCommand::Cause::Queued) {
             client = {};
-        else
+            timeouts = {};
+        } else {
             ++(fact.isCaptioned() ? client.captionedRetries : lastStep.uncaptionedRetryCount);
+        }
+        if (sent->cause == fact::SentCommand::Cause::AnswerTimeout)
+            (timeouts.once.contains(sent->triedServer) ? timeouts.twice : timeouts.once)
+                .insert(sent->triedServer);
+        if (sent->cause == fact::SentCommand::Cause::NamedLeaderTried)
+            client.hasIgnoredRedirect = true;
     } else if (const auto *redirected = fact.as<fact::Redirected>()) {
         ClientRetries &client = clients.at(redirected->client.clientPlace());
         if (redirected->leader.isServer())

@@ -80,8 +80,15 @@ struct ClientRetries {
     NodeSet leadersNamedInRedirects;
     bool gotNoLeaderReply = false;
     bool hasReadOrDuplicateFact = false;
+    bool hasIgnoredRedirect = false;
     /// True if a summary step (fact::FailedRetries) covers the client's retries.
     bool hasSummaryStep = false;
+};
+
+/// The servers at which a client's open command has timed out.
+struct ClientTimeouts {
+    NodeSet once;
+    NodeSet twice;
 };
 
 /// The part of a run's past that later facts and steps depend on. After the start of the run, only
@@ -183,6 +190,8 @@ struct StoryMemory {
     /// they could reach. Cleared together with `cutOffCandidates`.
     NodeSet summarisedCutOffServers;
     std::array<ClientRetries, kMaxClients> clients = {};
+    /// Indexed by NodeId::clientPlace(). It ends with the last client that has sent a command.
+    std::vector<ClientTimeouts> clientTimeouts = {};
     RetryCounter retries;
 
     LastStep lastStep;

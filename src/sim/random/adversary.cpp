@@ -45,8 +45,8 @@ void Adversary::setUp(const Plan &plan)
             plan.broken.contains(Rule::CommitFirst) ? Membership::Single : Membership::Joint;
     }
     m_setup.addVotersUpTo(plan.servers);
-    // The clients use Retry::Next. With the default, Retry::All, the search needs several times as
-    // many runs to find a violation when certain Raft rules are disabled.
+    // The clients use Retry::Next. With clients that ask every server, the search needs several times
+    // as many runs to find a violation when certain Raft rules are disabled.
     for (std::size_t i = 0; i < kClients; ++i)
         m_setup.clients.push_back({.name = "C" + std::to_string(i + 1),
                                    .at = Names::serverId(i % plan.servers),
