@@ -39,7 +39,7 @@ std::string Drive::answerText(const QString &text, const std::function<bool()> &
     if (m_run)
         m_parser.setNames(m_run->state().names); // others may have added some
     const Names before = m_parser.names();
-    const auto statement = read(text);
+    const auto statement = m_parser.read(text, m_number);
     if (!statement)
         return refuse(statement.error());
     if (!*statement)
@@ -52,36 +52,12 @@ std::string Drive::answerText(const QString &text, const std::function<bool()> &
     return answered;
 }
 
-/// As in a file (parseScript), `cluster 3` means three servers, unless a line uses that name before the run
-/// begins: `cluster 3 voters=3`.
-Result<std::optional<Statement>> Drive::read(const QString &text)
-{
-    auto statement = m_parser.read(text, m_number);
-    if (m_run || statement) {
-        if (!m_run)
-            m_setUp << text;
-        return statement;
-    }
-    if (!m_parser.hasDoubtfulName())
-        return statement;
-    Parser literal(QStringLiteral("stdin"), Naming::AsWritten);
-    std::vector<Statement> waiting;
-    for (const QString &line : m_setUp)
-        if (auto again = literal.read(line, 0); again && *again)
-            if (std::holds_alternative<line::Do>((**again).what))
-                waiting.push_back(*std::move(*again));
-    auto asWritten = literal.read(text, m_number);
-    if (!asWritten || !literal.usesDoubtfulName())
-        return statement;
-    m_parser = std::move(literal);
-    m_waiting = std::move(waiting);
-    return asWritten;
-}
-
 Result<Done> Drive::begin(const QString &setUpLine)
 {
     m_namesLeader = true;
-    const auto statement = read(setUpLine);
+    // The line may come from a stored run, whose server can have a name such as "3".
+    m_parser = Parser(QStringLiteral("stdin"), Naming::AsWritten);
+    const auto statement = m_parser.read(setUpLine, m_number);
     if (!statement)
         return statement.error();
     m_parser.endSetUp();

@@ -68,7 +68,6 @@ public:
 private:
     std::string refuse(const Error &error);
     std::string play(const Statement &statement, const std::function<bool()> &isInterrupted);
-    [[nodiscard]] Result<std::optional<Statement>> read(const QString &text);
     Result<Done> start();
     /// wanted: one server; nothing: all.
     void query(std::string &out, std::optional<NodeId> wanted) const;
@@ -81,7 +80,6 @@ private:
     SourceMaker m_makeSource;
     const Backend *m_run = nullptr;   ///< null until the run has started
     std::vector<Statement> m_waiting; ///< what is to be done when the engine has started
-    QStringList m_setUp;              ///< the lines that were read until then
     int m_number = 0;
     std::size_t m_violationsSeen = 0;
     std::size_t m_gapsSeen = 0;

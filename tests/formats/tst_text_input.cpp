@@ -175,21 +175,11 @@ private Q_SLOTS:
         }
     }
 
-    /// `cluster 3` means in a dialogue what it means in a file, as far as that can be known.
-    void aDialogueKnowsANameThatLooksLikeANumber()
+    void aDialogueTakesANumberForACount()
     {
-        const QByteArray one = answersTo("cluster 3\nnet manual\ncrash 3\nquery\n");
-        QCOMPARE(one.count("\"ok\":true"), 4);
-        QVERIFY2(one.contains("\"nodes\":{\"3\":{\"up\":false") && one.count("\"up\"") == 1,
-                 one.constData());
-        const QByteArray named = answersTo("cluster 3 voters=3\nrun until leader\ncrash 3\n");
-        QCOMPARE(named.count("\"ok\":true"), 3);
-        // Three servers have begun to run by then.
-        const QByteArray three = answersTo("cluster 3\nrun until leader\ncrash 3\ncrash S3\n");
+        const QByteArray three = answersTo("cluster 3\nnet manual\ncrash 3\ncrash S3\n");
         QCOMPARE(three.count("\"ok\":true"), 3);
-        QVERIFY2(three.contains("means the servers S1, S2, S3")
-                     && three.contains("cluster 3 voters=3"),
-                 three.constData());
+        QVERIFY2(three.contains("means the servers S1, S2, S3"), three.constData());
     }
 };
 

@@ -140,15 +140,17 @@ private Q_SLOTS:
         };
         QCOMPARE(serversOf("cluster 1 2 3\n"), QStringLiteral("1 2 3 "));
         QCOMPARE(serversOf("cluster node-1\n"), QStringLiteral("node-1 "));
-        QCOMPARE(serversOf("cluster 3\ncrash 3\n"), QStringLiteral("3 "));
-        const test::Played recorded = test::play("cluster 3\npreset 3 term=1\nrun 300ms\n");
+        QVERIFY(serversOf("cluster 3\ncrash 3\n").contains(u"means the servers S1, S2, S3"));
+        QVERIFY(serversOf("cluster 3 voters=3\n").contains(u"means the servers S1, S2, S3"));
+        QCOMPARE(serversOf("cluster 3 voters=S1,S3\n"), QStringLiteral("S1 S2 S3 "));
+        // What earlier versions have stored keeps its names, also when it is saved again.
+        const QByteArray old = QByteArray(kOldRecordHeading.data()) + '\n';
+        QCOMPARE(serversOf(old + "cluster 3\ncrash 3\n"), QStringLiteral("3 "));
+        const test::Played recorded = test::play(old + "cluster 3\npreset 3 term=1\nrun 300ms\n");
         QVERIFY(recorded.recording.contains(u"cluster 3 seed=1 "));
         QCOMPARE(serversOf(recorded.recording.toUtf8()), QStringLiteral("3 "));
-        QCOMPARE(serversOf("cluster 3 voters=3\n"), QStringLiteral("3 "));
-        QCOMPARE(serversOf("cluster 3 voters=S1,S3\n"), QStringLiteral("S1 S2 S3 "));
-        QCOMPARE(serversOf("cluster three\ncrash three\n"), QStringLiteral("three "));
-        QCOMPARE(serversOf("cluster 3 node\ncrash node\n"), QStringLiteral("3 node "));
-        QCOMPARE(serversOf("cluster three voters=three\n"), QStringLiteral("three "));
+        QCOMPARE(serversOf(old + "cluster three\ncrash three\n"), QStringLiteral("three "));
+        QCOMPARE(serversOf(old + "cluster 3 node\ncrash node\n"), QStringLiteral("3 node "));
         QCOMPARE(serversOf("cluster one\n"), QStringLiteral("one "));
         QVERIFY(
             serversOf("cluster three\nrun 1s\n").contains(u"For 3 servers write \"cluster 3\""));

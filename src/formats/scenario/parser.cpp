@@ -41,7 +41,9 @@ Parser::Parser(QString fileName, Naming naming, ScriptOrigin origin)
 
 Result<std::optional<Statement>> Parser::read(const QString &text, int number)
 {
-    if (!m_hasCluster && text.trimmed().startsWith(QLatin1StringView(kRecordHeading.data()))) {
+    if (!m_hasCluster && text.trimmed().startsWith(kRecordHeading))
+        m_hasRecordHeading = true;
+    if (!m_hasCluster && text.trimmed().startsWith(kOldRecordHeading)) {
         m_hasRecordHeading = true;
         m_origin = ScriptOrigin::Stored;
     }
@@ -83,7 +85,7 @@ Result<std::optional<Statement>> Parser::read(const QString &text, int number)
     if (const auto *until = std::get_if<line::RunUntil>(&*reading))
         m_measures.insert(until->measure);
     if (auto *action = std::get_if<line::Do>(&*reading))
-        action->mayBeIgnored = m_origin == ScriptOrigin::Stored;
+        action->mayBeIgnored = m_hasRecordHeading || m_origin == ScriptOrigin::Stored;
     m_isTask = std::holds_alternative<line::Try>(*reading)
                || std::holds_alternative<line::Answer>(*reading);
     m_mayAsk = std::holds_alternative<line::Say>(*reading)

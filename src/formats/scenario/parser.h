@@ -27,9 +27,9 @@ inline constexpr std::uint64_t kMostTerm = std::uint64_t{1} << 52;
 
 enum class ScriptOrigin : std::uint8_t {
     Written,
-    /// A stored run, or a part of an assignment. Such a script must always replay the same way. So
-    /// its options default to kUncorrectedDefaults, and line::Do::mayBeIgnored is set on its
-    /// actions.
+    /// A part of an assignment, or a file that an earlier version may have stored. Such a script
+    /// must always replay the same way. So its options default to kUncorrectedDefaults,
+    /// line::Do::mayBeIgnored is set on its actions, and parseScript() may use Naming::AsWritten.
     Stored,
 };
 
@@ -46,7 +46,7 @@ enum class Naming { AsMeant, AsWritten };
 /// (splitAsMeant). So no correction changes what a good line says.
 class Parser {
 public:
-    /// Creates a parser for the script `fileName`. If the script has kRecordHeading above its
+    /// Creates a parser for the script `fileName`. If the script has kOldRecordHeading above its
     /// `cluster` line, it is treated as ScriptOrigin::Stored, whatever `origin` says.
     explicit Parser(QString fileName, Naming naming = Naming::AsMeant,
                     ScriptOrigin origin = ScriptOrigin::Written);
@@ -82,8 +82,11 @@ public:
     void setNames(const Names &names) { m_names = names; }
     /// True if a word of the cluster line is a name only as written, and a later line uses it as one.
     [[nodiscard]] bool usesDoubtfulName() const { return m_usesDoubtfulName; }
-    /// True if the cluster line has such a word.
-    [[nodiscard]] bool hasDoubtfulName() const { return !m_doubtfulNames.isEmpty(); }
+    /// True if the script is ScriptOrigin::Stored, and its cluster line has such a word.
+    [[nodiscard]] bool mayNeedLiteralNames() const
+    {
+        return m_origin == ScriptOrigin::Stored && !m_doubtfulNames.isEmpty();
+    }
 
 private:
     /// Numbers of the trace stay below 2^53, ids and indexes below 2^31.
@@ -419,8 +422,11 @@ inline constexpr QLatin1StringView kServerToBeAdded(" # to be added");
 /// Begins the comment in which `explore` names the command line that has found a run.
 inline constexpr QLatin1StringView kFoundByExplore("# Found by: flotilla-cli explore");
 /// The first line of a recorded run.
-inline constexpr std::string_view kRecordHeading =
-    "# A recorded run: playing it gives the same trace, byte for byte.";
+inline constexpr QLatin1StringView
+    kRecordHeading("# A recorded run, format 2: playing it gives the same trace, byte for byte.");
+/// The first line of the runs that versions up to 0.13.0 have recorded; see ScriptOrigin::Stored.
+inline constexpr QLatin1StringView
+    kOldRecordHeading("# A recorded run: playing it gives the same trace, byte for byte.");
 
 /// Reads a whole file, and refuses it whole at the first thing that is wrong.
 [[nodiscard]] Result<Script> parseScript(const QString &fileName, const QByteArray &bytes,

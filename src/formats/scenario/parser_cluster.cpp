@@ -167,7 +167,7 @@ void Parser::readAsMeant(std::vector<Value> &given, const std::vector<Option> &o
         if (isCount && number) {
             complain(given[0].column,
                      QStringLiteral("\"%1\" would be the name of one server here. For %2 servers "
-                                    "write \"cluster %2\"; for one of that name add voters=%1")
+                                    "write \"cluster %2\"")
                          .arg(given[0].text)
                          .arg(*number));
         } else if (isCount) {

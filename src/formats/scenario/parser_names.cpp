@@ -61,9 +61,8 @@ std::optional<NodeId> Parser::named(const Value &value, const std::vector<NodeId
         return complain(
             value.column,
             QStringLiteral("the %1 %2 is unknown: in the cluster line it means the servers %3. Use "
-                           "one of these names, or write \"cluster %4 voters=%4\" for a server "
-                           "called %4")
-                .arg(kind, told(value.text), known.join(QStringLiteral(", ")), wanted));
+                           "one of these names")
+                .arg(kind, told(value.text), known.join(QStringLiteral(", "))));
     return complain(value.column, QStringLiteral("the %1 %2 is unknown.%3")
                                       .arg(kind, told(value.text), suggestion(value.text, known)));
 }

@@ -233,7 +233,7 @@ std::string RecordedLines::passed(Instant at, std::uint64_t turnsFirst)
 std::string beginningOf(const RunSetup &setup)
 {
     const Names names = setup.names();
-    std::string text = std::string(kRecordHeading) + "\n";
+    std::string text = std::string(kRecordHeading.data()) + "\n";
     text += serverLines(setup);
     for (const ServerSetup &server : setup.servers)
         text += presetLine(server, names);

@@ -28,11 +28,11 @@ act::CreateServer *creationIn(Statement &statement)
 }
 
 /// True if `line` has a comment. The comments that Flotilla itself writes into a saved run do not
-/// count: kRecordHeading, kBookmarkHere after a bookmark, and kServerToBeAdded after `create`.
+/// count: its first line, kBookmarkHere after a bookmark, and kServerToBeAdded after `create`.
 bool hasUserComment(const QString &line, std::optional<Statement> &statement)
 {
     if (!statement)
-        return !line.isEmpty() && line != QLatin1StringView(kRecordHeading.data());
+        return !line.isEmpty() && line != kRecordHeading && line != kOldRecordHeading;
     const bool hasMarker = (statement->is<line::Bookmark>() && line.endsWith(kBookmarkHere))
                            || (creationIn(*statement) && line.endsWith(kServerToBeAdded));
     return line.count(u'#') > statement->text.count(u'#') + (hasMarker ? 1 : 0);
@@ -140,7 +140,7 @@ Result<Script> parseScript(const QString &fileName, const QByteArray &bytes,
     const QByteArray text = decoded->toUtf8();
     Parser parser(fileName, Naming::AsMeant, origin);
     auto script = parseScriptLines(fileName, text, limits, parser);
-    if (script || !parser.hasDoubtfulName())
+    if (script || !parser.mayNeedLiteralNames())
         return script;
     // Parsing has failed, and the `cluster` line has a word that was not taken as a name, such as
     // the 3 in `cluster 3`. Try again with literal names, in case the file has a server called "3".
@@ -154,7 +154,9 @@ Result<Script> loadScript(const QString &fileName)
     InputFile file(fileName);
     const bool isOpen = file.open(QIODevice::ReadOnly);
     QByteArray bytes = isOpen ? file.read(kMaxScenarioBytes + 1) : QByteArray();
-    const bool isRecord = TextInput(u'#').decode(bytes).contains(QByteArrayView(kRecordHeading));
+    const QByteArray beginning = TextInput(u'#').decode(bytes);
+    const bool isRecord =
+        beginning.contains(kRecordHeading.data()) || beginning.contains(kOldRecordHeading.data());
     if (isRecord)
         bytes = TextInput(u'#').decode(bytes + file.readAll());
     if (const QDir builtIn(QStringLiteral(":/flotilla/scenarios"));
