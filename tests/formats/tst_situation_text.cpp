@@ -304,6 +304,9 @@ private Q_SLOTS:
         addRow("indexes with a jump", "index 1 2 5\nS1: 1 1 2\nS2: 1", "Line 1");
         addRow("unknown vote", "S1: 1 votedFor=S7", "“S7”");
         addRow("unknown beginning", "   7 8\nS1: 1\nS2: 2", "begins at index 7");
+        addRow("numbers on both sides", "index,1,2,3\n1,1,1,1\n2,1,1,", "servers or indexes");
+        addRow("aligned numbers", "index 1 2 3\n1 1 1 1\n2 1 1", "servers or indexes");
+        addRow("long names alone", "New York,São Paulo\n1,1\n2,2", "a server for each column");
         addRow("huge term", "S1: 99999999999999999999", "is not a term");
         QTest::newRow("many") << QStringLiteral("1 1\n").repeated(16)
                               << QStringLiteral("15 servers");
@@ -321,8 +324,36 @@ private Q_SLOTS:
 
     void namesTheLinesThatItSkips()
     {
-        QCOMPARE(readSituation(QStringLiteral("Figure 7\nS1: 1 (slow)\nS3: 1"))->notes.join(u' '),
-                 u"Not read as a server: line 1. Remarks are not read: line 2.");
+        QCOMPARE(readSituation(QStringLiteral("Figure 7\nS1: 1\nS3: 1"))->notes.join(u' '),
+                 u"Not read as a server: line 1.");
+    }
+
+    void readsNamesOfSeveralWords_data()
+    {
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("expected");
+        const char *mixed = "New-York: 1 1 2;Berlin: 1 1;Paris: 1";
+        addRow("one", "index,New York,Berlin,Paris\n1,1,1,1\n2,1,1,\n3,2,,", mixed);
+        addRow("no corner", ";New York;Berlin;Paris\n1;1;1;1\n2;1;1;\n3;2;;", mixed);
+        addRow("aligned",
+               "index  New York  Berlin  Paris\n1      1         1       1\n"
+               "2      1         1\n3      2",
+               mixed);
+        addRow("all", "index,New York,São Paulo\n1,1,1\n2,2,", "New-York: 1 2;São-Paulo: 1");
+    }
+    void readsNamesOfSeveralWords()
+    {
+        QFETCH(const QString, text);
+        QFETCH(const QString, expected);
+        QCOMPARE(readBack(text), expected);
+    }
+
+    void aKilledOrDisconnectedServerIsDown()
+    {
+        const QString text = QStringLiteral("S1: 1 (killed)\nS2: 1 (disconnected)\nS3: 1");
+        QCOMPARE(readBack(text), u"S1: 1 crashed;S2: 1 crashed;S3: 1");
+        QVERIFY(
+            !readSituation(text, nullptr, TableRules::OfAssignments)->situation.rows[0].isCrashed);
     }
 
     void doubts_data()
@@ -342,7 +373,14 @@ private Q_SLOTS:
         addRow("a term repeats", "S1: 1:a 2:b 3:c\nS2: 1:a 1:x", "");
         addRow("a row of indexes", "index 1 2 3\nS1:   1 2 3\nS2:   1 2", "");
         addRow("marked terms", "S1: T1 T2 T3\nS2: T1 T2", "");
-        addRow("a title and a remark", "Figure 8\nS1: 1 2 4\nS2: 1 2 (slow)", "");
+        addRow("a title", "Figure 8\nS1: 1 2 4\nS2: 1 2", "");
+        addRow("a remark", "S1: 1 2 4\nS2: 1 2 (no power)", "(no power)");
+        addRow("an unread column", "index,S1,S2,Berlin\n1,1,1,1\n2,2,,", "“Berlin”");
+        addRow("a column without title", "index,S1,S2\n1,1,1,7\n2,2,", "“7”");
+        addRow("an empty column", "index,S1,S2,notes\n1,1,1,\n2,1,,", "");
+        addRow("an unread row", "index,S1,S2\n1,1,1\n2,2,\nalive,yes,no", "line 4");
+        addRow("numbers below a title", "server,1,2,3\n1,1,1,1\n2,1,1,1\n3,2,2,", "“server”");
+        addRow("lines that count", "1 1 1\n2 2 2\n3 3", "may be indexes");
     }
 
     void doubts()

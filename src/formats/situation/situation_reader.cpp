@@ -87,7 +87,7 @@ class SituationReader {
 
 public:
     SituationReader(const QString &text, TableRules rules)
-        : m_text(text), m_table(findTable(text, rules))
+        : m_text(text), m_rules(rules), m_table(findTable(text, rules))
     {
     }
 
@@ -114,11 +114,10 @@ public:
         for (const Span &title : m_table.headingCells)
             words.append({title.at, title.text.size(), ClassifiedWord::Role::Heading});
         addDoubtsAboutNumbers(best.reading, words);
-        if (const auto &corner = m_table.doubtfulCorner)
-            best.reading.doubts
-                << tr("The column “%1” is read as the indexes, and not as a server.")
-                       .arg(shortenedForMessage(corner->text));
+        if (m_rules == TableRules::All)
+            addDoubtsAboutColumns(best.reading);
         reportUnreadLines(best.reading);
+        reportRemarks(best.reading);
         return best.reading;
     }
 
@@ -204,19 +203,27 @@ private:
             reading.doubts << tr("The numbers fall in most logs, so they may not all be terms.");
     }
 
-    /// Tells the user about unread text that may matter, with up to two messages in `reading`. The
-    /// skipped lines that m_table lists give a doubt, or just a note if they are titles above the
-    /// table. Ignored remarks give a doubt if one has a digit or a state such as "leader", and
-    /// otherwise a note.
+    void addDoubtsAboutColumns(ParsedSituation &reading) const
+    {
+        if (const auto &corner = m_table.doubtfulCorner)
+            reading.doubts << tr("The column “%1” is read as the indexes, and not as a server.")
+                                  .arg(shortenedForMessage(corner->text));
+        if (const auto &title = m_table.titleOfNumberedRows)
+            reading.doubts
+                << tr("The numbers below “%1” are read as servers, and those beside it as indexes.")
+                       .arg(shortenedForMessage(title->text));
+        if (m_table.mayRowsBeIndexes)
+            reading.doubts << tr("The lines begin with numbers that count up, so they may be "
+                                 "indexes. Each line is read as a server.");
+        if (!m_table.unreadColumns.isEmpty())
+            reading.doubts
+                << tr("Columns are not read: %1.").arg(quotedText(m_table.unreadColumns));
+    }
+
+    /// Tells the user about the skipped lines that m_table lists. They give a doubt, or just a note
+    /// if they are titles above the table.
     void reportUnreadLines(ParsedSituation &reading) const
     {
-        static const auto word = caselessPattern(QStringLiteral(R"(\p{L}+|\d)"));
-        const auto mayBeValue = [](const Span &remark) {
-            for (const QRegularExpressionMatch &match : word.globalMatch(remark.text))
-                if (match.captured().front().isDigit() || isServerStateWord(match.captured()))
-                    return true;
-            return false;
-        };
         const QString unread = tr("Not read as a server: line %1.")
                                    .arg(lineNumbersText(m_table.skippedLinesWithDigits
                                                         + m_table.adjacentNamedNonRows));
@@ -229,12 +236,29 @@ private:
             reading.addAlterationMessage(unread, !isTitle);
         else if (!isTitle)
             reading.doubts << unread;
-        QList<Span> remarks = m_table.commentedOutRows;
+    }
+
+    /// Tells the user about remarks and comment lines that were not read. A remark on a row is a
+    /// doubt, except in an assignment. The others are doubts if they have a digit or a state such
+    /// as "leader", and otherwise notes.
+    void reportRemarks(ParsedSituation &reading) const
+    {
+        static const auto word = caselessPattern(QStringLiteral(R"(\p{L}+|\d)"));
+        const auto mayBeValue = [](const Span &remark) {
+            for (const QRegularExpressionMatch &match : word.globalMatch(remark.text))
+                if (match.captured().front().isDigit() || isServerStateWord(match.captured()))
+                    return true;
+            return false;
+        };
+        QList<Span> remarks;
         for (const TableLine &row : m_table.rows)
             remarks += row.remarks;
+        const bool isDoubt = m_rules == TableRules::All && !remarks.isEmpty();
+        remarks += m_table.commentedOutRows;
         if (!remarks.isEmpty())
-            (std::ranges::any_of(remarks, mayBeValue) ? reading.doubts : reading.notes)
-                << tr("Remarks are not read: line %1.").arg(lineNumbersText(remarks));
+            (isDoubt || std::ranges::any_of(remarks, mayBeValue) ? reading.doubts : reading.notes)
+                << tr("Remarks are not read: %1 in line %2.")
+                       .arg(quotedText(remarks), lineNumbersText(remarks));
     }
 
     /// Returns an error if the text may have an unrecognized row or a second table. Without this
@@ -281,7 +305,21 @@ private:
         return lines.join(u", ");
     }
 
+    /// Returns the first few different texts of `spans` as the user wrote them, each in quotes.
+    [[nodiscard]] QString quotedText(QList<Span> spans) const
+    {
+        constexpr qsizetype kMostQuoted = 3;
+        std::ranges::sort(spans, {}, &Span::at);
+        QStringList texts;
+        for (const Span &span : std::as_const(spans))
+            texts << u'“' + shortenedForMessage(m_text.mid(span.at, span.text.size())) + u'”';
+        texts.removeDuplicates();
+        return texts.mid(0, kMostQuoted).join(u", ")
+               + (texts.size() > kMostQuoted ? QStringLiteral(" …") : QString());
+    }
+
     QString m_text;
+    TableRules m_rules;
     FoundTable m_table;
 };
 

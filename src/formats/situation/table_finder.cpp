@@ -67,19 +67,20 @@ bool isInCommand(const FoundTable &table, qsizetype at)
     return false;
 }
 
-/// Replaces "stopped" and "unreachable" by "crashed" in `text`, except in a command or as a
+/// Replaces words such as "stopped" and "killed" by a known state in `text`, except in a command or as a
 /// server's name. `table` must have been found in `text`. All other characters keep their offsets.
 /// Returns true if anything was replaced.
 bool spellOutCrashed(QString &text, const FoundTable &table)
 {
     static const auto word = caselessPattern(
         uR"((?:[\[(]\h*+t?\d++\h*+:[^\])\n]*|\b\d++:(?:"[^"\n]*|\S++))(*SKIP)(*FAIL))"
-        uR"(|(?<![\w-])(?:stopped|unreachable)(?![\w:-]))"_s);
+        uR"(|(?<![\w-])(?:stopped|unreachable|killed|disconnected)(?![\w:-]))"_s);
     const QString before = text;
     for (const QRegularExpressionMatch &match : word.globalMatch(before))
         if (!isInCommand(table, match.capturedStart()))
             text.replace(match.capturedStart(), match.capturedLength(),
-                         u"crashed"_s.leftJustified(match.capturedLength()));
+                         (match.capturedLength() < 7 ? u"down"_s : u"crashed"_s)
+                             .leftJustified(match.capturedLength()));
     return text != before;
 }
 
@@ -273,6 +274,9 @@ public:
         if (rules == TableRules::All) {
             findHeadingWithUnknownCorner();
             findLabelsOfRows();
+            for (Line &line : m_lines)
+                if (line.heading && line.heading->hasServerColumns())
+                    findServersWithLongNames(*line.heading);
         }
     }
 
@@ -395,10 +399,18 @@ private:
         }
     }
 
+    [[nodiscard]] QList<Span> linesBelow(qsizetype at) const
+    {
+        QList<Span> below;
+        for (qsizetype i = at + 1; i < m_lines.size(); ++i)
+            below << m_lines[i].parsed.source;
+        return below;
+    }
+
     /// Decides whether a line such as ",1,2,3" is a heading of indexes, by looking at the cell
-    /// below its empty first cell. A name there confirms the heading. A number makes the table
-    /// ambiguous, which is recorded in `doubtfulIndexes`. Also sets `allowsNumberedServers` on the
-    /// headings.
+    /// below its first cell. A name there confirms the heading. A number makes the table ambiguous,
+    /// which is recorded in `doubtfulIndexes` or `titleOfNumberedRows`. Also sets
+    /// `allowsNumberedServers` on the headings.
     void findLabelsOfRows()
     {
         for (qsizetype i = 0; i + 1 < m_lines.size(); ++i) {
@@ -406,15 +418,21 @@ private:
             if (!heading)
                 continue;
             heading->allowsNumberedServers = true;
-            if (i > 0 && m_lines[i - 1].confidence != RowConfidence::NotARow)
+            if (!heading->isCertain
+                && (heading->firstIndex > 1
+                    || (i > 0 && m_lines[i - 1].confidence != RowConfidence::NotARow)))
                 continue;
             const Span label = cellBeforeIndexes(m_lines[i + 1].parsed.source, *heading);
-            if (heading->isCertain || heading->firstIndex != 1 || label.text.isEmpty())
-                continue;
-            if (label.isNumber())
+            const auto name =
+                std::ranges::find(heading->columns, Heading::Kind::Name, &Heading::Column::kind);
+            if (!hasNumbersOnBothSides(*heading, linesBelow(i)))
+                heading->isCertain = heading->isCertain
+                                     || (heading->firstIndex == 1 && !label.text.isEmpty()
+                                         && label.text.front().isLetter());
+            else if (name == heading->columns.end())
                 m_table.doubtfulIndexes = m_lines[i].parsed.source;
-            else if (label.text.front().isLetter())
-                heading->isCertain = true;
+            else
+                m_table.titleOfNumberedRows = name->cell;
         }
     }
 
@@ -426,6 +444,10 @@ private:
         for (const Line &line : std::as_const(m_candidates))
             if (line.parsed.source.at < first.at && mayNameColumnsOf(line.parsed.source, first))
                 m_table.unreadColumnNames = line.parsed.source;
+        QList<Span> sources;
+        for (const TableLine &row : std::as_const(m_table.rows))
+            sources << row.source;
+        m_table.mayRowsBeIndexes = sources.size() > 2 && beginWithIndexes(sources);
     }
 
     /// Decides which of the possible headings are real. A line such as "1 2 3" could also be a log.
@@ -511,11 +533,20 @@ private:
         while (last + 1 < m_lines.size()
                && addLineToServerRows(m_lines[last + 1].parsed.source, heading,
                                       last > first && m_lines[last + 1].followsBlankLine, rows))
-            ++last;
+            noteUnreadCells(m_lines[++last].parsed.source, heading);
         for (const TableLine &row : std::as_const(rows))
             if (last > first && !tryAppendToLastRow(row))
                 m_candidates.append({row, RowConfidence::Strong});
         return last - first;
+    }
+
+    /// Records the columns in which `line` has a cell that was not read.
+    void noteUnreadCells(const Span &line, const Heading &heading)
+    {
+        for (const auto &[title, cell] : unreadCellsOf(line, heading))
+            if (const Span &shown = title.text.isEmpty() ? cell : title;
+                std::ranges::count(m_table.unreadColumns, shown.at, &Span::at) == 0)
+                m_table.unreadColumns << shown;
     }
 
     /// Appends `line` to the last row in m_candidates if it seems to continue that row. A line with
@@ -692,9 +723,23 @@ private:
             const bool precedes = i + 1 < m_candidates.size()
                                   && !m_candidates[i + 1].followsBlankLine
                                   && isNamedRow(m_candidates[i + 1]);
-            if (!isRow && (follows || precedes) && line.hasColon && !line.items.isEmpty())
+            if (!isRow && (follows || precedes)
+                && ((line.hasColon && !line.items.isEmpty()) || hasCellsLikeHeading(line.source)))
                 m_table.adjacentNamedNonRows << line.source;
         }
+    }
+
+    /// True if `line` is below a heading, and is divided into cells in the same way.
+    [[nodiscard]] bool hasCellsLikeHeading(const Span &line) const
+    {
+        static const auto letter = caselessPattern(uR"(\p{L})"_s);
+        return m_rules == TableRules::All && line.text.contains(letter)
+               && std::ranges::any_of(m_lines, [&](const Line &above) {
+                      if (!above.heading || above.parsed.source.at >= line.at)
+                          return false;
+                      const QChar separator = above.heading->separator;
+                      return line.text.trimmed().contains(separator == u' ' ? u"  "_s : separator);
+                  });
     }
 
     /// True if `line` seems to give the log of a server that has no row, as in "and S4 has only 1".

@@ -15,7 +15,8 @@ struct FoundTable {
     /// Skipped lines that contain digits. Some are not listed, such as lines that may be logs, and
     /// titles above the table's heading.
     QList<Span> skippedLinesWithDigits = {};
-    /// Lines next to a row that have a label, a colon and more text, but were not read as rows.
+    /// Lines next to a row that were not read as rows, although they have a label, a colon and more
+    /// text, or have cells like the table's heading.
     QList<Span> adjacentNamedNonRows = {};
     /// Skipped comment lines that look like rows once their comment sign is removed.
     QList<Span> commentedOutRows = {};
@@ -33,6 +34,14 @@ struct FoundTable {
     /// The heading line, if both the columns and the rows are labelled with numbers. It is then
     /// unclear which numbers are servers and which are log indexes. Empty otherwise.
     std::optional<Span> doubtfulIndexes = {};
+    /// The title above the rows' labels, such as "server", if it alone says that these numbers are
+    /// the servers. Empty otherwise.
+    std::optional<Span> titleOfNumberedRows = {};
+    /// The filled columns that were not read, in a table with one column per server. Each is given
+    /// by its title, or by its first cell if it has no title.
+    QList<Span> unreadColumns = {};
+    /// True if three or more rows without names begin with numbers that count up like indexes.
+    bool mayRowsBeIndexes = false;
 };
 
 /// Finds the table of logs in `text`, which may also contain prose, comment signs, horizontal rules

@@ -85,6 +85,13 @@ bool mayNameServer(const Heading::Column &column)
            && !column.cell.text.contains(u' ');
 }
 
+/// True if `title` has one to four words, and no punctuation of a sentence.
+bool isShortTitle(const QString &title)
+{
+    static const auto words = caselessPattern(uR"(^\p{L}[\w\p{M}.'-]*(?: [\w\p{M}.'-]+){0,3}$)"_s);
+    return title.contains(words);
+}
+
 /// Returns `heading` as the heading of a table whose logs run downwards, with one column per server
 /// or a single column of terms. Returns std::nullopt if its columns do not fit that layout.
 std::optional<Heading> asTransposedHeading(Heading heading)
@@ -173,9 +180,16 @@ std::optional<Heading> headingWithUnknownCorner(const Span &line, const QList<Sp
                                                 QChar separator)
 {
     const qsizetype corner = separator == u'|' && line.text.trimmed().startsWith(u'|') ? 1 : 0;
-    const QList<Span> titles = cellsOf(line, separator);
+    QList<Span> titles = cellsOf(line, separator);
     if (titles.size() < corner + 2 || !doCellsCountUp(below, separator, corner))
         return std::nullopt;
+    // Single spaces belong to the titles if wider gaps give as many titles as there are cells.
+    static const auto numberedNames = caselessPattern(uR"(\d \p{L})"_s);
+    if (const QList<Span> wide = cellsOf(line, kWideSpaceSeparator); separator == u' ')
+        if (const qsizetype cells = cellsOf(below.front(), separator).size();
+            wide.size() > 1 && (wide.size() == cells || wide.size() + 1 == cells)
+            && !line.text.contains(numberedNames))
+            titles = wide;
     Heading heading{separator, {}, line.at};
     heading.isCertain = true;
     for (const Span &title : titles)
@@ -188,9 +202,10 @@ std::optional<Heading> headingWithUnknownCorner(const Span &line, const QList<Sp
     const bool isIndented =
         separator == u' ' && firstIndex.end() - below.front().at <= first.cell.at - line.at;
     const bool mayCornerBeServer =
-        !isIndented && mayNameServer(first) && !heading.hasServerColumns();
+        !isIndented && !heading.hasServerColumns()
+        && (mayNameServer(first) || (first.kind == ColumnKind::Other && separator != u' '));
     if (!isIndented && first.kind != ColumnKind::Untitled && first.kind != ColumnKind::Other
-        && first.kind != ColumnKind::Log)
+        && first.kind != ColumnKind::Log && first.kind != ColumnKind::IndexLabel)
         return std::nullopt;
     if (!isIndented)
         first.kind = ColumnKind::IndexLabel;
@@ -199,6 +214,7 @@ std::optional<Heading> headingWithUnknownCorner(const Span &line, const QList<Sp
     for (Heading::Column &column : heading.columns)
         if (mayNameServer(column) && column.cell.text.front().isLetter())
             column.kind = ColumnKind::Server;
+    findServersWithLongNames(heading);
     const qsizetype servers = heading.count(ColumnKind::Server);
     const qsizetype explained =
         servers + heading.count(ColumnKind::Untitled) + (isIndented ? 0 : 1);
@@ -288,6 +304,41 @@ void addGaps(TableLine &row, const Heading &heading)
     row.items = items;
 }
 
+bool holdsLabels(const Heading::Column &column)
+{
+    return column.kind < ColumnKind::Index;
+}
+
+/// A line of a table that has a column per server.
+struct LabelledCells {
+    Span label;        ///< A log index, or the name of a value such as votedFor; may be empty.
+    QList<Span> cells; ///< By column of the heading. The cell of `label` is empty here.
+};
+
+/// Assigns the cells of `line` to the columns of `heading`. Returns std::nullopt if they are aligned
+/// with spaces, and do not line up with the titles.
+std::optional<LabelledCells> cellsOfColumns(const Span &line, const Heading &heading)
+{
+    QList<Span> cells = cellsOf(line, heading.separator);
+    Span label;
+    if (heading.separator == u' ' && !cells.isEmpty()
+        && cells.front().end() - line.at
+               <= heading.columns.front().cell.at - heading.lineStartInText)
+        label = cells.takeFirst();
+    if (heading.separator == u' ' && cells.size() != heading.columns.size()) {
+        for (const Span &cell : std::exchange(cells, QList<Span>(heading.columns.size()))) {
+            const qsizetype column = columnAbove(cell, line, heading);
+            if (column < 0 || !cells[column].text.isEmpty())
+                return std::nullopt;
+            cells[column] = cell;
+        }
+    }
+    for (qsizetype i = 0; i < std::min(cells.size(), heading.columns.size()); ++i)
+        if (label.text.isEmpty() && holdsLabels(heading.columns[i]))
+            label = std::exchange(cells[i], {cells[i].at});
+    return LabelledCells{label, cells};
+}
+
 } // namespace
 
 qsizetype Heading::count(Kind kind) const
@@ -339,7 +390,8 @@ bool mayNameColumnsOf(const Span &line, const Span &row)
         return hasSameCells && titles.size() > 1
                && std::ranges::all_of(titles, [](const Span &title) {
                       const Heading::Column column{title, kindOfColumn(title.text)};
-                      return column.kind == ColumnKind::Server || mayNameServer(column);
+                      return column.kind == ColumnKind::Server || mayNameServer(column)
+                             || isShortTitle(title.text);
                   });
     });
 }
@@ -352,6 +404,52 @@ Span cellBeforeIndexes(const Span &row, const Heading &heading)
         || !row.text.contains(heading.separator))
         return {};
     return cellsOf(row, heading.separator).value(index - heading.columns.begin() - 1);
+}
+
+bool hasNumbersOnBothSides(const Heading &heading, const QList<Span> &below)
+{
+    const auto index =
+        std::ranges::find(heading.columns, ColumnKind::Index, &Heading::Column::kind);
+    if (index == heading.columns.end() || !index->cell.isNumber() || below.isEmpty())
+        return false;
+    // Below a heading without a corner, space-aligned numbers are plain logs.
+    return heading.separator == u' '
+               ? index != heading.columns.begin() && doCellsCountUp(below, u' ', 0)
+                     && cellsOf(below.front(), u' ').size() == heading.columns.size()
+               : cellBeforeIndexes(below.front(), heading).isNumber();
+}
+
+void findServersWithLongNames(Heading &heading)
+{
+    static const auto value =
+        caselessPattern(uR"(\b(?:terms?|index|commit\w*|applied|commands?|values?|notes?)\b)"_s);
+    const auto isTypical = [](const Heading::Column &column) {
+        return kindOfColumn(column.cell.text) == ColumnKind::Server;
+    };
+    if (std::ranges::any_of(heading.columns, isTypical))
+        return;
+    for (auto &[title, kind] : heading.columns)
+        if (kind == ColumnKind::Other && title.text.contains(u' ') && isShortTitle(title.text)
+            && !title.text.contains(value))
+            kind = ColumnKind::Server;
+}
+
+bool beginWithIndexes(const QList<Span> &lines)
+{
+    return std::ranges::any_of(QStringView(u"|\t,; "), [&](QChar separator) {
+        return doCellsCountUp(lines, separator, 0);
+    });
+}
+
+QList<std::pair<Span, Span>> unreadCellsOf(const Span &line, const Heading &heading)
+{
+    const QList<Span> cells = cellsOfColumns(line, heading).value_or(LabelledCells{}).cells;
+    QList<std::pair<Span, Span>> unread;
+    for (qsizetype i = 0; i < cells.size(); ++i)
+        if (const Heading::Column column = heading.columns.value(i);
+            column.kind != ColumnKind::Server && !cells[i].text.isEmpty())
+            unread.append({column.cell, cells[i]});
+    return unread;
 }
 
 TableLine splitRow(const Span &line, const Heading &heading)
@@ -414,38 +512,27 @@ QList<TableLine> emptyServerRows(const Heading &heading)
 {
     QList<TableLine> rows;
     for (const auto &[cell, kind] : heading.columns)
-        if (kind == ColumnKind::Server)
-            rows << splitTableLine({cell.at, cell.text + u':'});
+        if (kind == ColumnKind::Server) {
+            // A name has no spaces, so "New York" becomes "New-York".
+            const bool isLong = kindOfColumn(cell.text) == ColumnKind::Other;
+            const QString name = isLong ? QString(cell.text).replace(u' ', u'-') : cell.text;
+            rows << splitTableLine({cell.at, name + u':'});
+        }
     return rows;
 }
 
 bool addLineToServerRows(const Span &line, const Heading &heading, bool needsNextIndex,
                          QList<TableLine> &rows)
 {
-    QList<Span> cells = cellsOf(line, heading.separator);
-    const auto holdsLabels = [](const Heading::Column &column) {
-        return column.kind < ColumnKind::Index;
-    };
+    const QList<Span> given = cellsOf(line, heading.separator);
     if (std::ranges::any_of(heading.columns, holdsLabels)
-        && std::ranges::all_of(cells, [](const Span &cell) { return cell.text.isEmpty(); }))
+        && std::ranges::all_of(given, [](const Span &cell) { return cell.text.isEmpty(); }))
         return true;
-    const bool hasSeveralCells = cells.size() > 1;
-    Span label; // The line's label: a log index, or the name of a value such as votedFor.
-    if (heading.separator == u' ' && !cells.isEmpty()
-        && cells.front().end() - line.at
-               <= heading.columns.front().cell.at - heading.lineStartInText)
-        label = cells.takeFirst();
-    if (heading.separator == u' ' && cells.size() != heading.columns.size()) {
-        for (const Span &cell : std::exchange(cells, QList<Span>(heading.columns.size()))) {
-            const qsizetype column = columnAbove(cell, line, heading);
-            if (column < 0 || !cells[column].text.isEmpty())
-                return false;
-            cells[column] = cell;
-        }
-    }
-    for (qsizetype i = 0; i < std::min(cells.size(), heading.columns.size()); ++i)
-        if (label.text.isEmpty() && holdsLabels(heading.columns[i]))
-            label = cells[i];
+    const bool hasSeveralCells = given.size() > 1;
+    const auto labelled = cellsOfColumns(line, heading);
+    if (!labelled)
+        return false;
+    const auto &[label, cells] = *labelled;
     const RowValueKind value = valueKindNamed(label.text);
     const std::optional<uint> index = indexInCell(label.text);
     const auto length = static_cast<uint>(rows.front().items.size());

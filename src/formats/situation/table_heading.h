@@ -41,11 +41,23 @@ struct Heading {
 [[nodiscard]] std::optional<Heading> headingWithUnknownCorner(const Span &line,
                                                               const QList<Span> &below);
 /// True if `line` could be a heading with one server per column for `row`. Both must have the same
-/// number of cells, and `line` must consist of at least two possible server names and empty cells.
+/// number of cells, and `line` must consist of at least two short titles and empty cells.
 [[nodiscard]] bool mayNameColumnsOf(const Span &line, const Span &row);
 /// Returns the cell of `row` in the column just left of the first index column of `heading`. The
 /// span is empty if there is no such cell, or if the cells are separated by spaces.
 [[nodiscard]] Span cellBeforeIndexes(const Span &row, const Heading &heading);
+/// True if `heading` numbers its columns with bare numbers, and the lines `below` it are labelled
+/// with numbers too. Either of the two may then be the servers.
+[[nodiscard]] bool hasNumbersOnBothSides(const Heading &heading, const QList<Span> &below);
+/// Marks the columns of `heading` as servers whose titles may be names of several words, such as
+/// "New York". Does nothing if a column has a typical name such as S1, because the other titles are
+/// then unlikely to be servers.
+void findServersWithLongNames(Heading &heading);
+/// True if the first cells of `lines` count up like indexes, from 0 or 1.
+[[nodiscard]] bool beginWithIndexes(const QList<Span> &lines);
+/// Returns the filled cells of `line` that addLineToServerRows() does not read. Each comes with the
+/// title of its column, which is empty if there is none.
+[[nodiscard]] QList<std::pair<Span, Span>> unreadCellsOf(const Span &line, const Heading &heading);
 /// Parses a server's row according to the columns of `heading`. If the row lacks the heading's
 /// separator, it may be parsed like a row without a heading.
 [[nodiscard]] TableLine splitRow(const Span &line, const Heading &heading);
