@@ -92,7 +92,8 @@ private Q_SLOTS:
     void keepsAndOffersAnUnplayedRunThatMatters_data()
     {
         QTest::addColumn<QString>("reason");
-        for (const char *reason : {"a bookmark", "an action", "the notice after a failure"})
+        for (const char *reason :
+             {"a bookmark", "an action", "a lossy network", "the notice after a failure"})
             QTest::newRow(reason) << reason;
     }
     void keepsAndOffersAnUnplayedRunThatMatters()
@@ -104,6 +105,8 @@ private Q_SLOTS:
             const RealRun run(plainSetup(3, 7), inFolder(directory.path()));
             if (reason == u"an action")
                 perform(*run.cluster, act::Crash{S2});
+            if (reason == u"a lossy network")
+                perform(*run.cluster, act::Net{false, TraitsChange::to({.loss = 0.2})});
             Journal journal;
             journal.open(directory, plainSetup(3, 7));
             QVERIFY(journal.rewrite(*run.cluster) && !directory.create(plainSetup(3, 7)));

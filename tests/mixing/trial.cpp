@@ -95,7 +95,7 @@ public:
     ScenarioWriter writer;
     Figure3 figure3;
     /// The first actions of a resumed run. On real servers they come from the folder.
-    std::vector<act::Disk> resumedDisks;
+    std::vector<Action> resumingActions;
     std::uint64_t filesCompared = 0;
     int clientsAwaited = 0;
 
@@ -106,8 +106,8 @@ public:
             return "the set-up is refused: " + writer.complaint();
         m_audit.watch(writer.engine());
         figure3.watch(writer.engine());
-        for (const act::Disk &disk : resumedDisks)
-            writer.add(actionText(disk, writer.engine().names()));
+        for (const Action &action : resumingActions)
+            writer.add(actionText(action, writer.engine().names()));
         m_generator.writeMoves(writer, moves);
         m_lost = lostServers();
         std::string stall = mustHold() ? stallAfterRepair(writer.engine()) : "";
@@ -146,7 +146,7 @@ public:
             const auto first = std::ranges::find_if(script->statements, [](const Statement &each) {
                 return std::holds_alternative<line::Do>(each.what);
             });
-            script->statements.erase(first, first + std::ssize(resumedDisks));
+            script->statements.erase(first, first + std::ssize(resumingActions));
         }
         const auto cluster = Cluster::make(std::move(setup), *servers);
         if (!cluster)
@@ -349,7 +349,11 @@ Trial tryMix(std::uint64_t seed, bool withServers, Focus focus)
         trial.fault = damage(options.dataFolder, resumed, seed % 4 < 2);
     options.resume = true;
     Run second(generator, seed);
-    second.resumedDisks = diskOptionActionsOf(first.writer.engine());
+    if (const LinkTraits &network = first.writer.engine().links().commonTraits();
+        network != LinkTraits())
+        second.resumingActions.emplace_back(act::Net{false, TraitsChange::to(network)});
+    for (const act::Disk &disk : diskOptionActionsOf(first.writer.engine()))
+        second.resumingActions.emplace_back(disk);
     std::istringstream lines(beginningOf(resumed));
     for (std::string line; std::getline(lines, line);)
         second.writer.add(line);

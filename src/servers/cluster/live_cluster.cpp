@@ -60,8 +60,8 @@ void LiveCluster::noteStart()
     if (!m_folder)
         return;
     const std::shared_ptr<DataFolder> folder = m_folder;
-    for (const act::Disk &disk : folder->disks())
-        (void)engine().act(disk); // If the cluster is broken, the next request reports that.
+    for (const Action &action : folder->resumingActions())
+        (void)engine().act(action); // If the cluster is broken, the next request reports that.
     storeRunMetadata();
     // Queue the call, so that reportFolderFindings() emits its signals after the start is complete.
     if (!folder->lost().empty() || !folder->notes().isEmpty())
@@ -73,14 +73,14 @@ void LiveCluster::storeRunMetadata()
     if (!m_folder)
         return;
     m_folder->keepMembers(engine().names(), engine().setup().voters);
-    reportIfFailed(m_folder->keepDisks(engine()));
-    reportIfFailed(m_folder->keepOptions(engine()));
+    reportStoring(m_folder->keepDisks(engine()));
+    reportStoring(m_folder->keepOptions(engine()));
 }
 
-void LiveCluster::reportIfFailed(const Result<Done> &stored)
+void LiveCluster::reportStoring(const Result<QString> &note)
 {
-    if (!stored)
-        Q_EMIT folderNoteRaised(QString::fromStdString(stored.error().message));
+    if (!note || !note->isEmpty())
+        Q_EMIT folderNoteRaised(note ? *note : QString::fromStdString(note.error().message));
 }
 
 void LiveCluster::reportFolderFindings()
@@ -97,9 +97,10 @@ void LiveCluster::noteAction(const Action &action)
 {
     Q_EMIT actionRecorded();
     if (m_folder && std::holds_alternative<act::Disk>(action))
-        reportIfFailed(m_folder->keepDisks(engine()));
-    if (m_folder && std::holds_alternative<act::Set>(action))
-        reportIfFailed(m_folder->keepOptions(engine()));
+        reportStoring(m_folder->keepDisks(engine()));
+    if (m_folder
+        && (std::holds_alternative<act::Set>(action) || std::holds_alternative<act::Net>(action)))
+        reportStoring(m_folder->keepOptions(engine()));
     if (m_folder && std::holds_alternative<act::CreateServer>(action))
         m_folder->keepMembers(engine().names(), engine().setup().voters);
 }

@@ -104,7 +104,7 @@ protected:
 
 private:
     void reportFolderFindings();
-    void reportIfFailed(const Result<Done> &stored);
+    void reportStoring(const Result<QString> &note);
 
     std::shared_ptr<DataFolder> m_folder;
     Checkpoints m_checkpoints;

@@ -210,21 +210,24 @@ Result<RunSetup> DataFolder::resumed(RunSetup setup, Durability durability, bool
     m_lost = std::move(run->lost);
     m_notes = std::move(run->notes);
     m_ledgerChange = run->ledgerChange;
-    if (auto disks = storedDisks(m_directory, run->setup.names()))
-        m_disks = *std::move(disks);
+    m_resumingActions.clear();
+    if (const auto network = storedNetwork(m_directory))
+        m_resumingActions.emplace_back(*network);
+    if (const auto disks = storedDisks(m_directory, run->setup.names()))
+        m_resumingActions.insert(m_resumingActions.end(), disks->begin(), disks->end());
     else
         m_notes << QString::fromStdString(disks.error().message);
     return std::move(run->setup);
 }
 
-Result<Done> DataFolder::keepDisks(const Engine &run) const
+Result<QString> DataFolder::keepDisks(const Engine &run) const
 {
-    return m_temporary ? Done{} : storeDisks(m_directory, run);
+    return m_temporary ? QString() : storeDisks(m_directory, run);
 }
 
-Result<Done> DataFolder::keepOptions(const Engine &run) const
+Result<QString> DataFolder::keepOptions(const Engine &run) const
 {
-    return m_temporary ? Done{} : storeOptions(m_directory, run);
+    return m_temporary ? QString() : storeOptions(m_directory, run);
 }
 
 void DataFolder::keepMembers(const Names &names, const NodeSet &voters) const

@@ -56,13 +56,14 @@ public:
     [[nodiscard]] FileChange ledgerChange() const { return m_ledgerChange; }
     /// Returns what else was found when the run was resumed, in sentences.
     [[nodiscard]] const QStringList &notes() const { return m_notes; }
-    /// Returns the actions that give the disks of a resumed run their options.
-    [[nodiscard]] const std::vector<act::Disk> &disks() const { return m_disks; }
-    /// Writes down the options of the disks, for the run that resumes this one.
-    [[nodiscard]] Result<Done> keepDisks(const Engine &run) const;
-    /// Stores the options of the servers, for the run that resumes this one. Does nothing in a
-    /// temporary folder.
-    [[nodiscard]] Result<Done> keepOptions(const Engine &run) const;
+    /// Returns the actions that give the network and the disks of a resumed run their options.
+    [[nodiscard]] const std::vector<Action> &resumingActions() const { return m_resumingActions; }
+    /// Writes down the options of the disks, for the run that resumes this one. Returns a note for
+    /// the user, which is usually empty.
+    [[nodiscard]] Result<QString> keepDisks(const Engine &run) const;
+    /// Stores the options of servers and network, for the run that resumes this one. Does nothing
+    /// in a temporary folder. Returns a note for the user, which is usually empty.
+    [[nodiscard]] Result<QString> keepOptions(const Engine &run) const;
     /// Writes down who takes part, so that it is known even if a server's file is lost.
     void keepMembers(const Names &names, const NodeSet &voters) const;
 
@@ -77,7 +78,7 @@ private:
     bool m_isWritten = false;
     bool m_hadEmptyLog = false; ///< the ledger, when the folder was opened
     QStringList m_notes;
-    std::vector<act::Disk> m_disks;
+    std::vector<Action> m_resumingActions;
     std::optional<QTemporaryDir> m_temporary;
     std::unique_ptr<QLockFile> m_lock;
     FileStamp m_lockStamp;

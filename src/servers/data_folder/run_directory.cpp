@@ -4,6 +4,7 @@
 #include "formats/files/held_files.h"
 #include "formats/files/system_files.h"
 #include "servers/data_folder/journal.h"
+#include "servers/data_folder/settings_file.h"
 #include "servers/sqlite/ledger_file.h"
 #include "servers/sqlite/node_store.h"
 #include "servers/sqlite/written_mark.h"
@@ -109,17 +110,6 @@ QFileInfoList filesToCopy(const RunDirectory &folder, const QStringList &databas
             files << QFileInfo(database + QLatin1StringView(companion));
     files.removeIf([](const QFileInfo &file) { return !file.isFile(); });
     return files;
-}
-
-/// True if `actions` has an action other than act::Net and act::Disk. These two kinds do not count,
-/// because a journal also uses them to store the initial network and disk options.
-bool hasUserAction(const Recording &actions)
-{
-    for (std::size_t i = 0; i < actions.size(); ++i)
-        if (!std::holds_alternative<act::Net>(actions[i].action)
-            && !std::holds_alternative<act::Disk>(actions[i].action))
-            return true;
-    return false;
 }
 
 Result<Done> copyFilesInto(const QDir &folder, const QFileInfoList &sources)
@@ -387,10 +377,8 @@ std::optional<MemberList> RunDirectory::memberList() const
 
 void RunDirectory::setMemberList(const MemberList &list) const
 {
-    (void)saveFile(filePath(stored_name::kMemberList), [&](QSaveFile &file) {
-        return file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)
-               && file.write(QByteArray::fromStdString(list.text())) >= 0;
-    });
+    (void)replaceSettingsFile(filePath(stored_name::kMemberList),
+                              QByteArray::fromStdString(list.text()), memberList().has_value());
 }
 
 Result<JournalledRun> RunDirectory::readJournal() const
@@ -453,7 +441,7 @@ std::optional<RunSetup> RunDirectory::setupIfNothingHappened() const
         || !bookmarks().empty())
         return std::nullopt;
     auto journal = readJournal();
-    if (!journal || journal->run.end.turnsFirst > 0 || hasUserAction(journal->run.actions))
+    if (!journal || journal->run.end.turnsFirst > 0 || journal->run.actions.size() > 0)
         return std::nullopt;
     return std::move(journal->run.begun);
 }
@@ -461,7 +449,7 @@ std::optional<RunSetup> RunDirectory::setupIfNothingHappened() const
 bool RunDirectory::hasActions() const
 {
     const auto journal = readJournal();
-    return journal && hasUserAction(journal->run.actions);
+    return journal && journal->run.actions.size() > 0;
 }
 
 bool RunDirectory::holdsNothing() const

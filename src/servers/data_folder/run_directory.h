@@ -105,8 +105,7 @@ public:
     /// True if the directory has a recorded run in which nothing has happened yet, and whose
     /// servers start without any state.
     [[nodiscard]] bool isUnplayed() const;
-    /// True if the journal is readable and has an action other than act::Net and act::Disk. These
-    /// two kinds never count, because they also store the initial network and disk options.
+    /// True if the journal is readable and has an action.
     [[nodiscard]] bool hasActions() const;
     /// True if servers have begun to create their files here, but have stored nothing: no term,
     /// entry, ledger row or action. The directory has no damaged database, no run.ini, and no file

@@ -2,11 +2,12 @@
 
 #include "formats/files/held_files.h"
 #include "formats/scenario/parser.h"
+#include "servers/data_folder/settings_file.h"
 #include "sim/engine.h"
 
 #include <QDir>
 #include <QFile>
-#include <QSaveFile>
+#include <QRegularExpression>
 
 namespace flotilla {
 
@@ -22,24 +23,15 @@ std::vector<act::Disk> diskOptionActionsOf(const Engine &run)
     return actions;
 }
 
-Result<Done> storeDisks(const RunDirectory &folder, const Engine &run)
+Result<QString> storeDisks(const RunDirectory &folder, const Engine &run)
 {
     QByteArray lines;
     for (const act::Disk &action : diskOptionActionsOf(run))
         lines += QByteArray::fromStdString(actionText(action, run.names())) + '\n';
     const QString name = folder.diskOptionsFile();
-    if (lines.isEmpty() && removeFile(name))
-        return Done{};
-    const auto saved = saveFile(name, [&](QSaveFile &file) {
-        return file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)
-               && file.write(lines) == lines.size();
-    });
-    if (saved)
-        return Done{};
-    return fileError(
-        QStringLiteral("%1 cannot be written (%2); after --resume, set the options of the "
-                       "disks again")
-            .arg(QDir::toNativeSeparators(name), whyUnsaved(saved)));
+    static const QRegularExpression ownLines(QStringLiteral(R"(\A(?:disk [^#\n]*\n)++\z)"));
+    return replaceSettingsFile(name, lines,
+                               QString::fromUtf8(bytesOfFile(name)).contains(ownLines));
 }
 
 Result<std::vector<act::Disk>> storedDisks(const RunDirectory &folder, const Names &names)
@@ -59,7 +51,8 @@ Result<std::vector<act::Disk>> storedDisks(const RunDirectory &folder, const Nam
     QByteArray text = "cluster";
     for (const std::string &name : names.servers)
         text += ' ' + QByteArray::fromStdString(name);
-    const auto script = parseScript(file.fileName(), text + '\n' + file.readAll());
+    const auto script =
+        parseScript(file.fileName(), text + '\n' + file.readAll(), {}, ScriptOrigin::Stored);
     if (!script)
         return unusable;
     for (const Statement &statement : script->statements)

@@ -14,8 +14,9 @@ class Engine;
 [[nodiscard]] std::vector<act::Disk> diskOptionActionsOf(const Engine &run);
 
 /// Writes the disk options of `run` to disks.txt, as scenario lines. Deletes the file if the run as
-/// a whole and each of its servers have the default disk options.
-[[nodiscard]] Result<Done> storeDisks(const RunDirectory &folder, const Engine &run);
+/// a whole and each of its servers have the default disk options. Returns the note of
+/// replaceSettingsFile().
+[[nodiscard]] Result<QString> storeDisks(const RunDirectory &folder, const Engine &run);
 
 /// Returns the `disk` actions in disks.txt, or an empty list if the file does not exist. Fails if
 /// the file is damaged or cannot be read.

@@ -2,7 +2,11 @@
 
 #include "formats/files/held_files.h"
 #include "formats/scenario/parser.h"
+#include "model/option_text.h"
+#include "servers/data_folder/settings_file.h"
 #include "sim/engine.h"
+
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -10,12 +14,27 @@ namespace flotilla {
 
 namespace {
 
+/// Returns `traits` with the changes that `script` makes to all links before its run begins.
+LinkTraits withNetworkOf(const Script &script, LinkTraits traits)
+{
+    for (const Statement &statement : script.statements) {
+        const auto *done = statement.as<line::Do>();
+        if (const auto *net = done ? std::get_if<act::Net>(&done->action) : nullptr)
+            net->change.applyTo(traits);
+        else if (!statement.is<line::SetUp, line::Title, line::Do>())
+            break;
+    }
+    return traits;
+}
+
 /// Returns a set-up with the options in options.txt. Fails if that is damaged or cannot be read.
 Result<RunSetup> readOptionsFile(const RunDirectory &folder)
 {
     const QString file = folder.serverOptionsFile();
-    if (auto script = loadScript(file))
+    if (auto script = loadScript(file)) {
+        script->setup.links.setTraits(withNetworkOf(*script, {}));
         return std::move(script->setup);
+    }
     return fileError(QStringLiteral("%1 is damaged or cannot be read, so set the options again.")
                          .arg(QDir::toNativeSeparators(file)));
 }
@@ -27,8 +46,21 @@ QStringList optionWordsOf(const RaftOptions &options)
         .split(u' ', Qt::SkipEmptyParts);
 }
 
+/// Returns all `traits` as the words of a scenario's `net` line, such as "loss=0.2".
+QStringList optionWordsOf(const LinkTraits &traits)
+{
+    QStringList words;
+    const TraitsChange all = TraitsChange::to(traits);
+    forEachValue(all, [&words](const std::string &name, const auto &value) {
+        if (value)
+            words << QString::fromStdString(name + '=' + valueText(*value));
+    });
+    return words;
+}
+
 /// Returns the "name=value" words of those `options` whose values differ from the ones in `other`.
-QStringList differingWords(const RaftOptions &options, const RaftOptions &other)
+template <typename Options>
+QStringList differingWords(const Options &options, const Options &other)
 {
     const QStringList others = optionWordsOf(other);
     QStringList words = optionWordsOf(options);
@@ -53,9 +85,19 @@ RaftOptions resumedOptions(RaftOptions options, std::optional<NodeId> server,
     return options;
 }
 
+/// Returns the `net` line that changes the default network to `traits`, without the options that
+/// `scenario` names, if it is not null. The result is empty if no option is left.
+QString networkLineOf(const LinkTraits &traits, const Script *scenario = nullptr)
+{
+    const QStringList words =
+        scenario ? differingWords(withNetworkOf(*scenario, traits), withNetworkOf(*scenario, {}))
+                 : differingWords(traits, LinkTraits());
+    return words.isEmpty() ? QString() : QStringLiteral("net ") + words.join(u' ');
+}
+
 /// Lists the options in which `resumed` differs from `given`: first those of the cluster, then
-/// those of single servers.
-QString keptOptionsWords(const RunSetup &resumed, const RunSetup &given)
+/// those of single servers, then the `network` line.
+QString keptOptionsWords(const RunSetup &resumed, const RunSetup &given, const QString &network)
 {
     const QStringList common = differingWords(resumed.options, given.options);
     QStringList parts{common.join(u' ')};
@@ -67,6 +109,7 @@ QString keptOptionsWords(const RunSetup &resumed, const RunSetup &given)
         if (!own.isEmpty())
             parts << QString::fromStdString(server.name) + u' ' + own.join(u' ');
     }
+    parts << network;
     parts.removeAll(QString());
     return parts.join(QStringLiteral(", "));
 }
@@ -89,7 +132,7 @@ QString enabledAgainWords(const RunSetup &resumed, const RunSetup &stored)
 
 } // namespace
 
-Result<Done> storeOptions(const RunDirectory &folder, const Engine &run)
+Result<QString> storeOptions(const RunDirectory &folder, const Engine &run)
 {
     RunSetup now;
     now.options = run.setup().options;
@@ -98,31 +141,33 @@ Result<Done> storeOptions(const RunDirectory &folder, const Engine &run)
     now.voters = NodeSet::first(run.servers().size());
     for (const ServerView &server : run.servers())
         now.servers.push_back({server.name, run.optionsOf(server.id), {}, {}});
-    const QByteArray lines = setUpLinesOf(now).toUtf8();
+    QString lines = setUpLinesOf(now);
+    if (const QString network = networkLineOf(run.links().commonTraits()); !network.isEmpty())
+        lines += network + u'\n';
+    static const QRegularExpression ownLines(
+        QStringLiteral(R"(\Acluster [^#\n]* seed=\d+ invariants=\w+ electionTimeout=[^#\n]*\n)"
+                       R"((?:set [^#\n]*\n)*+(?:net \w+=[^#\n]*\n)?\z)"));
     const QString name = folder.serverOptionsFile();
-    if (bytesOfFile(name) == lines)
-        return Done{};
-    // A file that is no set-up may be the user's own, so keep it under another name.
-    if (QFile::exists(name) && !readOptionsFile(folder))
-        if (const auto kept = RunDirectory::moveDatabaseAside(name); !kept)
-            return kept.error();
-    const auto saved = saveFile(name, [&](QSaveFile &file) {
-        return file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)
-               && file.write(lines) == lines.size();
-    });
-    if (saved)
-        return Done{};
-    return fileError(
-        QStringLiteral("%1 cannot be written (%2); after --resume, set the options again")
-            .arg(QDir::toNativeSeparators(name), whyUnsaved(saved)));
+    const bool isOwn =
+        QString::fromUtf8(bytesOfFile(name)).contains(ownLines) && readOptionsFile(folder);
+    return replaceSettingsFile(name, lines.toUtf8(), isOwn);
 }
 
-QStringList resumeOptions(const RunDirectory &folder, RunSetup &setup,
-                          const std::vector<act::Set> &named)
+std::optional<act::Net> storedNetwork(const RunDirectory &folder)
 {
+    const auto stored = readOptionsFile(folder);
+    if (!stored || stored->links.commonTraits() == LinkTraits())
+        return std::nullopt;
+    return act::Net{false, TraitsChange::to(stored->links.commonTraits())};
+}
+
+QStringList resumeOptions(const RunDirectory &folder, RunSetup &setup, const Script *scenario)
+{
+    const std::vector<act::Set> named = scenario ? scenario->namedOptions : std::vector<act::Set>();
     QStringList notes;
     const RunSetup given = setup;
     RunSetup stored = given;
+    stored.links = {};
     if (QFile::exists(folder.serverOptionsFile())) {
         if (auto read = readOptionsFile(folder))
             stored = *std::move(read);
@@ -140,7 +185,8 @@ QStringList resumeOptions(const RunDirectory &folder, RunSetup &setup,
     for (const act::Set &set : named)
         setup.invariants = set.change.invariants.value_or(setup.invariants);
 
-    if (const QString kept = keptOptionsWords(setup, given); !kept.isEmpty())
+    const QString network = networkLineOf(stored.links.commonTraits(), scenario);
+    if (const QString kept = keptOptionsWords(setup, given, network); !kept.isEmpty())
         notes << QStringLiteral("The run keeps its options: %1.").arg(kept);
     if (const QString enabled = enabledAgainWords(setup, stored); !enabled.isEmpty())
         notes << QStringLiteral("On again: %1.").arg(enabled);

@@ -6,22 +6,29 @@
 
 #include <QStringList>
 
-#include <vector>
+#include <optional>
 
 namespace flotilla {
 
 class Engine;
+struct Script;
 
-/// Writes all options of the servers of `run` to options.txt, as the set-up of a scenario.
-[[nodiscard]] Result<Done> storeOptions(const RunDirectory &folder, const Engine &run);
+/// Writes all options of the servers of `run` to options.txt, as the set-up of a scenario. The
+/// settings that all links share follow, unless they are the defaults. Returns the note of
+/// replaceSettingsFile().
+[[nodiscard]] Result<QString> storeOptions(const RunDirectory &folder, const Engine &run);
 
-/// Applies the options that are stored in `folder` to the `setup` of a resumed run. All Raft rules,
-/// the leader's no-op entry and the safety checks (`invariants`) are enabled again. The settings in
-/// `named`, which come from the run's scenario, are applied last.
+/// Returns the action that gives the network of a resumed run its stored settings. Returns
+/// std::nullopt if these are the defaults, or if options.txt cannot be read.
+[[nodiscard]] std::optional<act::Net> storedNetwork(const RunDirectory &folder);
+
+/// Applies the servers' options that are stored in `folder` to the `setup` of a resumed run. All
+/// Raft rules, the leader's no-op entry and the safety checks (`invariants`) are enabled again. The
+/// options that the run's `scenario` names are applied last; `scenario` may be null.
 ///
-/// Returns notes for the user: which options differ from the given `setup`, what was enabled again,
-/// and whether options.txt was unreadable.
+/// Returns notes for the user: which options of servers and network differ from the given ones,
+/// what was enabled again, and whether options.txt was unreadable.
 [[nodiscard]] QStringList resumeOptions(const RunDirectory &folder, RunSetup &setup,
-                                        const std::vector<act::Set> &named);
+                                        const Script *scenario);
 
 } // namespace flotilla

@@ -74,9 +74,8 @@ Result<Done> BuiltInBackend::startFromSetup(RunSetup setup)
     const auto network =
         m_source.journalFolder.isEmpty() ? std::nullopt : extractNetworkAction(setup);
     QStringList notes;
-    if (const Script *script = m_source.script(); m_folder && m_source.options.resume)
-        notes = resumeOptions(m_folder->directory(), setup,
-                              script ? script->namedOptions : std::vector<act::Set>());
+    if (m_folder && m_source.options.resume)
+        notes = resumeOptions(m_folder->directory(), setup, m_source.script());
     ClusterOptions options = m_source.options;
     options.openFolder = m_folder;
     auto cluster = options.simulated ? asLiveCluster(SimulatedCluster::make(setup, options))
