@@ -9,6 +9,7 @@
 #include <QCoreApplication>
 #include <QDirIterator>
 
+#include <array>
 #include <limits>
 #include <utility>
 
@@ -66,6 +67,46 @@ Prediction predictionOf(const LessonState::Question &question, std::size_t page)
     return prediction;
 }
 
+/// An option whose default in an assignment differs from that in a scenario.
+struct DifferingDefault {
+    bool RaftOptions::*serverOption; ///< Null for the clients' option `retry`.
+    const char *words;               ///< The option with a scenario's default.
+};
+
+constexpr std::array kDifferingDefaults{
+    DifferingDefault{nullptr, "client … retry=twice"},
+    DifferingDefault{&RaftOptions::quietWhenRemoved, "cluster … quietWhenRemoved=on"},
+    DifferingDefault{&RaftOptions::snapshotCatchUp, "cluster … snapshotCatchUp=on"}};
+
+/// Returns `assigned` with the values that `option` has in `alone`. Both scripts come from the same
+/// text.
+Script withOptionOf(const Script &alone, const DifferingDefault &option, const Script &assigned)
+{
+    // Clients can be added by any line, so for `retry` it is easier to reset the servers' options.
+    const bool isRetry = option.serverOption == nullptr;
+    Script mixed = isRetry ? alone : assigned;
+    const RunSetup &source = isRetry ? assigned.setup : alone.setup;
+    const auto copy = [&](RaftOptions &to, const RaftOptions &from) {
+        if (isRetry)
+            to = from;
+        else
+            to.*option.serverOption = from.*option.serverOption;
+    };
+    copy(mixed.setup.options, source.options);
+    for (std::size_t i = 0; i < source.servers.size(); ++i)
+        copy(mixed.setup.servers[i].options, source.servers[i].options);
+    return mixed;
+}
+
+/// Returns the right answer to the prediction at `place` of `lesson`, or an empty string if the
+/// lesson has failed.
+QString answerIn(const Result<AssignedLesson> &lesson, std::size_t place)
+{
+    return lesson && place < lesson->predictions.size()
+               ? lesson->predictions[place].rightOptionsWords()
+               : QString();
+}
+
 } // namespace
 
 QString Prediction::rightOptionsWords() const
@@ -118,6 +159,35 @@ Result<AssignedLesson> builtInAssignedLesson(int number)
     if (lesson)
         lesson->identity = QString::number(number);
     return lesson;
+}
+
+QStringList warningsAboutDefaults(const AssignedLesson &lesson)
+{
+    // The identity of a built-in lesson is a number, which is no scenario.
+    const auto script = parseScript(lesson.script.fileName, lesson.identity.toUtf8());
+    const auto alone = script ? assignedLessonOf(*script) : script.error();
+    QStringList warnings;
+    for (std::size_t place = 0; place < lesson.predictions.size(); ++place) {
+        const Prediction &prediction = lesson.predictions[place];
+        const QString answer = answerIn(alone, place);
+        if (answer.isEmpty() || answer == prediction.rightOptionsWords())
+            continue;
+        QStringList all;
+        QStringList sufficient;
+        for (const DifferingDefault &option : kDifferingDefaults) {
+            all << QString::fromUtf8(option.words);
+            if (answerIn(assignedLessonOf(withOptionOf(*script, option, lesson.script)), place)
+                == answer)
+                sufficient << all.back();
+        }
+        warnings << AssignedLessonText::tr(
+                        "\"%1\" has the answer %2 here, but %3 if the lesson is played alone, "
+                        "because an assignment has other defaults. For %3, write this in the "
+                        "lesson before you hand it out: %4")
+                        .arg(prediction.text, prediction.rightOptionsWords(), answer,
+                             sufficient.value(0, all.join(u", ")));
+    }
+    return warnings;
 }
 
 } // namespace flotilla::practice

@@ -44,4 +44,9 @@ inline constexpr QLatin1StringView kSkippedAnswer("skipped");
 /// Loads the built-in lesson with this number, and passes it to assignedLessonOf().
 [[nodiscard]] Result<AssignedLesson> builtInAssignedLesson(int number);
 
+/// Returns a warning for each prediction of a teacher's own `lesson` that has another answer if the
+/// lesson is played outside of an assignment, where three options have other defaults. The warning
+/// names the options to write.
+[[nodiscard]] QStringList warningsAboutDefaults(const AssignedLesson &lesson);
+
 } // namespace flotilla::practice

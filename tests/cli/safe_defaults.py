@@ -31,10 +31,31 @@ class OneRaft(InFolder):
                 self.assertEqual('"ok":false' in call("drive", lines=heading + lines).stdout, bool(heading))
 
     def test_a_recorded_run_names_all_three(self) -> None:
-        call("serve", "--data", "d", lines="client A retry=next\nclient B\nquit\n")
+        call("serve", "--data", "d", lines="client A retry=next\nclient B\nclient D retry=all\nquit\n")
         journal = Path("d/run.flotilla").read_text(encoding="utf-8")
-        for words in "snapshotCatchUp=on quietWhenRemoved=on", "client A retry=next", "client B retry=all":
+        for words in "snapshotCatchUp=on quietWhenRemoved=on", "client A retry=next", "client B retry=twice", "client D retry=all":
             self.assertIn(words, journal)
+
+    def test_a_client_that_is_added_by_hand_to_a_new_saved_run_has_the_default(self) -> None:
+        call("serve", "--data", "d", lines="quit\n")
+        heading = Path("d/run.flotilla").read_text(encoding="utf-8").splitlines(keepends=True)[0]
+        self.assertEqual(played(heading + "cluster 5\n" + self.STARVED).returncode, 0)
+
+    def test_a_stored_server_keeps_a_name_that_looks_like_a_count(self) -> None:
+        played(self.HEADING + "cluster 3 voters=3\ndisk 3 delay=7ms\nrun 1s\n", "--data", "d")
+        done = call("serve", "--data", "d", "--resume", lines="send hello\ncrash 3\nquit\n")
+        self.assertEqual((done.returncode, stored()), (0, ["hello"]), done.stderr)
+        self.assertIn("disk 3 delay=7ms", Path("d/disks.txt").read_text(encoding="utf-8"))
+
+    def test_sheet_names_an_answer_that_depends_on_the_defaults_of_assignments(self) -> None:
+        def said(client: str) -> str:
+            lesson = f'cluster 5\n{client}\ntimeout S1\nrun 100ms\nsay "Cut off."\nask "Answered?" whether client C1 done\n'
+            lesson += 'partition {S1 S2}\ncall C1 put x 1\nrun 5s\nsay "Done."\n'
+            Path("a.txt").write_text(f'assignment "A"\nlesson\n{lesson}end\n', encoding="utf-8")
+            return call("sheet", "a.txt").stderr
+
+        self.assertRegex(said("client C1"), r'"Answered\?" has the answer No here, but Yes .*: client … retry=twice\n')
+        self.assertNotIn("has the answer", said("client C1 retry=twice"))
 
 
 class Resume(InFolder):
@@ -59,6 +80,25 @@ class Resume(InFolder):
         said, options = self.resumed("cluster Oslo Rome Bern preVote=off heartbeat=50\n")
         self.assertIn("keeps its options: electionTimeout=2000ms..4000ms.", said)
         self.assertNotRegex(options, "preVote=on|heartbeat=20")
+
+    def test_the_whole_network_is_kept_and_named_but_links_heal(self) -> None:
+        played(self.FIRST + "net delay=20ms loss=0.1\nnet Oslo Rome dup=1\nisolate Oslo\nnet manual\n", "--data", "d")
+        for _ in range(2):
+            said, options = self.resumed("cluster Oslo Rome Bern\nrun until leader within 60s\n")
+            self.assertIn(", net delay=20ms..20ms loss=0.1.", said)
+            self.assertTrue(options.endswith("\nnet delay=20ms..20ms loss=0.1\n"), options)
+        said, options = self.resumed("cluster Oslo Rome Bern\nnet loss=0\n")
+        self.assertIn(", net delay=20ms..20ms.", said)
+        self.assertNotIn("loss", options)
+        self.assertEqual(list(Path("d").glob("*.lost-*")), [])
+
+    def test_a_users_own_text_in_a_file_of_settings_is_kept(self) -> None:
+        played(self.FIRST, "--data", "d")
+        mine = "# My plan for Monday\ncluster Oslo Rome Bern heartbeat=30\nrun 1s\n"
+        for name in "options.txt", "disks.txt", "servers.txt":
+            Path("d", name).write_text(mine, encoding="utf-8")
+        self.assertIn("kept as options.txt.lost-1", self.resumed()[0])
+        self.assertEqual([copy.read_text(encoding="utf-8") for copy in Path("d").glob("*.txt.lost-*")], [mine] * 3)
 
     def test_rules_and_checks_are_on_again(self) -> None:
         played("cluster Oslo Rome Bern noop=off invariants=off\nrun until leader\nset Bern rule.oneVote=off\n", "--data", "d")

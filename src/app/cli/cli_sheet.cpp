@@ -114,6 +114,11 @@ Result<Done> writeSheets(const CliVerb &verb, const SheetChoices &choices)
         return assignment.error();
     for (const QString &doubt : std::as_const(assignment->warnings))
         complain(doubt.toStdString());
+    for (const practice::Task &task : assignment->tasks)
+        if (const auto *asked = std::get_if<practice::PredictionTask>(&task.content);
+            asked != nullptr && asked->index == 0)
+            for (const QString &warning : practice::warningsAboutDefaults(*asked->lesson))
+                complain(verb.files().constFirst().toStdString() + ": " + warning.toStdString());
     if (auto solved = solveCustomPuzzles(verb.files().constFirst(), *assignment); !solved)
         return solved;
     const SheetPdfs pdfs = sheetPdfsOf(
