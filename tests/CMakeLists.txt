@@ -228,7 +228,9 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND TARGET flotilla)
     else() # conda-forge's Qt
         add_test(NAME gui/atspi COMMAND sh -c "echo 'This Qt was built without AT-SPI.' && exit 77")
     endif()
-    set_tests_properties(gui/atspi PROPERTIES LABELS gui TIMEOUT 300)
+    add_test(NAME gui/saved_settings COMMAND ${small_stacks} "${SYSTEM_PYTHON}"
+        "${CMAKE_CURRENT_SOURCE_DIR}/gui/saved_settings.py" "$<TARGET_FILE:flotilla>")
+    set_tests_properties(gui/atspi gui/saved_settings PROPERTIES LABELS gui TIMEOUT 300)
 
     if(FLOTILLA_ALL_TESTS) # Checks for contributors, which only `ctest --preset lint` runs. They need a finished build.
         set(scripts "${CMAKE_CURRENT_SOURCE_DIR}/build")

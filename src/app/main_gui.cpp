@@ -4,12 +4,13 @@
 #include "app/window_measure.h"
 #include "formats/files/held_files.h"
 #include "formats/input/run_link.h"
+#include "formats/input/text_input.h"
 #include "formats/scenario/parser.h"
 #include "formats/situation/situation_text.h"
 #include "gui/base/keyboard.h"
 #include "gui/base/language.h"
 #include "gui/base/problem_log.h"
-#include "gui/files/run_move.h"
+#include "gui/files/file_chooser.h"
 #include "gui/main_window.h"
 #include "gui/window/browser_repairs.h"
 #include "practice/progress.h"
@@ -22,11 +23,9 @@
 #include <QFontDatabase>
 #include <QIcon>
 #include <QSettings>
-#include <QStandardPaths>
 #include <QUrl>
 
 #include <algorithm>
-#include <chrono>
 #include <cstdio>
 #include <cstdlib>
 #include <set>
@@ -191,15 +190,14 @@ void tellBadScenario(const QString &file)
     }
 }
 
-/// Moves the runs that an earlier version has left in the roaming profile. Only Windows has one; on other
-/// systems both folders are the same.
-void moveRunsFromRoamingProfile()
+/// Converts the file of the settings to UTF-8, if an editor has saved it as UTF-16. QSettings would
+/// misread such a file, and then overwrite it.
+void convertSettingsToUtf8()
 {
-    constexpr std::chrono::seconds kMost{
-        2}; // the window waits for it; the next start moves the others
-    moveRuns(QStandardPaths::writableLocation(QStandardPaths::AppDataLocation)
-                 + QStringLiteral("/runs"),
-             RunBook::usualRoot(), QDeadlineTimer(kMost));
+    const QString name = QSettings().fileName();
+    const QByteArray bytes = bytesOfFile(name);
+    if (const QByteArray utf8 = TextInput(u'[').decode(bytes); utf8 != bytes)
+        (void)saveFile(name, utf8); // SettingsGuard reports a file that cannot be written.
 }
 
 /// At the end of the program, tells if the settings cannot be written. Before Qt 6.8.2, a full disk
@@ -294,6 +292,7 @@ int main(int argc, char **argv)
 #ifndef Q_OS_WASM // a browser has its console
     problem_log::start(problem_log::usualFolder());
 #endif
+    DesktopFileChooser::choosePortalInFlatpak();
     QApplication::setStyle(QStringLiteral("Fusion"));
     const QtMessageHandler usualHandler = qInstallMessageHandler(tellOfStart);
     QApplication app(argc, argv);
@@ -302,6 +301,7 @@ int main(int argc, char **argv)
     QApplication::setWindowIcon(QIcon(QStringLiteral(":/flotilla/icons/flotilla.svg")));
     QApplication::setDesktopFileName(QStringLiteral("flotilla"));
 #ifndef Q_OS_WASM // a browser keeps the settings in no file
+    convertSettingsToUtf8();
     const SettingsGuard settingsGuard;
 #endif
     installLanguage(QSettings().value(kLanguageKey).toString());
@@ -309,7 +309,6 @@ int main(int argc, char **argv)
     const Arguments arguments = readArguments(app);
     for (const QString &font : arguments.fonts)
         addFont(font);
-    moveRunsFromRoamingProfile();
     progress::adoptSettings(QSettings());
     MainWindow window(RunBook(RunBook::usualRoot()), arguments.begin);
     SessionThread session;

@@ -1,4 +1,5 @@
 #include "gui/main_window.h"
+#include "gui/offscreen.h"
 #include "gui/practice/practice_commands.h"
 #include "practice/puzzle.h"
 #include "session/session_thread.h"
@@ -23,6 +24,13 @@ using namespace flotilla;
 /// A nested event loop ends the program in a browser, so no menu may open in one.
 class TestMenuButtons : public QObject {
     Q_OBJECT
+
+public:
+    static void initMain()
+    {
+        test::useScreens(R"({"screens": [{"name": "left", "width": 1000, "height": 1000},
+            {"name": "right", "x": 1000, "width": 1000, "height": 1000}]})");
+    }
 
 private Q_SLOTS:
     void initTestCase()
@@ -53,6 +61,21 @@ private Q_SLOTS:
         QTRY_VERIFY(ledger->isVisible());
         QTest::mouseClick(ledger, Qt::LeftButton);
         QVERIFY(m_window->findChild<QWidget *>(QStringLiteral("diskView"))->isVisible());
+    }
+
+    void opensAMenuOnTheScreenOfItsButton()
+    {
+        int opened = 0;
+        for (QToolButton *button : m_window->findChildren<QToolButton *>()) {
+            const int left = button->mapToGlobal(QPoint()).x();
+            if (button->menu() == nullptr || !button->isVisible() || left < 1000)
+                continue;
+            QTest::mouseClick(button, Qt::LeftButton);
+            const QRect menu = button->menu()->geometry();
+            opened += button->menu()->close() ? 1 : 0;
+            QVERIFY2(menu.left() <= left && left < menu.right(), qPrintable(button->text()));
+        }
+        QVERIFY(opened > 0);
     }
 
     void opensTheMenuOfEveryButtonWithoutALoop()

@@ -3,6 +3,7 @@
 #include "formats/files/held_files.h"
 #include "formats/input/input_file.h"
 
+#include <QAction>
 #include <QApplication>
 #include <QDir>
 #include <QFile>
@@ -12,6 +13,7 @@
 #include <QInputDialog>
 #include <QMimeDatabase>
 #include <QRegularExpression>
+#include <QShortcut>
 #include <QStyle>
 
 #include <algorithm>
@@ -76,15 +78,20 @@ bool isSystemDialogInProcess()
 {
 #ifdef Q_OS_LINUX
     const QString theme = qEnvironmentVariable("QT_QPA_PLATFORMTHEME").toLower();
-    const bool isSandboxed =
-        QFileInfo::exists(QStringLiteral("/.flatpak-info")) || qEnvironmentVariableIsSet("SNAP");
-    const bool usesPortal =
-        theme.isEmpty() ? isSandboxed
-                        : theme == u"xdgdesktopportal" || theme == u"flatpak" || theme == u"snap";
-    return !usesPortal;
+    return theme != u"xdgdesktopportal" && theme != u"flatpak";
 #else
     return false;
 #endif
+}
+
+/// Removes the key and the menu item with which Qt's own dialog deletes files, without a trash.
+void forbidDeleting(const QFileDialog &dialog)
+{
+    for (QShortcut *shortcut : dialog.findChildren<QShortcut *>())
+        if (shortcut->key() == QKeySequence(QKeySequence::Delete))
+            shortcut->setEnabled(false);
+    if (auto *action = dialog.findChild<QAction *>(QStringLiteral("qt_delete_action")))
+        action->setVisible(false);
 }
 
 QFileDialog *newFileDialog(QWidget *window, const QString &title, const QString &folder)
@@ -93,6 +100,7 @@ QFileDialog *newFileDialog(QWidget *window, const QString &title, const QString 
     auto *dialog = new QFileDialog(window, title, folder);
     dialog->setOption(QFileDialog::DontUseNativeDialog, isSystemDialogInProcess());
     dialog->setIconProvider(&kinds);
+    forbidDeleting(*dialog);
     return dialog;
 }
 
@@ -137,6 +145,12 @@ QString FileChooser::shownName(const QString &file) const
     return hasDisk() ? QDir::toNativeSeparators(file) : QFileInfo(file).fileName();
 }
 
+void DesktopFileChooser::choosePortalInFlatpak(const QString &flatpakInfo)
+{
+    if (QFileInfo::exists(flatpakInfo))
+        qputenv("QT_QPA_PLATFORMTHEME", "xdgdesktopportal");
+}
+
 void DesktopFileChooser::chooseToRead(const FileDialogOptions &options,
                                       const PathCallback &onChosen)
 {
@@ -144,6 +158,7 @@ void DesktopFileChooser::chooseToRead(const FileDialogOptions &options,
     dialog->setNameFilters(options.filters);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
+    dialog->setOption(QFileDialog::ReadOnly);
     QObject::connect(dialog, &QFileDialog::fileSelected, m_window, onChosen);
     dialog->open();
 }

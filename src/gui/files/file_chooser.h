@@ -66,6 +66,12 @@ class DesktopFileChooser final : public FileChooser {
 public:
     explicit DesktopFileChooser(QWidget *window) : m_window(window) {}
 
+    /// Selects the platform theme of the desktop portal if the file `flatpakInfo` exists, as it
+    /// does in a Flatpak. Any other dialog would save files inside the sandbox, where they are lost
+    /// at exit. Call this function before the QApplication is created.
+    static void
+    choosePortalInFlatpak(const QString &flatpakInfo = QStringLiteral("/.flatpak-info"));
+
     void chooseToRead(const FileDialogOptions &options, const PathCallback &onChosen) override;
     void chooseToSave(const FileDialogOptions &options, const SavePathCallback &onChosen,
                       const std::function<void()> &onCancelled) override;

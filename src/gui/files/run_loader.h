@@ -57,6 +57,8 @@ struct LoadedRun {
     StoredView view = {};
     /// True if `title` comes from a `title` line. Otherwise it is a substitute, such as a file name.
     bool hasOwnTitle = false;
+    /// True if the run has no folder because its files could not be written.
+    bool isUnkept = false;
 };
 
 [[nodiscard]] LoadedRun loadSetup(const RunSetup &setup);

@@ -243,6 +243,7 @@ void RunOpener::openUnkept()
 {
     LoadedRun plain = loadSetup(plainSetup(5, kUsualSeed));
     plain.storage = LoadedRun::Storage::AsGiven;
+    plain.isUnkept = true;
     open(std::move(plain));
 }
 
@@ -558,8 +559,9 @@ QString RunOpener::unsavedParts() const
 
 bool RunOpener::isOnlyInMemory() const
 {
-    const bool isExample = !isOwn() && m_run.source.journalFolder.isEmpty();
-    return m_isPlayed && !isOpening() && m_snapshot.can.repeats && !isLesson() && !isExample
+    // Lessons and examples have no folder on purpose, also after the user has acted in them.
+    const bool needsFolder = m_run.isUnkept || !m_run.source.journalFolder.isEmpty();
+    return m_isPlayed && !isOpening() && m_snapshot.can.repeats && needsFolder
            && !m_snapshot.dataFolder.isEmpty() && !isOnDisk();
 }
 

@@ -3,6 +3,7 @@
 #include "gui/base/application_events.h"
 
 #include <QAbstractScrollArea>
+#include <QGuiApplication>
 #include <QMenu>
 #include <QPushButton>
 #include <QScreen>
@@ -31,7 +32,9 @@ void popUpMenuOf(QAbstractButton *button)
 {
     QMenu *menu = menuOfButton(button);
     const QRect place(button->mapToGlobal(QPoint()), button->size());
-    const QRect screen = button->screen()->availableGeometry();
+    // QWidget::screen() is that of the whole window, which may span several screens.
+    const QScreen *ofButton = QGuiApplication::screenAt(place.center());
+    const QRect screen = (ofButton != nullptr ? ofButton : button->screen())->availableGeometry();
     const QSize size = menu->sizeHint();
     const bool fitsBelow = place.bottom() + size.height() <= screen.bottom();
     QObject::connect(
