@@ -1,5 +1,6 @@
 #include "gui/files/saved_run_file.h"
 
+#include "formats/files/backup_copy.h"
 #include "formats/files/held_files.h"
 #include "formats/scenario/lexer.h"
 #include "formats/scenario/parser.h"
@@ -9,7 +10,6 @@
 
 #include <QRegularExpression>
 #include <QSet>
-#include <QStandardPaths>
 
 #include <algorithm>
 
@@ -103,46 +103,6 @@ bool wouldLoseUserText(const QString &name, const SavedRunFile &saved)
         return true;
     const auto next = parseScript(name, bytesToSave(saved), kRecordLimits);
     return !next || !userTextsOf(*next).contains(userTextsOf(*script));
-}
-
-/// Returns the path from which the names of the copies of the file `name` are made. It is `name`
-/// itself, except in a Flatpak, whose portal discards new files beside the chosen one.
-QString basePathOfCopies(const QString &name)
-{
-    if (!qEnvironmentVariableIsSet("FLATPAK_ID"))
-        return name;
-    const QDir folder(QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation));
-    (void)folder.mkpath(QStringLiteral(".")); // A failure shows when the copy is created.
-    return folder.filePath(QFileInfo(name).fileName());
-}
-
-/// Copies a file such as `talk.flotilla` to `talk.earlier-N.flotilla`, with the first unused N.
-/// Returns the path of the copy.
-Result<QString> makeBackupCopy(const QString &name)
-{
-    const QString suffix = QFileInfo(name).suffix();
-    const QString ending = suffix.isEmpty() ? QString() : u'.' + suffix;
-    const QString stem = basePathOfCopies(name).chopped(ending.size());
-    for (int number = 1;; ++number) {
-        QFile copy(stem + QStringLiteral(".earlier-%1").arg(number) + ending);
-        // Creating the file reserves its name, so that no other program can take it.
-        const bool isReserved = copy.open(QIODevice::WriteOnly | QIODevice::NewOnly);
-        if (const QFileInfo taken(copy); !isReserved && (taken.exists() || taken.isSymLink()))
-            continue;
-        const QString whyNotCreated = whyUnwritten(copy);
-        copy.close();
-        const auto copied = isReserved ? saveCopy(name, copy.fileName()) : fileError(whyNotCreated);
-        if (copied) {
-            syncPath(QFileInfo(copy).absolutePath());
-            return copy.fileName();
-        }
-        if (isReserved)
-            (void)removeFile(copy.fileName());
-        return fileError(SavedRunWords::tr("%1 is not replaced, because its copy %2 cannot be "
-                                           "written: %3. Choose another name or place.")
-                             .arg(QDir::toNativeSeparators(name), QFileInfo(copy).fileName(),
-                                  whyUnsaved(copied)));
-    }
 }
 
 } // namespace
