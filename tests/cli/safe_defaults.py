@@ -13,6 +13,8 @@ from unittest import mock
 
 from serve_case import CLI, PATIENCE, InFolder, call, stored
 
+ASSIGNMENT = Path(__file__).resolve().parents[1] / "released/bf5bebe/class/own.assignment"
+
 
 def played(lines: str, *options: str) -> "subprocess.CompletedProcess[str]":
     Path("s.flotilla").write_text(lines, encoding="utf-8")
@@ -155,6 +157,29 @@ class Explore(InFolder):
                 self.assertEqual((file.read_text(encoding="utf-8"), str(file) in done.stderr), (edited, True))
             call("explore", "--rule", "oneVote=off", "--out", str(file), *options)
             self.assertNotIn("my notes", file.read_text(encoding="utf-8"))
+
+
+class UnnamedOutput(InFolder):
+    def test_sheet_keeps_a_copy_of_a_foreign_or_edited_file_that_the_user_has_not_named(self) -> None:
+        shutil.copy(ASSIGNMENT, "a")
+        for name in "a.pdf", "a-key.pdf", "sheet.pdf":
+            Path(name).write_bytes(b"mine")
+        self.assertIn("a copy is kept as a-key.earlier-1.pdf", call("sheet", "a", "--out", "a.pdf").stderr)
+        self.assertNotIn("copy", call("sheet", "a", "--out", "a.pdf", "--student", "Ada").stderr)
+        annotated = Path("a-key.pdf").read_bytes() + b"% a note\n"
+        Path("a-key.pdf").write_bytes(annotated)
+        call("sheet", "a", "--out", "a.pdf")
+        call("sheet", "a")
+        self.assertEqual({file.name: file.read_bytes() for file in Path().glob("*earlier*")},
+                         {"a-key.earlier-1.pdf": b"mine", "a-key.earlier-2.pdf": annotated, "sheet.earlier-1.pdf": b"mine"})
+
+    def test_recorder_keeps_a_copy_of_an_edited_recorder_that_no_compiler_reads(self) -> None:
+        for language, name in ("go", "flotilla.go"), ("cpp", "flotilla_recorder.h"), ("python", "flotilla_recorder.py"):
+            self.assertEqual(call("recorder", language).stderr + call("recorder", language).stderr, "")
+            fresh = Path(name).read_bytes()
+            Path(name).write_bytes(b"\n" + fresh)
+            self.assertIn(f"{name}.earlier-1", call("recorder", language).stderr)
+            self.assertEqual((Path(name).read_bytes(), Path(name + ".earlier-1").read_bytes()), (fresh, b"\n" + fresh))
 
 
 class ClientKeys(InFolder):

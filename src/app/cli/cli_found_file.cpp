@@ -1,18 +1,12 @@
 #include "app/cli/cli_found_file.h"
 
+#include "app/cli/cli_own_file.h"
 #include "app/terminal.h"
-#include "core/hash.h"
 #include "formats/files/held_files.h"
 
 namespace flotilla {
 
 namespace {
-
-QByteArray checksumLineFor(const QByteArray &scenario)
-{
-    return "# explore may replace this file until you edit it. Checksum: "
-           + QByteArray::number(qulonglong{hashOf(scenario.toStdString())}, 16) + '\n';
-}
 
 /// True if the file `name` does not exist, or still matches the checksum that FoundFile::save() has
 /// put into its last line.
@@ -21,9 +15,7 @@ bool mayBeReplaced(const QString &name)
     const QFileInfo file(name);
     if (!file.isFile() || file.isSymLink())
         return !file.exists() && !file.isSymLink();
-    const QByteArray bytes = bytesOfFile(name);
-    const QByteArray scenario = bytes.left(bytes.lastIndexOf('\n', -2) + 1);
-    return bytes == scenario + checksumLineFor(scenario);
+    return isUneditedOutput(name);
 }
 
 } // namespace
@@ -44,7 +36,8 @@ FoundFile::FoundFile(const QString &named, const QString &stem)
 Result<Done> FoundFile::save(const QString &scenario) const
 {
     const QByteArray bytes = scenario.toUtf8();
-    const auto saved = saveOrStream(m_name, m_isNamed ? bytes : bytes + checksumLineFor(bytes));
+    const auto saved =
+        saveOrStream(m_name, m_isNamed ? bytes : bytes + checksumLineFor(bytes, "#"));
     return saved ? saved : cannotWriteRun(m_name, whyUnsaved(saved));
 }
 

@@ -1,5 +1,6 @@
 #include "app/cli/cli_verbs.h"
 
+#include "app/cli/cli_own_file.h"
 #include "app/cli/cli_verb.h"
 #include "app/terminal.h"
 #include "formats/files/held_files.h"
@@ -90,7 +91,10 @@ Result<Done> writeRecorder(const RecorderLanguage &language, const QDir &folder,
             file.fileName().toStdString()
                 + ": there is another file of this name; move it, or choose another folder",
             Fault::BadInput};
-    return saveOutput(toStdout ? QStringLiteral("-") : file.fileName(), recorder);
+    const QByteArray spaced = recorder + '\n';
+    const QByteArray whole = spaced + checksumLineFor(spaced, name.endsWith(u".py") ? "#" : "//");
+    return toStdout ? saveOutput(QStringLiteral("-"), whole)
+                    : saveUnnamedOutput(file.fileName(), whole, BackupName::AfterSuffix);
 }
 
 } // namespace

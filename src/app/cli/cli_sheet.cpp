@@ -1,3 +1,4 @@
+#include "app/cli/cli_own_file.h"
 #include "app/cli/cli_practice.h"
 #include "app/cli/cli_puzzle.h"
 #include "app/cli/cli_sheet_pdf.h"
@@ -84,6 +85,14 @@ Result<Done> solveCustomPuzzles(const QString &fileName, practice::Assignment &a
     return Done{};
 }
 
+/// Saves `pdf` as `name`. `isNamed` is true if the user has chosen that name.
+Result<Done> saveSheetPdf(const QString &name, QByteArray pdf, bool isNamed)
+{
+    // A comment at this place moves no object, so the PDF's table of offsets stays valid.
+    pdf.insert(pdf.lastIndexOf("startxref"), checksumLineFor(pdf, "%"));
+    return isNamed ? saveOutput(name, pdf) : saveUnnamedOutput(name, pdf);
+}
+
 Result<Done> writeSheets(const CliVerb &verb, const SheetChoices &choices)
 {
     if (verb.files().size() != 1)
@@ -124,9 +133,9 @@ Result<Done> writeSheets(const CliVerb &verb, const SheetChoices &choices)
     const SheetPdfs pdfs = sheetPdfsOf(
         *assignment, *students, QPageSize(paper == u"a4" ? QPageSize::A4 : QPageSize::Letter),
         terminalProgressReporter());
-    if (auto saved = saveOutput(out, pdfs.questions); !saved)
+    if (auto saved = saveSheetPdf(out, pdfs.questions, verb.isSet(choices.out)); !saved)
         return saved;
-    if (auto saved = saveOutput(key, pdfs.key); !saved)
+    if (auto saved = saveSheetPdf(key, pdfs.key, verb.isSet(choices.key)); !saved)
         return saved;
     if (!pdfs.unprintableCharacter.isEmpty())
         complain(
