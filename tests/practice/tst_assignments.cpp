@@ -549,6 +549,28 @@ private Q_SLOTS:
         QCOMPARE(studentsOf(roster), QStringLiteral("Ada Lovelace+Bo Li"));
     }
 
+    void aListsNumbersAndAddressesAreNoPartOfAName_data()
+    {
+        QTest::addColumn<QByteArray>("roster");
+        for (const char *roster :
+             {"1. Ada Lovelace\n2. Bo Li", "(1) Ada Lovelace\n2)Bo Li", "1 Ada Lovelace\n2 - Bo Li",
+              "- Ada Lovelace\n• Bo Li", "99. Lovelace, Ada\n100. Li, Bo",
+              "Class 3b\n\n1. Ada Lovelace <a1@x.org>\n2. Bo Li", "Ada Lovelace (a@x)\nBo Li b@x",
+              "\"Lovelace, Ada\" <a@x>\nLi, Bo <b@x>", "Ada Lovelace <a@x>; Bo Li <b@x>;",
+              "Ada Lovelace <a@x>,\nBo Li <b@x>", "1. Ada Lovelace,a@x\n2. Bo Li,b@x",
+              "Name,Group\nAda Lovelace <a@x>,A\nBo Li <b@x>,B"})
+            QTest::newRow(QByteArray(roster).simplified().constData()) << QByteArray(roster);
+    }
+    void aListsNumbersAndAddressesAreNoPartOfAName() { readsRostersAsPeopleSaveThem(); }
+
+    void aListedStudentIsFoundByHerAddressAndByHerWholeLine()
+    {
+        const auto roster = Roster::read({}, "1. Bo Li <bo@x.org>\n2. Ada Lovelace <ada@x.org>");
+        QVERIFY(roster);
+        for (const char *typed : {"lovelace ada", "ada@x.org", "2. Ada Lovelace <ada@x.org>"})
+            QCOMPARE(roster->findStudent(QString::fromUtf8(typed)).value_or(0), 1U);
+    }
+
     void turnsOnlyNamesThatAreInverted()
     {
         QCOMPARE(studentsOf("Doe, John Q., Jr.\nJack Roe, Jr.\n张, 三\n李四\n20270042"),
@@ -628,7 +650,10 @@ private Q_SLOTS:
         add("Latin", "José Núñez", "nunez jose", "ok, noted");
         add("Latin, other order", "José Núñez", "Núñez, José", "ok");
         add("Vietnamese, another accent", "Lê Văn Hùng", "Lê Văn Hưng", "unlisted, noted");
-        add("Vietnamese, one accent fewer", "Tuấn Lê", "Tuân Le", "ok, noted");
+        add("Vietnamese, one accent fewer", "Trần Văn Tứ", "Trần Văn Tú", "unlisted, noted");
+        add("Vietnamese, one accent more", "Trần Văn Tú", "Trần Văn Tứ", "unlisted, noted");
+        add("Vietnamese, a word without accents", "Tuấn Lê", "Tuấn Le", "ok, noted");
+        add("Vietnamese, the same letters twice", "Lê Lệ", "Lê Le", "ok, noted");
         add("Vietnamese, other place", "Hoà Lê", "Hòa Lê", "ok, noted");
         add("Vietnamese, both listed", "Lê Hưng\nLê Hùng\nLe Hung", "Hùng Lê", "ok");
         add("Polish", "Łukasz Bór", "Lukasz Bor", "ok, noted");
@@ -636,6 +661,7 @@ private Q_SLOTS:
         add("Danish, another accent", "Søren Holm", "Sören Holm", "unlisted, noted");
         add("d with a stroke", "Đức Vũ", "Duc Vu", "ok, noted");
         add("Turkish", "İpek Yılmaz", "IPEK YILMAZ", "ok, noted");
+        add("Turkish capitals", "Çağrı Işık", "ÇAĞRI IŞIK", "ok, noted");
         add("German", "Uta Weiß", "UTA WEISS", "ok");
         add("Romanian", "Ana Șerban", "Ana Şerban", "ok");
         add("Greek", "Νίκος Παππάς", "ΝΙΚΟΣ ΠΑΠΠΑΣ", "ok, noted");

@@ -49,6 +49,8 @@ QList<std::pair<QString, QString>> lettersAndAccentsOf(const QString &name)
     QList<std::pair<QString, QString>> words;
     for (QString word : normalizedWords(name, Accents::Keep)) {
         const QString letters = normalizedWords(word).join(QString());
+        // The dot of a Turkish i does not count, because "Işık" is "IŞIK" in capitals.
+        word.remove(u'\u0358').replace(QStringLiteral("i\u0307"), QStringLiteral("i"));
         word.removeIf([](QChar character) { return !character.isMark(); });
         std::ranges::sort(word);
         words.append({letters, word});
@@ -57,16 +59,19 @@ QList<std::pair<QString, QString>> lettersAndAccentsOf(const QString &name)
     return words;
 }
 
-/// True if, for each pair of corresponding words in the two names, the accents of one word are a
-/// subset of the other word's accents. The position of an accent in its word is ignored, because
-/// Vietnamese has both "Hoà" and "Hòa".
+/// True if corresponding words of the two names have the same accents, or one of them has none. The
+/// position of an accent in its word is ignored, because Vietnamese has both "Hoà" and "Hòa".
 bool haveNoConflictingAccents(const QString &one, const QString &other)
 {
-    return std::ranges::equal(lettersAndAccentsOf(one), lettersAndAccentsOf(other),
-                              [](const auto &left, const auto &right) {
-                                  return std::ranges::includes(left.second, right.second)
-                                         || std::ranges::includes(right.second, left.second);
-                              });
+    auto others = lettersAndAccentsOf(other);
+    // Pair equal words first, because two words of a name may differ in their accents only.
+    decltype(others) unpaired;
+    for (const auto &word : lettersAndAccentsOf(one))
+        if (!others.removeOne(word))
+            unpaired << word;
+    return std::ranges::equal(unpaired, others, [](const auto &left, const auto &right) {
+        return left.second.isEmpty() || right.second.isEmpty();
+    });
 }
 
 /// Returns a name in the order in which its owner would probably write it. `parts` holds the first
@@ -189,11 +194,16 @@ QString Roster::addStudentFromRow(QStringList row)
     if (row.contains(u"Points Possible", Qt::CaseInsensitive))
         m_pointsPossibleRow = row;
     QStringList parts;
-    for (const qsizetype column : std::as_const(m_table.nameColumns))
-        parts << row[column];
+    QStringList cells;
+    for (const qsizetype column : std::as_const(m_table.nameColumns)) {
+        cells << row[column];
+        parts << withoutListSyntax(row[column]);
+    }
     QStringList keys;
     for (const qsizetype column : std::as_const(m_table.studentIdColumns))
         keys << normalizedStudentName(row[column]);
+    keys << normalizedStudentName(emailAddressIn(cells.join(u' ')))
+         << normalizedStudentName(cells.join(u' '));
     keys.removeAll(QString());
     if (parts.join(QString()).isEmpty())
         parts = {keys.value(0)};

@@ -39,9 +39,16 @@ constexpr const char *kIdTitles =
 constexpr const char *kTableSyntaxPattern =
     "[;\\t|]|,(?! )|(?m)^(?=.*,).*(\\d{3}|@)|, [^,\\n]*, [^,\\n]*,";
 
+constexpr QLatin1StringView kEmailPattern(R"([^\s@<>(),;"|]++@[^\s@<>(),;"|]++)");
+
 bool hasPattern(const QString &text, const char *pattern)
 {
     return text.contains(QRegularExpression(QLatin1StringView(pattern)));
+}
+
+bool hasTableSyntax(const QString &text)
+{
+    return hasPattern(withoutListSyntax(text), kTableSyntaxPattern);
 }
 
 qsizetype filledCellCount(const QStringList &row)
@@ -99,7 +106,7 @@ RosterTable tableWithHeading(const QString &text, const QString &separators)
     RosterTable best;
     std::pair<qsizetype, qsizetype> mostKnown{0, 0};
     for (const QChar separator : separators) {
-        if (separator == u'\n' ? hasPattern(text, kTableSyntaxPattern) : !text.contains(separator))
+        if (separator == u'\n' ? hasTableSyntax(text) : !text.contains(separator))
             continue;
         const RosterRows rows = splitIntoCells(text, separator);
         for (qsizetype at = 0; at < std::min(rows.size(), kMostTitleRows + 1); ++at) {
@@ -160,22 +167,26 @@ RosterTable tableWithoutHeading(QString text, const QString &separators)
     // like a student's row.
     constexpr const char *kNoName = "\\S .{0,99}\\d|:";
     static const QRegularExpression title(QStringLiteral("\\A([^;\\t\\n]*)[;\\t]*\\n[,;\\s]*\\n"));
+    // A mail program lists its recipients in one line: "Ada <ada@a.org>; Bo <bo@a.org>".
+    static const QRegularExpression nextRecipient(
+        QStringLiteral("(?m)(<%1>) *[,;] *(?=[^<\\n]*<%1>|$)").arg(kEmailPattern));
+    text.replace(nextRecipient, QStringLiteral("\\1\n"));
     const auto top = title.match(text);
     const QString rest = text.mid(top.capturedLength());
     const bool hasTitle =
         top.hasMatch()
-        && (hasPattern(rest, kTableSyntaxPattern)
-                ? !hasPattern(top.captured(1), "@|,[^ ,]")
-                : hasPattern(top.captured(1), kNoName) && !hasPattern(rest, kNoName));
+        && (hasTableSyntax(rest) ? !hasPattern(top.captured(1), "@|,[^ ,]")
+                                 : hasPattern(withoutListSyntax(top.captured(1)), kNoName)
+                                       && !hasPattern(withoutListSyntax(rest), kNoName));
     if (hasTitle)
         text = rest;
-    if (!hasPattern(text, kTableSyntaxPattern))
+    if (!hasTableSyntax(text))
         return {{QStringLiteral("Name")}, splitIntoCells(text, u'\n'), hasTitle ? 1 : 0};
     // Of the default separators, the comma is tried last, because it may be part of a name.
     const auto separator = std::find_if(separators.begin() + 1, separators.end() - 1,
                                         [&](QChar c) { return text.contains(c); });
-    const RosterRows rows = splitIntoCells(text, *separator);
-    return {guessHeading(rows), rows, hasTitle ? 1 : 0};
+    return {guessHeading(splitIntoCells(withoutListSyntax(text), *separator)),
+            splitIntoCells(text, *separator), hasTitle ? 1 : 0};
 }
 
 void findColumns(RosterTable &table)
@@ -234,6 +245,22 @@ qsizetype RosterTable::column(const QString &title) const
     const auto found = std::ranges::find(
         heading, key, [](const QString &one) { return normalizedWords(one).join(QString()); });
     return found == heading.end() ? -1 : found - heading.begin();
+}
+
+QString withoutListSyntax(QString text)
+{
+    static const QRegularExpression marker(QStringLiteral(
+        R"((?m)^ *(?:(?:\(?\d{1,4}[.):、] *|\d{1,3} +(?:[-–] +)?)(?=["\p{L}])|[-–*•] +))"));
+    static const QRegularExpression address(
+        QStringLiteral(R"((?<=[\p{L}\p{M}."])(?: *<%1>| *\(%1\)| +(?:[-–] +)?%1))")
+            .arg(kEmailPattern));
+    return text.remove(marker).remove(address);
+}
+
+QString emailAddressIn(const QString &text)
+{
+    static const QRegularExpression address(kEmailPattern);
+    return address.match(text).captured();
 }
 
 QStringList normalizedWords(const QString &text, Accents accents)

@@ -31,6 +31,12 @@ struct RosterTable {
     [[nodiscard]] qsizetype column(const QString &title) const;
 };
 
+/// Returns `text` without what a list adds to the name in each line: a number or a bullet before
+/// it, and an email address behind it. "1. Ada Lovelace <ada@example.org>" becomes "Ada Lovelace".
+[[nodiscard]] QString withoutListSyntax(QString text);
+/// Returns the first email address in `text`, or "" if there is none.
+[[nodiscard]] QString emailAddressIn(const QString &text);
+
 /// Whether to ignore the marks that people often leave out when they type a name: those of Latin,
 /// Greek, Cyrillic, Arabic and Hebrew letters. The marks of other scripts always count, because
 /// they tell words apart, as the vowel signs of Devanagari do.
