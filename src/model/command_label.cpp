@@ -144,6 +144,14 @@ std::string takeFirstWord(std::string_view &text)
     return std::string(word);
 }
 
+/// Returns the call in `text` if that is an assignment to a plain key, or fits typedCall().
+std::optional<Call> callSpeltBy(std::string_view text)
+{
+    auto call = parseAssignment(text);
+    const bool compares = call && text.substr(text.find('=')).starts_with("==");
+    return call && !compares && isPlainKey(call->key) ? call : callIn(typedCall(text));
+}
+
 } // namespace
 
 std::string commandLabel(std::string_view command)
@@ -178,9 +186,16 @@ std::optional<Call> parseAssignment(std::string_view text)
 
 std::string typedCommand(std::string_view text)
 {
-    const auto call = parseAssignment(text);
-    const bool compares = call && text.substr(text.find('=')).starts_with("==");
-    return call && !compares && isPlainKey(call->key) ? callText(*call) : typedCall(text);
+    if (const auto call = callSpeltBy(text))
+        return callText(*call);
+    std::string_view rest = trimmedOfSpaces(text);
+    const auto kind = callKindNamed(takeFirstWord(rest));
+    const bool writes = kind == Call::Kind::Put || kind == Call::Kind::Append;
+    // A guess counts only if its value was typed, and is not a placeholder of callMeantBy().
+    const auto meant = writes ? callMeantBy(text) : std::nullopt;
+    const bool isComplete = meant && !meant->key.starts_with('"') && rest != meant->key
+                            && rest.find(meant->value) != std::string_view::npos;
+    return isComplete ? callText(*meant) : std::string(text);
 }
 
 std::string typedCall(std::string_view text)
@@ -198,7 +213,7 @@ std::optional<Call> callMeantBy(std::string_view text)
     if (callIn(text))
         return std::nullopt;
     std::string_view rest = trimmedOfSpaces(text);
-    if (auto typed = callIn(typedCommand(rest)))
+    if (auto typed = callSpeltBy(rest))
         return typed;
     if (auto call = parseAssignment(rest); call && isStructuredKey(call->key))
         return call;
@@ -210,7 +225,7 @@ std::optional<Call> callMeantBy(std::string_view text)
             return std::nullopt;
         return Call{Call::Kind::Put, first, std::string(rest), {}};
     }
-    if (auto respelt = callIn(typedCommand(rest)); respelt && *kind == Call::Kind::Put)
+    if (auto respelt = callSpeltBy(rest); respelt && *kind == Call::Kind::Put)
         return respelt; // For example, "set x=5".
     auto respelt = callIn(typedCall(callName(*kind) + (' ' + std::string(rest))));
     const std::string key = rest.empty() ? "KEY" : takeFirstWord(rest);

@@ -24,7 +24,8 @@ namespace flotilla {
 /// Converts text that a user has typed to a command: `x=1` becomes `put x 1`, and `x+=a` becomes
 /// `append x a`. The key may contain letters and digits of most scripts, `_`, `-` and `.`, but no
 /// other ASCII characters. It must not begin with `-`. So a URL or `a+b=c` is not converted, and
-/// neither is `x==1`. Text that is not converted is passed to typedCall().
+/// neither is `x==1`. A call is normalized as by typedCall(), and may have a loose form such as
+/// `put x=1` or `put dish pea soup`. Any other text is returned unchanged.
 [[nodiscard]] std::string typedCommand(std::string_view text);
 
 /// Parses `KEY=VALUE` as a put, and `KEY+=VALUE` as an append. Returns nothing if `text` has no

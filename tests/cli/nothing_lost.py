@@ -156,7 +156,7 @@ class NothingLost(unittest.TestCase):
             answer = run("client", address, lines=f"put p {typed}\nget p\n").stdout.splitlines()[1]
             self.assertEqual(json.loads(re.findall(r': (".*") \(', answer)[0]), value)
         for text, right in ("put p two words", 'put p "two words"'), ("set q 2", "put q 2"):
-            self.assertIn(f"changes no value. Write: {right}", run("client", address, text).stderr)
+            self.assertIn(f"changes no value. Write: {right}", run("client", address, lines=text).stderr)
 
     def test_a_client_beyond_the_limit_is_told(self) -> None:
         _, address = self.serve()

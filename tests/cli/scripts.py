@@ -177,6 +177,23 @@ class Notices(InFolder):
         self.assertEqual(call("client", address, lines="piped=1\n").returncode, 0)
         self.assertEqual(stored(), [*texts, 'put city "São Paulo"', "piped=1"])
 
+    def test_the_client_reads_typed_text_like_serve_and_prints_what_it_has_sent(self) -> None:
+        program, address = self.background("--speed", "20")
+        sent = {"put w=4": "put w 4", "put dish pea soup": 'put dish "pea soup"', "user=bob logged in": 'put user "bob logged in"'}
+        self.start(CLI, "client", address)
+        for text, command in sent.items():
+            self.assertIn(command, call("client", address, text).stdout)
+            self.write(text + "\n")
+            self.see(': "ok"')
+            self.ask(program, text)
+            self.ask(program, "send " + text)
+            self.assertEqual(stored()[-4:], [command] * 4)
+
+    def test_the_client_refuses_a_second_port(self) -> None:
+        _, address = self.background("--speed", "20")
+        done = call("client", "--port", address, "--port", "7002")
+        self.assertEqual((done.returncode, "--port is given more than once" in done.stderr, stored()), (2, True, []))
+
     def test_a_folder_as_input_is_said(self) -> None:
         self.start("sh", "-c", 'exec "$0" client "$1" < .', CLI, self.background()[1])
         self.see("is a folder, so nothing was read")

@@ -165,7 +165,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(cluster.lines().size(), 4, kPatience);
         Program client({QStringLiteral("client"), addressIn(cluster), QStringLiteral("put x 1")});
         QVERIFY2(client.code() == 0, qPrintable(client.errors()));
-        QVERIFY(client.lines().front().startsWith(R"("x=1": "ok")"));
+        QVERIFY(client.lines().front().startsWith(R"("put x 1": "ok")"));
     }
 
     /// The old servers know nothing of the leader, because they are down.
@@ -213,7 +213,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(cluster->lines().size(), 1, kPatience);
         waiting.sayLast("get x");
         QCOMPARE(waiting.code(), 1);
-        QVERIFY2(waiting.lines()[1].startsWith(R"("x+=b": unknown)"), waiting.lines()[1]);
+        QVERIFY2(waiting.lines()[1].startsWith(R"("append x b": unknown)"), waiting.lines()[1]);
         QCOMPARE(waiting.lines()[2], R"("get x": "ab" (S1, in a new session))");
         idle.sayLast("append y b\nget y");
         QCOMPARE(idle.code(), 0);

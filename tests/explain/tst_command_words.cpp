@@ -83,6 +83,16 @@ private Q_SLOTS:
         }
     }
 
+    void aLooseWriteSetsItsValue()
+    {
+        QCOMPARE(typedCommand("put w=4"), std::string("put w 4"));
+        QCOMPARE(typedCommand("put dish pea soup"), std::string("put dish \"pea soup\""));
+        QCOMPARE(typedCommand("append dish and bread"), std::string("append dish \"and bread\""));
+        for (const std::string text : {"put x", "put VALUE", "put the kettle on please", "set x 1",
+                                       "Put money aside", "cas x 1", "get x y"})
+            QCOMPARE(typedCommand(text), text);
+    }
+
     void theAdviceIsACallThatWorks_data()
     {
         QTest::addColumn<QString>("text");

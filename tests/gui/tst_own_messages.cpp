@@ -160,6 +160,8 @@ private Q_SLOTS:
         QTest::newRow("mixed") << "hello\nx=1" << QStringLiteral("hello|put x 1").split(u'|');
         add("long", {QString(5000, u'a')});
         QTest::newRow("values") << "a=1\nb=2" << QStringLiteral("put a 1|put b 2").split(u'|');
+        QTest::newRow("loose") << "put w=4\nput dish pea soup"
+                               << QStringLiteral("put w 4|put dish \"pea soup\"").split(u'|');
     }
     void pastedLinesAreSentInOrder()
     {

@@ -49,7 +49,7 @@ CliVerb clientVerb(const ClientChoices &choices)
             "result is unknown.\n\n"
             "These commands use the key-value store. Any other text is appended to the log as it "
             "is.\n"
-            "  put x 1       set x to 1; as TEXT, x=1 does the same, except after --\n"
+            "  put x 1       set x to 1; x=1 does the same, except in a pipe and after --\n"
             "  cas x 2 1     set x to 2 if it is 1; the order is KEY VALUE EXPECTED\n"
             "  append x 3    add 3 at its end\n"
             "  get x         read it: 23\n\n"
@@ -66,6 +66,9 @@ CliVerb clientVerb(const ClientChoices &choices)
 /// true if the last argument follows `--`, so that it is sent exactly as written.
 Result<WantedClient> readClient(const CliVerb &verb, const ClientChoices &choices, bool isVerbatim)
 {
+    if (verb.values(choices.port).size() > 1)
+        return verb.wrong(QStringLiteral(
+            "--port is given more than once; give one port, and the client finds the others"));
     const QStringList arguments = verb.values(choices.port) + verb.files();
     if (arguments.isEmpty())
         return verb.wrong(QStringLiteral(
@@ -91,11 +94,21 @@ Result<WantedClient> readClient(const CliVerb &verb, const ClientChoices &choice
         return verb.wrong(QStringLiteral("\"%1\" is a file. To send its lines, write: flotilla-cli "
                                          "client %2 < FILE. To send this text, put -- before it")
                               .arg(text, arguments[0]));
-    wanted.command = isVerbatim ? text.toStdString() : typedCommand(text.toStdString());
+    wanted.command = isVerbatim ? typedCall(text.toStdString()) : typedCommand(text.toStdString());
     return wanted;
 }
 
 constexpr const char *kMajorityAdvice = "In serve, type status, and then restart all or heal.";
+
+/// Returns `command` for the output. A call is spelt out, because its short form, such as `x=1`,
+/// could also be a text that was sent.
+std::string sentCommandWords(const std::string &command)
+{
+    if (!callIn(command))
+        return commandWords(command);
+    const std::string shown = shortenedText(command, SentenceRoom::kTerminal);
+    return shown.find('"') == std::string::npos ? '"' + shown + '"' : shown;
+}
 
 /// Its commands one by one, and what became of them.
 class ClientSession {
@@ -128,7 +141,7 @@ public:
         });
         QObject::connect(&m_client, &OutsideClient::majorityLost, &m_loop, [this] {
             complain("no majority of the servers is up and connected, so "
-                     + commandWords(m_open.value_or("")) + " waits. " + kMajorityAdvice);
+                     + sentCommandWords(m_open.value_or("")) + " waits. " + kMajorityAdvice);
         });
         QObject::connect(&m_client, &OutsideClient::answered, &m_loop,
                          [this](const NoteReturned &answer) {
@@ -147,11 +160,10 @@ public:
         m_loop.exec();
     }
 
-    void send(const std::string &typed)
+    void send(const std::string &text)
     {
         if (m_failure)
             return;
-        const std::string text = typedCall(typed);
         if (text.size() > kMaxCommandBytes)
             return refuseSize(commandWords(text), std::to_string(text.size()));
         if (const std::string advice = spellingAdvice(text); !advice.empty())
@@ -181,13 +193,13 @@ public:
             complain("the cluster at " + m_where.toStdString()
                      + " refuses this client: " + m_failure->toStdString());
             if (m_open)
-                complain("whether " + commandWords(*m_open) + " was applied is unknown");
+                complain("whether " + sentCommandWords(*m_open) + " was applied is unknown");
             return 4;
         }
         QTextStream err(stderr);
         err << "flotilla-cli: no reply from a cluster at " << m_where << ": " << *m_failure << ". ";
         if (m_open)
-            err << "Whether " << QString::fromStdString(commandWords(*m_open))
+            err << "Whether " << QString::fromStdString(sentCommandWords(*m_open))
                 << " was applied is unknown. ";
         if (m_client.lacksMajority())
             err << "No majority of the servers was up and connected. " << kMajorityAdvice;
@@ -207,7 +219,7 @@ private:
         m_open.reset();
         m_hasFailed = m_hasFailed || answer.outcome != Outcome::Ok;
         QTextStream out(stdout);
-        out << QString::fromStdString(commandWords(commandLabel(answer.command->text))) << ": ";
+        out << QString::fromStdString(sentCommandWords(answer.command->text)) << ": ";
         if (answer.outcome != Outcome::Ok)
             out << outcomeName(answer.outcome) << ", "
                 << QString::fromStdString(plainText(answer.value));
@@ -241,7 +253,8 @@ private:
 
 void sendInputLines(ClientSession &session)
 {
-    LineDecoder input(isTerminal(stdin));
+    const bool isTyped = isTerminal(stdin);
+    LineDecoder input(isTyped);
     for (std::size_t number = 1; !session.isOver(); ++number) {
         const std::optional<InputLine> line = awaitLine(input);
         if (!line)
@@ -258,7 +271,7 @@ void sendInputLines(ClientSession &session)
                              + std::to_string(number + static_cast<std::size_t>(line->skippedLineCount))
                              + " is not sent: " + line->flawWords().toStdString());
         else if (!text.empty())
-            session.send(text);
+            session.send(isTyped ? typedCommand(text) : typedCall(text));
     }
 }
 

@@ -39,11 +39,6 @@ ServeLine readCall(const TypedLine &typed, Call::Kind kind)
 {
     if (typed.isKeyValueCommand())
         return makeSendLine({}, typed.clientCommand());
-    if (const auto call = callMeantBy((typed.verb + u' ' + typed.rest).toStdString());
-        call && (kind == Call::Kind::Put || kind == Call::Kind::Append)
-        && typed.rest.contains(QString::fromStdString(call->value)) && !call->key.starts_with('"'))
-        // Accept loose forms such as `put x=1` and `put dish pea soup`.
-        return makeSendLine({}, callText(*call));
     return makeErrorLine(
         QStringLiteral("this line does not fit the form \"%1\", with quotes around a long value. "
                        "To store it as text, begin it with "

@@ -77,7 +77,7 @@ bool TypedLine::isKeyValueCommand() const
 std::string TypedLine::clientCommand() const
 {
     if (callKindNamed(verb.toStdString()))
-        return typedCall(verb.toStdString() + ' ' + rest.toStdString());
+        return typedCommand(verb.toStdString() + ' ' + rest.toStdString());
     return typedCommand(textInQuotes(rest).value_or(rest).toStdString());
 }
 
