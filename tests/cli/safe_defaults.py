@@ -5,6 +5,7 @@ Usage: safe_defaults.py FLOTILLA_CLI"""
 
 import os
 import shutil
+import socket
 import stat
 import subprocess
 import unittest
@@ -192,7 +193,7 @@ class ClientKeys(InFolder):
 
     def test_only_the_user_of_serve_gets_in(self) -> None:
         key = self.become("ada")
-        _, address = self.background("--speed", "20")
+        program, address = self.background("--speed", "20")
         self.assertEqual(call("client", address, "put pin 4711").returncode, 0)
         self.assertEqual((stat.S_IMODE(key.stat().st_mode), list(key.parent.iterdir())), (0o600, [key]))
         other = self.become("bob")
@@ -202,13 +203,16 @@ class ClientKeys(InFolder):
             self.assertRegex(done.stderr, f"refuses this client: .*{other}.*--key FILE")
             call("serve", lines="quit\n")
         self.assertIn("4711", call("client", "--key", str(key), address, "get pin").stdout)
+        self.assertIn(f"--key {key}", program.communicate("quit\n", PATIENCE)[1])
 
     def test_a_named_file_shares_a_cluster(self) -> None:
         self.become("ada")
         _, address = self.background("--speed", "20", "--key", "class.key")
         self.assertEqual(call("client", address, "mine").returncode, 4)
-        Path("copy.key").write_bytes(Path("class.key").read_bytes().upper().replace(b"\n", b"\r\n"))
-        self.assertEqual((call("client", address, "ours", "--key=copy.key").returncode, stored()), (0, ["ours"]))
+        Path("copy.key").touch(0o644)
+        for encoding in "utf-8", "utf-8-sig", "utf-16", "utf-32":
+            Path("copy.key").write_text(Path("class.key").read_text(encoding="utf-8").upper(), encoding=encoding, newline="\r\n")
+            self.assertEqual((call("client", address, encoding, "--key=copy.key").returncode, stored()[-1:]), (0, [encoding]))
         Path("copy.key").write_text("secret\n", encoding="utf-8")
         for name, cause in ("copy.key", "64 hexadecimal digits"), ("none.key", "does not exist"):
             done = call("client", address, "--key", name, "x")
@@ -226,6 +230,28 @@ class ClientKeys(InFolder):
             self.assertIn(f"stay closed, because the key file {key} {cause}", done.stderr)
             done = call("serve", "--port", "47311", lines="send hello\nquit\n")
             self.assertEqual((done.returncode, f"{key} {cause}" in done.stderr), (4, True))
+
+    def test_the_advice_fits_the_cause_and_spares_a_named_file(self) -> None:
+        Path("notes.txt").write_text("mine\n", encoding="utf-8")
+        Path("open.key").write_text("0" * 64, encoding="utf-8")
+        Path("open.key").chmod(0o666)
+        for name, advice in ("notes.txt", "another file"), ("no/such.key", "another folder"), ("open.key", "chmod go-w"):
+            done = call("serve", "--key", name, lines="quit\n")
+            self.assertEqual((done.returncode, advice in done.stderr, "delete" in done.stderr.lower()), (4, True, False))
+        self.become("notes.txt")
+        self.assertRegex(call("serve", lines="quit\n").stderr, r"cannot be created \(its folder cannot be made\)\. (Set|Check)")
+
+    def test_a_bad_key_or_a_busy_port_leaves_a_resumed_folder_as_it_was(self) -> None:
+        call("serve", "--data", "d", lines="send a\nquit\n")
+
+        def files() -> dict[Path, bytes]:
+            return {file: file.read_bytes() for file in Path("d").rglob("*") if file.is_file()}
+
+        before = files()
+        with socket.create_server(("127.0.0.1", 0)) as other:
+            for options in ["--key", "no/such.key"], ["--port", str(other.getsockname()[1] - 1)]:
+                self.assertEqual(call("serve", "--data", "d", "--resume", *options, lines="quit\n").returncode, 4)
+                self.assertEqual(files(), before)
 
     def test_programs_that_start_together_get_one_key(self) -> None:
         self.become("ada")

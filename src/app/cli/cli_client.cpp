@@ -119,13 +119,13 @@ public:
         : m_where(wanted.where), m_client(wanted.port, key ? *key : RunKey::forClients({}))
     {
         const QString whyRefused =
-            key ? QStringLiteral("it has another key than the key file %1")
+            key ? QStringLiteral("it has another key than the key file %1.")
                       .arg(ClientKeyFile(wanted.keyFile).name())
                 : QStringLiteral("it needs a key, and ") + QString::fromStdString(key.error().message);
         QObject::connect(&m_client, &OutsideClient::keyRefused, &m_loop, [this, whyRefused] {
             m_failure = whyRefused
-                        + QStringLiteral(". Get a copy of the cluster's key file from the user who "
-                                         "runs it, and add --key FILE");
+                        + QStringLiteral(" Add --key FILE with the cluster's key file, or a copy "
+                                         "of it. serve names that file when it refuses a client");
             m_isRefused = true;
             m_loop.quit();
         });

@@ -4,8 +4,10 @@
 #include "app/cli/cli_verb.h"
 #include "app/serve/serve_dialogue.h"
 #include "app/terminal.h"
+#include "servers/cluster/client_ports.h"
 #include "servers/cluster/folder_history.h"
 #include "servers/data_folder/run_directory.h"
+#include "servers/link/client_key.h"
 #include "servers/node/mailbox.h"
 #include "session/drive.h"
 #include "session/player/runner.h"
@@ -155,25 +157,39 @@ Result<WantedService> readService(const CliVerb &serve, const ServeChoices &choi
 
 std::atomic<bool> interrupted = false;
 
-Names newServers(const WantedService &wanted)
+/// Returns the servers of the resumed run, or else S1, S2 and so on.
+Names serversToStart(const WantedService &wanted)
 {
     Names names;
-    for (int i = 1; i <= wanted.nodes; ++i)
-        names.servers.push_back("S" + std::to_string(i));
+    if (wanted.stored)
+        names.servers = wanted.stored->setup.names().servers;
+    else
+        for (int i = 1; i <= wanted.nodes; ++i)
+            names.servers.push_back("S" + std::to_string(i));
     return names;
+}
+
+/// Fails if the key file or the ports that the user has named cannot be used. The back end opens
+/// the ports only after the run has begun, and by then a resumed folder has a new record.
+Result<Done> tryClientPorts(const WantedService &wanted)
+{
+    if (wanted.port == 0 && wanted.keyFile.isEmpty())
+        return Done{};
+    const auto key = ClientKeyFile(wanted.keyFile).readOrCreate();
+    if (!key)
+        return key.error();
+    const auto ports = ClientPorts::open(wanted.port, serversToStart(wanted), *key);
+    return ports ? Result<Done>(Done{}) : ports.error();
 }
 
 QString clusterLine(const WantedService &wanted)
 {
     QStringList names;
-    for (const std::string &name : newServers(wanted).servers)
+    for (const std::string &name : serversToStart(wanted).servers)
         names << QString::fromStdString(name);
     QStringList voters = names;
     if (const auto &stored = wanted.stored) {
-        names.clear();
         voters.clear();
-        for (const ServerSetup &server : stored->setup.servers)
-            names << QString::fromStdString(server.name);
         stored->setup.voters.forEach([&](NodeId id) { voters << names[id.value]; });
     }
     return QStringLiteral("cluster %1 voters=%2 seed=%3")
@@ -283,6 +299,8 @@ Result<int> runCluster(const WantedService &wanted, ServeStreams &output)
 
 Result<int> runService(const WantedService &wanted)
 {
+    if (const auto tried = wanted.cluster.resume ? tryClientPorts(wanted) : Done{}; !tried)
+        return tried.error();
     ServeStreams output(wanted.mode, wanted.tellsStory);
     auto code = runCluster(wanted, output);
     const bool isWritten = output.finishOutput([] { return interrupted.load(); });

@@ -185,12 +185,11 @@ Result<Done> BuiltInBackend::setClientPortsOpen(const request::TakeClients &requ
                          .toStdString()};
     Engine &servers = m_servers->cluster->engine();
     if (request.isOpen && !m_clientPorts) {
-        const auto key = ClientKeyFile(request.keyFile).readOrCreate();
+        const ClientKeyFile keyFile(request.keyFile);
+        const auto key = keyFile.readOrCreate();
         if (!key) {
-            const QString why =
-                tr("The ports for clients stay closed, because %1. Delete that file "
-                   "or make its folder writable. serve also takes --key FILE.")
-                    .arg(QString::fromStdString(key.error().message));
+            const QString why = tr("The ports for clients stay closed, because %1")
+                                    .arg(QString::fromStdString(key.error().message));
             if (request.firstPort != 0 || !request.keyFile.isEmpty())
                 return fileError(why);
             reportFolderNote(why);
@@ -208,13 +207,14 @@ Result<Done> BuiltInBackend::setClientPortsOpen(const request::TakeClients &requ
         connect(m_clientPorts.get(), &ClientPorts::strangerMet, this,
                 &BuiltInBackend::reportRejectedConnection);
         connect(m_clientPorts.get(), &ClientPorts::strangerMet, this,
-                [this](NodeId server, const QString &why) {
+                [this, keyName = keyFile.name()](NodeId server, const QString &why) {
                     // The window already shows the rejection in its event list.
                     if (!m_source.isInteractive && m_servers)
                         Q_EMIT logged(
                             QStringLiteral("%1 has closed a connection: %2. To send a "
-                                           "message, use flotilla-cli client with the key")
-                                .arg(QString::fromStdString(engine()->names().of(server)), why));
+                                           "message, use flotilla-cli client with --key %3")
+                                .arg(QString::fromStdString(engine()->names().of(server)), why,
+                                     keyName));
                 });
     }
     m_acceptsExternalClients = request.isOpen;
