@@ -4,6 +4,7 @@
 Usage: safe_defaults.py FLOTILLA_CLI"""
 
 import os
+import resource
 import shutil
 import socket
 import stat
@@ -252,6 +253,24 @@ class ClientKeys(InFolder):
             for options in ["--key", "no/such.key"], ["--port", str(other.getsockname()[1] - 1)]:
                 self.assertEqual(call("serve", "--data", "d", "--resume", *options, lines="quit\n").returncode, 4)
                 self.assertEqual(files(), before)
+
+    def test_connections_without_a_key_leave_enough_files_for_a_restart(self) -> None:
+        soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
+        if 0 <= hard < 2048:
+            self.skipTest("needs 2,048 open files")
+        resource.setrlimit(resource.RLIMIT_NOFILE, (2048, hard))
+        self.addCleanup(resource.setrlimit, resource.RLIMIT_NOFILE, (soft, hard))
+        program = subprocess.Popen(["sh", "-c", 'ulimit -n 1024; exec "$0" serve --nodes 15', CLI], stdin=subprocess.PIPE,
+                                   stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
+        self.addCleanup(program.communicate, "quit\n", PATIENCE)
+        assert program.stdout
+        ports = [int(program.stdout.readline().split(":")[-1]) for _ in range(15)]
+        self.ask(program, "crash S1")
+        for port in ports * 100:
+            self.addCleanup(socket.create_connection(("127.0.0.1", port)).close)
+        for line in ["restart S1", "crash S1"] * 3:
+            self.assertEqual(self.ask(program, line).get("error"), None)
+        self.assertEqual(call("client", str(ports[1]), "hello").returncode, 0)
 
     def test_programs_that_start_together_get_one_key(self) -> None:
         self.become("ada")

@@ -6,6 +6,11 @@
 #include <QTcpSocket>
 
 #include <algorithm>
+#include <atomic>
+
+#ifdef Q_OS_UNIX
+#include <unistd.h>
+#endif
 
 namespace flotilla {
 
@@ -16,18 +21,41 @@ namespace {
 constexpr int kBacklog = 1024;
 constexpr qint64 kMillisBetweenStrangers = 1000;
 
+/// The number of listeners in all threads of this process.
+std::atomic<std::size_t> liveListenerCount = 0;
+
+/// Returns how many unauthenticated connections one listener may hold. All listeners share a
+/// quarter of the process's limit of open files, so that the servers can still open their own.
+std::size_t strangersPerListener()
+{
+#ifdef Q_OS_UNIX
+    const auto budget = static_cast<std::size_t>(sysconf(_SC_OPEN_MAX)) / 4;
+    return std::clamp<std::size_t>(budget / liveListenerCount, 1, kMaxStrangers);
+#else
+    return kMaxStrangers;
+#endif
+}
+
 } // namespace
 
 Listener::Listener(Handshake::Admit admit, Guard guard, QObject *parent)
     : QObject(parent), m_server(new QTcpServer(this)), m_admit(std::move(admit)),
       m_guard(std::move(guard))
 {
+    ++liveListenerCount;
     m_server->setProxy(QNetworkProxy::NoProxy);
     m_server->setListenBacklogSize(kBacklog);
+    // A pending connection of Qt is an open file; one in the kernel's backlog is not.
+    m_server->setMaxPendingConnections(1);
     connect(m_server, &QTcpServer::newConnection, this, &Listener::takeConnections);
     connect(m_server, &QTcpServer::acceptError, this, &Listener::takeError);
     m_crowd.setSingleShot(true);
     connect(&m_crowd, &QTimer::timeout, this, &Listener::takeConnections);
+}
+
+Listener::~Listener()
+{
+    --liveListenerCount;
 }
 
 Result<quint16> Listener::listen(quint16 port)
@@ -56,7 +84,7 @@ void Listener::close()
 void Listener::takeConnections()
 {
     while (m_server->hasPendingConnections()) {
-        if (m_strangers.size() >= kMaxStrangers && !turnAwayOne()) {
+        if (m_strangers.size() >= strangersPerListener() && !turnAwayOne()) {
             if (!m_crowd.isActive())
                 m_crowd.start(kStrangerGrace);
             return;

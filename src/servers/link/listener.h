@@ -19,7 +19,8 @@ class QTcpServer;
 
 namespace flotilla {
 
-/// Most connections at one door whose other end has not proved yet that it belongs there.
+/// Most connections at one door whose other end has not proved yet that it belongs there. A low limit
+/// of open files lowers this number.
 inline constexpr std::size_t kMaxStrangers = 64;
 /// How long they have for it, and how long even where others wait for their place.
 inline constexpr std::chrono::seconds kStrangerPatience{2};
@@ -35,6 +36,7 @@ class Listener : public QObject {
 public:
     /// The links that come in get the same parent.
     Listener(Handshake::Admit admit, Guard guard, QObject *parent);
+    ~Listener() override;
 
     /// Opens a port of the loopback address, and says which; 0: a free one.
     [[nodiscard]] Result<quint16> listen(quint16 port = 0);
